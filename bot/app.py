@@ -128,7 +128,8 @@ class App:
         zalo: Channel | None = None,
         pusher: Pusher | None = None,
     ) -> None:
-        self.database, self.clock = database, clock
+        self.database = database
+        self.clock = clock
         self._data_paths = [store.root]
         if database.is_sqlite:
             self._data_paths.append(Path(str(database.engine.url.database)))
@@ -399,7 +400,8 @@ class App:
 
     def _run_turn(self, lane: int, now: datetime, fetched: Prepared | None) -> Effects | None:
         """Run a turn in one transaction; after a rollback, show why in a second one."""
-        do, turns = self.database.do, self.dispatcher
+        do = self.database.do
+        turns = self.dispatcher
         try:
             return do(partial(turns.handle_next_update, lane=lane, now=now, fetched=fetched))
         except TurnRefused as end:
@@ -496,7 +498,8 @@ class App:
 
     async def _store_downloads(self, page: DirectChannel, effects: Effects) -> None:
         """Make a reply's files ready for downloading; a failure is reported on the card."""
-        chat_id, files = effects.chat_id, list[dict[str, Any]]()
+        chat_id = effects.chat_id
+        files = list[dict[str, Any]]()
 
         async def keep(file: RenderedFile) -> None:
             about = {"name": file.name, "photo": file.as_photo, "caption": file.caption}

@@ -23,7 +23,8 @@ MAX_GROUP_SECONDS = 0.05
 """No more work joins a group after this long, since its first unit waits for its last."""
 
 
-BEGIN, SAVEPOINT = "BEGIN IMMEDIATE", "SAVEPOINT part"
+SAVEPOINT = "SAVEPOINT part"
+BEGIN = "BEGIN IMMEDIATE"
 """IMMEDIATE takes the write lock at once, so that nothing changes between a read and a write."""
 
 
@@ -96,7 +97,8 @@ class GroupCommitter:
     def __init__(
         self, engine: Engine, visit: Callable[[Callable[[], Any]], asyncio.Future[Any]]
     ) -> None:
-        self._engine, self._run_in_thread = engine, visit
+        self._engine = engine
+        self._run_in_thread = visit
         self._queue: deque[_QueuedWork] = deque()
         self._thread = _ThreadState()
         self._is_running = False

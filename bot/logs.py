@@ -23,7 +23,8 @@ class RepeatFilter(logging.Filter):
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__()
-        self._clock, self._lock = clock, threading.Lock()
+        self._clock = clock
+        self._lock = threading.Lock()
         self._seen: dict[str, tuple[float, int]] = {}
         """For each line: when it was last written, and how often it was left out since."""
 
@@ -31,7 +32,8 @@ class RepeatFilter(logging.Filter):
         """Tell whether to write this record."""
         if record.levelno < logging.WARNING:
             return True
-        line, now = record.getMessage(), self._clock()
+        line = record.getMessage()
+        now = self._clock()
         with self._lock:
             written_at, left_out = self._seen.pop(line, (now - 2 * REPEAT_AFTER, 0))
             due = now - written_at >= REPEAT_AFTER
@@ -39,7 +41,8 @@ class RepeatFilter(logging.Filter):
             if len(self._seen) > REMEMBERED_LINES:
                 del self._seen[next(iter(self._seen))]
         if due and left_out:
-            record.msg, record.args = f"{line} repeated={left_out}", None
+            record.msg = f"{line} repeated={left_out}"
+            record.args = None
         return due
 
 

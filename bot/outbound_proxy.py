@@ -26,8 +26,10 @@ def find_proxy(url: str) -> str | None:
     That is `HTTPS_PROXY` or `HTTP_PROXY`, else `ALL_PROXY`. This machine and the hosts in
     `NO_PROXY` get none, and a SOCKS proxy is not used.
     """
-    parts, known = urlsplit(url), getproxies()
-    host, proxy = parts.hostname or "", known.get(parts.scheme) or known.get("all")
+    parts = urlsplit(url)
+    known = getproxies()
+    host = parts.hostname or ""
+    proxy = known.get(parts.scheme) or known.get("all")
     if not proxy or host in HERE or proxy_bypass(host):
         return None
     if proxy.startswith("socks"):

@@ -77,7 +77,8 @@ class Scheduler:
     ) -> None:
         defaults = {"coalesce": True, "max_instances": 1, "misfire_grace_time": None}
         self._scheduler = AsyncIOScheduler(timezone="UTC", job_defaults=defaults)
-        self._on_clock_step, self._pause_after_step = on_clock_step, pause_after_step
+        self._on_clock_step = on_clock_step
+        self._pause_after_step = pause_after_step
         self._running: set[asyncio.Task[Any]] = set()
         self._stopping = False
         self._watchdog: asyncio.Task[None] | None = None
@@ -160,7 +161,8 @@ class Scheduler:
                     raise
 
     def _notice_clock_step(self) -> None:
-        before, self._clock_offset = self._clock_offset, _measure_clock_offset()
+        before = self._clock_offset
+        self._clock_offset = _measure_clock_offset()
         if abs(step := self._clock_offset - before) < SMALLEST_STEP_SECONDS:
             return
         LOG.warning("clock stepped seconds=%+.0f", step)

@@ -65,7 +65,8 @@ PRELOAD_AFTER = timedelta(seconds=1)
 def make_callbacks(app: App) -> Callbacks:
     """Return the app's methods that the Telegram channel calls."""
     report = partial(store_receiving, app.database, app.clock, "telegram")
-    accept, lease = TelegramTrial(app).accept, ReceiverLease(app.database, "telegram", app.holder)
+    accept = TelegramTrial(app).accept
+    lease = ReceiverLease(app.database, "telegram", app.holder)
     return Callbacks(
         accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock, lease
     )
@@ -159,7 +160,8 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     hook = (
         WebhookEndpoint(webhook, bind_socket(config.webhook_listen)) if webhook and token else None
     )
-    database, keys = Database(config.database_url), KeyStore(config.keys_dir)
+    database = Database(config.database_url)
+    keys = KeyStore(config.keys_dir)
     store = Store(config.files_dir, config.files_most_gb * 10**9)
     page = (
         PageChannel(database, system_clock, config.files_dir / "page")
@@ -185,7 +187,8 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         else None,
     )
     door = Doorway(database, system_clock, address, app.accept, quota)
-    telegram, zalo_webhook = _make_telegram(config, app.traffic.calls["telegram"]), ""
+    telegram = _make_telegram(config, app.traffic.calls["telegram"])
+    zalo_webhook = ""
     _watch_channels(app, telegram, notifiers)
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")

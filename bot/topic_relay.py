@@ -39,7 +39,8 @@ class Relay:
         self._engine = engine
         self._subscribers: list[Subscriber] = []
         self._unsent: set[str] = set()
-        self._lock, self._stopping = threading.Lock(), threading.Event()
+        self._lock = threading.Lock()
+        self._stopping = threading.Event()
         self._thread: threading.Thread | None = None
 
     def subscribe(self, subscriber: Subscriber) -> None:
@@ -104,7 +105,8 @@ class Relay:
 
     def _send_unsent(self, connection: "psycopg.Connection[Any]") -> None:
         with self._lock:
-            topics, self._unsent = list(self._unsent), set()
+            topics = list(self._unsent)
+            self._unsent = set()
         try:
             for start in range(0, len(topics), TOPICS_PER_NOTIFICATION):
                 payload = " ".join(topics[start : start + TOPICS_PER_NOTIFICATION])

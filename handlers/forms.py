@@ -109,9 +109,11 @@ class Form(Generic[Draft]):
         An unchanged field is no answer, since its value may follow from another one. `empty` names
         the fields that may be emptied.
         """
-        before, refusals = draft, dict[str, Refusal]()
+        before = draft
+        refusals = dict[str, Refusal]()
         for name in self.fields:
-            text, old = texts.get(name, ""), getattr(before, name)
+            text = texts.get(name, "")
+            old = getattr(before, name)
             if text in (format_as_typed(old), _format_for_picker(old)):
                 continue
             if not text:

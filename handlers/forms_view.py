@@ -96,7 +96,8 @@ def list_page_fields(
 def _convert_field(
     field: Field[Any], draft: Any, today: date, t: Translator, *, asked: bool
 ) -> screen.InputField:
-    kind, answer = _choose_input_kind(field, draft), getattr(draft, field.name)
+    kind = _choose_input_kind(field, draft)
+    answer = getattr(draft, field.name)
     question = to_plain_text(t(field.question, limit=field.limit), SAID)
     label = to_plain_text(t(field.label), SAID).removeprefix(PENCIL) if field.label else ""
     return screen.InputField(

@@ -155,7 +155,9 @@ class NotSavedError(Exception):
         correction: CellCorrection | None = None,
     ) -> None:
         super().__init__(kind)
-        self.why, self.kind, self.correction = to_plain_text(why, len(why)), kind, correction
+        self.why = to_plain_text(why, len(why))
+        self.kind = kind
+        self.correction = correction
 
 
 class Grid(ABC):
@@ -174,7 +176,9 @@ class Grid(ABC):
     """The most rows that one transaction saves. On SQLite everybody else waits for it."""
 
     def __init__(self, turn: Turn, subject_id: int, *, lock: bool = False) -> None:
-        self.turn, self.t, self.subject_id = turn, turn.t, subject_id
+        self.turn = turn
+        self.t = turn.t
+        self.subject_id = subject_id
         self.replaced: dict[str, str] = {}
         """The stamps that the cells of saved rows had before, by `<row>.<cell>`."""
         self.open(lock=lock)

@@ -176,7 +176,8 @@ class Translator:
 
         Plain text, unless one of the names is `Markup`: then the others are escaped.
         """
-        listed, locale = list(names), _load_locale(self.locale)
+        listed = list(names)
+        locale = _load_locale(self.locale)
         if any(isinstance(name, Markup) for name in listed):
             escaped = [escape(name) for name in listed]
             return Markup(format_list(escaped, locale=locale))  # noqa: S704 - escaped above

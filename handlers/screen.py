@@ -211,7 +211,8 @@ class Screen:
         text = notice + Markup("\n\n") + self.text
         secret = self.secret_version
         secret = secret and (secret[0], secret[1].with_notice(notice))
-        toast, notices = to_plain_text(notice, TOAST_LIMIT), join_paragraphs(notice, self.notice)
+        toast = to_plain_text(notice, TOAST_LIMIT)
+        notices = join_paragraphs(notice, self.notice)
         return replace(self, text=text, secret_version=secret, toast=toast, notice=notices)
 
     def with_files(self, *files: File) -> "Screen":

@@ -111,14 +111,16 @@ def _clusters(session: Session, now: datetime) -> tuple[ClusterState, ...]:
         ).where(valid_on(Mandate, today))
     ).all()
     coded = map_unused_code_expiries(session, None, now)
-    units_of, people_of = defaultdict[int, set[int]](set), defaultdict[int, list[Any]](list)
+    units_of = defaultdict[int, set[int]](set)
+    people_of = defaultdict[int, list[Any]](list)
     for member in members:
         units_of[member.cluster_id].add(member.unit_id)
     for person in people:
         people_of[person.cluster_id].append(person)
     states = []
     for row in sorted(clusters, key=lambda row: sort_key(row.code)):
-        units, here = units_of[row.id], people_of[row.id]
+        units = units_of[row.id]
+        here = people_of[row.id]
         joined = [person.unit_id for person in here if person.joined]
         invited = sum(not person.joined and person.id in coded for person in here)
         counts = (len(units), len(units & set(joined)), len(here), len(joined), invited)

@@ -267,7 +267,8 @@ def _naming(table: Table) -> list[Any]:
 
 
 def _work(session: Session, person_id: int) -> tuple[Work, ...]:
-    subjects, done = _subjects(), dict[str, int]()
+    subjects = _subjects()
+    done = dict[str, int]()
     for name, table in METADATA.tables.items():
         person_columns = _naming(table)
         if not person_columns or name in OWN:
@@ -296,7 +297,8 @@ def erase_person(session: Session, person_id: int, called: str, now: datetime) -
     settings. The name becomes `called` unless a paper of the cluster names the person. Work done
     for units stays attributed to them. Raises StillSpeaks while they represent a unit.
     """
-    today, before = local_date(now), load_personal_data(session, person_id, now)
+    today = local_date(now)
+    before = load_personal_data(session, person_id, now)
     if any(seat.to_on is None or seat.to_on >= today for seat in before.seats):
         raise StillSpeaks(before.name)
     numbers = [way.number for way in before.ways]
@@ -345,7 +347,8 @@ def _unname(session: Session, person_id: int) -> None:
     """Remove a person's name from their mandates and from the audit log."""
     things = [f"person:{person_id}"]
     for mandate in session.exec(select(Mandate).where(Mandate.person_id == person_id)).all():
-        mandate.named, mandate.title = "", ""
+        mandate.named = ""
+        mandate.title = ""
         things.append(f"mandate:{mandate.id}")
     session.execute(
         update(Audit)

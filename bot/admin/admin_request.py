@@ -139,7 +139,8 @@ class AdminPage:
         return Route(ROOT + self.path, partial(self._answer, services), methods=methods)
 
     async def _answer(self, services: Services, request: Request) -> Response:
-        now, token = services.clock(), services.visits.token(request)
+        now = services.clock()
+        token = services.visits.token(request)
         role = await services.database.run(partial(find_role, token=token, now=now))
         if self.needs and role is None:
             return redirect_to(SIGN_IN)
@@ -152,7 +153,8 @@ class AdminPage:
                 services.visits.renew(request, response)
             return response
         posted = await read_form(request, small=role is None)
-        visit.typed, visit.files = posted.filled, posted.files
+        visit.typed = posted.filled
+        visit.files = posted.files
         try:
             if excess := posted.find_excess():
                 raise excess

@@ -77,7 +77,8 @@ def _read_day(visit: Visit) -> datetime:
 
 async def take_date(visit: Visit) -> Response:
     """Show the typed date for confirmation; once confirmed, offer it to the clusters."""
-    clusters, at = await load_chosen(visit), _read_day(visit)
+    clusters = await load_chosen(visit)
+    at = _read_day(visit)
     at = at.replace(second=0)  # the head's button holds whole minutes
     code = PeriodCode.MID_YEAR if local_date(at).month in MID_YEAR_MONTHS else PeriodCode.YEAR_END
     shown = describe_conference_start(at, visit.t, code)
@@ -98,7 +99,8 @@ async def ask_for_notice(visit: Visit) -> Response:
 
 async def take_notice(visit: Visit) -> Response:
     """Send the notice. Submitting the form again does not send it twice."""
-    clusters, text = await load_chosen(visit), many_lines(visit.get("text"))
+    clusters = await load_chosen(visit)
+    text = many_lines(visit.get("text"))
     key = hashlib.sha256(f"{visit.get('form')}:{text}".encode()).hexdigest()[:24]
     return await apply_to_each(
         visit,

@@ -59,16 +59,19 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
         sent=name_time(proof.sent_at),
         heard=name_time(proof.heard_at),
     )
-    step, remedy = t(_STEPS[channel], words=TRIAL_WORDS), t(_REMEDIES[channel])
+    step = t(_STEPS[channel], words=TRIAL_WORDS)
+    remedy = t(_REMEDIES[channel])
     if proof.receiving == Receiving.POLLING:
         remedy = t("If it does not, check the network, and that no other program uses the token.")
     advice = "" if proof.is_connected else f"{step.unescape()} {remedy.unescape()}"
     state, tone = (t("Not proven yet"), "waiting") if advice else (t("Connected both ways"), "good")
     if proof.is_silent:
-        state, tone = t("Nothing comes back"), "bad"
+        state = t("Nothing comes back")
+        tone = "bad"
         advice = f"{describe_silence(channel, proof, t)} {advice}"
     if proof.failures:
-        state, tone = t("Failing"), "bad"
+        state = t("Failing")
+        tone = "bad"
         failure = t("The last attempt failed (%(why)s).", why="; ".join(proof.failures))
         advice = " ".join(part.unescape() for part in (failure, step, remedy))
     if proof.unheard_since:
@@ -119,7 +122,8 @@ def _describe_receiving(proof: TrafficProof, t: Translator) -> str:
 
 async def send_trial_mail(services: Services, config: Config, address: str, t: Translator) -> None:
     """Mail a code to an address, to be typed back. May raise ChannelError."""
-    code, now = f"{secrets.randbelow(10**6):06}", services.clock()
+    code = f"{secrets.randbelow(10**6):06}"
+    now = services.clock()
     subject = t("Code: %(code)s", code=code).unescape()
     text = t("This is a trial of the mail settings. Its code is %(code)s.", code=code).unescape()
     notifiers = create_notifiers(config, services.database, services.clock)

@@ -37,7 +37,8 @@ async def show_desk(visit: Visit) -> Response:
     rows = await visit.run(partial(load_desk, year=year, now=visit.now))
     if not rows:
         return redirect_to("/tao-cum")
-    config, keys = visit.services.config, await visit.run(partial(list_keys, now=visit.now))
+    config = visit.services.config
+    keys = await visit.run(partial(list_keys, now=visit.now))
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
     unheard = await visit.run(partial(list_unheard_channels, channels=config.list_channels()))
     limits = await visit.run(partial(list_reported_limits, since=visit.now - LIMITS_SHOWN_FOR))

@@ -66,7 +66,8 @@ async def show_trials(visit: Visit) -> Response:
 
 async def begin_trial(visit: Visit) -> Response:
     """Make the code of a new trial, unless one is running."""
-    channel, code = visit.get("channel"), f"{secrets.randbelow(10**6):06}"
+    channel = visit.get("channel")
+    code = f"{secrets.randbelow(10**6):06}"
     if channel in _list_chats(visit.load_config()):
         await visit.run(partial(start_trial, channel=channel, code=code, now=visit.now))
     return redirect_to(PATH)

@@ -29,10 +29,12 @@ async def create_invitations(visit: Visit) -> Response:
     """Create invitation codes. A repeated form adds more; using one ends the person's others."""
 
     def work(session: Session) -> list[InvitedPerson]:
-        cluster, heads = find_cluster(visit, session), visit.get("whom") == "heads"
+        cluster = find_cluster(visit, session)
+        heads = visit.get("whom") == "heads"
         return invite_members(session, cluster, visit.now, SystemRandom(), heads=heads)
 
-    made, ways = await visit.run(work), _find_ways_in(visit)
+    made = await visit.run(work)
+    ways = _find_ways_in(visit)
     texts = [(invitation, format_plain_invitation(invitation, ways)) for invitation in made]
     config = visit.load_config()
     lacks_zalo = config.has_zalo and not ways.zalo
@@ -59,7 +61,8 @@ async def ask_head(visit: Visit) -> Response:
 
 async def print_codes(visit: Visit) -> Response:
     """Put the codes that are on the screen into a file."""
-    codes, ways = visit.get("codes").split(), _find_ways_in(visit)
+    codes = visit.get("codes").split()
+    ways = _find_ways_in(visit)
     made = await visit.run(
         lambda session: describe_codes(session, find_cluster(visit, session), codes, visit.now)
     )

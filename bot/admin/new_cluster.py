@@ -49,7 +49,8 @@ def _read_year(visit: Visit) -> int:
 
 
 def _show_units(visit: Visit, form: UnitForm) -> Response:
-    grid, hidden = form.build_grid(visit.t), form.write_hidden()
+    grid = form.build_grid(visit.t)
+    hidden = form.write_hidden()
     return visit.page("new_units", units=form.units, grid=grid, hidden=hidden)
 
 

@@ -115,7 +115,9 @@ async def show_groups(visit: Visit) -> Response:
 
 async def show_group(visit: Visit, trial: SettingsTrial | None = None) -> Response:
     """Show a group's form. A secret is never in it, not even one that was just typed."""
-    group, config, t = _get_group(visit), visit.load_config(), visit.t
+    group = _get_group(visit)
+    config = visit.load_config()
+    t = visit.t
     fields = [
         (name, t(LABELS[name]), None if name in SECRETS else str(getattr(config, name)))
         for name in GROUPS[group]
@@ -141,7 +143,9 @@ async def show_group(visit: Visit, trial: SettingsTrial | None = None) -> Respon
 
 async def change_settings(visit: Visit) -> Response:
     """Try the present settings, switch them off, or try and save typed ones."""
-    group, config, action = _get_group(visit), visit.load_config(), visit.get("do")
+    group = _get_group(visit)
+    config = visit.load_config()
+    action = visit.get("do")
     if action == "try" and _is_set(config, group):
         return await show_group(visit, await try_group(visit.services, config, group, visit.t))
     if action in ("send", "confirm") and group == "mail" and _is_set(config, group):

@@ -20,15 +20,18 @@ async def show_entry(visit: Visit) -> Response:
 
 async def sign_in_by_link(visit: Visit) -> Response:
     """Redeem the one-time link and sign this browser in."""
-    request, visits = visit.request, visit.services.visits
+    request = visit.request
+    visits = visit.services.visits
     if visits.is_insecure(request):
         visit.error = visit.t(
             "A browser cannot stay signed in at this address, as it is not HTTPS. Open the link on "
             "the server itself, or at its HTTPS address. The link is still unused."
         )
         return await show_entry(visit)
-    secret, form_id = visit.get("link").rpartition("#")[2], visit.get("form")
-    browser, former = describe_browser(request), visits.token(request)
+    secret = visit.get("link").rpartition("#")[2]
+    form_id = visit.get("form")
+    browser = describe_browser(request)
+    former = visits.token(request)
     token = await visit.run(lambda session: use_link(session, secret, form_id, browser, visit.now))
     if former and former != token:
         await visit.run(partial(end_key, token_hash=hash_of_token(former)))
@@ -56,7 +59,8 @@ async def show_keys(visit: Visit, link: str = "") -> Response:
 async def change_keys(visit: Visit) -> Response:
     """Create a sign-in link or the spare key, or revoke a browser's sign-in or an unused link."""
     if visit.get("role") in set(AdminRole):
-        role, config = AdminRole(visit.get("role")), visit.load_config()
+        role = AdminRole(visit.get("role"))
+        config = visit.load_config()
         link = await visit.run(lambda session: create_link(session, config, role, visit.now))
         return await show_keys(visit, link)
     if visit.get("spare"):

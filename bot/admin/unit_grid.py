@@ -38,7 +38,9 @@ from models.people.rules.roster_check import FEWEST_UNITS, MOST_UNITS
 from models.shared.refusals import UnknownButton
 
 MOST_ROWS = 4 * MOST_UNITS
-_UNIT, _WHOLE, _DIVIDE = "unit", "whole", "divide"
+_UNIT = "unit"
+_WHOLE = "whole"
+_DIVIDE = "divide"
 
 
 @dataclass(slots=True)
@@ -151,7 +153,9 @@ class UnitForm:
             return
         first, second = halves[place]
         added = UnitLine(max(x.slot for x in self.lines) + 1, [second], second, is_doubtful=True)
-        line.cells, line.name, line.is_doubtful = [first], first, True
+        line.cells = [first]
+        line.name = first
+        line.is_doubtful = True
         self.lines.insert(self.lines.index(line) + 1, added)
         self.units |= {
             line.slot: replace(unit, name=first, short_name=""),
@@ -167,7 +171,8 @@ class UnitForm:
 
     def _ask_to_divide(self, line: UnitLine, t: Translator) -> GridQuestion | None:
         """Offer to divide a name at each comma, and at “và” while units are missing."""
-        unit, key = self.units.get(line.slot), f"kind.{line.slot}"
+        unit = self.units.get(line.slot)
+        key = f"kind.{line.slot}"
         is_short = len(self.units) < (self.stated or 0)
         fixes = _offer_divisions(unit.name, key, t, at_and=is_short) if unit else []
         if not (fixes and line.is_doubtful):
@@ -182,7 +187,9 @@ class UnitForm:
             self.units[x.slot].name for x in self.lines if not x.cells and x.slot in self.units
         ]
         form = self.read([line.cells for line in self.lines], roles | {column: role})
-        self.lines, self.roles, self.units = form.lines, form.roles, form.units
+        self.lines = form.lines
+        self.roles = form.roles
+        self.units = form.units
         for name in added:
             self._add_line(name)
 
@@ -226,7 +233,8 @@ class UnitForm:
 
     def _build_row(self, line: UnitLine, columns: Sequence[int], t: Translator) -> GridRow:
         labels = {_UNIT: t("A unit"), SKIP: t("Not read")}
-        key, label = f"kind.{line.slot}", t("Kind of row %(number)s", number=line.slot + 1)
+        key = f"kind.{line.slot}"
+        label = t("Kind of row %(number)s", number=line.slot + 1)
         cells = [FileCell("".join(line.cells[at : at + 1]), "ignored") for at in columns]
         unit = self.units.get(line.slot)
         if unit is None:

@@ -60,8 +60,10 @@ class Contents:
 def write_archive(path: Path, copy: Path, store: Store, files: Sequence[str], told: Told) -> None:
     """Write a copy of the database and these stored files, readable by their owner only."""
     manifest = Manifest(format=1, version=__version__, database=_hash(copy), files=list(files))
-    content, header = manifest.model_dump_json(indent=1).encode(), tarfile.TarInfo(MANIFEST)
-    header.size, header.mtime = len(content), int(copy.stat().st_mtime)
+    content = manifest.model_dump_json(indent=1).encode()
+    header = tarfile.TarInfo(MANIFEST)
+    header.size = len(content)
+    header.mtime = int(copy.stat().st_mtime)
     path.touch(0o600)
     with path.open("wb") as file:
         with tarfile.open(fileobj=file, mode="w", dereference=True) as archive:
@@ -126,7 +128,9 @@ def _check_members(
     archive: tarfile.TarFile, path: Path, copy: Path, told: Told
 ) -> tuple[Manifest | None, frozenset[str]]:
     """Extract the database, and compare each stored file with its name."""
-    members, manifest, files = archive.getmembers(), None, set[str]()
+    members = archive.getmembers()
+    manifest = None
+    files = set[str]()
     if DATABASE not in archive.getnames():
         raise NotABackup(path)
     for done, member in enumerate(members, 1):

@@ -30,7 +30,8 @@ def back_up(
         raise BackupExists(path)
     store = Store(config.files_dir)
     with make_scratch(path.parent) as folder:
-        copy, unfinished = folder / DATABASE, folder / "unfinished.tar"
+        copy = folder / DATABASE
+        unfinished = folder / "unfinished.tar"
         copy_database(database, copy, told)  # first: a file is stored before a row refers to it
         with open_sqlite(copy) as copied, open_with_newest_schema(copied, path.parent) as current:
             known = current.do(known_files)

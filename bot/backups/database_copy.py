@@ -42,7 +42,8 @@ def copy_rows(source: Engine, target: Engine, told: Told, tables: Sequence[Table
             reading.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"))
         if not is_empty(writing):
             raise DatabaseInUse(target.url.render_as_string(hide_password=True))
-        whole, done = sum(_count(reading, table) for table in tables), 0
+        whole = sum(_count(reading, table) for table in tables)
+        done = 0
         with _in_any_order(writing):
             for table in tables:
                 writing.execute(table.delete())

@@ -68,7 +68,8 @@ def _copy_postgresql(database: Database, path: Path, told: Told) -> None:
 
 def _read_tables(engine: Engine) -> list[Table]:
     """Describe the tables that a database has, which need not be those of today's code."""
-    inspector, schema = inspect(engine), MetaData()
+    inspector = inspect(engine)
+    schema = MetaData()
     return [
         Table(
             name,

@@ -30,7 +30,8 @@ def admin(
     ] = False,
 ) -> None:
     """Print a one-time link that signs a browser in to the administrator's pages."""
-    config, t = load_config_or_exit(), get_translator()
+    config = load_config_or_exit()
+    t = get_translator()
     if not config.web_listen:
         print_line(t("WEB_LISTEN is empty, so there is no page to sign in to."), to=err)
         raise typer.Exit(2)
@@ -48,7 +49,9 @@ def print_first_link(config: "Config", database: "Database") -> None:
     """Print the set-up link if nobody administers yet."""
     from bot.admin.links import offer_first_link
 
-    now, watched, t = system_clock(), sys.stdout.isatty(), get_translator()
+    now = system_clock()
+    watched = sys.stdout.isatty()
+    t = get_translator()
     if link := database.do(lambda session: offer_first_link(session, config, now, watched=watched)):
         print_line(
             t("Open this link in a browser to set things up. It works once, for 30 minutes:")

@@ -47,7 +47,8 @@ def _write(path: Path | None) -> None:
     from bot.refusals import NoDatabaseYet
     from models.shared.dates import to_local_time
 
-    config, t = load_config_or_exit(storage_only=True), get_translator()
+    config = load_config_or_exit(storage_only=True)
+    t = get_translator()
     if path is None:
         # `sudo -u` keeps the caller's working folder, where a service's user may not write.
         folder = Path() if os.access(".", os.W_OK | os.X_OK) else config.backup_dir

@@ -247,7 +247,8 @@ def files_sweep(
         from bot.files.store import Store
         from models.schema import known_files
 
-        known, now = database.do(known_files), system_clock()
+        known = database.do(known_files)
+        now = system_clock()
         swept = Store(config.files_dir).sweep(known, now - timedelta(days=days))
     t = get_translator()
     print_line(t("%(count)s files deleted.", count=swept))

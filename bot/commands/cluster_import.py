@@ -45,7 +45,8 @@ class Take:
         refused = ask_about_shared_units(database, read, sure=self.same_units, look=self.check)
         t = get_translator()
         for data in read:
-            code, roster = data["cluster"]["code"], read_roster(data)
+            code = data["cluster"]["code"]
+            roster = read_roster(data)
             look = partial(people_changes, roster=roster, now=now)
             changes = database.do(look)
             same = self.same_people or (not self.check and ask_if_names_corrected(code, changes, t))
@@ -81,7 +82,8 @@ def ask_about_shared_units(
     (a shared code means one unit) or `look` (a dry run). Raises FaultyFileError, before anything is
     imported, if a rename needs an answer and there is no terminal.
     """
-    t, wrong = get_translator(), []
+    t = get_translator()
+    wrong = []
     answers: dict[tuple[str, str], bool] = {}
     refused = set[str]()
     for code, unit in _known(database, files):
@@ -117,7 +119,8 @@ def _known(database: Database, files: Sequence[Data]) -> Iterator[tuple[str, Kno
         stored = database.do(partial(list_renamed_or_shared_units, data=data))
         yield from ((cluster, unit) for unit in stored)
         for unit in data["units"]:
-            code, name = unit["code"], unit["name"]
+            code = unit["code"]
+            name = unit["name"]
             first, called = before.setdefault(code, (cluster, name))
             if first != cluster and code not in {unit.code for unit in stored}:
                 yield cluster, KnownUnit(code, name, called, (first,))

@@ -331,9 +331,11 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
     for kind, notifier in notifiers.items():
         what, mend = (t(text) for text in NOTIFIER_NAMES[kind])
         try:
-            good, message = True, await notifier.check_connection()
+            message = await notifier.check_connection()
+            good = True
         except NotConfigured as error:
-            good, message = False, error.words
+            good = False
+            message = error.words
         except CertificateUntrusted as error:
             findings.append(_describe_certificate(what, error))
             continue
@@ -343,7 +345,8 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
             mend = t("check that it can be reached from here")
         except SQLAlchemyError as error:
             kind_of = type(error).__name__
-            good, message = False, t("the database cannot be read (%(kind)s)", kind=kind_of)
+            good = False
+            message = t("the database cannot be read (%(kind)s)", kind=kind_of)
             mend = t("mend the database first")
         findings.append(Finding(what, good, message, mend))
     return findings
@@ -351,7 +354,8 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
 
 async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> list[Finding]:
     """Have Zalo call the bot's webhook, if it has one and the day's tests are not used up."""
-    bot, outcome = notifiers.get(AddressKind.ZALO_BOT), ""
+    bot = notifiers.get(AddressKind.ZALO_BOT)
+    outcome = ""
     with suppress(ChannelError):  # the check of the bot itself reports that
         outcome = await bot.test_webhook() if isinstance(bot, ZaloBot) else ""
     mend = t(_LET_ZALO_IN)
@@ -382,7 +386,8 @@ def _examine_channel(channel: str, name: str, session: Session) -> list[Finding]
             mend = t(_LET_ZALO_IN)
         findings.append(Finding(what, good=False, said=text.receiving, mend=mend))
     elif text.receiving and not proof.receive_failure:
-        said, warning = text.receiving, text.warning
+        said = text.receiving
+        warning = text.warning
         findings.append(Finding(what, good=True, said=said, mend=warning, is_open=bool(warning)))
     if errors := list_errors(session, channel)[:ERRORS_SHOWN]:
         counts = "; ".join(f"{error} ({times}x)" for error, times, _ in errors)

@@ -224,7 +224,8 @@ def _replace_originals(journal: Journal, target: Path) -> None:
 
 def _list_files(folder: Path, parts: list[Path]) -> list[Path]:
     """List the files and links in these parts of a folder, relative to it, without lock files."""
-    files, waiting = [], list(parts)
+    files = []
+    waiting = list(parts)
     while waiting:
         path = folder / (name := waiting.pop())
         if path.is_dir() and not path.is_symlink():

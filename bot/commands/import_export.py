@@ -106,14 +106,16 @@ def cluster_import(
     on or, in next year's file, from new year on. What is not certain is asked: whether a name
     was corrected or somebody else has come, and whether a code means another cluster's unit.
     """
-    config, now = load_config_or_exit(), system_clock()
+    config = load_config_or_exit()
+    now = system_clock()
     with exit_on_error():
         from bot.commands.cluster_import import Take
         from bot.files.import_export import expand_document_paths, read_cluster
         from handlers.i18n import translator
 
         files = expand_document_paths(paths)
-        t, file_language = terminal.get_translator(), translator(config.language)
+        t = terminal.get_translator()
+        file_language = translator(config.language)
         read = list[dict[str, Any]]()
         with show_progress(t("Checking")) as told_to:
             for path in files:
@@ -157,7 +159,8 @@ def criteria_check(path: Document) -> None:
 
     Of a table of the cluster's own shape it says what is still to be settled.
     """
-    config, today = load_config_or_exit(storage_only=True), local_date(system_clock())
+    config = load_config_or_exit(storage_only=True)
+    today = local_date(system_clock())
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import read_criteria
@@ -183,13 +186,15 @@ def criteria_import(
 
     The file may be the cluster's own table in Word, Excel, PDF or text; doubts are asked.
     """
-    config, now = load_config_or_exit(), system_clock()
+    config = load_config_or_exit()
+    now = system_clock()
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import import_criteria, load_latest_criteria, read_criteria
         from handlers.i18n import translator
 
-        t, today = translator(config.language), local_date(now)
+        t = translator(config.language)
+        today = local_date(now)
         ask = _choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
             before = database.do(lambda session: load_latest_criteria(session, cluster, today.year))

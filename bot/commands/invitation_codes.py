@@ -34,7 +34,8 @@ def create_invitations(
     database: Database, config: Config, asked: InviteOptions, paths: Sequence[Path]
 ) -> list[InvitedPerson]:
     """Create the invitation codes and write them to the files. Raises LookupError, OSError."""
-    now, rng = system_clock(), SystemRandom()
+    now = system_clock()
+    rng = SystemRandom()
     whom = Whom(asked.heads, asked.joined, asked.without_code, asked.unit)
     valid_for = timedelta(days=asked.days)
 

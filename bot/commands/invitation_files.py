@@ -89,7 +89,9 @@ def load_page_url_and_bot_name(config: Config, database: Database | None = None)
 
     Zalo is asked only with a `database`, which holds an Official Account's tokens.
     """
-    t, name, zalo = get_translator(), "", ""
+    t = get_translator()
+    name = ""
+    zalo = ""
     if config.telegram_token:
         from bot.admin.connection_checks import fetch_bot_name  # loads slowly; seldom needed here
 

@@ -24,7 +24,8 @@ from models.voting.rules.motion import VotingForm
 from models.voting.tables import RESTORED, Motion, MotionState
 
 MARK_FILE = "installation"
-FILES, KEYS = "FILES_DIR", "KEYS_DIR"
+FILES = "FILES_DIR"
+KEYS = "KEYS_DIR"
 
 
 @contextmanager

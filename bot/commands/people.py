@@ -36,7 +36,8 @@ def person(
 
     Messages are named by their subject; nothing that was written or voted is shown.
     """
-    config, now = load_config_or_exit(storage_only=True), system_clock()
+    config = load_config_or_exit(storage_only=True)
+    now = system_clock()
     with exit_on_error(), open_migrated_database(config, read_only=not forget) as database:
         from bot.commands.person_data import PersonRequest
 
@@ -52,7 +53,8 @@ def person(
 @people.command()
 def status() -> None:
     """Say how it goes: clusters, who has joined, what waits, what failed, and the disk."""
-    config, now = load_config_or_exit(storage_only=True), system_clock()
+    config = load_config_or_exit(storage_only=True)
+    now = system_clock()
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
         from bot.commands.status import describe_backup, status_lines
         from bot.disk_space import measure_database_and_disk, measure_folder

@@ -27,7 +27,8 @@ class PersonRequest:
 
     def tell(self, name: str, messages: int) -> None:
         """Print the person's details and messages; if several match, omit the messages."""
-        dossiers, t = self._found(name, brief=True), get_translator()
+        dossiers = self._found(name, brief=True)
+        t = get_translator()
         for dossier in dossiers:
             for line in describe_person(
                 dossier, self.now, t, messages if len(dossiers) == 1 else 0
@@ -47,7 +48,8 @@ class PersonRequest:
             build_personal_workbook,  # loads slowly
         )
 
-        one, t = self._one(name), get_translator()
+        one = self._one(name)
+        t = get_translator()
         with path.open("xb") as file:
             path.chmod(0o600)
             file.write(build_personal_workbook(one, self.now, t))
@@ -55,7 +57,8 @@ class PersonRequest:
 
     def forget(self, name: str, *, yes: bool) -> None:
         """Print what must be retained, ask for confirmation, and delete the rest."""
-        one, t = self._one(name), get_translator()
+        one = self._one(name)
+        t = get_translator()
         print_line(Markup("{}  #{}").format(one.name, one.person_id).unescape())
         print_line(describe_retained_data(one, t).unescape())
         if not yes and not (

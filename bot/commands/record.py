@@ -43,9 +43,11 @@ def record_export(
             file.write(serialize_export(content))
         beside = path.with_name(VERIFIER)
         beside.write_bytes(read_verifier_source())
-    count, head = len(content["entries"]), content["head"][:SHORT]
+    count = len(content["entries"])
+    head = content["head"][:SHORT]
     mark = f" --checkpoint {count}:{head}" if count else ""
-    t, command = get_translator(), f"python {beside} verify {path}{mark}"
+    t = get_translator()
+    command = f"python {beside} verify {path}{mark}"
     print_line(t("%(path)s: %(count)s entries", path=path, count=count).unescape())
     print_line(t("To check it, with nothing but Python: %(command)s", command=command).unescape())
 

@@ -32,7 +32,8 @@ def relocate(
     ] = None,
 ) -> None:
     """Move .env, database, files, keys and backups to another folder. Stop the bot first."""
-    source, t = find_installation_folder().resolve(), get_translator()
+    source = find_installation_folder().resolve()
+    t = get_translator()
     if folder is not None:
         target = folder.expanduser().resolve()
     else:

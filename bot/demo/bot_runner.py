@@ -42,7 +42,10 @@ class DemoBot:
     app: App
 
     def __init__(self, database: Database, store: Store, keys: KeyStore, clock: Clock) -> None:
-        self.database, self.store, self.keys, self.clock = database, store, keys, clock
+        self.database = database
+        self.store = store
+        self.keys = keys
+        self.clock = clock
 
     async def accept(self, updates: list[Mapping[str, Any]]) -> None:
         """Store updates in the running app's inbox."""
@@ -51,7 +54,8 @@ class DemoBot:
     @asynccontextmanager
     async def running(self, url: str, ways: DemoChannels) -> AsyncIterator[App]:
         """Run the app during a block; `url` is the playground's."""
-        telegram, stop = make_bot(DEFAULT_TOKEN, url), asyncio.Event()
+        telegram = make_bot(DEFAULT_TOKEN, url)
+        stop = asyncio.Event()
         app = self.app = App(
             self.database,
             Telegram(telegram),

@@ -52,7 +52,9 @@ WAYS = {
     AddressKind.ZALO_OA: "Zalo cơ quan",
 }
 GROUP = "Nhóm Zalo"
-APP, SECRET, KEY = "413", "demo", "demo"
+APP = "413"
+SECRET = "demo"  # noqa: S105 - opens only the imitation
+KEY = "demo"
 
 
 @asynccontextmanager
@@ -61,7 +63,8 @@ async def run_pages_mail_and_zalo(
 ) -> AsyncIterator[DemoChannels]:
     """Run the pages, the mail server and the Zalo imitations for the length of a block."""
     clock = world.clock
-    post, platform = mail_server.LocalMailServer(clock), BotPlatform(clock, TOKEN)
+    post = mail_server.LocalMailServer(clock)
+    platform = BotPlatform(clock, TOKEN)
     office = AccountPlatform(clock, APP, SECRET, KEY, government=True)
     app = OaApp(APP, SECRET, KEY, office.first_refresh_token())
     transport = httpx.ASGITransport(office.app)
@@ -164,7 +167,8 @@ def begin_zalo_chats(world: World) -> None:
 def _enter_hall(persona: Persona, window: Window, clock: Clock, session: Session) -> None:
     """Open the chair's page at the chair's screen, and give her the hall's."""
     now = clock()
-    me, cluster_id = load_persona_actor(session, persona, now), persona.seat.cluster.id
+    me = load_persona_actor(session, persona, now)
+    cluster_id = persona.seat.cluster.id
     meeting = find_running_meeting(session, cluster_id, now)
     if meeting and meeting.id and access.may(me, cluster_id, access.Right.RUN):
         window.path = url_of(pack("chair.show", meeting.id))

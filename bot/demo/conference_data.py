@@ -12,7 +12,8 @@ from models.meetings.rules import Changes, MeetingField
 from models.meetings.tables import MeetingKind, Reply
 from models.shared.dates import ZONE
 
-HEAD, DEPUTY = "Quảng Ninh", "Hải Phòng"
+HEAD = "Quảng Ninh"
+DEPUTY = "Hải Phòng"
 DECLARED = {
     "Quảng Ninh": {"I.2": "58200/50000", "B.1": "1"},
     "Hải Phòng": {"I.2": "137500/120000", "I.3": "98.5", "II.2": "0"},
@@ -55,7 +56,8 @@ LATE, LATE_AT = "Ninh Bình", _on(9, 8, 21)
 """The unit that arrived after the first votes, and has not read the notice on secret ballots."""
 
 SOURCE = "Quy chế hoạt động của Cụm thi đua"
-ASKED_FROM, ASKED_UNTIL = _on(5, 9), _on(6, 16)
+ASKED_FROM = _on(5, 9)
+ASKED_UNTIL = _on(6, 16)
 ASKED_TITLE = "Lấy ý kiến về quy chế hoạt động của Cụm năm 2027"
 ASKED = "Thông qua dự thảo quy chế hoạt động và tiêu chí bình xét của Cụm năm 2027"
 AGAINST = "Bắc Ninh"

@@ -9,12 +9,15 @@ from bot.files.store import Store
 from handlers.turn import Upload
 
 _SIDES = (420, 594)
-_INK, _SEAL, _PAPER = (70, 74, 84), (190, 30, 45), (252, 251, 247)
+_INK = (70, 74, 84)
+_SEAL = (190, 30, 45)
+_PAPER = (252, 251, 247)
 
 
 def generate_scan(store: Store, name: str) -> Upload:
     """Generate and store a scanned page, as PDF or PNG by its name, which also varies its look."""
-    image, out = _page(sum(name.encode())), io.BytesIO()
+    image = _page(sum(name.encode()))
+    out = io.BytesIO()
     image.save(out, "PDF" if name.endswith(".pdf") else "PNG")
     file = inspect_upload(name, out.getvalue())
     store.put(file.content)

@@ -111,8 +111,10 @@ def prepare_demo(
 
 
 def _gather(session: Session, world: World, now: datetime, rng: Random) -> Cast:
-    t, begun = translator("vi"), now - timedelta(days=JOINED_DAYS_AGO)
-    table, shorter = read_criteria(CRITERIA_SAMPLE, t), read_criteria(CRITERIA_OF_PROVINCES, t)
+    t = translator("vi")
+    begun = now - timedelta(days=JOINED_DAYS_AGO)
+    table = read_criteria(CRITERIA_SAMPLE, t)
+    shorter = read_criteria(CRITERIA_OF_PROVINCES, t)
     for path in sorted((SAMPLES / "clusters").glob("*.yaml")):
         code = import_cluster(session, read_cluster(path, t), begun).code
         fitting = shorter if code == PROVINCES else table
@@ -125,7 +127,8 @@ def _gather(session: Session, world: World, now: datetime, rng: Random) -> Cast:
 async def _play(
     url: str, world: World, bot: DemoBot, cast: Cast, stop: asyncio.Event, out: Console
 ) -> None:
-    database, clock = bot.database, bot.clock
+    database = bot.database
+    clock = bot.clock
     async with (
         run_pages_mail_and_zalo(world, cast, database, bot.store, bot.keys, bot.accept) as ways,
         bot.running(url, ways) as app,

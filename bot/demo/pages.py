@@ -45,8 +45,12 @@ class Pages:
         keys: KeyStore,
         accept: Accept,
     ) -> None:
-        self._stack, self._world, self._database = stack, world, database
-        self._store, self._keys, self._accept = store, keys, accept
+        self._stack = stack
+        self._world = world
+        self._database = database
+        self._store = store
+        self._keys = keys
+        self._accept = accept
         self._of_telegram: dict[int, Window] = {}
         self._opening = asyncio.Lock()
         self.channel = PageChannel(database, world.clock, store.root / "page")
@@ -107,7 +111,8 @@ def sign_in_with_address(
     persona: Persona, kind: AddressKind, address: str, token: str, clock: Clock, session: Session
 ) -> None:
     """Sign in a persona's browser, set their notification address, and consent to Zalo."""
-    now, person_id = clock(), persona.seat.speaker.person_id
+    now = clock()
+    person_id = persona.seat.speaker.person_id
     devices.sign_in(session, persona.user_id, token, now)
     session.merge(NotificationAddress(person_id=person_id, kind=kind, address=address))
     if kind in ZALO_KINDS:

@@ -24,7 +24,8 @@ from models.people.tables import (
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 
-CLUSTER, BLOC = "cum-10-thanh-hoa", "khoi-so-nganh-tong-hop"
+CLUSTER = "cum-10-thanh-hoa"
+BLOC = "khoi-so-nganh-tong-hop"
 PROVINCES = "cum-9-tinh-bac-bo"
 OTHER = "cum-11"
 """A cluster whose head has yet to use an invitation code and open a period."""
@@ -79,7 +80,8 @@ class DemoSeat:
     def note(self) -> str:
         """The caption in the picker and on the phone: role, what to try first, and unit."""
         where = self.unit.short_name if self.unit else self.cluster.standing_body
-        role, cluster = self._role(), _SAID.get(self.cluster.code, "Khối")
+        role = self._role()
+        cluster = _SAID.get(self.cluster.code, "Khối")
         if not role.endswith("khối"):  # it says so already
             where = f"{where} ({cluster})"
         return " · ".join(filter(None, (role, TRY_FIRST.get(self.key), where)))

@@ -105,9 +105,11 @@ def hand_in(session: Session, month: Month, days: int, declared: Typed, proven: 
     """Fill in every unit's sheet, attach its evidence and submit it, `days` days ago."""
     for number, (unit, leader) in enumerate(month.leaders()):
         now = month.ago(days, 25 * number)
-        me, sheet_id = load_persona_actor(session, leader, now), month.sheet(session, unit)
+        me = load_persona_actor(session, leader, now)
+        sheet_id = month.sheet(session, unit)
         open_sheet = access.own_sheet(session, me, sheet_id, local_date(now))
-        view, answers = sheet_view(session, open_sheet, now), declared[unit]
+        view = sheet_view(session, open_sheet, now)
+        answers = declared[unit]
         wanted = {
             code: Wanted(parse_scripted_answer(state, answers.get(code)), "")
             for code, state in view.items.items()
@@ -121,7 +123,8 @@ def appraise_sheets(session: Session, month: Month, days: int, changed: Changed)
     """Appraise every sheet and send its unit the result, `days` days ago."""
     for number, (unit, _) in enumerate(month.leaders()):
         now = month.ago(days, 20 * number)
-        me, sheet_id = month.appraiser(session, unit, now), month.sheet(session, unit)
+        me = month.appraiser(session, unit, now)
+        sheet_id = month.sheet(session, unit)
         for code, (points, why) in changed.get(unit, {}).items():
             appraisal.change_item(session, me, sheet_id, code, points, why, None, now)
         appraisal.agree_rest(session, me, sheet_id, "", now)

@@ -26,7 +26,8 @@ async def run_playground(port: int, out: Console) -> None:
 
 async def run_demo(port: int, keep: Path | None, out: Console) -> None:
     """Run the tour, then also the free exploration, in one process, until interrupted."""
-    clock, stop = MovableClock(), listen_for_stop()
+    clock = MovableClock()
+    stop = listen_for_stop()
     world = World(clock)
     world.preparing = "Đang chuẩn bị ba cụm: chấm điểm, thẩm định, bỏ phiếu…"
     entrance = Entrance(world)

@@ -166,7 +166,8 @@ def _check_directory(package: zipfile.ZipFile, size: int) -> None:
 
 def _check_parts(package: zipfile.ZipFile) -> bytes:
     """Unpack every part to check its real size; return the package's content types."""
-    types, left = b"", UNPACKED_LIMIT
+    types = b""
+    left = UNPACKED_LIMIT
     for entry in package.infolist():
         with package.open(entry) as part:
             first = part.read(CHUNK)

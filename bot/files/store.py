@@ -24,7 +24,8 @@ class Store:
 
     def __init__(self, root: Path, most: float = 0) -> None:
         """Limit the total size to `most` bytes; 0 means no limit."""
-        self.root, self._most = root, most
+        self.root = root
+        self._most = most
         self._taken: int | None = None
 
     def put(self, content: bytes) -> str:

@@ -53,7 +53,8 @@ class Document:
 
     def line(self, path: Place) -> int:
         """Return the line, from 1, of the value at `path`, or of its nearest ancestor."""
-        line, node = self._first_line, self._root
+        line = self._first_line
+        node = self._root
         for step in path:
             node, line = _step(node, step, line)
         return line

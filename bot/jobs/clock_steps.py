@@ -26,8 +26,10 @@ class ClockRepair:
     """Runs after each step, and at the start, since a clock is often corrected while booting."""
 
     def __init__(self, database: Database, clock: Clock) -> None:
-        self._database, self._clock = database, clock
-        self._requested, self._done = 1, 0
+        self._database = database
+        self._clock = clock
+        self._requested = 1
+        self._done = 0
 
     def request(self) -> None:
         """Have the next run repair the waiting times."""

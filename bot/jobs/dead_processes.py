@@ -54,7 +54,8 @@ class ProcessLiveness:
     """Shows other processes on the same database that this one is alive."""
 
     def __init__(self, engine: Engine, holder: str) -> None:
-        self._engine, self._holder = engine, holder
+        self._engine = engine
+        self._holder = holder
         self._connection: psycopg.Connection[Any] | None = None
         if engine.dialect.name != "sqlite":  # which takes no lock; a listener slows each statement
             event.listen(engine, "engine_disposed", self._close_connection)

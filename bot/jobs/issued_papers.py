@@ -38,7 +38,9 @@ class PaperKeeper:
     """Stores issued papers. Among several processes, the first edition or file to commit wins."""
 
     def __init__(self, database: Database, store: Store, clock: Clock) -> None:
-        self._database, self._store, self._clock = database, store, clock
+        self._database = database
+        self._store = store
+        self._clock = clock
         self._looked_at = clock()
         self._backlog: list[Unstored] = []
         self._retry_at: dict[int, datetime] = {}
@@ -63,7 +65,8 @@ class PaperKeeper:
 
     async def issue_missing(self) -> None:
         """Store the backlog, to which each new day adds the agreements past their deadline."""
-        now, since = self._clock(), self._looked_at
+        now = self._clock()
+        since = self._looked_at
         if local_date(since) != local_date(now):
             self._backlog += await self._database.run(partial(list_expired, since=since, until=now))
             self._looked_at = now

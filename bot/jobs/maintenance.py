@@ -54,9 +54,12 @@ class Upkeep:
         card_sender: CardSender,
         lanes: Lanes,
     ) -> None:
-        self._database, self._clock = database, clock
-        self._holder, self._dispatcher = holder, dispatcher
-        self._card_sender, self._lanes = card_sender, lanes
+        self._database = database
+        self._clock = clock
+        self._holder = holder
+        self._dispatcher = dispatcher
+        self._card_sender = card_sender
+        self._lanes = lanes
         self._liveness = ProcessLiveness(database.engine, holder)
         self.presence = Presence(database, clock, machine)
         self._day: date | None = None
@@ -154,7 +157,8 @@ class Upkeep:
             return
         self._day = local_date(now)
         await self._record_bot_account()
-        is_forced, self._is_forced = self._is_forced, False
+        is_forced = self._is_forced
+        self._is_forced = False
         self._start_redrawing(self._redraw_for_new_day(skips_todays=not is_forced))
 
     async def _align_sheets(self, now: datetime) -> None:
@@ -179,7 +183,8 @@ class Upkeep:
 
     def force_daily_redraw(self) -> None:
         """Have the cards redrawn as on a new day, as after the demo's clock was moved."""
-        self._day, self._is_forced = None, True
+        self._day = None
+        self._is_forced = True
 
     def _start_redrawing(self, work: Coroutine[None, None, None]) -> None:
         task = asyncio.create_task(work)
@@ -264,7 +269,8 @@ def _select_active_chats(since: datetime) -> SelectOfScalar[int]:
 
 def _list_aging_chats(session: Session, now: datetime) -> list[int]:
     """List the chats whose card may look different today."""
-    day, holds = local_date(now), col(Card.holds_until)
+    day = local_date(now)
+    holds = col(Card.holds_until)
     # A date beyond what is ever looked ahead was set before the clock stepped back.
     due = or_(holds.is_(None), holds <= day, holds > day + AHEAD)
     return list(session.exec(_select_active_chats(now - EACH_DAY).where(due)).all())

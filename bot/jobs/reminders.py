@@ -35,8 +35,10 @@ class ReminderJobs:
     """Queues and edits reminders. Safe in several processes: work is claimed in the database."""
 
     def __init__(self, database: Database, channel: Channel, clock: Clock, rng: Random) -> None:
-        self._database, self._channel = database, channel
-        self._clock, self._rng = clock, rng
+        self._database = database
+        self._channel = channel
+        self._clock = clock
+        self._rng = rng
         self._not_before = 0.0
         self._retry_at: dict[int, datetime] = {}
 

@@ -37,8 +37,13 @@ class SilenceAlarm:
         operator: str,
         t: Translator,
     ) -> None:
-        self._database, self._clock, self._holder = database, clock, holder
-        self._channels, self._mail, self._operator, self._t = channels, mail, operator, t
+        self._database = database
+        self._clock = clock
+        self._holder = holder
+        self._channels = channels
+        self._mail = mail
+        self._operator = operator
+        self._t = t
 
     async def warn(self) -> None:
         """Tell of every silent channel, again if the mail fails, and of the last hour's limits."""

@@ -40,16 +40,22 @@ class WebhookWatch:
     """Switches between a webhook and polling. Only `run` waits; `look` goes by the clock."""
 
     def __init__(self, name: str, source: WebhookSource, clock: Clock, report: Report) -> None:
-        self._name, self._source, self._clock, self._report = name, source, clock, report
+        self._name = name
+        self._source = source
+        self._clock = clock
+        self._report = report
         self._is_registered = False
-        self._failures, self._fault = 0, ""
-        self._switched_at, self._retry_after = clock(), timedelta()
+        self._failures = 0
+        self._fault = ""
+        self._switched_at = clock()
+        self._retry_after = timedelta()
         self._polling: asyncio.Task[None] | None = None
         self._stop_polling = asyncio.Event()
 
     async def run(self, stop: asyncio.Event, seconds: float) -> None:
         """Look every so many seconds, until told to stop or cancelled."""
-        self._is_registered, self._polling = False, None  # another process may have had its turn
+        self._is_registered = False  # another process may have had its turn
+        self._polling = None
         try:
             while not stop.is_set():
                 try:
@@ -74,7 +80,8 @@ class WebhookWatch:
             self._judge(await self._source.check())
         if not self._is_registered:
             fault = await self._source.register()
-            self._is_registered, self._switched_at = True, self._clock()
+            self._is_registered = True
+            self._switched_at = self._clock()
             self._judge(fault)
         if self._polling is None:
             await self._report(Receiving.WEBHOOK, "")
@@ -86,13 +93,15 @@ class WebhookWatch:
         if self._polling is not None:
             self._stop_polling.set()
             await asyncio.wait([self._polling])
-            ended, self._polling = self._polling, None
+            ended = self._polling
+            self._polling = None
             ended.result()
 
     def _judge(self, fault: str | None) -> None:
         if fault is None:
             return
-        self._failures, self._fault = self._failures + 1 if fault else 0, fault
+        self._failures = self._failures + 1 if fault else 0
+        self._fault = fault
         if self._failures >= FAILURES:
             self._begin_polling()
         elif fault:
@@ -103,7 +112,8 @@ class WebhookWatch:
         if now - self._switched_at >= STEADY_AFTER:
             self._retry_after = timedelta()
         self._retry_after = min(max(self._retry_after * 2, FIRST_RETRY), LONGEST_RETRY)
-        self._switched_at, self._stop_polling = now, asyncio.Event()
+        self._switched_at = now
+        self._stop_polling = asyncio.Event()
         self._polling = asyncio.create_task(self._source.poll(self._stop_polling))
         LOG.warning(
             "%s's webhook keeps failing (%s): polling, and trying it again in %d minutes",

@@ -46,7 +46,9 @@ class CallLog:
     def drain(self) -> "CallLog":
         """Return all that was noted, and forget it."""
         noted = replace(self)
-        self.errors, self.failures, self.times = Counter(), {}, {}
+        self.errors = Counter()
+        self.failures = {}
+        self.times = {}
         return noted
 
 
@@ -56,7 +58,8 @@ class TrafficLog:
     def __init__(
         self, database: Database, clock: Clock, notifiers: Mapping[AddressKind, Notifier]
     ) -> None:
-        self._database, self._clock = database, clock
+        self._database = database
+        self._clock = clock
         self.calls = {"telegram": CallLog()}
         for kind, notifier in notifiers.items():
             if isinstance(calls := getattr(notifier, "calls", None), CallLog):

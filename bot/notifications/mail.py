@@ -249,7 +249,8 @@ def _name_codes(code: int, words: bytes | str) -> str:
 
 
 def _is_unknown_recipient(code: int, words: bytes) -> bool:
-    reply, status = _read(words), _find_status(words)
+    reply = _read(words)
+    status = _find_status(words)
     if code in LATER or "sender" in reply:
         return False
     if status in ("", "5.0.0"):

@@ -102,10 +102,8 @@ class WebPusher:
         )
         sealed = sealer.get(json.dumps(dict(message.payload), ensure_ascii=False), target)
         headers = {name: str(value) for name, value in sealed.headers.items()}
-        service, now = (
-            (urlsplit(message.endpoint).hostname, key.public_pem),
-            system_clock().timestamp(),
-        )
+        service = (urlsplit(message.endpoint).hostname, key.public_pem)
+        now = system_clock().timestamp()
         signed_at, token = self._tokens.get(service, (0.0, ""))
         if signed_at <= now < signed_at + TOKEN_SECONDS:
             headers["authorization"] = token

@@ -66,8 +66,10 @@ def suspend_subscriptions(session: Session) -> None:
 
 def claim_due_pushes(blank: Turn) -> list[OutgoingPush]:
     """Hold and render the messages that are due, and expire receipts that have not come."""
-    session, now = blank.session, blank.now
-    due_at, confirm_by = col(PushSubscription.due_at), col(PushSubscription.confirm_by)
+    session = blank.session
+    now = blank.now
+    due_at = col(PushSubscription.due_at)
+    confirm_by = col(PushSubscription.confirm_by)
     rows = session.exec(
         select(PushSubscription, Account.person_id)
         .join(Device)
@@ -82,9 +84,11 @@ def claim_due_pushes(blank: Turn) -> list[OutgoingPush]:
 
 def _prepare_push(blank: Turn, row: PushSubscription, person_id: int) -> Iterator[OutgoingPush]:
     turn = make_reader_turn(blank, person_id)
-    session, now = turn.session, turn.now
+    session = turn.session
+    now = turn.now
     if row.confirm_by is not None and row.confirm_by <= now:
-        row.confirmed, row.confirm_by = False, None
+        row.confirmed = False
+        row.confirm_by = None
         _report_unreached(session, person_id, now)
     if row.due_at is None or now < row.due_at <= now + FURTHEST:
         return
@@ -94,14 +98,17 @@ def _prepare_push(blank: Turn, row: PushSubscription, person_id: int) -> Iterato
         render_alert(turn, letters) if row.letters else notifications_view.render_trial_push(turn.t)
     )
     if alert is None or (row.attempts and row.since <= now - GIVE_UP_AFTER):
-        row.letters, row.due_at, row.attempts = [], None, 0
+        row.letters = []
+        row.due_at = None
+        row.attempts = 0
         return
     later = find_quiet_hours_end(session, person_id, now)
     if letters and later > now and all(waits_for_daytime(letter, now) for letter in letters):
         row.due_at = later
         return
     # Set before sending: the browser's report may overtake the push service's answer.
-    row.due_at, row.confirm_by = now + HOLD, row.confirm_by or now + CONFIRM_WITHIN
+    row.due_at = now + HOLD
+    row.confirm_by = row.confirm_by or now + CONFIRM_WITHIN
     payload = {
         "title": alert.cluster or turn.t("Emulation cluster").striptags(),
         "body": write_push_body(alert),
@@ -138,7 +145,9 @@ def record_sent(session: Session, claimed: OutgoingPush, now: datetime) -> None:
     if row := _lock_subscription(session, claimed):
         row.letters = [letter_id for letter_id in row.letters if letter_id not in claimed.letters]
         row.due_at = now + GATHERED if row.letters else None
-        row.attempts, row.fault, row.fault_at = 0, "", None
+        row.attempts = 0
+        row.fault = ""
+        row.fault_at = None
         record_traffic(session, "push", "sent_at", now)
 
 
@@ -162,4 +171,6 @@ def record_failure(
             invalidate_address_screens(session, claimed.person_id, now)
         row.attempts += 1
         row.due_at = now + max(wait, min(FIRST_PAUSE * (1 << min(row.attempts, 8)), LONGEST_PAUSE))
-        row.confirmed, row.fault, row.fault_at = False, fault[:FAULT_LENGTH], now
+        row.confirmed = False
+        row.fault = fault[:FAULT_LENGTH]
+        row.fault_at = now

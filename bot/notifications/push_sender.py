@@ -31,8 +31,11 @@ class PushSender:
     def __init__(
         self, database: Database, pusher: Pusher | None, clock: Clock, rng: Random, address: str
     ) -> None:
-        self._database, self._pusher, self._clock = database, pusher, clock
-        self._rng, self._address = rng, address
+        self._database = database
+        self._pusher = pusher
+        self._clock = clock
+        self._rng = rng
+        self._address = address
         self._key: VapidKey | None = None
 
     async def load_key(self) -> None:

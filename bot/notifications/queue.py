@@ -129,13 +129,12 @@ class NotificationQueue:
             code = create_sign_in_code(blank.session, number, blank.now, self.rng, MAIL_CODE_LASTS)
             words = logins_view.write_recovery_mail(code, self.page, turn.t)
         elif address_row.asked:
-            address, code = address_row.asked, new_mail_code(address_row, blank.now, self.rng)
+            address = address_row.asked
+            code = new_mail_code(address_row, blank.now, self.rng)
             words = notifications_view.write_code_mail(code, turn.t)
         else:
-            address, words = (
-                address_row.address,
-                notifications_view.write_trial_message(self.page, turn.t),
-            )
+            address = address_row.address
+            words = notifications_view.write_trial_message(self.page, turn.t)
         address_row.due_at = blank.now + HOLD
         key = f"bell-{address_row.person_id}-{blank.now:%Y%m%d%H%M%S%f}"
         return OutgoingNotification(
@@ -145,7 +144,8 @@ class NotificationQueue:
     def _prepare_alert(
         self, blank: Turn, pending: PendingNotification
     ) -> Iterator[OutgoingNotification]:
-        now, session = blank.now, blank.session
+        now = blank.now
+        session = blank.session
         letters = load_letters(session, pending.letters)
         turn = make_reader_turn(blank, pending.person_id)
         alert = render_alert(turn, letters)
@@ -270,12 +270,15 @@ def record_delivery(session: Session, outgoing: OutgoingNotification, now: datet
     if isinstance(row, PendingNotification):
         finish_notification(row, outgoing.letters, now)
     elif outgoing.content.address == (address_row.asked or address_row.address):
-        address_row.due_at, address_row.attempts, address_row.wants_in = None, 0, False
+        address_row.due_at = None
+        address_row.attempts = 0
+        address_row.wants_in = False
         invalidate_screens(session, addresses_topic(address_row.person_id))
     if outgoing.content.address == address_row.address:
         record_address_delivery(session, address_row, now)
     elif not address_row.address:
-        address_row.fault, address_row.fault_at = "", None
+        address_row.fault = ""
+        address_row.fault_at = None
     session.flush()  # the channel's shared row is locked last
     record_traffic(session, outgoing.kind.value, "sent_at", now)
 
@@ -314,7 +317,8 @@ def record_no_answer(session: Session, outgoing: OutgoingNotification, now: date
         if row.attempts > TRIES:  # the person sees that no code came, and asks again
             cancel_undelivered_code(session, row)
     elif row.attempts % TRIES == 0:
-        row.passed, row.due_at = [*row.passed, outgoing.kind.value], now
+        row.passed = [*row.passed, outgoing.kind.value]
+        row.due_at = now
 
 
 def record_unreachable(

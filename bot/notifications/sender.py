@@ -66,8 +66,10 @@ class NotificationSender:
         address: str,
         get_bot_name: Callable[[], str] = str,
     ) -> None:
-        self._database, self._notifiers = database, notifiers
-        self._clock, self._holder = clock, holder
+        self._database = database
+        self._notifiers = notifiers
+        self._clock = clock
+        self._holder = holder
         self._queue = NotificationQueue(rng, address, notifiers.keys(), get_bot_name)
         self._running = asyncio.Lock()
         self._stopping = False
@@ -148,9 +150,11 @@ class NotificationSender:
 
     async def _try_delivery(self, outgoing: OutgoingNotification) -> partial[None]:
         """Send once, and return the database work that records the outcome."""
-        kind, now = outgoing.kind, self._clock()
+        kind = outgoing.kind
+        now = self._clock()
         silenced = partial(record_unreachable, outgoing=outgoing, now=now)
-        fault, later = NO_ANSWER, None
+        fault = NO_ANSWER
+        later = None
         try:
             await self._notifiers[kind].notify(outgoing.content)
         except NothingToSend:

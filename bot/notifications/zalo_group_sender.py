@@ -78,8 +78,11 @@ class GroupSender:
         rng: Random,
         page: str,
     ) -> None:
-        self._database, self._notifiers = database, notifiers
-        self._clock, self._rng, self._page = clock, rng, page
+        self._database = database
+        self._notifiers = notifiers
+        self._clock = clock
+        self._rng = rng
+        self._page = page
 
     async def send_due(self) -> int:
         """Send every group its due posts, and return how many messages were tried."""
@@ -155,7 +158,8 @@ def _select_posts(
         .where((col(GroupPost.not_before) <= now) | (col(GroupPost.due_at) <= now))
         .order_by(col(GroupPost.id))
     ).all()
-    is_open, morning = group.address is not None and cluster.archived_at is None, find_daytime(now)
+    is_open = group.address is not None and cluster.archived_at is None
+    morning = find_daytime(now)
     muted = read_topics(group.muted)
     ready = []
     for post in waiting:
@@ -180,7 +184,8 @@ def _fill_message(
     written = [section for section in written if section.text]
     batch = _choose_batch(written, now)
     room = VOTE_POST_LENGTH if batch in (Batch.VOTES, Batch.RESULTS) else LONGEST
-    texts, taken = list[str](), list[GroupPost]()
+    texts = list[str]()
+    taken = list[GroupPost]()
     for section in (section for section in written if section.batch is batch):
         fits = not texts or measure_markup("\n\n".join([*texts, section.text])) <= room
         for post in section.posts:

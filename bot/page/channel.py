@@ -36,7 +36,8 @@ class Shelf:
     """Temporary storage for uploads or downloads, under keys that cannot be guessed."""
 
     def __init__(self, folder: Path, lasts: timedelta) -> None:
-        self._folder, self._lasts = folder, lasts
+        self._folder = folder
+        self._lasts = lasts
 
     def put(self, content: bytes, now: datetime) -> str:
         """Store a file and return its key. Expired files are deleted first."""
@@ -52,7 +53,8 @@ class Shelf:
 
     def get(self, key: str, now: datetime, within: timedelta | None = None) -> bytes | None:
         """Return a file's content; None if it is unknown, expired, or older than `within`."""
-        path, oldest = self._folder / key, now - (within or self._lasts)
+        path = self._folder / key
+        oldest = now - (within or self._lasts)
         try:
             if not _KEY.fullmatch(key) or path.stat().st_mtime < oldest.timestamp():
                 return None
@@ -69,7 +71,8 @@ class PageChannel(TextOnlyChannel):
     dispatcher: Dispatcher
 
     def __init__(self, database: Database, clock: Clock, folder: Path) -> None:
-        self._database, self._clock = database, clock
+        self._database = database
+        self._clock = clock
         self.out = Shelf(folder / "out", FILE_LASTS)
         self.came = Shelf(folder / "in", CAME_LASTS)
         self.changes = Changes(database, clock)

@@ -34,7 +34,8 @@ _BY_SUFFIX = {
 
 async def serve_download(request: Request, shelf: Shelf, visits: Visits, clock: Clock) -> Response:
     """Answer with the file that has this unguessable key."""
-    key, name = request.path_params["key"], request.path_params["name"]
+    key = request.path_params["key"]
+    name = request.path_params["name"]
     within = None if await visits.who(request) else WITHOUT_COOKIE
     content = await asyncio.to_thread(shelf.get, key, clock(), within)
     if content is None:

@@ -55,9 +55,14 @@ class Talk:
     def __init__(
         self, database: Database, page: PageChannel, accept: Accept, clock: Clock, door: Door
     ) -> None:
-        self._database, self._page, self._accept, self._clock = database, page, accept, clock
-        self._visits, self._reader = Visits(database, clock), PageReader(database, page, clock)
-        self._door, self._follower = door, TabFollower(database, page, clock)
+        self._database = database
+        self._page = page
+        self._accept = accept
+        self._clock = clock
+        self._visits = Visits(database, clock)
+        self._reader = PageReader(database, page, clock)
+        self._door = door
+        self._follower = TabFollower(database, page, clock)
 
     async def show(self, request: Request) -> Response:
         """Answer with the screen at this address."""
@@ -83,13 +88,15 @@ class Talk:
 
     async def _refuse_input(self, request: Request, posted: Posted) -> Response | None:
         """Answer input that must not reach the inbox: none, too much, or any on a secret ballot."""
-        seen, excess = posted.seen, posted.find_excess()
+        seen = posted.seen
+        excess = posted.find_excess()
         may_be_ballot = not posted.text.startswith("/") and (not seen or seen.startswith("ballot."))
         secret = may_be_ballot and await self._read(request, lambda x: x.is_secret_ballot(seen))
         if not secret and not excess and (posted.text or posted.filled or posted.files):
             return None
         shown = await self._read(request, lambda screens: screens.resume(seen))
-        view, t = replace(shown.view, loud=True), shown.t
+        view = replace(shown.view, loud=True)
+        t = shown.t
         if secret:
             view = replace(view, toast=t("On a secret ballot, use the buttons.").striptags())
         elif excess:
@@ -109,7 +116,8 @@ class Talk:
         ids = [update["update_id"] for update in updates]
 
         def read(turn: Turn) -> tuple[Replies, TabDelivery | str]:
-            replies, screens = _list_replies_from(turn, ids), self._make_screens(turn, key)
+            replies = _list_replies_from(turn, ids)
+            screens = self._make_screens(turn, key)
             route = replies[0].route if replies else screens.latest_route
             joins = posted.marks.get("to", "").startswith("join.accept:")
             if joins and turn.person and (wanted := self._visits.get_postponed(request)):
@@ -174,13 +182,15 @@ class Talk:
             shown = await self._read(request, partial(Screens.refresh, seen=seen))
             if shown.view.follow or not shown.version.looks_like(seen):
                 return shown
-            seen, topics = shown.version, shown.topics
+            seen = shown.version
+            topics = shown.topics
         return None
 
     async def _wait(
         self, request: Request, topics: Collection[str], seen: TabVersion, seconds: float
     ) -> Counter[str] | None:
-        changes, token = self._page.changes, self._visits.token(request)
+        changes = self._page.changes
+        token = self._visits.token(request)
         with suppress(TimeoutError):
             async with asyncio.timeout(seconds):
                 return await changes.wait_for_counts(topics, seen.changes, request, token)

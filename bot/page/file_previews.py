@@ -32,8 +32,10 @@ class Previews:
     """`/xem/<hash>`, with `co=nho` for a thumbnail and `trang=2` for a later page."""
 
     def __init__(self, reader: PageReader, store: Store) -> None:
-        self._reader, self._store = reader, store
-        self._workers, self._slots = Workers(), asyncio.Semaphore(AT_ONCE)
+        self._reader = reader
+        self._store = store
+        self._workers = Workers()
+        self._slots = asyncio.Semaphore(AT_ONCE)
 
     def routes(self) -> list[Route]:
         """Return the route of the pictures."""
@@ -41,7 +43,8 @@ class Previews:
 
     async def show(self, request: Request) -> Response:
         """Send a picture. A file that is closed to the reader looks like one that is not there."""
-        sha256, page = request.path_params["sha256"], request.query_params.get("trang", "1")
+        sha256 = request.path_params["sha256"]
+        page = request.query_params.get("trang", "1")
         side = SMALL_SIDE if request.query_params.get("co") == "nho" else LARGE_SIDE
         if not re.fullmatch("[0-9a-f]{64}", sha256) or not re.fullmatch("[1-9][0-9]{0,3}", page):
             raise HTTPException(404)

@@ -152,7 +152,8 @@ def to_updates(
 def _split(posted: Posted, keys: Sequence[str], digests: Sequence[str]) -> list[dict[str, Any]]:
     """Return a message for the fields and one for each file; the text goes with the first file."""
     parts: list[dict[str, Any]] = [{"filled": posted.filled}] if posted.filled else []
-    text, album = posted.text, keys[0] if keys[1:] else ""
+    text = posted.text
+    album = keys[0] if keys[1:] else ""
     for (name, content), key, digest in zip(posted.files, keys, digests, strict=True):
         ids = {"file_id": key, "file_unique_id": digest}
         document = ids | {"file_name": name, "file_size": len(content)}

@@ -41,8 +41,11 @@ class Hall:
         clock: Clock,
         sleep: Callable[[float], Awaitable[None]],
     ) -> None:
-        self._database, self._changes, self._clock = database, changes, clock
-        self._visits, self._tries = Visits(database, clock), WrongTries(database, clock, sleep)
+        self._database = database
+        self._changes = changes
+        self._clock = clock
+        self._visits = Visits(database, clock)
+        self._tries = WrongTries(database, clock, sleep)
 
     def routes(self) -> list[Route]:
         """Return the routes of the hall screen."""
@@ -78,8 +81,10 @@ class Hall:
 
     async def news(self, request: Request) -> Response:
         """Answer with the screen's content once it may have changed, or at the next heartbeat."""
-        code, seen = self._visits.get_hall_code(request), request.query_params.get("seen", "")
-        now, headers = asyncio.get_running_loop().time, {}
+        code = self._visits.get_hall_code(request)
+        seen = request.query_params.get("seen", "")
+        now = asyncio.get_running_loop().time
+        headers = {}
         topics = await self._database.run(partial(self._find_topics, code=code))
         if topics and seen.isdecimal() and len(seen) < _TYPED_AT_MOST:
             until = now() + HEARTBEAT_SECONDS

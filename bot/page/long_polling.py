@@ -81,10 +81,12 @@ class Changes:
     """
 
     def __init__(self, database: Database, clock: Clock = system_clock) -> None:
-        self._database, self._clock = database, clock
+        self._database = database
+        self._clock = clock
         self._waiters: OrderedDict[_Waiter, None] = OrderedDict()
         """In the order of the sweep."""
-        self._by_topic, self._by_browser = _Index(), _Index()
+        self._by_topic = _Index()
+        self._by_browser = _Index()
         self._due: dict[_Waiter, None] = {}
         """Those whose topics the next look counts."""
         self._hinted = asyncio.Event()
@@ -161,7 +163,8 @@ class Changes:
             if now() >= next_sweep:
                 next_sweep = now() + SWEEP_SECONDS
                 self._sweep()
-            due, self._due = list(self._due), {}
+            due = list(self._due)
+            self._due = {}
             for start in range(0, len(due), COUNTED_AT_ONCE):
                 await self._look(due[start : start + COUNTED_AT_ONCE])
             await asyncio.sleep(REST_SECONDS)

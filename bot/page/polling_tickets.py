@@ -40,7 +40,8 @@ class Tickets:
     """Issues and redeems tickets. Processes that share the key's file accept each other's."""
 
     def __init__(self, key_file: Path, clock: Clock) -> None:
-        self._key_file, self._clock = key_file, clock
+        self._key_file = key_file
+        self._clock = clock
 
     def issue(self, watch: Watch, subject: Sequence[str]) -> str:
         """Return a ticket for a subject: the browser's token, and what names its screen."""

@@ -51,7 +51,9 @@ class PageReader:
     """Runs work for a signed-in browser in a `Turn` that no update has caused."""
 
     def __init__(self, database: Database, page: PageChannel, clock: Clock) -> None:
-        self._database, self._page, self._clock = database, page, clock
+        self._database = database
+        self._page = page
+        self._clock = clock
         self._visits = Visits(database, clock)
 
     def identify(self, session: Session, request: Request) -> int:
@@ -65,7 +67,8 @@ class PageReader:
         self, session: Session, request: Request, chat: int = 0, now: datetime | None = None
     ) -> Turn:
         """Return the turn of the browser's person; `chat` is given if it is identified already."""
-        who, device = chat or self.identify(session, request), self._visits.device(request)
+        who = chat or self.identify(session, request)
+        device = self._visits.device(request)
         event = Event("tap", who, private=True, user_id=who, device=device)
         return self._page.dispatcher.make_read_only_turn(session, event, now or self._clock())
 

@@ -39,7 +39,8 @@ class Guarded:
         self, app: ASGIApp, address: str, frame: str = "", plain_http: bool = False
     ) -> None:
         self._plain_http = plain_http
-        self._app, self._address = app, urlsplit(address).netloc
+        self._app = app
+        self._address = urlsplit(address).netloc
         self._headers = dict(HEADERS)
         if frame:
             del self._headers["X-Frame-Options"]
@@ -52,7 +53,8 @@ class Guarded:
             await self._app(scope, receive, send)
             return
         scope[PLAIN_HTTP] = self._plain_http
-        request, started = Request(scope), False
+        request = Request(scope)
+        started = False
 
         async def answer(message: Message) -> None:
             nonlocal started

@@ -55,9 +55,15 @@ class Site:
         plain_http: bool = False,
         more_routes: Sequence[Route] = (),
     ) -> None:
-        self._plain_http, self._more_routes = plain_http, more_routes
-        self._database, self._page, self._store, self._frame = database, page, store, frame
-        self._keys, self._clock, self._address = keys, clock, address
+        self._plain_http = plain_http
+        self._more_routes = more_routes
+        self._database = database
+        self._page = page
+        self._store = store
+        self._frame = frame
+        self._keys = keys
+        self._clock = clock
+        self._address = address
         self._visits = Visits(database, clock)
         self._door = Door(database, clock, sleep, self._said, self._pressed, mails=mails)
         self._reader = PageReader(database, page, clock)

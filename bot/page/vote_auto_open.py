@@ -53,8 +53,11 @@ class TabFollower:
     """
 
     def __init__(self, database: Database, page: PageChannel, clock: Clock) -> None:
-        self._database, self._page, self._clock = database, page, clock
-        self._visits, self._reader = Visits(database, clock), PageReader(database, page, clock)
+        self._database = database
+        self._page = page
+        self._clock = clock
+        self._visits = Visits(database, clock)
+        self._reader = PageReader(database, page, clock)
         self._gathering: tuple[list[_Tab], asyncio.Task[list[NewVote]]] | None = None
 
     async def find_new_vote(self, request: Request, seen: TabVersion) -> NewVote:

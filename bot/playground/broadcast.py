@@ -17,7 +17,8 @@ class Signal:
 
     def wake_all(self) -> None:
         """Wake all waiters."""
-        waiting, self._waiting = self._waiting, set()
+        waiting = self._waiting
+        self._waiting = set()
         for future in waiting:
             if not future.done():
                 future.set_result(None)

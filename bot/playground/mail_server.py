@@ -35,8 +35,11 @@ class LocalMailServer:
     """Accepts mail for any recipient. If `user` is set, clients must log in."""
 
     def __init__(self, clock: Clock, user: str = "", password: str = "") -> None:
-        self._clock, self._user, self._password = clock, user, password
-        self.arrivals, self.came = Arrivals(), asyncio.Event()
+        self._clock = clock
+        self._user = user
+        self._password = password
+        self.arrivals = Arrivals()
+        self.came = asyncio.Event()
         self.refusals: dict[str, str] = {}
         """The SMTP reply for each refused address: `a@b.vn` -> `550 5.1.1 no such mailbox`."""
         self.cuts = 0
@@ -82,7 +85,8 @@ class LocalMailServer:
         """Deliver a message to the recipients. Raises _CutError if a cut is pending."""
         message = message_from_bytes(content, EmailMessage, policy=default)
         text = (message.get_body(("plain",)) or message).get_content().replace("\r\n", "\n").strip()
-        subject, key = str(message["Subject"]), str(message["Message-ID"])
+        subject = str(message["Subject"])
+        key = str(message["Message-ID"])
         self.arrivals += [
             ArrivedMessage(
                 "mail",
@@ -107,7 +111,9 @@ class _Talk:
     def __init__(
         self, server: LocalMailServer, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
-        self._server, self._reader, self._writer = server, reader, writer
+        self._server = server
+        self._reader = reader
+        self._writer = writer
         self._known = not server.asks_who
         self._recipients: list[str] = []
 

@@ -27,7 +27,8 @@ def extend_dispatcher(cls: Any) -> None:
     def renew_delivery(self: Any, session: object, delivery: object, now: object) -> Any:
         return self.redrawer.renew_delivery(session, delivery, now)
 
-    cls.redraw_card, cls.renew_delivery = redraw_card, renew_delivery
+    cls.redraw_card = redraw_card
+    cls.renew_delivery = renew_delivery
 
 
 def extend_view(cls: Any) -> None:
@@ -37,7 +38,8 @@ def extend_view(cls: Any) -> None:
     @wraps(initialize)
     def call(self: object, *args: Any, **kwargs: Any) -> None:
         if (rest := args[_FOLDED_BUBBLES:]) and _begins_with_folded_bubbles(rest, kwargs):
-            args, kwargs["folded_bubbles"] = args[:_FOLDED_BUBBLES] + rest[1:], rest[0]
+            args = args[:_FOLDED_BUBBLES] + rest[1:]
+            kwargs["folded_bubbles"] = rest[0]
         initialize(self, *args, **kwargs)
 
     cls.__init__ = call

@@ -116,7 +116,8 @@ class CardSender:
 
     def _skip_if_unchanged(self, delivery: CardDelivery) -> CardResult | None:
         """Report success without sending if the same content was just shown, as on a double tap."""
-        last, known = self._recent.get(delivery.chat_id), self._get_current_message(delivery)
+        last = self._recent.get(delivery.chat_id)
+        known = self._get_current_message(delivery)
         if (
             last is None
             or last.content_hash != _hash_content(delivery)

@@ -23,7 +23,10 @@ class ChannelRouter:
         zalo: Channel | None = None,
         on_telegram_send: Callable[[], None] = lambda: None,
     ) -> None:
-        self.telegram, self.page, self.zalo, self._keys = telegram, page, zalo, keys
+        self.telegram = telegram
+        self.page = page
+        self.zalo = zalo
+        self._keys = keys
         self._on_telegram_send = on_telegram_send
 
     def _find_channel(self, chat: int) -> Channel:

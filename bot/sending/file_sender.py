@@ -55,8 +55,11 @@ class FileSender:
         store_paper: Callable[[int], Awaitable[str]],
         sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
     ) -> None:
-        self._channel, self._store, self.sleep = channel, store, sleep
-        self._on_gone, self._on_migrated = on_gone, on_migrated
+        self._channel = channel
+        self._store = store
+        self.sleep = sleep
+        self._on_gone = on_gone
+        self._on_migrated = on_migrated
         self._store_paper = store_paper
         self._slots = asyncio.Semaphore(AT_ONCE)
         # One send at a time for each chat, so that repeated presses do not occupy every slot.
@@ -124,7 +127,8 @@ class FileSender:
 
     def _pack_archives(self, file: File) -> list[RenderedFile]:
         """Pack the parts into a ZIP, or into several if one would be too large to send."""
-        packed, left = list[list[tuple[str, bytes]]](), 0
+        packed = list[list[tuple[str, bytes]]]()
+        left = 0
         for part in file.parts:
             content = load_content(part, self._store)
             if not packed or len(content) > left:
@@ -165,6 +169,7 @@ def _is_photo(file: File, content: bytes) -> bool:
 def _group_into_albums(files: Iterable[File]) -> Iterator[list[File]]:
     """Yield consecutive photos in albums of up to ten, and documents one by one."""
     for kind, group in groupby(files, lambda file: file.kind):
-        alike, size = list(group), ALBUM if kind == "photo" else 1
+        alike = list(group)
+        size = ALBUM if kind == "photo" else 1
         for start in range(0, len(alike), size):
             yield alike[start : start + size]

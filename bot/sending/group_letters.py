@@ -23,7 +23,8 @@ EDIT_PAUSE = timedelta(seconds=5)
 
 def hold_back_news(session: Session, letter: Letter, now: datetime) -> bool:
     """Drop unwanted news, or defer it until the morning; return False if it may be sent now."""
-    kind, cluster = letter.params["kind"], session.get_one(Cluster, letter.cluster_id)
+    kind = letter.params["kind"]
+    cluster = session.get_one(Cluster, letter.cluster_id)
     is_wanted = is_post_wanted(kind, now - letter.made_at, load_group(session, cluster.id).muted)
     if not is_wanted or cluster.archived_at or _is_superseded(session, letter, now):
         letter.state = LetterState.DROPPED
@@ -99,6 +100,7 @@ def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -
         if call.state is LetterState.WAITING and call.held_until:
             postponed.add(topic_by_key[call.key])
         elif call.state is LetterState.SENT:
-            call.state, call.attempts = LetterState.WAITING, 0
+            call.state = LetterState.WAITING
+            call.attempts = 0
             call.not_before = min(call.sent_at or now, now) + EDIT_PAUSE
     return postponed

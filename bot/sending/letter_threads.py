@@ -68,10 +68,13 @@ def take_over_message(session: Session, letter: Letter, thread: Thread, now: dat
         session.execute(delete(PageLetter).where(is_earlier))
     else:
         letter.params = {**letter.params, "alerted_at": alerted_at.isoformat()}
-        letter.chat_id, letter.message_id = earlier.chat_id, earlier.message_id
+        letter.chat_id = earlier.chat_id
+        letter.message_id = earlier.message_id
         moved = update(PageLetter).where(is_earlier).values(letter_id=letter.id, made_at=now)
         session.execute(moved)
-    earlier.message_id, earlier.open, earlier.stale = None, False, False
+    earlier.message_id = None
+    earlier.open = False
+    earlier.stale = False
 
 
 def get_replaced_message(letter: Letter, chat_id: int) -> int:

@@ -112,7 +112,8 @@ def take_lease(session: Session, name: str, holder: str, now: datetime) -> bool:
     # A lease that ends too far ahead was taken before the clock stepped back.
     if lease.owner != holder and now < lease.until <= now + LEASE + SKEW:
         return False
-    lease.owner, lease.until = holder, now + LEASE
+    lease.owner = holder
+    lease.until = now + LEASE
     return True
 
 
@@ -167,7 +168,8 @@ def _carry_out(blank: Turn, letter: Letter) -> Letter | None:
         raise
     except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
         log_error("letter", error)
-        letter.state, letter.error = LetterState.DEAD, type(error).__name__
+        letter.state = LetterState.DEAD
+        letter.error = type(error).__name__
         return None
 
 
@@ -183,7 +185,8 @@ def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         letter.state = LetterState.DROPPED  # the cluster has no group
         return None
     if turn is None:
-        letter.state, letter.error = LetterState.DEAD, "unreachable"
+        letter.state = LetterState.DEAD
+        letter.error = "unreachable"
         return None
     if letter.kind == GROUP_NEWS and hold_back_news(turn.session, letter, turn.now):
         return None
@@ -210,7 +213,8 @@ def _hold_letter(
         raise
     except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
         log_error("letter", error)
-        letter.state, letter.error = LetterState.DEAD, type(error).__name__
+        letter.state = LetterState.DEAD
+        letter.error = type(error).__name__
         return None
     if screen is None:
         letter.state = LetterState.DROPPED
@@ -218,8 +222,10 @@ def _hold_letter(
     letter.held_until = turn.now + HOLD
     letter.tells = [list(duty) for duty in screen.tells]
     # Marked open before sending, so that a duty done meanwhile is noticed.
-    letter.open, letter.stale = bool(letter.tells), False
-    stored, page = serialize_screen(screen), _find_page_chat(chats)
+    letter.open = bool(letter.tells)
+    letter.stale = False
+    stored = serialize_screen(screen)
+    page = _find_page_chat(chats)
     if thread:
         take_over_message(turn.session, letter, thread, turn.now)
     if not turn.private:
@@ -286,7 +292,8 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         return None
     letter.held_until = turn.now + HOLD
     tells = [list(duty) for duty in screen.tells]
-    stored, page = serialize_screen(screen), _find_page_chat(chats)
+    stored = serialize_screen(screen)
+    page = _find_page_chat(chats)
     return OutgoingLetter(
         letter.id,
         turn.chat_id,
@@ -306,7 +313,9 @@ def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now
     clusters = set()
     for edit in sorted(letters, key=lambda edit: edit.letter_id):
         letter = session.get_one(Letter, edit.letter_id)
-        letter.stale, letter.held_until, letter.open = False, None, bool(edit.tells)
+        letter.stale = False
+        letter.held_until = None
+        letter.open = bool(edit.tells)
         letter.tells = edit.tells
         clusters |= _get_cluster_ids(edit.tells)
     mark_reminders_stale(session, sorted(clusters), now)  # duties finished during the edit
@@ -376,7 +385,8 @@ def record_letter_results(session: Session, results: Sequence[LetterResult], now
 
     A letter with a `topic` parameter invalidates that topic, whose screens show its delivery.
     """
-    followed, told = set(), dict[int, datetime]()
+    followed = set()
+    told = dict[int, datetime]()
     ordered = sorted(results, key=lambda letter_result: letter_result.letter_id)
     posted = [
         (letter_result, session.get_one(Letter, letter_result.letter_id))
@@ -390,11 +400,14 @@ def record_letter_results(session: Session, results: Sequence[LetterResult], now
     )
     for result, letter in posted:
         worded_at = letter.held_until - HOLD if letter.held_until else letter.made_at
-        letter.state, letter.held_until, letter.error = result.state, None, result.error
+        letter.state = result.state
+        letter.held_until = None
+        letter.error = result.error
         if "topic" in letter.params:
             followed.add(str(letter.params["topic"]))
         if result.state == LetterState.SENT:
-            letter.sent_at, letter.message_id = now, result.message_id
+            letter.sent_at = now
+            letter.message_id = result.message_id
             letter.chat_id = result.chat_id
             letter.open = bool(letter.tells)
             for cluster in _get_cluster_ids(letter.tells):

@@ -119,10 +119,16 @@ class LetterSender:
         limiter: RateLimiter,
         address: str = "",
     ) -> None:
-        self._database, self._channel, self._clock = database, channel, clock
+        self._database = database
+        self._channel = channel
+        self._clock = clock
         self._address = address
-        self._rng, self._holder, self._results = rng, holder, results
-        self._on_gone, self._on_migrated, self._limiter = on_gone, on_migrated, limiter
+        self._rng = rng
+        self._holder = holder
+        self._results = results
+        self._on_gone = on_gone
+        self._on_migrated = on_migrated
+        self._limiter = limiter
         self._running = asyncio.Lock()
         self._slots = asyncio.Semaphore(IN_FLIGHT)
         self._stopping = False
@@ -150,7 +156,8 @@ class LetterSender:
 
     async def _send_batches(self, batch: list[OutgoingLetter]) -> int:
         """Send batch after batch, rendering the next one while the last is being sent."""
-        taken, under_way = 0, set[asyncio.Task[None]]()
+        taken = 0
+        under_way = set[asyncio.Task[None]]()
         while batch:
             taken += len(batch)
             sending = asyncio.create_task(self._send_batch(batch))

@@ -32,7 +32,8 @@ class PacedQueue:
 
         Raises RateLimited if its turn does not come soon.
         """
-        now, ticket = asyncio.get_running_loop().time, (urgency, next(self._numbers))
+        now = asyncio.get_running_loop().time
+        ticket = (urgency, next(self._numbers))
         self._tickets.add(ticket)
         try:
             async with asyncio.timeout(LONGEST_WAIT):

@@ -49,9 +49,11 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> StoredScreen:
     parts: dict[str, Any] = {}
     body = screen.text
     if screen.notice and body.startswith(screen.notice):
-        parts["notice"], body = screen.notice, body[len(screen.notice) :]
+        parts["notice"] = screen.notice
+        body = body[len(screen.notice) :]
     if screen.grid:
-        parts["grid"], parts["opens_grid"] = screen.grid, not screen.grid_is_optional
+        parts["grid"] = screen.grid
+        parts["opens_grid"] = not screen.grid_is_optional
     plain = {"per_device": screen.per_device, "expects": screen.expects, "fills": screen.fills}
     parts |= {key: value for key, value in plain.items() if value}
     if screen.file_grid:
@@ -61,7 +63,8 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> StoredScreen:
             {key: value for key, value in asdict(field).items() if value} for field in screen.fields
         ]
     if screen.table:
-        parts["table"], parts["listed"] = asdict(screen.table), screen.listed
+        parts["table"] = asdict(screen.table)
+        parts["listed"] = screen.listed
     stored: StoredScreen = json.loads(json.dumps(parts)) if parts else {}
     if screen.layout and with_layout:
         # Handlers may add paragraphs around a composed screen; the page must show those too.
@@ -158,7 +161,8 @@ def truncate_to_message(text: Markup) -> str:
     """
     if len(text) <= TEXT_LIMIT:
         return str(text)
-    kept, length = [], 0
+    kept = []
+    length = 0
     for line in text.split("\n"):
         length += len(line.striptags()) + 1
         if length > TEXT_LIMIT - 2:

@@ -15,7 +15,10 @@ def count_utf16_units(text: str) -> int:
 
 def split_bold(markup: str) -> tuple[str, BoldRuns]:
     """Return the text without its tags, and where it was bold."""
-    parts, runs, length, start = [], [], 0, None
+    parts = []
+    runs = []
+    length = 0
+    start = None
     for part in _TAG.split(str(markup)):
         if part == "<b>" and start is None:
             start = length
@@ -58,7 +61,8 @@ def drop_middle_lines(markup: str, room: int) -> str:
     if measure_markup(markup) <= room:
         return markup
     *lines, last = str(markup).split("\n")
-    kept, left = [], room - measure_markup(last) - len("…\n")
+    kept = []
+    left = room - measure_markup(last) - len("…\n")
     for line in lines:
         left -= measure_markup(line) + 1
         if left < 0:

@@ -41,7 +41,8 @@ class BatchWriter(Generic[T]):
         try:
             while self._waiting:
                 await asyncio.sleep(self._gather)
-                items, self._waiting = self._waiting, []
+                items = self._waiting
+                self._waiting = []
                 await self._write_with_retries(items)
         finally:
             self._task = None

@@ -12,7 +12,8 @@ T = TypeVar("T")
 
 def listen_for_stop() -> asyncio.Event:
     """Return an event that SIGTERM and Ctrl+C set."""
-    stop, loop = asyncio.Event(), asyncio.get_running_loop()
+    stop = asyncio.Event()
+    loop = asyncio.get_running_loop()
     for name in (signal.SIGTERM, signal.SIGINT):
         try:
             loop.add_signal_handler(name, stop.set)

@@ -38,8 +38,10 @@ class Poller:
         on_alive: Callable[[], None],
         on_token: Callable[[bool], None] = lambda _valid: None,
     ) -> None:
-        self._bot, self._accept = bot, accept
-        self._on_alive, self._on_token = on_alive, on_token
+        self._bot = bot
+        self._accept = accept
+        self._on_alive = on_alive
+        self._on_token = on_token
         self._offset = 0
 
     async def run(self) -> None:

@@ -36,7 +36,9 @@ class AiohttpRequest(BaseRequest):
         read_timeout: float = 15.0,
         calls: CallLog | None = None,
     ) -> None:
-        self._proxy, self._connections, self._read = find_proxy(api_url), connections, read_timeout
+        self._proxy = find_proxy(api_url)
+        self._connections = connections
+        self._read = read_timeout
         self._is_https = api_url.startswith("https://")
         self._calls = calls or CallLog()
         self._session: aiohttp.ClientSession | None = None

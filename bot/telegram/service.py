@@ -200,7 +200,10 @@ class TelegramSource:
     """The time of the last error after which Telegram has delivered everything."""
 
     def __init__(self, bot: Bot, url: str, callbacks: Callbacks, stop: asyncio.Event) -> None:
-        self._bot, self._url, self._callbacks, self._stop = bot, url, callbacks, stop
+        self._bot = bot
+        self._url = url
+        self._callbacks = callbacks
+        self._stop = stop
         self._has_heard = False
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
@@ -240,7 +243,8 @@ class TelegramSource:
         except (TelegramError, TimeoutError):
             return None
         self._callbacks.on_token(True)
-        has_heard, self._has_heard = self._has_heard, False
+        has_heard = self._has_heard
+        self._has_heard = False
         if state.url != self._url:
             return NOT_SET
         if not state.pending:

@@ -38,7 +38,8 @@ class TrialRunner(ABC):
 
     def __init__(self, channel: str, database: Database, clock: Clock) -> None:
         self._database = database
-        self._channel, self._clock = channel, clock
+        self._channel = channel
+        self._clock = clock
         self._idle_at: datetime | None = None
 
     @abstractmethod

@@ -26,21 +26,24 @@ class Drafts:
     """A card's drafts during one event. `turn` holds the saved one that `pressed` opens, if any."""
 
     def __init__(self, turn: Turn, card: Card, pressed: str) -> None:
-        self._card, self._pressed = card, pressed
+        self._card = card
+        self._pressed = pressed
         self._saved = {
             draft["key"]: draft
             for draft in card.drafts or ()
             if draft["person"] == card.person_id  # the chat may have been somebody else's
             and turn.today - date.fromisoformat(draft["on"]) <= KEPT_FOR
         }
-        shown, opened = identify_draft(card.route, card.kept), find_draft_opened_by_button(pressed)
+        shown = identify_draft(card.route, card.kept)
+        opened = find_draft_opened_by_button(pressed)
         self._resumes = opened != shown and opened in self._saved
         self._key = opened if self._resumes else shown
         self.turn = replace(turn, kept=self._saved[opened]["kept"]) if self._resumes else turn
 
     def save_changes(self, screen: Screen) -> Screen:
         """Save what the event changed, or forget what it sent; return the screen to show."""
-        key, t = identify_draft(screen.route, screen.kept), self.turn.t
+        key = identify_draft(screen.route, screen.kept)
+        t = self.turn.t
         # A draft that was merely opened is not saved: it would hide a newer text later.
         changed = screen.kept != self.turn.kept and (key == self._key or not self._pressed)
         if self._key and is_draft_ended_by_button(self._key, self._pressed):

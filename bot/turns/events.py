@@ -229,7 +229,8 @@ def _parse_callback(query: Json) -> Event | None:
 
 
 def _parse_message(message: Json) -> Event | None:
-    chat, user = message["chat"], message.get("from")
+    chat = message["chat"]
+    user = message.get("from")
     if "migrate_to_chat_id" in message:
         return Event(
             "migrated", chat["id"], private=False, new_chat_id=message["migrate_to_chat_id"]
@@ -308,7 +309,8 @@ _ATTACHMENTS = frozenset(
 
 
 def _parse_membership_change(change: Json) -> Event | None:
-    chat, user = change["chat"], change["from"]
+    chat = change["chat"]
+    user = change["from"]
     here = _is_chat_member(change["new_chat_member"])
     if here == _is_chat_member(change["old_chat_member"]):
         return _make_event("rights", chat, user) if here and chat["type"] != PRIVATE else None

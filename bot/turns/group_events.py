@@ -67,7 +67,8 @@ def route_message(session: Session, event: Event, bot_name: str, now: datetime) 
         return None
     text = re.sub(rf"@{re.escape(bot_name)}\b[ ,:]*", "", event.text, flags=re.IGNORECASE)
     is_asked = event.kind == "command" or text != event.text
-    is_addressed, cluster = is_asked or is_ours, cluster_of_group(session, event.chat_id)
+    is_addressed = is_asked or is_ours
+    cluster = cluster_of_group(session, event.chat_id)
     if cluster is None or (event.command == "start" and not event.thread):
         return replace(event, kind="command", text="") if is_addressed else None
     typed = f"/{event.command}" if event.kind == "command" else text

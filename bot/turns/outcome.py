@@ -73,7 +73,8 @@ class DownloadNeeded(PreparationNeeded):
 
     def __init__(self, chat_id: int, file: FileRef) -> None:
         super().__init__(file.id)
-        self.chat_id, self.file = chat_id, file
+        self.chat_id = chat_id
+        self.file = file
 
 
 class ParsingNeeded(PreparationNeeded):
@@ -89,7 +90,8 @@ class TurnRefused(Exception):  # noqa: N818 - an expected end of a turn
 
     def __init__(self, update_id: int, refusal: Refusal) -> None:
         super().__init__(type(refusal).__name__)
-        self.update_id, self.refusal = update_id, refusal
+        self.update_id = update_id
+        self.refusal = refusal
 
 
 class TurnFailed(Exception):  # noqa: N818 - carries a bug out of the transaction

@@ -77,12 +77,16 @@ def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
     kept = _swap_input(turn, card, event.seen, event.tab.state)
     if kept is None and event.seen == card.route:
         return False
-    card.route, card.kept = event.seen, dict(kept or {})
+    card.route = event.seen
+    card.kept = dict(kept or {})
     if event.kind == "tap" and event.seen == HOME and get_route_name(event.text) not in ACTS:
         return True  # home is costly to draw, and hands nothing on to the screens that it opens
     screen = render_card_route(replace(turn, user_id=0), card)
-    card.route, card.asks, card.takes = screen.route, screen.asks, screen.takes
-    card.kept, card.screen = dict(screen.kept), serialize_screen(screen)
+    card.route = screen.route
+    card.asks = screen.asks
+    card.takes = screen.takes
+    card.kept = dict(screen.kept)
+    card.screen = serialize_screen(screen)
     if kept is None or screen.route != event.seen:
         return False
     return (

@@ -32,7 +32,9 @@ class Uploads:
         store: Store,
         sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
     ) -> None:
-        self._channel, self._store, self.sleep = channel, store, sleep
+        self._channel = channel
+        self._store = store
+        self.sleep = sleep
         self._slots = asyncio.Semaphore(AT_ONCE)
         self._tasks: set[asyncio.Task[Any]] = set()
         self._workers = Workers()

@@ -58,8 +58,12 @@ class Tokens:
     def __init__(
         self, database: Database, clock: Clock, app: OaApp, wire: httpx.AsyncClient, url: str
     ) -> None:
-        self._database, self._clock, self._app = database, clock, app
-        self._wire, self._url, self._holder = wire, url, uuid.uuid4().hex
+        self._database = database
+        self._clock = clock
+        self._app = app
+        self._wire = wire
+        self._url = url
+        self._holder = uuid.uuid4().hex
         self._under_way = set[asyncio.Task[str]]()
         self._alone = asyncio.Lock()
 
@@ -132,7 +136,8 @@ class Tokens:
         if not (get_json_path(reply, "access_token") and get_json_path(reply, "refresh_token")):
             raise _explain_failure(answer.status_code, get_json_path(reply, "error"))
         until = self._clock() + timedelta(seconds=int(reply.get("expires_in", "90000")))
-        access, following = str(reply["access_token"]), str(reply["refresh_token"])
+        access = str(reply["access_token"])
+        following = str(reply["refresh_token"])
         await self._database.run(lambda session: self._keep(session, access, following, until))
         return access
 

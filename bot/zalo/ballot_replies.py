@@ -37,8 +37,10 @@ class BallotReply:
     """A member's text, which may be meant for one of her votes."""
 
     def __init__(self, turn: Turn, event: Event, card: Card) -> None:
-        self._turn, self._text = replace(turn, text=event.text), event.text
-        self._sent_at, self._card = event.sent_at, card
+        self._turn = replace(turn, text=event.text)
+        self._text = event.text
+        self._sent_at = event.sent_at
+        self._card = card
         self._prompt = Prompt.from_stored(card.screen)
         questions = self._prompt.questions
         self._codes = [
@@ -140,7 +142,8 @@ class BallotReply:
         return self._ask_again(ballot) if None in keys else self._cast([(ballot, choices)])
 
     def _serve_words(self, was_read: bool) -> Screen | None:
-        text, answer = self._text, read_answer(self._text)
+        text = self._text
+        answer = read_answer(self._text)
         is_change = typed_choice.announces_change(text)
         if self._card.asks and not (is_change or typed_choice.read_opinion(text)):
             return None
@@ -187,13 +190,15 @@ class BallotReply:
         return self._load_ballot(self._prompt.questions[letter].answers[0])
 
     def _load_ballot(self, route: str) -> CodedBallot:
-        turn, (motion_id, unit_id) = self._turn, read_vote(route) or (0, 0)
+        turn = self._turn
+        (motion_id, unit_id) = read_vote(route) or (0, 0)
         return self._describe_ballot(
             ballot_state(turn.session, turn.me, motion_id, turn.now), unit_id
         )
 
     def _describe_ballot(self, state: BallotState, unit_id: int) -> CodedBallot:
-        vote, prompt = (state.motion_id, unit_id), self._prompt
+        vote = (state.motion_id, unit_id)
+        prompt = self._prompt
         letter = next((letter for letter, x in prompt.questions.items() if x.vote == vote), "")
         coded = (route for key, (route, _) in prompt.options.items() if is_code(key))
         is_shown = vote in map(read_vote, (self._card.route, *coded))
@@ -201,7 +206,8 @@ class BallotReply:
 
     def _cast(self, chosen: Sequence[tuple[CodedBallot, Choices]]) -> Screen:
         """Cast these choices, and return their receipts above the next question, if any."""
-        questions, is_change = {**self._prompt.questions}, typed_choice.announces_change(self._text)
+        questions = {**self._prompt.questions}
+        is_change = typed_choice.announces_change(self._text)
         for ballot, choices in chosen:
             if question := questions.get(ballot.letter):
                 if self._sent_at < question.answered_at:  # its own correction has overtaken it
@@ -211,7 +217,8 @@ class BallotReply:
                 return self._reply(ballot, objection)
         receipts = join_paragraphs(*(ballot.cast(choices) for ballot, choices in chosen))
         self._card.screen = replace(self._prompt, questions=questions).store_in(self._card.screen)
-        turn, vote = self._turn, (ballot.state.motion_id, ballot.line.unit_id)
+        turn = self._turn
+        vote = (ballot.state.motion_id, ballot.line.unit_id)
         if self._card.route.startswith("ballot."):
             place = show_ballot(replace(turn, kept={}), *vote)
         else:

@@ -57,7 +57,10 @@ class ZaloChats(TextOnlyChannel):
         notifiers: Mapping[AddressKind, Notifier],
         quota: Quota,
     ) -> None:
-        self._database, self._clock, self._page, self._quota = database, clock, page, quota
+        self._database = database
+        self._clock = clock
+        self._page = page
+        self._quota = quota
         self._senders = {
             kind: ZaloSender(kind, notifier, database, clock, quota)
             for kind, notifier in notifiers.items()
@@ -136,7 +139,8 @@ class ZaloChats(TextOnlyChannel):
         """Send a notification. A person who works in Zalo gets the news itself, and can answer."""
         # Preparing changes what the chat's keys mean, so no reply may overtake it afterwards.
         await self._senders[kind].wait_for_turn(Urgency.UNASKED)
-        chat, run = number_chat(kind, notification.address), self._database.run
+        chat = number_chat(kind, notification.address)
+        run = self._database.run
         prepare = partial(self._prepare, kind=kind, chat=chat, notification=notification)
         try:
             message = await run(partial(prepare, letters=notification.letters))
@@ -191,8 +195,11 @@ class _Reminders:
     """A platform's notifier that sends its notifications through `ZaloChats.remind`."""
 
     def __init__(self, chats: ZaloChats, kind: AddressKind, messenger: Messenger) -> None:
-        self._chats, self._kind, self._messenger = chats, kind, messenger
-        self.pause, self.calls = 0.0, getattr(messenger, "calls", None)  # the queue paces
+        self._chats = chats
+        self._kind = kind
+        self._messenger = messenger
+        self.pause = 0.0  # the queue paces
+        self.calls = getattr(messenger, "calls", None)
 
     @property
     def contact(self) -> str:

@@ -12,7 +12,8 @@ _TERM_FIELDS = ("event_name", "chat_type")
 """Their values are words of Zalo's own, such as `message.text.received`."""
 _CODE_FIELDS = ("error", "error_code", "errorCode")
 _CODE = re.compile(r"-?[0-9]{1,5}")
-DEEPEST, WIDEST = 4, 20
+DEEPEST = 4
+WIDEST = 20
 
 
 def describe_reply(call: str, reply: object, status: int = 0) -> CallError:

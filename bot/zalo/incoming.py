@@ -64,8 +64,11 @@ class Doorway:
         accept: Accept | None = None,
         quota: Quota | None = None,
     ) -> None:
-        self.database, self.clock, self._page = database, clock, page
-        self._accept, self.quota = accept, quota or Quota()
+        self.database = database
+        self.clock = clock
+        self._page = page
+        self._accept = accept
+        self.quota = quota or Quota()
 
     async def heard(self, kind: AddressKind, address: str, text: str, number: str = "") -> str:
         """Receive a plain text, and return the direct reply, if any."""
@@ -109,7 +112,8 @@ class Doorway:
         self, session: Session, message: ZaloMessage, now: datetime
     ) -> Mapping[str, Any] | str:
         """Return the update for the writer's private chat, or else the reply in the group."""
-        group, number = number_chat(message.kind, message.group), message.number or now.isoformat()
+        group = number_chat(message.kind, message.group)
+        number = message.number or now.isoformat()
         if not _is_first(session, _make_id(group, number), now):
             return ""
         has_quota = self.quota.allows_reply(session, message.kind, now)
@@ -125,7 +129,9 @@ class Doorway:
         self, session: Session, message: ZaloMessage, now: datetime
     ) -> Mapping[str, Any] | str:
         """Return the update for the inbox, or else the reply."""
-        kind, address, t = message.kind, message.address, translator("vi")
+        kind = message.kind
+        address = message.address
+        t = translator("vi")
         if link_zalo_address(session, kind, address, message.text, now):
             reply = write_zalo_reply(self._page, t, bound=True)
             return _ration_reply(session, message, reply, f"bound {message.number or now}", now)
@@ -173,10 +179,12 @@ class Doorway:
         """Return the reply to a stranger, or to somebody who is only reminded in Zalo."""
         if not self._may_answer(session, message, now):
             return ""
-        t, period = translator("vi"), f"minute {now:%F %R}"
+        t = translator("vi")
+        period = f"minute {now:%F %R}"
         is_known = is_bound(session, message.kind, message.address)
         if not (is_known or message.text or message.photo):
-            reply, period = write_reply_to_unreadable_message(self._page, t), f"no text {period}"
+            reply = write_reply_to_unreadable_message(self._page, t)
+            period = f"no text {period}"
         elif self._accept is None:
             reply = write_zalo_reply(self._page, t, bound=False)
         elif is_known:

@@ -126,7 +126,8 @@ def _find_main_route(letter: Screen) -> str:
 
 
 def _read_letter(letter: Screen) -> News:
-    question, link = name_question(_find_main_route(letter)), find_letter_link(letter)
+    question = name_question(_find_main_route(letter))
+    link = find_letter_link(letter)
     return News(write_unkeyed_text(letter), question or (link.to if link else ""), question, letter)
 
 
@@ -259,10 +260,8 @@ def _is_recent(card: Card, now: datetime, within: timedelta = AT_WORK) -> bool:
 def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:
     """Say whether news come as an aside, because she is at work on the chat's screen."""
     is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
-    is_confirming, asks_nothing = (
-        before.find_act() and not is_resting,
-        all(map(_asks_nothing, news)),
-    )
+    is_confirming = before.find_act() and not is_resting
+    asks_nothing = all(map(_asks_nothing, news))
     if (is_confirming and card.asks) or card.route.startswith(_PROPOSALS):
         return True
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
@@ -336,7 +335,8 @@ def _offer(
         return _take_card(turn, card, before, Screen(text, route=allowed_routes.HOME))
     keys = ["A", PlainAnswer.YES.value, PlainAnswer.ASSENT.value]
     if route.startswith("sheet.next"):
-        keys, closing = [Word.SCORE.value, *keys], view.offer_scoring(turn.t)
+        keys = [Word.SCORE.value, *keys]
+        closing = view.offer_scoring(turn.t)
     else:
         closing = escape(view.offer_task("A", turn.t))
     return _take_card(turn, card, before, Screen(join_lines(text, closing), route=route), keys)
@@ -361,9 +361,13 @@ def _take_card(
     is_new = options != before.options or screen.asks != card.asks
     is_unsent = is_new or before.is_unsent or is_pending
     prompt = replace(prompt, options=options, is_unsent=is_unsent, after_photo=False)
-    card.screen, card.person_id = prompt.store_in(serialize_screen(screen)), turn.me.person_id
-    card.route, card.topic, card.kept = screen.route, screen.topic, dict(screen.kept)
-    card.asks, card.takes = screen.asks, ""
+    card.screen = prompt.store_in(serialize_screen(screen))
+    card.person_id = turn.me.person_id
+    card.route = screen.route
+    card.topic = screen.topic
+    card.kept = dict(screen.kept)
+    card.asks = screen.asks
+    card.takes = ""
     card.shown = card.made = card.wanted  # a reply that never left is outdated now
     return Outgoing(prompt.text, tuple((run[0], run[1]) for run in prompt.bold), prompt)
 

@@ -22,7 +22,8 @@ def reword_line_resembling_option(line: Markup, route: str, t: Translator) -> Ma
     """Put “Part” or “Item” before a code of the criteria; quote any other lettered line."""
     if (match := _LETTERED.match(line)) is None:
         return line
-    signs, rest = line[: match.end(1)], line[match.end(1) :]
+    signs = line[: match.end(1)]
+    rest = line[match.end(1) :]
     if match[2]:
         return signs + view.introduce_item(rest, t)
     if rest[0].isupper() and get_route_name(route).startswith(_ABOUT_CRITERIA):

@@ -65,7 +65,8 @@ OTHER_KIND = (-235, -240)
 DEAD_TOKEN = (-216, -220, -124)
 CLOSED = (-213, -217, -227, -230, -232, -244)
 """The account may not write to this one person."""
-MINUTE, HOUR = 60.0, 3600.0
+MINUTE = 60.0
+HOUR = 3600.0
 ERRORS: dict[int, Callable[[], ChannelError]] = {
     **dict.fromkeys((-32, -200), partial(RateLimited, MINUTE)),
     **dict.fromkeys((-234, -133), partial(RateLimited, HOUR)),
@@ -95,12 +96,14 @@ class OfficialAccount:
         transport: httpx.AsyncBaseTransport | None = None,
     ) -> None:
         self._wire = make_client(ANSWERED_WITHIN, transport)
-        self._app, self._api = app, api
+        self._app = app
+        self._api = api
         self._tokens = Tokens(database, clock, app, self._wire, f"{oauth}/v4/oa/access_token")
         self._send_path = NEW
         self._under_way = set[asyncio.Task[None]]()
         self.contact = ""
-        self.calls, self.queue = CallLog(), PacedQueue()
+        self.calls = CallLog()
+        self.queue = PacedQueue()
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification."""
@@ -172,7 +175,8 @@ class OfficialAccount:
             answer = await self._wire.request(method, self._api + path, json=body, headers=headers)
         except httpx.HTTPError as error:
             raise convert_network_error(error) from None
-        reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
+        reply = read_json(answer.content)
+        self.clock_skew = measure_clock_skew(answer)
         if not isinstance(reply, dict) or not isinstance(reply.get("error"), int):
             raise GatewayAnswered(answer.status_code)
 
@@ -257,11 +261,14 @@ class OfficialAccount:
 
 def read_event(event: object) -> ZaloMessage | None:
     """Return the message in a webhook event; None for any other event, and for stickers."""
-    name, message = read_text(get_json_path(event, "event_name")), get_json_path(event, "message")
+    name = read_text(get_json_path(event, "event_name"))
+    message = get_json_path(event, "message")
     address = read_id(get_json_path(event, "sender", "id"))
     if not name.startswith("user_send_") or name == "user_send_sticker" or not address:
         return None
-    attachments, url, file_name = get_json_path(message, "attachments"), "", ""
+    attachments = get_json_path(message, "attachments")
+    url = ""
+    file_name = ""
     file = (
         get_json_path(attachments[0], "payload")
         if isinstance(attachments, list) and attachments
@@ -276,10 +283,8 @@ def read_event(event: object) -> ZaloMessage | None:
         if attachments and name == "user_send_file"
         else read_text(get_json_path(message, "text"))
     )
-    number, sent_at = (
-        read_id(get_json_path(message, "msg_id")),
-        read_time(get_json_path(event, "timestamp")),
-    )
+    number = read_id(get_json_path(message, "msg_id"))
+    sent_at = read_time(get_json_path(event, "timestamp"))
     return ZaloMessage(
         AddressKind.ZALO_OA,
         address,

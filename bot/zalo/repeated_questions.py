@@ -26,7 +26,8 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.voting.queries.agenda import is_running
 
-PATIENCE, CHAIR_PATIENCE = timedelta(minutes=2), timedelta(minutes=1)
+PATIENCE = timedelta(minutes=2)
+CHAIR_PATIENCE = timedelta(minutes=1)
 REPEATS, CHAIR_REPEATS = 2, 5
 """How often the bot writes again before the person has answered."""
 GIVE_UP_AFTER = timedelta(minutes=30)

@@ -48,7 +48,8 @@ class ZaloSender:
         return max([await self._write_part(address, *part) for part in parts])
 
     async def _write_part(self, address: str, text: str, bold: BoldRuns) -> int:
-        write, run = partial(self.messenger.write, address, text), self.database.run
+        write = partial(self.messenger.write, address, text)
+        run = self.database.run
         try:
             taken_at = await (write(bold) if bold else write())  # a script's may take no styles
         except RateLimited as error:

@@ -164,7 +164,8 @@ class Prompt:
 
     def find_key(self, text: str) -> str:
         """Return any letter that a text is, or else the option that it names."""
-        word, answer = parse_control_word(text), read_answer(text)
+        word = parse_control_word(text)
+        answer = read_answer(text)
         if word is Word.SKIP and word not in self.options:  # an optional item has only “next”
             word = Word.NEXT
         bare = strip_courtesies(text).strip(" .")

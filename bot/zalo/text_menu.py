@@ -27,7 +27,8 @@ from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plai
 
 LONGEST = 2000
 """The longest message, in UTF-16 units. A longer text goes on in a second one."""
-LABEL, ITEM_TITLE = 110, 200
+LABEL = 110
+ITEM_TITLE = 200
 LONGEST_NOTICE = 600
 _TAG = re.compile(r"<[^>]*>")
 _OWN_NUMBER = re.compile(r"^(\W*)([0-9]+)\. ")
@@ -56,7 +57,8 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         numbers = {b.to: key for key, b in menu.numbered.items() if b.to in entries}
         lines = {to: _write_option(n, entries[to], screen.route, t) for to, n in numbers.items()}
         listed = {key: b for key, b in menu.numbered.items() if b.to not in entries}
-        body, groups = _write_text(screen, layout, lines), [coded, listed, menu.lettered]
+        body = _write_text(screen, layout, lines)
+        groups = [coded, listed, menu.lettered]
     elif own := [button for button in screen.buttons if button.role == "notice"]:
         alone = Screen(screen.notice, (tuple(own),), route=screen.route, notice=screen.notice)
         reply = compose_prompt(alone, before, page, t, unsent)
@@ -161,7 +163,8 @@ def _map_options(printed: Mapping[str, Button], menu: Menu, screen: Screen) -> d
 
 def _keep_options(before: Prompt, options: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return what a reply means if no options are printed: only what she has read already."""
-    routes, shown = {route for route, _ in options.values()}, before.options.items()
+    routes = {route for route, _ in options.values()}
+    shown = before.options.items()
     read = {key: x for key, x in shown if x[0] in routes or get_route_name(x[0]) in ROUTES}
     read = {key: x for key, x in read.items() if not (key in VERBS and is_binding(x[0]))}
     # A letter that was not printed means nothing, but its label names what it does.
@@ -214,6 +217,7 @@ def _write_closing(
     if screen.asks and Word.SKIP in menu.words and not menu.lettered:
         sentences.append(view.offer_skipping(t))
     elif not (any(sentences) or screen.asks or is_over or is_told):
-        has_letters, has_numbers = bool(menu.lettered), bool(menu.numbered)
+        has_letters = bool(menu.lettered)
+        has_numbers = bool(menu.numbered)
         sentences.append(view.ask_for_key(t, has_letters=has_letters, has_numbers=has_numbers))
     return Markup(" ").join(sentence for sentence in sentences if isinstance(sentence, str))

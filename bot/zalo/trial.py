@@ -26,7 +26,8 @@ class ZaloTrial(TrialRunner):
 
     def __init__(self, kind: AddressKind, messenger: Messenger, door: Doorway) -> None:
         super().__init__(kind.value, door.database, door.clock)
-        self._messenger, self._door = messenger, door
+        self._messenger = messenger
+        self._door = door
         self._sender = ZaloSender(kind, messenger, door.database, door.clock, door.quota)
         self._may_pause_until = dict[str, datetime]()
         self._paused_by: ZaloMessage | None = None

@@ -207,7 +207,8 @@ def _serve_code(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     codes = [code for code in find_codes(text, prompt.questions) if code[0] == text]
     if not codes:
         return None
-    answers, place = prompt.questions[codes[0][1].upper()].answers, int(codes[0][2])
+    answers = prompt.questions[codes[0][1].upper()].answers
+    place = int(codes[0][2])
     if not 0 < place <= len(answers):
         raise NoSuchChoice
     return _follow_option(turn, event, card, answers[place - 1], "")
@@ -279,7 +280,8 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
 
 def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:
     """Return the route that “xóa ảnh” asks for, or “hoàn tác” right after a photo; else empty."""
-    words, is_at_evidence = fold_text(event.text), get_route_name(card.route) == "evidence.show"
+    words = fold_text(event.text)
+    is_at_evidence = get_route_name(card.route) == "evidence.show"
     if not (
         _REMOVE_PHOTO.fullmatch(words) or (is_at_evidence and prompt.after_photo and words in _UNDO)
     ):
@@ -358,7 +360,8 @@ def store_reply(
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,
     )
-    card.dead, card.used_at = False, turn.now
+    card.dead = False
+    card.used_at = turn.now
     if event.file:
         card.not_before = now + ALBUM_PAUSE
     delivery = store_and_claim_card(card, screen, now, holder, turn.keys, below=True)

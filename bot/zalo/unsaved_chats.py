@@ -12,7 +12,8 @@ class UnsavedChats:
     """The private chats whose messages wait to be stored. Its replies need no database."""
 
     def __init__(self, messenger: Messenger, queue: PacedQueue) -> None:
-        self._messenger, self._queue = messenger, queue
+        self._messenger = messenger
+        self._queue = queue
         self._is_told = dict[str, bool]()
 
     def add(self, message: ZaloMessage) -> None:

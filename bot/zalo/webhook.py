@@ -16,7 +16,9 @@ class Webhook:
     """Passes what is posted to one path to a receiver; every other request is the page's."""
 
     def __init__(self, page: ASGIApp, path: str, receiver: Receiver) -> None:
-        self._page, self._path, self._receiver = page, path, receiver
+        self._page = page
+        self._path = path
+        self._receiver = receiver
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve one request."""

@@ -23,8 +23,11 @@ class ZaloSource:
     """The `Source` of a Zalo bot. A message that arrives proves the webhook as well as a test."""
 
     def __init__(self, bot: ZaloBot, door: Doorway, url: str) -> None:
-        self._bot, self._door, self._url = bot, door, url
-        self._checked_at, self._fault = door.clock(), ""
+        self._bot = bot
+        self._door = door
+        self._url = url
+        self._checked_at = door.clock()
+        self._fault = ""
 
     async def register(self) -> str:
         """Set the webhook, and return the fault that Zalo's trial call has found."""
@@ -34,7 +37,9 @@ class ZaloSource:
         """Have Zalo test the webhook if there is a reason to."""
         if self._fault == NO_ANSWER:
             return await self.register()
-        since, now, run = self._checked_at, self._door.clock(), self._door.database.run
+        since = self._checked_at
+        now = self._door.clock()
+        run = self._door.database.run
         proof = await run(partial(load_proof, channel=AddressKind.ZALO_BOT.value))
         if self._bot.receiving and proof.heard_at is not None and since < proof.heard_at <= now:
             return self._note("")
@@ -57,13 +62,15 @@ class ZaloSource:
         await self._bot.poll(self._door, stop)
 
     def _note(self, fault: str) -> str:
-        self._checked_at, self._fault = self._door.clock(), fault
+        self._checked_at = self._door.clock()
+        self._fault = fault
         return fault
 
 
 def _lost_a_code(since: datetime, now: datetime, session: Session) -> bool:
     """Say whether a code that was to be sent to the bot has run out unused in this time."""
-    personal, of_group = col(NotificationAddress.code_until), col(ZaloGroup.code_until)
+    personal = col(NotificationAddress.code_until)
+    of_group = col(ZaloGroup.code_until)
     unused = (
         select(NotificationAddress.person_id).where(
             NotificationAddress.kind == AddressKind.ZALO_BOT, personal > since, personal <= now

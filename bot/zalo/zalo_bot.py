@@ -71,9 +71,11 @@ FIRST_PAUSE, LONGEST_PAUSE = 0.25, 10.0
 FRUITLESS_POLLS = 3
 """After so many in a row, polls are spaced: Zalo has been seen to answer all at once, alike."""
 CLOCK_TICK = time.get_clock_info("time").resolution
-NOTHING_NEW, NO_MORE_TESTS = 408, 426
+NOTHING_NEW = 408
+NO_MORE_TESTS = 426
 WEBHOOK_OK = "webhook.ok"
-REFUSED, NO_ANSWER = "Zalo refuses the address", "Zalo does not answer"
+REFUSED = "Zalo refuses the address"
+NO_ANSWER = "Zalo does not answer"
 TRIES = 4
 BUSY_SECONDS = 5.0
 """How long sending rests after a web page with status 429, which tells nothing of the quota."""
@@ -105,8 +107,10 @@ ERRORS: dict[object, Callable[[], ChannelError]] = {
 class ZaloBot:
     """The client of a Zalo Bot. Its `contact` is empty until Zalo has answered."""
 
-    pause, poll_pause = 0.25, 1.0
-    """Seconds between two messages (Zalo publishes no rate), and between fruitless polls."""
+    pause = 0.25
+    """Seconds between two messages; Zalo publishes no rate."""
+    poll_pause = 1.0
+    """Seconds between fruitless polls."""
     clock_skew: timedelta | None = None
     """How far this machine's clock was from Zalo's at the last answer."""
     receiving: Receiving | None = None
@@ -121,13 +125,15 @@ class ZaloBot:
     ) -> None:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
         self.contact = self.name = ""
-        self.calls, self.queue = CallLog(), PacedQueue()
+        self.calls = CallLog()
+        self.queue = PacedQueue()
         self._unsaved = UnsavedChats(self, self.queue)
         self._is_storing_stuck = False
         self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
-        self._token, self._load_key = token, load_key
+        self._token = token
+        self._load_key = load_key
 
     @cached_property
     def _secret(self) -> str:
@@ -158,7 +164,8 @@ class ZaloBot:
             self.calls.note_error(describe_reply("getMe", me), "heard_at")
             raise ChannelUnavailable
         self.contact = f"https://zalo.me/{me['id']}"
-        self.name, account = read_text(me.get("display_name")), read_text(me.get("account_name"))
+        self.name = read_text(me.get("display_name"))
+        account = read_text(me.get("account_name"))
         can_join = me.get("can_join_groups") and account
         self.group_invitation = INVITE + quote(account) if can_join else ""
         return str(me.get("account_name") or me["id"])
@@ -203,7 +210,8 @@ class ZaloBot:
             failure = convert_network_error(cause)
             self.calls.note_error(CallError(method, failure.code), direction)
             raise failure from None
-        reply, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
+        reply = read_json(answer.content)
+        self.clock_skew = measure_clock_skew(answer)
         code = _read_error_code(reply) or answer.status_code
         # Zalo itself may end an empty poll with a bare status.
         if not _has_envelope(reply) and (method, code) != ("getUpdates", NOTHING_NEW):
@@ -277,7 +285,9 @@ class ZaloBot:
 
     async def _poll_updates(self, stop: asyncio.Event) -> AsyncGenerator[object, None]:
         """Yield each new update. The time that a poll has taken counts towards any pause."""
-        may_have_webhook, last, fruitless = True, None, 0
+        may_have_webhook = True
+        last = None
+        fruitless = 0
         now = asyncio.get_running_loop().time
         while not stop.is_set():
             began = now()
@@ -401,7 +411,8 @@ def _read_outcome(trial: object) -> str:
 def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
     """Return the message in an update, in a group without its mention of the bot; else None."""
     event = get_json_path(update, "result") or update
-    message, name = get_json_path(event, "message"), read_text(get_json_path(event, "event_name"))
+    message = get_json_path(event, "message")
+    name = read_text(get_json_path(event, "event_name"))
     address = read_id(get_json_path(message, "chat", "id"))
     place = get_json_path(message, "chat", "chat_type")
     is_message = not name or (_MESSAGE.fullmatch(name) and name not in IGNORED)
@@ -409,10 +420,8 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
         return None
     photo = read_text(get_json_path(message, "photo_url") or get_json_path(message, "photo"))
     text = read_text(get_json_path(message, "caption" if photo else "text"))
-    number, sent_at = (
-        read_id(get_json_path(message, "message_id")),
-        read_time(get_json_path(message, "date")),
-    )
+    number = read_id(get_json_path(message, "message_id"))
+    sent_at = read_time(get_json_path(message, "date"))
     if place == "PRIVATE":
         is_voice = name == "message.voice.received"
         return ZaloMessage(

@@ -44,7 +44,8 @@ def list_announcements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     rows = list_cluster_announcements(
         turn.session, cluster_id, list_own_unit_ids(turn.me, cluster_id), everything=sees_all
     )
-    may_run, features = may(turn.me, cluster_id, Right.RUN), load_features(turn.session, cluster_id)
+    may_run = may(turn.me, cluster_id, Right.RUN)
+    features = load_features(turn.session, cluster_id)
     return view.render_list(
         cluster_id, name, rows, page, turn.t, may_run=may_run, sees_all=sees_all, features=features
     )

@@ -53,7 +53,8 @@ def render_delivery_status(
         return render_announcement(announcement, (), 0, t)
     announcement_id = announcement.announcement_id
     pager = select_page(units, page, UNITS_PER_PAGE, "announce.show", announcement_id)
-    done, pending = sum(unit.confirmed for unit in units), sum(unit.owes for unit in units)
+    done = sum(unit.confirmed for unit in units)
+    pending = sum(unit.owes for unit in units)
     entries = (_make_delivery_entry(unit, now, t) for unit in pager.rows)
     layout = replace(
         lay_out_announcement(

@@ -60,7 +60,8 @@ def read_draft(kept: Mapping[str, Any], cluster_id: int) -> AnnouncementDraft | 
     """Return the draft that a screen keeps, or None if it keeps none for this cluster."""
     if kept.get("cluster") != cluster_id or "said" not in kept:
         return None
-    units, (sha256, name, kind) = kept["units"], kept["file"]
+    units = kept["units"]
+    (sha256, name, kind) = kept["file"]
     chosen = None if units is None else tuple(units)
     return AnnouncementDraft(cluster_id, kept["stamp"], kept["said"], sha256, name, kind, chosen)
 
@@ -169,7 +170,8 @@ def render_recipients(
     draft: AnnouncementDraft, members: tuple[MemberUnit, ...], page: int, t: Translator
 ) -> Screen:
     """List the units; pressing one adds it to the recipients or removes it."""
-    cluster_id, everybody = draft.cluster_id, {unit.unit_id for unit in members}
+    cluster_id = draft.cluster_id
+    everybody = {unit.unit_id for unit in members}
     pager = select_page(members, page, ADDRESSED_PER_PAGE, "announce.units", cluster_id)
     chosen = everybody if draft.units is None else everybody & set(draft.units)
     layout = Layout(

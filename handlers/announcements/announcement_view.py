@@ -221,7 +221,8 @@ def make_list_button(cluster_id: int, t: Translator) -> Button:
 
 def _list_confirmations(confirmations: tuple[Confirmed, ...], t: Translator) -> Iterator[Entry]:
     for confirmation in confirmations:
-        who, when = address_as_comrade(confirmation.name, t), t.moment(confirmation.at)
+        who = address_as_comrade(confirmation.name, t)
+        when = t.moment(confirmation.at)
         yield Entry(t("✅ Received: %(who)s, %(when)s", who=who, when=when))
 
 

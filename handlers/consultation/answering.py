@@ -74,7 +74,8 @@ def confirm_ending_consultation(turn: Turn, consultation_id: int) -> Screen:
 @on.act("consult.end")
 def end_consultation(turn: Turn, consultation_id: int, early: bool = False) -> Screen:
     """End the consultation and notify everybody; the criteria's final text is the present table."""
-    session, me = turn.session, turn.me
+    session = turn.session
+    me = turn.me
     state = load_for_head(turn, consultation_id)
     if state.ended_at is None and state.followed_table:
         articles = convert_criteria_to_articles(turn, state, state.followed_table)

@@ -41,7 +41,8 @@ def list_head_actions(
 
     `outcome` is that of the vote on the comment, if there is one.
     """
-    consultation_id, comment_id = consultation.consultation_id, comment.comment_id
+    consultation_id = consultation.consultation_id
+    comment_id = comment.comment_id
     if consultation.ended_at is not None:
         is_repairable = comment in _list_repairs(consultation)
         return make_rows(is_repairable and _offer_wording(consultation, comment, t))

@@ -112,7 +112,8 @@ def show_comment(turn: Turn, comment_id: int, page: PageNumber = 0) -> Screen:
     state = with_votes(
         turn.session, load_consultation_of_comment(turn.session, turn.me, comment_id, turn.today)
     )
-    comment, reader = state.comment(comment_id), _make_reader(turn, state)
+    comment = state.comment(comment_id)
+    reader = _make_reader(turn, state)
     outcome = load_comment_outcomes(turn.session, [comment]).get(comment_id)
     is_own = act.is_mine(turn.me, state.cluster_id, comment.unit_id, comment.person_id)
     if reader.runs and not is_own:
@@ -140,7 +141,8 @@ def preview_comment(turn: Turn, consultation_id: int, key: int) -> Screen:
     A first text on the draft as a whole may name its article, or be a plain consent, which is
     recorded at once.
     """
-    state, text = load_consultation(turn, consultation_id), act.checked_comment(turn.text)
+    state = load_consultation(turn, consultation_id)
+    text = act.checked_comment(turn.text)
     if key == WHOLE and not turn.kept.get("comment"):
         if is_consent(text) and unit_for(turn.me, state.cluster_id):
             return agree_to_draft(turn, consultation_id, state.draft.number)

@@ -104,7 +104,8 @@ def render_draft(
     t: Translator,
 ) -> Screen:
     """Show the newest draft: its articles, their changes, and how many units have responded."""
-    consultation_id, draft = consultation.consultation_id, consultation.draft
+    consultation_id = consultation.consultation_id
+    draft = consultation.draft
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.show", consultation_id)
     asks = consultation.takes(now) and not reader.runs
     before = consultation.drafts[1].articles if consultation.drafts[1:] else ()
@@ -146,7 +147,8 @@ def render_draft(
 
 
 def _make_article_entry(state: ConsultationState, article: Article, t: Translator) -> Entry:
-    count, before = len(state.about(article.key)), find_earlier_article(state, article)
+    count = len(state.about(article.key))
+    before = find_earlier_article(state, article)
     return replace(
         make_article_entry(article, before, EXCERPT_LENGTH, t),
         note=t.n("%(count)s comment", "%(count)s comments", count) if count else "",
@@ -167,7 +169,8 @@ def add_progress(
         return replace(
             layout, status=Status(t("Ended at %(when)s.", when=t.moment(consultation.ended_at)))
         )
-    units, until = len(consultation.units), consultation.draft.comment_by
+    units = len(consultation.units)
+    until = consultation.draft.comment_by
     responded = units - len(consultation.silent)
     return replace(
         layout,
@@ -199,11 +202,13 @@ def _list_head_actions(
     state: ConsultationState, now: datetime, t: Translator
 ) -> tuple[Button, ...]:
     """Return the head's buttons; the main one answers comments, or else ends the consultation."""
-    consultation_id, waiting = state.consultation_id, len(state.unanswered)
+    consultation_id = state.consultation_id
+    waiting = len(state.unanswered)
     write = button(t("Next draft"), "consult.next", consultation_id, role="link")
     if state.ended_at is not None:
         if state.followed_table and state.followed_table.is_draft:
-            label, set_id = t("📑 Review and adopt the table"), state.followed_table.set_id
+            label = t("📑 Review and adopt the table")
+            set_id = state.followed_table.set_id
             return button(label, "criteria.preview", set_id, style="primary"), write
         return (write,)
     if waiting:
@@ -245,11 +250,13 @@ def render_article(
     t: Translator,
 ) -> Screen:
     """Show an article with its changes marked; typed text is a comment on it."""
-    consultation_id, (article, draft) = consultation.consultation_id, consultation.article(key)
+    consultation_id = consultation.consultation_id
+    (article, draft) = consultation.article(key)
     pager = select_page(
         _split_article(consultation, article), page, 1, "consult.read", consultation_id, key
     )
-    count, is_current = len(consultation.about(key)), draft == consultation.draft
+    count = len(consultation.about(key))
+    is_current = draft == consultation.draft
     takes = consultation.takes(now) and not reader.runs and is_current
     before = find_earlier_article(consultation, article) if article and is_current else None
     layout = replace(
@@ -336,7 +343,8 @@ def _link_neighbours(state: ConsultationState, key: int, t: Translator) -> tuple
 
 def render_papers(consultation: ConsultationState, t: Translator) -> Screen:
     """Offer the draft and the table of comments and answers as files."""
-    consultation_id, draft = consultation.consultation_id, consultation.draft
+    consultation_id = consultation.consultation_id
+    draft = consultation.draft
     papers = collect(
         Entry(t("Answers, PDF"), to=pack("consult.table", consultation_id, "pdf")),
         Entry(t("Answers, Word"), to=pack("consult.table", consultation_id, "docx")),

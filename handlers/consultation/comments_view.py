@@ -194,8 +194,10 @@ def confirm_comment(
     consultation: ConsultationState, key: int, typed: Typed, now: datetime, t: Translator
 ) -> Screen:
     """Show the typed comment for confirmation, beside the article's present text."""
-    consultation_id, (article, draft) = consultation.consultation_id, consultation.article(key)
-    is_removed, is_open = draft != consultation.draft, consultation.takes(now)
+    consultation_id = consultation.consultation_id
+    (article, draft) = consultation.article(key)
+    is_removed = draft != consultation.draft
+    is_open = consultation.takes(now)
     name = name_article(article, t)
     is_same = typed.number == consultation.draft.number
     args = (consultation_id, consultation.draft.number, WHOLE if is_removed else key)

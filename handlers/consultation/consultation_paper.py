@@ -156,7 +156,8 @@ def _make_default_title(state: ConsultationState, t: Translator) -> tuple[str, s
 
 def remove_our_title(consultation: ConsultationState, text: WordText, t: Translator) -> WordText:
     """Remove what `build_draft_paper` adds: the file may be our own, changed and sent back."""
-    top, rest = text.lines[:2], text.lines[2:]
+    top = text.lines[:2]
+    rest = text.lines[2:]
     bare = [_DRAFTED.sub("", line) for line in top]
     if tuple(bare) == _make_default_title(consultation, t):
         return replace(text, lines=rest, left_out=text.left_out + top)

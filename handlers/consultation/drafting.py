@@ -83,7 +83,8 @@ def open_consultation(turn: Turn, cluster_id: int, year: int, kind: ConsultedKin
 
 def _start_draft(turn: Turn, cluster_id: int, year: int, kind: ConsultedKind) -> int:
     """Begin a draft and return its consultation's id. A first one gets the year's own text."""
-    session, me = turn.session, turn.me
+    session = turn.session
+    me = turn.me
     if kind is ConsultedKind.CRITERIA:
         ensure_table(session, me, cluster_id, year, turn.now)
     consultation_id = act.start_consultation(session, me, cluster_id, year, kind, turn.now)

@@ -87,7 +87,8 @@ def render_unsent_draft(
     """Show the text so far; typed text is added at its end."""
     if consultation.followed_table:
         return _render_table_draft(consultation, consultation.followed_table, draft, page, t)
-    consultation_id, has_text = consultation.consultation_id, bool(draft.articles or draft.sha256)
+    consultation_id = consultation.consultation_id
+    has_text = bool(draft.articles or draft.sha256)
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.write", consultation_id)
     articles = [
         replace(
@@ -178,7 +179,8 @@ def ask_article_text(
     consultation: ConsultationState, draft: DraftState, article: Article, page: int, t: Translator
 ) -> Screen:
     """Ask for an article's new text, showing its present one and offering the units' proposals."""
-    consultation_id, key = consultation.consultation_id, article.key
+    consultation_id = consultation.consultation_id
+    key = article.key
     pager = select_page(
         split_into_pages([DiffPiece("", article.text)]),
         page,
@@ -267,7 +269,8 @@ def ask_more_time(
     consultation: ConsultationState, offers: Sequence[datetime], t: Translator
 ) -> Screen:
     """Ask for a later deadline for the draft that the units have."""
-    consultation_id, until = consultation.consultation_id, consultation.draft.comment_by
+    consultation_id = consultation.consultation_id
+    until = consultation.draft.comment_by
     layout = replace(
         lay_out_heading(consultation, consultation.draft.number, t),
         body=t("Comments are taken until %(when)s.", when=t.moment(until)) if until else "",
@@ -296,7 +299,8 @@ def confirm_sending(
     units: int,
 ) -> Screen:
     """Ask before the draft goes to the units, listing what has changed in it."""
-    consultation_id, waiting = consultation.consultation_id, len(consultation.unanswered)
+    consultation_id = consultation.consultation_id
+    waiting = len(consultation.unanswered)
     layout = _lay_out_text(
         consultation, draft, list(map(Entry, _describe_changes(consultation, draft, t))), t
     )

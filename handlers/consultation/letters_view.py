@@ -63,7 +63,8 @@ def render_request_letter(
 
     Once nobody can comment any more it names no duty, since such a duty would never be done.
     """
-    consultation_id, draft = consultation.consultation_id, consultation.draft
+    consultation_id = consultation.consultation_id
+    draft = consultation.draft
     asked = {unit.unit_id for unit in consultation.silent}
     waiting = [
         unit_id for unit_id, _ in reader.units if unit_id in asked and consultation.takes(now)

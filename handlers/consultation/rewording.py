@@ -65,10 +65,12 @@ def save_wording(turn: Turn, consultation_id: int, key: int, comment_id: int, se
 
 def _answer_comment(turn: Turn, rewording: Rewording) -> None:
     """Accept the comment; in part if the head has changed the wording that it proposed."""
-    state, comment = rewording.state, rewording.comment
+    state = rewording.state
+    comment = rewording.comment
     if comment is None or state.ended_at or comment.verdict not in (None, CommentVerdict.ACCEPTED):
         return
-    verdict, reason = CommentVerdict.ACCEPTED, ""
+    verdict = CommentVerdict.ACCEPTED
+    reason = ""
     if comment.proposes and rewording.wording != state.read_proposal(comment):
         t = in_cluster_language(turn, state.cluster_id).t
         verdict = CommentVerdict.PARTLY

@@ -58,7 +58,9 @@ class Rewording:
 
 def render_rewording(rewording: Rewording, t: Translator) -> Screen:
     """Show old and new wording with the button that confirms; typed text replaces the new one."""
-    state, table, row = rewording.state, rewording.table, rewording.row
+    state = rewording.state
+    table = rewording.table
+    row = rewording.row
     wording = to_plain_text(rewording.wording, LONG_NAME)
     can_confirm = 0 < len(rewording.wording) <= LONG_NAME
     layout = Layout(

@@ -15,13 +15,15 @@ def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows
 
     Both are empty unless the consultation is open or accepted wording is not in the version.
     """
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     table_key = version.cluster_id, version.year, ConsultedKind.CRITERIA
     state = find_consultation(session, *table_key, turn.today)
     if state is None or not state.drafts:
         return Markup(), ()
     state = with_table(with_votes(session, state), version)
-    missing, is_open = state.missing_wording, state.ended_at is None
+    missing = state.missing_wording
+    is_open = state.ended_at is None
     labels = [state.find_article(comment).label for comment in missing]
     text = join_lines(
         missing and t("⚠️ Accepted, but not in this table yet: %(rows)s.", rows=t.joined(labels)),
@@ -40,6 +42,7 @@ def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows
         if state.find_row(comment.article)
     ][:1]
     if is_open:
-        label, style = t("🏁 End the consultation"), "" if repairs else "primary"
+        label = t("🏁 End the consultation")
+        style = "" if repairs else "primary"
         repairs.append(button(label, "consult.ending", state.consultation_id, style=style))
     return text, tuple((repair,) for repair in repairs)

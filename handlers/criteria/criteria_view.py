@@ -295,7 +295,8 @@ def _render_fault_page(
 ) -> Screen:
     faults = stored["faults"]
     paging = select_page(faults, page, FAULTS_SHOWN, "criteria.faults", cluster_id)
-    pages, year = paging.last + 1, [stored["year"]] if stored.get("year") else []
+    pages = paging.last + 1
+    year = [stored["year"]] if stored.get("year") else []
     rest = int(stored["all"]) - len(faults) if paging.number == paging.last else 0
     layout = Layout(
         t.n(
@@ -358,7 +359,8 @@ def render_draft(
     vote: Button | None = None,
 ) -> Screen:
     """Render a draft: what it holds, what it changes, and the button that adopts it."""
-    outline, set_id = state.outline, state.outline.version.set_id
+    outline = state.outline
+    set_id = state.outline.version.set_id
     layout = Layout(
         t(
             "Criteria table %(year)s, version %(number)s (draft)",

@@ -256,7 +256,8 @@ class _Tree:
 def _read_node(row: ListRow) -> _Node:
     """Convert a row to the document's shape: parameters under `params`, no kind for a part."""
     data = dict(row.values)
-    kind, parent = data.get("kind"), str(data.pop("parent", ""))
+    kind = data.get("kind")
+    parent = str(data.pop("parent", ""))
     if kind in PARTS:
         del data["kind"]
     elif kind not in _BESIDE and (given := [key for key in PARAMETERS if key in data]):
@@ -392,7 +393,8 @@ def _format_items_sheet(
 ) -> None:
     """Highlight headings whatever rows the clerk adds, and check the sums beside them."""
     last = max(FIRST + len(rows) + SPARE_ROWS - 1, CHECKED)
-    kind, parent = spell_column(_PLACES["kind"]), spell_column(_PLACES["parent"])
+    kind = spell_column(_PLACES["kind"])
+    parent = spell_column(_PLACES["parent"])
     group = KIND_WORDS[RuleKind.GROUP]
     for formula, cell_format in (
         (f'=AND(${parent}{FIRST + 1}="",$A{FIRST + 1}<>"")', writer.style.part),
@@ -415,7 +417,9 @@ def _write_sum_checks(
     sheet.write_string(HEADINGS, _CHECK, CHECK_HEADING, writer.style.heading)
     parent, kind, most = (spell_column(_PLACES[key]) for key in ("parent", "kind", "max"))
     for row in range(FIRST, last + 1):
-        line, top, end = row + 1, FIRST + 1, max(last, PREPARED) + 1
+        line = row + 1
+        top = FIRST + 1
+        end = max(last, PREPARED) + 1
         inside = (
             f"SUMPRODUCT((${parent}${top}:${parent}${end}=$A{line})*1,${most}${top}:${most}${end})"
         )

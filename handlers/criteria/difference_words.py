@@ -22,7 +22,8 @@ def list_item_differences(comparison: Comparison, t: Translator) -> Iterator[Mar
             t("%(name)s: its evidence or other details change.", name=_name_item(new, t))
         ]
     for item in comparison.added:
-        points, name = format_standard_points(item, t), format_with_code(item, t)
+        points = format_standard_points(item, t)
+        name = format_with_code(item, t)
         yield t("New item %(name)s (%(points)s points).", name=name, points=points)
     for item in comparison.removed:
         yield t("Item %(name)s is dropped.", name=format_with_code(item, t))

@@ -54,7 +54,8 @@ def back_to_table(table: Editable, t: Translator) -> Button:
 
 def describe_sums(table: Editable, t: Translator) -> Markup:
     """Compare the table's sums with the file's; empty for a table that was not imported."""
-    sums, differing = table.sums, table.differences
+    sums = table.sums
+    differing = table.differences
     if sums is None:
         return Markup()
     if differing:
@@ -63,7 +64,8 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
             *(describe_sum_mismatch(difference, t) for difference in differing[:SUMS_SHOWN]),
             rest and t("⚠️ Further sums that differ: %(count)s.", count=rest),
         )
-    lost, unused = _describe_lost_points(table, t), (table.lines[n] for n in table.unused)
+    lost = _describe_lost_points(table, t)
+    unused = (table.lines[n] for n in table.unused)
     open_rows = [line.name for line in unused if line.unused is UnusedKind.OPEN]
     if lost or not sums:
         return join_lines(
@@ -132,7 +134,8 @@ def render_unused_entries(table: Editable, page: int, t: Translator) -> Screen:
     paging = select_page(table.unused, page, PER_PAGE, "outline.unused", table.set_id)
     entries = []
     for position, index in enumerate(paging.rows, paging.first):
-        line, above = table.lines[index], Cursor(table.lines, index).find_above()
+        line = table.lines[index]
+        above = Cursor(table.lines, index).find_above()
         target = table.lines.index(above) if above and line.unused is UnusedKind.NUMBER else index
         entry = Entry(
             describe_entry(line, LISTED, t),

@@ -71,8 +71,10 @@ class OutlineGrid(Grid):
         return {"name": t("Content"), "maximum": t("Out of"), "evidence": t("How it is scored")}
 
     def summarize(self) -> Summary:
-        t, table = self.t, self.table
-        is_draft, differences = table.state == SetState.DRAFT, table.differences[:DIFFERENCES_SHOWN]
+        t = self.t
+        table = self.table
+        is_draft = table.state == SetState.DRAFT
+        differences = table.differences[:DIFFERENCES_SHOWN]
         return Summary(
             t("Criteria table %(year)s", year=table.data["year"]),
             Status(t("Version %(number)s", number=table.version)),
@@ -102,7 +104,8 @@ class OutlineGrid(Grid):
 
     def read_row(self, key: str) -> Row:
         at = rows.Cursor(self.table.lines, self._find_index(key))
-        line, points = at.line, write_number(at.line.points, self.t)
+        line = at.line
+        points = write_number(at.line.points, self.t)
         has_points = line.area and not (line.area == SECTIONS and line.is_heading)
         columns: dict[Column, str | Cell] = {
             "name": Cell("name", line.name) if line.area else line.name,

@@ -227,8 +227,10 @@ def _find_difference(table: Editable, line: EditorLine) -> StatedSum | None:
 
 def render_row(table: Editable, index: int, t: Translator, onward: Button | None = None) -> Screen:
     """Render a row as it is understood, with the edits that it allows."""
-    at, key = Cursor(table.lines, index), (*table.key, index)
-    possible, difference = list_edits(at), _find_difference(table, at.line)
+    at = Cursor(table.lines, index)
+    key = (*table.key, index)
+    possible = list_edits(at)
+    difference = _find_difference(table, at.line)
     numbers = [line for line in at.list_unused_below() if line.unused is UnusedKind.NUMBER]
     rule = describe_rule(at.line, t)
     facts = (*rule[1:], *(describe_entry(line, BRIEF, t) for line in numbers[:NUMBERS_SHOWN]))
@@ -342,8 +344,10 @@ def _write_rule(line: EditorLine, rule: RowEdit, t: Translator) -> str:
 
 def render_edit_menu(table: Editable, index: int, name: str, t: Translator) -> Screen:
     """Render one group of a row's edits."""
-    at, key = Cursor(table.lines, index), (*table.key, index)
-    possible, inside = list_edits(at), len(at.list_inside())
+    at = Cursor(table.lines, index)
+    key = (*table.key, index)
+    possible = list_edits(at)
+    inside = len(at.list_inside())
     choices = []
     for edit, words in MENUS[name].items():
         if edit in possible:
@@ -370,7 +374,8 @@ def ask_edit_value(
     table: Editable, index: int, edit: RowEdit, t: Translator, *, by_page: bool
 ) -> Screen:
     """Ask for an edit's points or words."""
-    at, key = Cursor(table.lines, index), (*table.key, index)
+    at = Cursor(table.lines, index)
+    key = (*table.key, index)
     rows: Rows = (make_back_row(t, "outline.row", *key),)
     if edit is RowEdit.POINTS and RowEdit.UNCAP in list_edits(at):
         rows = ((button(t("No limit"), "outline.edit", *key, RowEdit.UNCAP, role="choice"),), *rows)
@@ -379,7 +384,8 @@ def ask_edit_value(
         context=describe_row_kind(at, t),
         question=t(QUESTIONS.get(edit, QUESTIONS[RowEdit.POINTS])),
     )
-    route, asks = pack("outline.ask", *key, edit), pack("outline.typed", *key, edit)
+    route = pack("outline.ask", *key, edit)
+    asks = pack("outline.typed", *key, edit)
     if edit not in (RowEdit.WORDING, RowEdit.LEVELS, RowEdit.LESS, RowEdit.ADD):
         return compose(layout, rows, route=route, asks=asks)
     present = at.line.name if edit is RowEdit.WORDING else _write_rule(at.line, edit, t)

@@ -13,9 +13,13 @@ from handlers.screen import join_lines, to_plain_text
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.transcript.proposals import Example, RuleProposal
 
-WORDS_SHOWN, WORDS_IN_ROW, NAME_SHOWN = 90, 24, 200
+WORDS_SHOWN = 90
+WORDS_IN_ROW = 24
+NAME_SHOWN = 200
 CONTRADICTIONS_SHOWN = 2
-RULES_CONFIRMED, NAME_CONFIRMED, RULE_CONFIRMED = 6, 50, 110
+RULES_CONFIRMED = 6
+NAME_CONFIRMED = 50
+RULE_CONFIRMED = 110
 
 
 def describe_example(example: Example, t: Translator) -> str:
@@ -35,7 +39,8 @@ def describe_proposal(proposal: RuleProposal, t: Translator, most: int | None = 
 
 def summarize_rule(proposal: RuleProposal, t: Translator) -> str:
     """Write a rule's examples as briefly as the row that holds its words allows."""
-    item, examples = proposal.item, proposal.examples
+    item = proposal.item
+    examples = proposal.examples
     if item.tiers:
         points = " / ".join(t.points(example.points) for example in examples)
         return t("One level: %(points)s", points=points).unescape()

@@ -44,7 +44,9 @@ from models.criteria.rules.settings import Band
 from models.shared.points import HUNDREDTH
 from models.voting.rules.motion import exact_share
 
-TITLE, BASIS, QUORUM = "title", "basis", "quorum"
+TITLE = "title"
+BASIS = "basis"
+QUORUM = "quorum"
 QUORUMS = ("1/2", "2/3", "3/4")
 ROOM, BRIEF_ROOM = 600, 400
 """Characters that the lines of one rule share: on its screen, and in the preview."""
@@ -212,7 +214,8 @@ def render_rule(table: Editable, key: str, t: Translator, *, by_page: bool) -> S
         has_default = key in (BALLOT, FINAL_SCORE)
         label = t("Remove it, use the default") if has_default else t("Remove this rule")
         rows = ((button(label, "rules.remove", *table.key, key, style="danger"),), *rows)
-    route, asks = pack("rules.one", table.set_id, key), pack("rules.typed", *table.key, key)
+    route = pack("rules.one", table.set_id, key)
+    asks = pack("rules.typed", *table.key, key)
     if key in _QUESTIONS:
         has_minimums = key == GRADES and any(
             band.min_each_section or band.min_each_item for band in table.table.grades

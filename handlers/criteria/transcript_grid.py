@@ -126,7 +126,9 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
         return review.table.leaders[grid.start] if grid else None
 
     issues, remarks = sort_issues(review)
-    builder, sections, seen = _Builder(review, issues, remarks, t), [], set()
+    builder = _Builder(review, issues, remarks, t)
+    sections = []
+    seen = set()
     for leader, rows in groupby(review.rows, find_leader):
         grid = None if leader is None else grids[leader]
         sections.append(builder.build_section(grid, list(rows), is_first=leader not in seen))
@@ -160,7 +162,8 @@ def describe_status(review: Review, issues: Sequence[Issue], t: Translator) -> S
         return Status(t("Notes that are not worked out: %(count)s", count=count).unescape())
     if draft.stated is None or any(line.assumed for line in review.table.transcript.lines):
         return Status(t("The file has no total to check against").unescape())
-    transcript, points = review.table.transcript, t.points(draft.total)
+    transcript = review.table.transcript
+    points = t.points(draft.total)
     words = t("The total of %(points)s agrees with the file", points=points)
     if given := transcript.replaced_total:
         words = t(
@@ -216,7 +219,8 @@ def describe_use(used: int, unused: int, ignored: int, t: Translator) -> str:
 
 def summarize_draft(draft: TableDraft, t: Translator) -> str:
     """Count the table's parts, items and points."""
-    items, waiting = 0, list(draft.base)
+    items = 0
+    waiting = list(draft.base)
     parts = sum(bool(node.children) and not node.levels for node in waiting)
     while waiting:
         node = waiting.pop()
@@ -250,13 +254,15 @@ class _Builder:
     def __init__(
         self, review: Review, issues: Sequence[Issue], remarks: Sequence[Issue], t: Translator
     ) -> None:
-        self.review, self.t = review, t
+        self.review = review
+        self.t = t
         self.issues = {issue.row: issue for issue in issues}
         self.remarks = {remark.row: remark for remark in remarks if not remark.is_about_item}
         self.related = {row for issue in issues for row in issue.related}
         # A phone shows only the open rows; a wrong answer must stay in sight to be noticed.
         self.related.update(review.table.last_corrected if issues else ())
-        lines, written = review.table.transcript.lines, review.written
+        lines = review.table.transcript.lines
+        written = review.written
         prices = written.prices if written else {}
         self.directions = {lines[at].row: price.directions for at, price in prices.items()}
         codes = written.codes if written else ()
@@ -275,15 +281,20 @@ class _Builder:
     ) -> Section:
         if grid is None:
             return Section((), tuple(self._build_row(row, {}, ()) for row in rows))
-        t, table, unread = self.t, self.review.table, self.review.open_columns
+        t = self.t
+        table = self.review.table
+        unread = self.review.open_columns
         labels = {role.value: t(words) for role, words in ROLES.items()}
         own = [x for x in table.grids if table.leaders[x.start] == grid.start]
         names = name_columns([row.cells for x in own for row in table.rows[x.start : x.end]])
         samples = name_columns([row.cells for x in own for row in table.rows[x.first : x.end]])
         known = dict(enumerate(table.roles[grid.start]))
-        roles, columns, folded = {}, [], []
+        roles = {}
+        columns = []
+        folded = []
         for at, name in names.items():
-            key, role = f"role.{grid.start}.{at}", known.get(at, ColumnRole.IGNORE)
+            key = f"role.{grid.start}.{at}"
+            role = known.get(at, ColumnRole.IGNORE)
             present = self.kinds[RowKind.UNUSED] if key in unread else labels[role]
             is_summed = role in _SUMMED and (at in samples or role is ColumnRole.POINTS)
             if is_summed or key in unread or not self.review.draft.base:
@@ -305,7 +316,8 @@ class _Builder:
     def _build_row(
         self, row: RowReview, roles: Mapping[int, ColumnRole], notes: Sequence[int]
     ) -> GridRow:
-        t, at = self.t, row.row.at
+        t = self.t
+        at = row.row.at
         if row.kind is RowKind.TOTAL and self.issues:  # the total gets no tick yet
             row = replace(row, sums={place: x for place, x in row.sums.items() if x[0] != x[1]})
         is_heading = row.kind in (RowKind.PART, RowKind.GROUP, RowKind.CEILING)
@@ -340,7 +352,8 @@ class _Builder:
 
     def _build_rule(self, row: RowReview) -> FileCell:
         """Return the row's question, or else its rule's examples with the choice of another."""
-        t, at = self.t, row.row.at
+        t = self.t
+        at = row.row.at
         if at in self.issues:
             return self._build_question(self.issues[at])
         chosen = self.review.table.marks.get(f"price.{at}")
@@ -376,7 +389,9 @@ class _Builder:
 
     def _list_other_rules(self, row: RowReview, chosen: str | None) -> dict[str, Markup]:
         """Label the other readings of a row's own prices, then the rules of the row editor."""
-        t, at, is_replaced = self.t, row.row.at, chosen in ITEM_RULES
+        t = self.t
+        at = row.row.at
+        is_replaced = chosen in ITEM_RULES
         labels = {
             f"{TIMES_PREFIX}{times}": t(TIMES[times])
             for times in Times
@@ -415,7 +430,8 @@ def _build_cells(
     """Yield a row's cells. Words run on over empty cells, as a merged cell does in the file."""
     texts = dict(enumerate(map(shorten_cell, row.row.cells)))
     if not roles:
-        texts, roles = {0: shorten_cell(row.row.text)}, {0: ColumnRole.NAME, 1: ColumnRole.POINTS}
+        texts = {0: shorten_cell(row.row.text)}
+        roles = {0: ColumnRole.NAME, 1: ColumnRole.POINTS}
     places = list(roles)
     priced = [at for at in places if roles[at] is ColumnRole.POINTS]
     # Of several columns of points, the field stands in the one that counts.
@@ -424,15 +440,18 @@ def _build_cells(
     )
     scored = next((at for at in priced if texts.get(at)), next(iter(priced), None))
     while places:
-        at, span = places.pop(0), 1
-        text, role = texts.get(at, ""), roles[at]
+        at = places.pop(0)
+        span = 1
+        text = texts.get(at, "")
+        role = roles[at]
         is_words = role in (ColumnRole.GROUP, ColumnRole.NAME) or (
             role is ColumnRole.NUMBER and " " in text
         )
         while text and is_words and places and not texts.get(places[0]):
             if roles[places[0]] not in (ColumnRole.GROUP, ColumnRole.NAME):
                 break
-            places, span = places[1:], span + 1
+            places = places[1:]
+            span = span + 1
         if at == scored:
             yield _build_points(row, at, text, t)
         elif at in row.groups or (at in row.sums and scored is None):
@@ -456,7 +475,8 @@ def _offer_group_kinds(row: RowReview, at: int, t: Translator) -> GridControl | 
     if at not in row.groups:
         return None
     labels = {kind.value: t(KINDS[kind]) for kind in GROUP_KINDS}
-    key, label = f"kind.{row.row.at}.{at}", shorten_cell(row.row.cells[at], GLIMPSE)
+    key = f"kind.{row.row.at}.{at}"
+    label = shorten_cell(row.row.cells[at], GLIMPSE)
     return offer_choice(key, label, t(KINDS[row.groups[at]]), labels)
 
 

@@ -43,7 +43,10 @@ from models.shared.topic_names import cluster_topic
 
 NAME_SHOWN = 100
 MOST_LISTED = 30
-RULES_PER_PAGE, EXAMPLES_SHOWN, ISSUES_NAMED, ROWS_QUOTED = 3, 4, 3, 8
+RULES_PER_PAGE = 3
+EXAMPLES_SHOWN = 4
+ISSUES_NAMED = 3
+ROWS_QUOTED = 8
 NAMES_SHOWN, LISTED = 600, 12
 """Characters that the lines of a group share in a question about its sum, from so many lines on."""
 
@@ -61,7 +64,8 @@ def render_reading(
 
     A chat gets a `page` of the rules. While anything is open, the main button leads there.
     """
-    t, args = turn.t, (transcript.id, transcript.version)
+    t = turn.t
+    args = (transcript.id, transcript.version)
     route = pack("transcript.show", transcript.id)
     layout = Layout(
         t("Is the file read correctly?"), transcript.file_name, section=t("Criteria table")
@@ -129,8 +133,10 @@ def render_issue(
 ) -> Screen:
     """Ask about one open row where there is no grid to scroll: in a chat, or without scripts."""
     paging = select_page(issues, page, 1, "transcript.open", transcript.id)
-    [issue], file = paging.rows, review.table.rows
-    question, args = ask_about(issue, review, t), (transcript.id, transcript.version, paging.number)
+    [issue] = paging.rows
+    file = review.table.rows
+    question = ask_about(issue, review, t)
+    args = (transcript.id, transcript.version, paging.number)
     quoted = [at for at in dict.fromkeys((issue.row, *issue.related)) if at >= 0][:ROWS_QUOTED]
     layout = Layout(
         question.text,
@@ -161,7 +167,8 @@ def offer_grid_link(turn: Turn, route: str, *, needs_code: bool) -> Rows:
     """Return a chat's link to a grid, and the way into the page for somebody who has none."""
     if turn.by_page or not turn.page:
         return ()
-    t, url = turn.t, turn.page.rstrip("/") + url_of(route)
+    t = turn.t
+    url = turn.page.rstrip("/") + url_of(route)
     link = (Button(to_plain_text(t("🔎 Check and correct on the web page")), url=url),)
     code = (button(t("🔑 Get a code for the web page"), "ways.code"),)
     return (link, code) if needs_code else (link,)
@@ -287,7 +294,8 @@ def _describe_children(transcript: OpenTranscript, at: int, t: Translator) -> li
         answer.line: answer.value for answer in transcript.answers if answer.what is Say.POINTS
     }
     children = list_children(transcript, at)
-    room, shown = NAMES_SHOWN // max(len(children[:MOST_LISTED]), LISTED), []
+    room = NAMES_SHOWN // max(len(children[:MOST_LISTED]), LISTED)
+    shown = []
     for index in children[:MOST_LISTED]:
         points = typed.get(index, _get_line(transcript, index).points)
         if points is not None:

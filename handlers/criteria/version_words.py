@@ -11,7 +11,8 @@ from handlers.screen import join_lines, to_plain_text
 from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
 from models.voting.queries.criteria_changes import CriteriaChanges
 
-_CHANGES_SHOWN, _LINE_SHOWN = 5, 200
+_CHANGES_SHOWN = 5
+_LINE_SHOWN = 200
 _WORDED_SETTINGS = (GRADES, HONOURS, BALLOT)
 
 
@@ -59,7 +60,9 @@ def _name_base(changes: CriteriaChanges, t: Translator) -> Markup:
 
 
 def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
-    new, old, changed = changes.new, changes.old, changes.comparison.settings
+    new = changes.new
+    old = changes.old
+    changed = changes.comparison.settings
     rules = zip(
         _WORDED_SETTINGS, list_rule_entries(old, t), list_rule_entries(new, t), strict=False
     )

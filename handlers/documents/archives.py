@@ -16,6 +16,7 @@ def pack_zip(files: Iterable[tuple[str, bytes]], compression: int = ZIP_STORED) 
     with ZipFile(packed, "w") as archive:
         for name, content in files:
             entry = ZipInfo(name)
-            entry.create_system, entry.external_attr = UNIX, 0o100644 << 16
+            entry.create_system = UNIX
+            entry.external_attr = 0o100644 << 16
             archive.writestr(entry, content, compression)
     return packed.getvalue()

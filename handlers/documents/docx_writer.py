@@ -22,7 +22,10 @@ from docx.text.paragraph import Paragraph
 from handlers.documents.archives import pack_zip
 
 FONT = "Times New Roman"
-BODY, SMALL, TINY, FOOT = Pt(14), Pt(12), Pt(11), Pt(8)
+BODY = Pt(14)
+SMALL = Pt(12)
+TINY = Pt(11)
+FOOT = Pt(8)
 WHOLE = 10
 """A table of at most so many rows is not split between two pages."""
 WIDTH = Cm(16)
@@ -32,12 +35,10 @@ SIGNING = 4
 """Empty lines for a signature."""
 LANGUAGES = {"vi": "vi-VN", "en": "en-GB"}
 
-LEFT, CENTRE, RIGHT, JUSTIFIED = (
-    WD_ALIGN_PARAGRAPH.LEFT,
-    WD_ALIGN_PARAGRAPH.CENTER,
-    WD_ALIGN_PARAGRAPH.RIGHT,
-    WD_ALIGN_PARAGRAPH.JUSTIFY,
-)
+LEFT = WD_ALIGN_PARAGRAPH.LEFT
+CENTRE = WD_ALIGN_PARAGRAPH.CENTER
+RIGHT = WD_ALIGN_PARAGRAPH.RIGHT
+JUSTIFIED = WD_ALIGN_PARAGRAPH.JUSTIFY
 
 
 NO_BREAK = "\N{NO-BREAK SPACE}"
@@ -51,16 +52,20 @@ class Paper:
 
     def __init__(self, title: str, author: str, locale: str) -> None:
         self.document = Document()
-        self.size, self.line_spacing = BODY, 1.15
+        self.size = BODY
+        self.line_spacing = 1.15
         self._below_signers: _Cell | None = None
         core = self.document.core_properties
-        core.title, core.author, core.comments = title, author, ""
+        core.title = title
+        core.author = author
+        core.comments = ""
         self._style(locale)
         self._page()
 
     def _style(self, locale: str) -> None:
         style = self.document.styles["Normal"]
-        style.font.name, style.font.size = FONT, BODY
+        style.font.name = FONT
+        style.font.size = BODY
         fonts = style.element.get_or_add_rPr().get_or_add_rFonts()
         for script in ("w:eastAsia", "w:cs", "w:hAnsi"):
             fonts.set(qn(script), FONT)
@@ -79,9 +84,11 @@ class Paper:
     def _page(self) -> None:
         """Set up A4, with the page number in the top margin of all pages but the first."""
         section = self.document.sections[0]
-        section.page_width, section.page_height = Cm(21), Cm(29.7)
+        section.page_width = Cm(21)
+        section.page_height = Cm(29.7)
         section.top_margin = section.bottom_margin = section.right_margin = Cm(2)
-        section.left_margin, section.header_distance = Cm(3), Cm(1)
+        section.left_margin = Cm(3)
+        section.header_distance = Cm(1)
         section.different_first_page_header_footer = True
         line = section.header.paragraphs[0]
         line.alignment = CENTRE
@@ -95,7 +102,8 @@ class Paper:
 
     def compact(self) -> None:
         """Write from here on in the smallest type and line spacing that the decree allows."""
-        self.size, self.line_spacing = Pt(13), 1.0
+        self.size = Pt(13)
+        self.line_spacing = 1.0
 
     # -- the head -----------------------------------------------------------------------------
 
@@ -128,7 +136,8 @@ class Paper:
         """Write the heading of a part."""
         line = self.document.add_paragraph()
         _write(line, text, self.size, bold=True)
-        line.paragraph_format.space_before, line.paragraph_format.space_after = Pt(12), Pt(3)
+        line.paragraph_format.space_before = Pt(12)
+        line.paragraph_format.space_after = Pt(3)
         line.paragraph_format.keep_with_next = True
 
     def point(self, text: str, value: str = "", *, bold: bool = True, sticky: bool = False) -> None:
@@ -160,18 +169,17 @@ class Paper:
     def picture(self, content: bytes, width: float) -> None:
         """Add a centred picture, `width` centimetres wide."""
         line = self.document.add_paragraph()
-        line.alignment, line.paragraph_format.space_before = CENTRE, Pt(6)
+        line.alignment = CENTRE
+        line.paragraph_format.space_before = Pt(6)
         line.add_run().add_picture(BytesIO(content), width=Cm(width))
 
     def _body(self) -> Paragraph:
         line = self.document.add_paragraph()
         line.alignment = JUSTIFIED
         shape = line.paragraph_format
-        shape.first_line_indent, shape.space_before, shape.line_spacing = (
-            INDENT,
-            Pt(6),
-            self.line_spacing,
-        )
+        shape.first_line_indent = INDENT
+        shape.space_before = Pt(6)
+        shape.line_spacing = self.line_spacing
         return line
 
     def table(
@@ -317,7 +325,8 @@ def _write_signer(cell: _Cell, signer: Mapping[str, Any], size: Length, *, high:
 
 def _set_widths(table: Table, widths: Sequence[float]) -> None:
     """Set the grid's widths, which LibreOffice goes by; Word goes by each cell's."""
-    table.alignment, table.autofit = WD_TABLE_ALIGNMENT.CENTER, False
+    table.alignment = WD_TABLE_ALIGNMENT.CENTER
+    table.autofit = False
     for column, width in zip(table.columns, widths, strict=True):
         column.width = Cm(width)
 
@@ -340,7 +349,9 @@ def _write(
                 run._r.append(OxmlElement("w:noBreakHyphen"))  # noqa: SLF001 - python-docx knows none
                 run.add_text(NO_BREAK)
             run.add_text(part)
-    run.font.size, run.bold, run.italic = size, bold, italic
+    run.font.size = size
+    run.bold = bold
+    run.italic = italic
     if align is not None:
         line.alignment = align
 
@@ -354,7 +365,9 @@ def _add_rule(place: Any, width: float, length: float) -> None:
     line._p.get_or_add_pPr().append(borders)  # noqa: SLF001 - python-docx knows no borders
     shape = line.paragraph_format
     shape.left_indent = shape.right_indent = Cm((width - length) / 2)
-    shape.line_spacing, shape.space_before, shape.space_after = Pt(4), Pt(1), Pt(2)
+    shape.line_spacing = Pt(4)
+    shape.space_before = Pt(1)
+    shape.space_after = Pt(2)
 
 
 def _remove_padding(cell: _Cell) -> None:

@@ -19,7 +19,8 @@ from models.shared.issued_papers import Wording
 
 SUFFIXES = ("docx", "pdf")
 TEMPLATE = "official_paper.typ"
-PICTURE_PIXELS, PIXELS_PER_CM = (980, 630), 70
+PICTURE_PIXELS = (980, 630)
+PIXELS_PER_CM = 70
 LONGEST = 10_000
 """Characters of a paragraph."""
 

@@ -98,7 +98,8 @@ def _read_doc_header(stream: bytes) -> tuple[int, ...]:
 
 def _read_xls_globals(stream: bytes) -> Iterator[tuple[int, bytes]]:
     """Yield the records before the first sheet. xlrd skips macro sheets without telling."""
-    at, record = 0, 0
+    at = 0
+    record = 0
     while at + 4 <= len(stream) and record != _XLS_END:
         record, size = struct.unpack_from("<HH", stream, at)
         yield record, stream[at + 4 : at + 4 + size]

@@ -66,7 +66,8 @@ def build_cluster_report_paper(
     own: OwnParts | None = None,
 ) -> Official:
     """Write the report from the agreed `table`, that of the year `before`, and of `mid_year`."""
-    report, subject = cluster_report, format_report_subject(cluster_report.half, t)
+    report = cluster_report
+    subject = format_report_subject(cluster_report.half, t)
     params = {"cluster": report.cluster_name, "subject": subject[:1].lower() + subject[1:]}
     paper = Official(subject, head.issuer)
     paper.head(format_letterhead(head, t))
@@ -160,7 +161,8 @@ def _list_contents(paper: Official, contents: Sequence[AgreementItem]) -> None:
 def _write_situation(
     paper: Official, report: ClusterReport, head: Letterhead, t: Translator
 ) -> None:
-    year, count = report.half.year, len(report.units)
+    year = report.half.year
+    count = len(report.units)
     members = t(
         "%(cluster)s has %(count)s member units: %(units)s.",
         cluster=report.cluster_name,
@@ -394,7 +396,8 @@ def _write_outlook(
 def _write_next_criteria(paper: Official, report: ClusterReport, t: Translator) -> None:
     if report.next_criteria is None:
         return
-    year, changes = report.half.year + 1, list_criteria_changes(report.next_criteria, t)[1:]
+    year = report.half.year + 1
+    changes = list_criteria_changes(report.next_criteria, t)[1:]
     lead = t("The units have adopted the criteria of %(year)s.", year=year)
     if changes:
         lead = t("The units have adopted the criteria of %(year)s with these changes:", year=year)

@@ -44,7 +44,8 @@ def _name_best(results: Results) -> tuple[str, Decimal]:
 
 def write_scores_by_criteria_part(paper: Official, table: ScoreTable, t: Translator) -> None:
     """Write a sentence on each part of the criteria, from the units whose parts are known."""
-    criteria, scored = table.table, [row for row in table.rows if row.final is not None]
+    criteria = table.table
+    scored = [row for row in table.rows if row.final is not None]
     results = {
         part.code: [
             (row.name, row.by_part[part.code]) for row in scored if part.code in row.by_part
@@ -160,7 +161,8 @@ def _lower_phrase(phrase: str) -> str:
 
 def _describe_part(part: Group | Item, results: Results, t: Translator) -> str:
     full = sum(points >= part.max for _, points in results)
-    mean, (names, best) = _average(points for _, points in results), _name_best(results)
+    mean = _average(points for _, points in results)
+    (names, best) = _name_best(results)
     params = {"mean": t.points(mean), "max": t.points(part.max), "all": len(results)}
     if all(points == part.max for _, points in results):
         return t("%(all)s/%(all)s units reached the full %(max)s points.", **params)

@@ -146,7 +146,9 @@ def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) ->
 @on.file("dossier.file")
 def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Put the head's own file in the place of a draft."""
-    dossier, upload, t = load_dossier(turn, cluster_id, year), turn.require_upload(), turn.t
+    dossier = load_dossier(turn, cluster_id, year)
+    upload = turn.require_upload()
+    t = turn.t
     args = (turn.session, turn.me, cluster_id, year, name)
     act.finish_paper(*args, upload.sha256, upload.name, turn.now)
     return show_editable_papers(turn, cluster_id, year).with_notice(
@@ -209,7 +211,8 @@ def take_sending_day(turn: Turn, cluster_id: int, year: int) -> Screen:
 def record_sending(turn: Turn, cluster_id: int, year: int, day: str = "") -> Screen:
     """Record that the dossier went today or on that day, and store it; pressed twice, once."""
     act.lock_dossier(turn.session, turn.me, cluster_id, year)
-    dossier, went_on = load_dossier(turn, cluster_id, year), _read_day(day) or turn.today
+    dossier = load_dossier(turn, cluster_id, year)
+    went_on = _read_day(day) or turn.today
     signed = files.find_signed_download(turn, dossier, went_on)
     count = honours.forward_proposals(turn.session, turn.me, cluster_id, year, went_on, turn.now)
     if count or dossier.sent_on is None:

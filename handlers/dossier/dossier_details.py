@@ -87,7 +87,8 @@ def _list_postponed(details: PaperDetails, filled: Mapping[str, str]) -> Sequenc
 @on.form("dossier.filled")
 def save_form(turn: Turn, cluster_id: int, year: int, code: str, everything: bool) -> Screen:
     """Save every valid field; show the form again if one is refused."""
-    details, errors = _load_details(turn, cluster_id, year, code), dict[str, Refusal]()
+    details = _load_details(turn, cluster_id, year, code)
+    errors = dict[str, Refusal]()
     postponed = _list_postponed(details, turn.filled)
     for detail, value in details.values.items():
         text = turn.filled.get(detail)

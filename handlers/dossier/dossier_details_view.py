@@ -150,8 +150,10 @@ def ask_detail(
     details: PaperDetails, detail: PaperDetail, suggestion: str, t: Translator
 ) -> Screen:
     """Ask for one detail in a chat."""
-    args, value = (*details.half, detail.value), details.values[detail]
-    rows, body = [], t("Saved: %(answer)s", answer=value) if value else Markup()
+    args = (*details.half, detail.value)
+    value = details.values[detail]
+    rows = []
+    body = t("Saved: %(answer)s", answer=value) if value else Markup()
     if suggestion and not value:
         body = t("Suggestion: %(answer)s", answer=suggestion)
         rows.append((button(t("Use the suggestion"), "dossier.answer", *args, 1, style="primary"),))

@@ -84,6 +84,7 @@ def _add_reason(sentence: Markup, why: str, t: Translator) -> str:
 
 def _find_changed_name(difference: FactDifference) -> tuple[str, str]:
     """Return a name as it was sent and as it is now; the short name if only that has changed."""
-    sent, now = difference.sent or "", difference.now or ""
+    sent = difference.sent or ""
+    now = difference.now or ""
     pairs = zip(sent.split(NAME_SEPARATOR), now.split(NAME_SEPARATOR), strict=False)
     return next((pair for pair in pairs if pair[0] != pair[1]), (sent, now))

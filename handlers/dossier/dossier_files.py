@@ -164,7 +164,8 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
 
 def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
     """Draft every paper, without storing or rendering it, to see what is left to do."""
-    dossier, count = snapshot.dossier, snapshot.dossier.paper(PaperKind.COUNT)
+    dossier = snapshot.dossier
+    count = snapshot.dossier.paper(PaperKind.COUNT)
     period = find_period(turn.session, dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
     revote = find_open_revote(turn.session, dossier.cluster_id, dossier.year)
     if period and _needs_new_vote(snapshot):
@@ -257,7 +258,8 @@ def issue_dossier(
     Raises ResultProvisional.
     """
     require_final_year(turn.session, cluster_id, year)
-    turn, dated = in_cluster_language(turn, cluster_id), signed.dated if signed else dated
+    turn = in_cluster_language(turn, cluster_id)
+    dated = signed.dated if signed else dated
     dossier = dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
     snapshot = load_dossier_year_data(turn, dossier, dated)
     _store_dossier(turn, snapshot, dossier.next_edition(dated), signed)
@@ -311,8 +313,10 @@ def _zip_papers(dossier: DossierState, number: int, papers: tuple[File, ...]) ->
 
 def draft_all_dossier_papers(turn: Turn, snapshot: DossierSnapshot) -> tuple[File, ...]:
     """Return the table of contents and every paper, numbered as it lists them."""
-    dossier, t = snapshot.dossier, turn.t
-    parts, contents = list[File](), list[tuple[str, str]]()
+    dossier = snapshot.dossier
+    t = turn.t
+    parts = list[File]()
+    contents = list[tuple[str, str]]()
     for number, paper in enumerate(dossier.papers, start=1):
         files = [
             replace(file, name=f"{number:02}_{file.name}")
@@ -344,7 +348,8 @@ def draft_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState)
     """Return the drafted paper; of count minutes there may be several."""
     if not paper.drafted:
         return ()
-    table, then = snapshot.table, replace(turn, now=snapshot.at)
+    table = snapshot.table
+    then = replace(turn, now=snapshot.at)
     match paper.kind:
         case PaperKind.REPORT:
             return [_draft_cluster_report(turn, snapshot)]
@@ -380,7 +385,9 @@ def _draft_cluster_report(turn: Turn, snapshot: DossierSnapshot) -> File:
 
 def _draft_proposals(turn: Turn, snapshot: DossierSnapshot, kind: PaperKind) -> File:
     """Draft the submission, or the list of proposals that goes with it."""
-    dossier, proposals, t = snapshot.dossier, snapshot.report.proposals, turn.t
+    dossier = snapshot.dossier
+    proposals = snapshot.report.proposals
+    t = turn.t
     if kind is PaperKind.PROPOSALS:
         head = snapshot.head(dossier_papers.CODE)  # it cites the submission's number
         paper = dossier_papers.build_proposals_paper(
@@ -404,11 +411,15 @@ def _draft_proposals(turn: Turn, snapshot: DossierSnapshot, kind: PaperKind) -> 
 
 def _list_what_is_corrected(turn: Turn, snapshot: DossierSnapshot) -> list[str]:
     """Describe each score, honour, office and name that differs from the last sent edition."""
-    session, t, differences = turn.session, turn.t, snapshot.differences
-    sent, table = snapshot.dossier.sent_editions, snapshot.table
+    session = turn.session
+    t = turn.t
+    differences = snapshot.differences
+    sent = snapshot.dossier.sent_editions
+    table = snapshot.table
     if not sent:
         return []
-    sentences, named_on = [], local_date(snapshot.dossier.sent_at or turn.now)
+    sentences = []
+    named_on = local_date(snapshot.dossier.sent_at or turn.now)
     if table is not None:
         sent_at = read_storing_time(session, sent[-1])
         later = tuple(

@@ -145,7 +145,8 @@ def describe_unproposed_units(
     proposals: Sequence[ProposedHonour], honours: Sequence[HonourCard], t: Translator
 ) -> str:
     """Name the units whose vote passed, as the minutes say, and that are not proposed."""
-    proposed, names = {(proposal.unit_id, proposal.code) for proposal in proposals}, list[str]()
+    proposed = {(proposal.unit_id, proposal.code) for proposal in proposals}
+    names = list[str]()
     for card in honours:
         units: tuple[ProposedHonour | UnproposedUnit, ...] = (
             *card.proposals,

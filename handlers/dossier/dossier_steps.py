@@ -69,7 +69,8 @@ def offer_unfinished_work_for_paper(
     progress: DossierProgress, kind: PaperKind, today: date, t: Translator
 ) -> Button | None:
     """Return the button to the work that a paper reports, while that work is not done."""
-    check, key = progress.check(kind), (progress.dossier.cluster_id, progress.dossier.year)
+    check = progress.check(kind)
+    key = (progress.dossier.cluster_id, progress.dossier.year)
     blocks_sending = kind is PaperKind.SCORES and progress.needs_new_vote  # even with an own file
     if (check.is_final or check.paper.sha256) and not blocks_sending:
         return None
@@ -87,7 +88,8 @@ def offer_unfinished_work_for_paper(
 
 
 def _offer_table(progress: DossierProgress, t: Translator) -> Button:
-    dossier, stage = progress.dossier, progress.stage
+    dossier = progress.dossier
+    stage = progress.stage
     if stage is None:
         if progress.is_in_office:
             return button(t("🗓 Open a self-scoring period"), "period.new", dossier.cluster_id)

@@ -118,7 +118,8 @@ def _offer_back(dossier: DossierState, t: Translator, route: str = "dossier.show
 def render_draft(progress: DossierProgress, today: date, t: Translator) -> Screen:
     """Draw the unsent dossier for its head: each paper's state, and the next step."""
     dossier = progress.dossier
-    key, main = (dossier.cluster_id, dossier.year), steps.offer_next_step(progress, today, t)
+    key = (dossier.cluster_id, dossier.year)
+    main = steps.offer_next_step(progress, today, t)
     links = (
         button(t("📦 Download (ZIP)"), "dossier.download", *key),
         _offer_editing(progress, main, t),
@@ -146,7 +147,8 @@ def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Bu
 
 
 def _count_ready(progress: DossierProgress, t: Translator) -> Markup:
-    ready, papers = len(progress.checks) - len(progress.unfinished), len(progress.checks)
+    ready = len(progress.checks) - len(progress.unfinished)
+    papers = len(progress.checks)
     return t("%(ready)s/%(all)s papers ready to sign", ready=ready, all=papers)
 
 
@@ -195,7 +197,8 @@ def describe_paper(progress: DossierProgress, check: PaperCheck, t: Translator) 
     name = name_paper(kind, t)
     if check.paper.sha256:
         return Entry(name, status=Status(t("Own file"), "good"), note=check.paper.file_name)
-    status, notes = Status(t("Ready"), "good"), [_remark_on_paper(progress, kind, t)]
+    status = Status(t("Ready"), "good")
+    notes = [_remark_on_paper(progress, kind, t)]
     if not check.is_final:
         status = Status(_describe_waiting(progress, check, t), "waiting")
     elif check.gaps is None:
@@ -241,8 +244,10 @@ def _count_late_units(state: DossierPaperState, t: Translator) -> str:
 
 def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Translator) -> Screen:
     """Draw one paper: its draft, what it waits for, and a file that takes its place."""
-    dossier, check = progress.dossier, progress.check(kind)
-    key, entry = (dossier.cluster_id, dossier.year), describe_paper(progress, check, t)
+    dossier = progress.dossier
+    check = progress.check(kind)
+    key = (dossier.cluster_id, dossier.year)
+    entry = describe_paper(progress, check, t)
     buttons = [steps.offer_unfinished_work_for_paper(progress, kind, today, t)]
     if check.gaps and progress.list_lacking(kind):
         buttons.append(button(t("✏️ Fill in what is lacking"), "dossier.details", *key, YEAR_END, 1))
@@ -313,7 +318,8 @@ def confirm_sending(
     progress: DossierProgress, day: date | None, warning: str, t: Translator
 ) -> Screen:
     """Ask for the day of sending, or read a typed one back, below every unfinished paper."""
-    dossier, late = progress.dossier, progress.late_units
+    dossier = progress.dossier
+    late = progress.late_units
     unreported = t.n(
         "%(count)s unit has not reported, and no longer can afterwards.",
         "%(count)s units have not reported, and no longer can afterwards.",
@@ -496,7 +502,8 @@ def ask_to_record_correction(progress: DossierProgress, t: Translator) -> Screen
 
 def confirm_edition(dossier: DossierState, entries: tuple[Entry, ...], t: Translator) -> Screen:
     """Ask whether the next edition was sent today, below these rows."""
-    key, number = (dossier.cluster_id, dossier.year), len(dossier.editions) + 1
+    key = (dossier.cluster_id, dossier.year)
+    number = len(dossier.editions) + 1
     warning = t(
         "It replaces edition %(old)s and cannot be deleted. If nothing has changed, no "
         "correction is needed.",
@@ -517,7 +524,8 @@ def confirm_edition(dossier: DossierState, entries: tuple[Entry, ...], t: Transl
 
 def ask_receipt(dossier: DossierState, t: Translator) -> Screen:
     """Ask for the number and the day of the receipt."""
-    key, sent_on = (dossier.cluster_id, dossier.year), dossier.sent_on
+    key = (dossier.cluster_id, dossier.year)
+    sent_on = dossier.sent_on
     layout = Layout(
         name_dossier(dossier.year, t),
         body=describe_sending(sent_on, dossier.receipt_no, dossier.received_on, t)
@@ -528,7 +536,8 @@ def ask_receipt(dossier: DossierState, t: Translator) -> Screen:
     )
     undo = button(t("↩️ It has not been sent after all"), "dossier.unsent", *key)
     links = [undo] if sent_on and not dossier.received_on else []
-    route, asks = pack("dossier.receipt", *key), pack("dossier.received", *key)
+    route = pack("dossier.receipt", *key)
+    asks = pack("dossier.received", *key)
     return compose(
         layout, _arrange_buttons(None, links, _offer_back(dossier, t)), route=route, asks=asks
     )

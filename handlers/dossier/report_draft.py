@@ -63,19 +63,22 @@ def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:
     session = turn.session
     sent = dossiers_sent(session, half.cluster_id, [half.year])
     then = replace(turn, now=sent[0].at) if sent else turn  # a closed year keeps its members
-    details, table = read_details(session, half, turn.now), find_agreed_table(then, *half)
+    details = read_details(session, half, turn.now)
+    table = find_agreed_table(then, *half)
     # The annual report is dated with its dossier instead.
     if half.code is PeriodCode.MID_YEAR and details.meeting_id:
         cutoff = find_report_cutoff(session, details.meeting_id)
         then = replace(then, now=min(then.now, cutoff or then.now))
     report = cluster_report(session, turn.me, half, then.now)
     issuer = load_issuer(session, half.cluster_id, then.today, half.year)
-    number, dated = details.values[_NUMBERS[half.code]], then.today
+    number = details.values[_NUMBERS[half.code]]
+    dated = then.today
     if sent_number := details.sent_numbers.get(
         PaperDetail.REPORT_NO
     ):  # it goes with its edition's date
         editions = list_editions(session, f"dossier:{half.cluster_id}:{half.year}")
-        number, dated = sent_number, editions[-1].dated if editions else dated
+        number = sent_number
+        dated = editions[-1].dated if editions else dated
     head = build_letterhead(issuer, dated, CODE, number)
     file = draft_report(turn, report, head, table, OwnParts(details.values))
     screen = render_report(
@@ -119,7 +122,8 @@ def draft_report(
 
 def list_annexes(report: ClusterReport) -> tuple[File, ...]:
     """Return the units' uploaded reports, named as the cluster's report cites them."""
-    numbers, files = number_annexes(report), []
+    numbers = number_annexes(report)
+    files = []
     for unit in report.units:
         if number := numbers.get(unit.unit_id):
             suffix = unit.file_name.rpartition(".")[2]

@@ -26,22 +26,26 @@ def render_report(
 ) -> Screen:
     """Draw the report's state. The main button leads to its details, its file, and then on."""
     cluster_id, year, code = report.half
-    args, count = (cluster_id, year, code.value), len(details.unasked)
+    args = (cluster_id, year, code.value)
+    count = len(details.unasked)
     if details.coming_id and not details.is_report_due:
         count = 0  # the other details are asked for after the meeting
     download = button(t("📝 Download the report"), "report.draft", *args)
     edit = button(t("✏️ Place, numbers, conclusion"), "dossier.details", *args, 1)
-    main, links = download, [edit]
+    main = download
+    links = [edit]
     if count:
         label = t.n("✏️ Fill in %(count)s detail", "✏️ Fill in %(count)s details", count)
-        main, links = button(label, "dossier.details", *args), [download]
+        main = button(label, "dossier.details", *args)
+        links = [download]
     elif details.coming_id and details.coming_id == details.meeting_id:
         main = button(t("Back to the conference"), "chair.show", details.coming_id)
         links = [download, edit]
     elif is_downloaded:
         dossier = button(t("🗂 Dossier"), "dossier.show", cluster_id, year)
         is_next = code is PeriodCode.YEAR_END and not details.coming_id
-        main, links = dossier if is_next else home_button(t), [download, edit]
+        main = dossier if is_next else home_button(t)
+        links = [download, edit]
     if details.meeting_id:
         links.append(button(t("The meeting's minutes"), "rollcall.minutes", details.meeting_id))
     if units_report:

@@ -112,7 +112,8 @@ def write_election_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     if is_set_aside(turn.session.get_one(Motion, params["motion"])):
         return None
     state = load_election(turn.session, turn.me, params["motion"], turn.now)
-    term, t = state.recorded, turn.t
+    term = state.recorded
+    t = turn.t
     if term is None:
         return None
     if "thread" in params and (result := write_counted_hands(turn, params)):

@@ -46,7 +46,8 @@ def show_handover(turn: Turn, cluster_id: int, year: int, page: PageNumber = 0) 
     if row := find_handover(turn.session, cluster_id, year):
         return _show_list(turn, row.id)
     outlook = _load_outlook(turn, cluster_id, year)
-    succession, t = outlook.succession, turn.t
+    succession = outlook.succession
+    t = turn.t
     if succession and succession.stays:
         onward = _offer_next_year(turn, cluster_id, year, succession.outgoing_id)
         return view.render_same_head_continues(
@@ -233,7 +234,8 @@ def confirm_handover_as_incoming(turn: Turn, handover_id: int, version: int) -> 
 @on.act("handover.invite")
 def invite_successor(turn: Turn, handover_id: int) -> Screen:
     """Make a code for the incoming unit; it is shown once, below the list."""
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     mandate_id, code = succession_act.invite_successor(
         session, turn.me, handover_id, partial(make_placeholder_name, t=t), turn.now, turn.rng
     )
@@ -248,7 +250,8 @@ def invite_successor(turn: Turn, handover_id: int) -> Screen:
 @on.letter("head-named", daytime=True)
 def write_next_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member which unit the head has recorded as the next one."""
-    seat, unit_id = access.seat_in(turn.me, params["cluster"]), params["unit"]
+    seat = access.seat_in(turn.me, params["cluster"])
+    unit_id = params["unit"]
     name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
     after_vote = bool(params.get("after_vote"))
     return view.render_next_head_notice(seat, params["year"], name, turn.t, after_vote=after_vote)
@@ -257,7 +260,8 @@ def write_next_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | No
 @on.letter("head-unnamed", daytime=True)
 def write_head_withdrawn_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell a member that the naming of the next head has been taken back."""
-    seat, unit_id = access.seat_in(turn.me, params["cluster"]), params["unit"]
+    seat = access.seat_in(turn.me, params["cluster"])
+    unit_id = params["unit"]
     name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
     return view.render_head_withdrawn_notice(seat, params["year"], name, turn.t)
 

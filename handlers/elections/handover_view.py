@@ -242,7 +242,8 @@ def _render_before_list(
     cluster_id: int, year: int, body: str, t: Translator, *buttons: Button | None
 ) -> Screen:
     rows = split_into_rows([*filter(None, buttons), home_button(t)], 1)
-    route, topic = pack("handover.show", cluster_id, year), cluster_topic(cluster_id)
+    route = pack("handover.show", cluster_id, year)
+    topic = cluster_topic(cluster_id)
     return compose(Layout(_name_handover(year, t), body=body), rows, route=route, topic=topic)
 
 

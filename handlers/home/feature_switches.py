@@ -46,7 +46,8 @@ _WORDS = {
 def list_features(turn: Turn, cluster_id: int) -> Screen:
     """List the features with their states."""
     require(turn.me, cluster_id, Right.RUN)
-    t, used = turn.t, load_features(turn.session, cluster_id)
+    t = turn.t
+    used = load_features(turn.session, cluster_id)
     buttons = {
         feature: button(t(_WORDS[feature][0]), "features.show", cluster_id, feature.value)
         for feature in Feature
@@ -79,7 +80,8 @@ def explain_feature(turn: Turn, cluster_id: int, feature: Feature) -> Screen:
     """Explain a feature, and what switching it off would do to running work."""
     require(turn.me, cluster_id, Right.RUN)
     t = turn.t
-    on, (name, purpose) = feature in load_features(turn.session, cluster_id), _WORDS[feature]
+    on = feature in load_features(turn.session, cluster_id)
+    (name, purpose) = _WORDS[feature]
     owing = count_owing_units(turn.session, cluster_id, feature, turn.now)
     body = join_lines(
         t(purpose),

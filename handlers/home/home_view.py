@@ -59,7 +59,9 @@ UNIT_ROWS, HEAD_ROWS, CHAT_LINES = 4, 7, 14
 
 def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     """Draw the home screen; `seats` are the reader's other seats by their ids."""
-    t, news, cluster = here.t, find_announcement_task(here), here.seat.cluster_name
+    t = here.t
+    news = find_announcement_task(here)
+    cluster = here.seat.cluster_name
     unique: dict[str, Task] = {}
     for task in _list_tasks(here, news):
         unique.setdefault(task.action.to, task)
@@ -101,7 +103,8 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     action = replace(restyle_button(first.action, ""), style="primary")
     choices = _list_quick_choices(here, first)
     above = (*(choices or [(action,)]), *split_into_rows(links, 2))
-    below, personal = split_into_rows(sections, 2), [*listed, *shortcuts]
+    below = split_into_rows(sections, 2)
+    personal = [*listed, *shortcuts]
     taken = len(above) + sum(bool(entry.to) for entry in layout.entries) + len(below)
     free_rows = max((HEAD_ROWS if here.is_head else UNIT_ROWS) - taken, 1)
     rows = (*above, *split_into_rows(personal, ceil(len(personal) / free_rows) or 1), *below)
@@ -113,7 +116,8 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
 
 def _list_quick_choices(situation: Situation, task: Task) -> Rows:
     """List a quick vote's choices for the page, where its call stands out of sight above home."""
-    turn, duty = situation.turn, task.duty
+    turn = situation.turn
+    duty = task.duty
     if not (turn.by_page and duty and duty.kind is DutyKind.BALLOT and duty.about["all"] == 1):
         return ()
     ballot = ballot_state(turn.session, turn.me, duty.about["motion"], turn.now)
@@ -204,7 +208,8 @@ def _make_idle_task(situation: Situation) -> Task:
 
 def _list_links(situation: Situation, first: Task) -> list[Button]:
     """Add the criteria to the head's shortcuts while a wrong table is still easily replaced."""
-    glance, links = situation.glance, [*first.links]
+    glance = situation.glance
+    links = [*first.links]
     if (
         situation.is_head
         and glance
@@ -224,7 +229,8 @@ def _list_links(situation: Situation, first: Task) -> list[Button]:
 
 def _is_submitted(situation: Situation) -> bool:
     """Whether the unit itself has handed in its sheet of a period that is still running."""
-    period, sheet = situation.period, situation.sheet
+    period = situation.period
+    sheet = situation.sheet
     if not (period and sheet and period.stage.is_running):
         return False
     return sheet.state == SheetState.SUBMITTED and not situation.proxy

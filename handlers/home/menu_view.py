@@ -61,7 +61,8 @@ def _render_menu(
 
 def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:
     """Draw the menu of the latest period and the criteria."""
-    board, runs = ways.board, has_right(ways.seat, Right.RUN)
+    board = ways.board
+    runs = has_right(ways.seat, Right.RUN)
     buttons = []
     if ways.sheet_id is not None:
         buttons.append(button(t("📋 The unit's sheet"), "sheet.show", ways.sheet_id))
@@ -80,7 +81,8 @@ def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:
 
 def render_meetings_menu(ways: MenuFacts, t: Translator) -> Screen:
     """Draw the menu of meetings, votes and the papers that come of them."""
-    cluster_id, year = ways.cluster_id, ways.year
+    cluster_id = ways.cluster_id
+    year = ways.year
     led_year = has_right(ways.seat, Right.RUN, year)
     report = t("📝 The cluster's mid-year report %(year)s", year=year)
     dossier = t("🗂 Dossier of proposals for honours %(year)s", year=year)
@@ -100,7 +102,8 @@ def render_meetings_menu(ways: MenuFacts, t: Translator) -> Screen:
 
 def render_more_menu(ways: MenuFacts, t: Translator) -> Screen:
     """Draw the menu of all that the other sections do not hold."""
-    cluster_id, seat = ways.cluster_id, ways.seat
+    cluster_id = ways.cluster_id
+    seat = ways.seat
     news = t("Announcements, activities") + (f" ({ways.unread})" if ways.unread else "")
     buttons = collect(
         button(t("What is to be done"), "reminders.mine"),

@@ -43,7 +43,8 @@ MOVEMENTS_SHOWN = 2
 
 def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Markup:
     """Write a line for each thing that the card itself does not say."""
-    t, seat = here.t, here.seat
+    t = here.t
+    seat = here.seat
     offices = (
         office_name(office, seat.cluster_kind, t) for office in Office if office in seat.offices
     )
@@ -67,7 +68,9 @@ def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Mar
 def _describe_period(situation: Situation, card: Layout) -> str:
     if situation.glance is None:
         return ""
-    glance, period, t = situation.glance, situation.glance.period, situation.t
+    glance = situation.glance
+    period = situation.glance.period
+    t = situation.t
     sheet = make_sheet_task(situation, period, situation.sheet).layout if situation.sheet else card
     progress = t(
         "%(period)s: %(done)s/%(all)s units have submitted.",
@@ -107,7 +110,8 @@ def _describe_year(situation: Situation) -> str:
 
 def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
     """Say which step the year has come to, and the last one that was passed over."""
-    present, units = calendar.present(now), len(calendar.units)
+    present = calendar.present(now)
+    units = len(calendar.units)
     return join_lines(
         present
         and join_parts(
@@ -133,7 +137,8 @@ def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> 
 
 
 def _load_movements(situation: Situation) -> Sequence[OnHome]:
-    survey, unit_id = situation.survey, situation.seat.unit_id
+    survey = situation.survey
+    unit_id = situation.seat.unit_id
     if (
         unit_id
         and survey.has.movement
@@ -162,7 +167,8 @@ def _describe_movement(movement: OnHome, t: Translator) -> Markup:
 
 def describe_next_calendar_step(here: Situation) -> str:
     """Name the calendar's next step, if there is one."""
-    step, t = here.find_coming_step(), here.t
+    step = here.find_coming_step()
+    t = here.t
     if step is None:
         return ""
     day = t.day(step.at, here.now)

@@ -37,9 +37,14 @@ class Situation:
     """The facts behind one drawing of the home screen."""
 
     def __init__(self, turn: Turn) -> None:
-        session, seat = turn.session, turn.seat
-        self.turn, self.t, self.now = turn, turn.t, turn.now
-        self.seat, self.cluster_id, self.is_head = seat, seat.cluster_id, has_right(seat, Right.RUN)
+        session = turn.session
+        seat = turn.seat
+        self.turn = turn
+        self.t = turn.t
+        self.now = turn.now
+        self.seat = seat
+        self.cluster_id = seat.cluster_id
+        self.is_head = has_right(seat, Right.RUN)
         self.survey = prepare_duty_survey(session, turn.me, turn.now)
         has_unit = any(held.unit_id for held in turn.me.everywhere)
         self.all_duties = collect_duties(self.survey) if has_unit else []
@@ -125,7 +130,8 @@ class Situation:
     @cached_property
     def appraisal(self) -> AppraisalSummary | None:
         """What the unit has been told or asked about its sheet while sheets are appraised."""
-        turn, sheet = self.turn, self.sheet
+        turn = self.turn
+        sheet = self.sheet
         if not (sheet and self.period and self.period.stage is Stage.APPRAISAL):
             return None
         if sheet.appraised_at is None and not self.survey.has.exchange:

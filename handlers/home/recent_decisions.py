@@ -68,7 +68,8 @@ def list_repairs(
     if own.was_head and not (is_in_office or own.finishes):
         return _refer_to_present_head(turn, own)
     year = own.finishes if own.finishes and not is_in_office else review_year(turn.today)
-    seat, t = access.require(turn.me, cluster_id, Right.RUN, year), turn.t
+    seat = access.require(turn.me, cluster_id, Right.RUN, year)
+    t = turn.t
     decisions = load_decisions(turn.session, cluster_id, year, turn.now)
     if not is_in_office:
         decisions = _narrow_to_year(turn, decisions, year)
@@ -108,7 +109,8 @@ def list_repairs(
 
 
 def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:
-    t, cluster_id = turn.t, seat.cluster_id
+    t = turn.t
+    cluster_id = seat.cluster_id
     units = member_units(turn.session, cluster_id, turn.today)
     head = {
         "office": office_name(Office.HEAD, seat.cluster_kind, t),
@@ -142,19 +144,23 @@ def _narrow_to_year(turn: Turn, decisions: Decisions, year: int) -> Decisions:
 
 def _make_entry(label: str, note: str, action: str, to: str, subject: str = "") -> Entry:
     """Make a row. A chat's button says the action, and the `subject` or else the label."""
-    label, action = to_plain_text(label, TITLE_SHOWN), to_plain_text(action)
+    label = to_plain_text(label, TITLE_SHOWN)
+    action = to_plain_text(action)
     short = f"{action}: {to_plain_text(subject) or label}"
     return Entry(label, note=to_plain_text(note, TITLE_SHOWN), to=to, action=action, short=short)
 
 
 def _list_votes(turn: Turn, decisions: Decisions) -> Iterator[Repair]:
-    t, results = turn.t, load_motion_results(turn.session, decisions.votes)
+    t = turn.t
+    results = load_motion_results(turn.session, decisions.votes)
     for motion, result in zip(decisions.votes, results, strict=True):
         unit_ids = [motion.subject.get("unit")]
         if motion.state is MotionState.OPEN:
-            action, to = t("Cancel the vote"), pack("voting.voiding", motion.id, 1)
+            action = t("Cancel the vote")
+            to = pack("voting.voiding", motion.id, 1)
         else:
-            action, to = name_revote(motion.kind, t), pack("revote.ask", motion.id)
+            action = name_revote(motion.kind, t)
+            to = pack("revote.ask", motion.id)
             unit_ids += list_winners(motion)
         title = format_title(motion.title, motion.round, t)
         subject = result.unit.short_name if result.unit else ""
@@ -169,10 +175,12 @@ def _list_meetings(decisions: Decisions, t: Translator) -> Iterator[Repair]:
     for meeting in decisions.meetings:
         if meeting.closed_at:
             note = t("Closed at %(time)s", time=t.time(meeting.closed_at))
-            action, to = t("Reopen"), pack("chair.reopening", meeting.id)
+            action = t("Reopen")
+            to = pack("chair.reopening", meeting.id)
         else:
             note = t("Called for %(when)s", when=t.moment(meeting.starts_at))
-            action, to = t("Edit"), pack("meeting.show", meeting.id)
+            action = t("Edit")
+            to = pack("meeting.show", meeting.id)
         at = meeting.closed_at or meeting.called_at or meeting.made_at
         yield Repair(at, _make_entry(meeting.title, note, action, to))
 
@@ -190,7 +198,8 @@ def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) ->
         yield Repair(version.adopted_at or now, entry)
     if change := decisions.unit_change:
         request = UnitRequest.from_json(change.request)
-        label, to = describe_unit_change(request, change.names, t), pack("units.undo", change.id)
+        label = describe_unit_change(request, change.names, t)
+        to = pack("units.undo", change.id)
         yield Repair(change.at, _make_entry(label, "", t("Take back"), to), [change.unit_id])
     if sent := decisions.announcement:
         label = t("Announcement of %(day)s", day=t.date(sent.at))
@@ -206,10 +215,12 @@ def _list_period(period: Period, t: Translator) -> Iterator[Repair]:
         entry = _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
         yield Repair(period.locked_at or period.closed_at or period.opened_at, entry)
     if period.stage.is_running:
-        label, to = t("Period: %(period)s", period=name), pack("period.manage", period.id)
+        label = t("Period: %(period)s", period=name)
+        to = pack("period.manage", period.id)
         note = t("Its deadline, or the whole period")
         yield Repair(period.opened_at, _make_entry(label, note, t("Edit"), to))
-        note, to = t("A wording or a maximum"), pack("criteria.table", period.cluster_id)
+        note = t("A wording or a maximum")
+        to = pack("criteria.table", period.cluster_id)
         yield Repair(period.opened_at, _make_entry(t("Criteria table"), note, t("Edit"), to))
 
 
@@ -221,9 +232,11 @@ def _list_sheets(
     t: Translator,
 ) -> Iterator[Repair]:
     """List the entered sheets, and those of `units`: the one that was named, and the head's."""
-    entered, (named_id, own_id) = {row.sheet_id: row for row in decisions.entered}, units
+    entered = {row.sheet_id: row for row in decisions.entered}
+    (named_id, own_id) = units
     for sheet in decisions.sheets:
-        unit_id, name = sheet.unit_id, names.get(sheet.unit_id)
+        unit_id = sheet.unit_id
+        name = names.get(sheet.unit_id)
         if name is None:
             continue
         if row := entered.get(sheet.id):

@@ -23,7 +23,8 @@ from models.voting.refusals import TrialIsVoting
 @on.show("trial.ask")
 def preview_restart(turn: Turn, cluster_id: int) -> Screen:
     """Show what starting again archives and keeps, and who has to agree."""
-    t, trial = turn.t, load_trial(turn.session, turn.me, cluster_id, turn.now)
+    t = turn.t
+    trial = load_trial(turn.session, turn.me, cluster_id, turn.now)
     if trial.open_session_id:
         layout = Layout(t("Start again after a trial"), body=TrialIsVoting().said(t))
         to_vote = button(t("View"), "agenda.show", trial.open_session_id, style="primary")

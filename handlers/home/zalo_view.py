@@ -22,7 +22,8 @@ TRIAL_WORDS = "kiểm tra kết nối"
 """What an operator sends to see that messages travel both ways. It needs no account."""
 FEW = 4
 """So many of the buttons that need the page are named."""
-_TITLES_SHOWN, _TITLE = 3, 120
+_TITLES_SHOWN = 3
+_TITLE = 120
 
 
 def name_act(verb: Word, t: Translator) -> str:

@@ -205,7 +205,8 @@ def record_honour(turn: Turn, cluster_id: int, year: int, code: str, unit_id: in
 def _record_proposals(
     turn: Turn, cluster_id: int, year: int, picks: list[tuple[int, str]]
 ) -> Screen:
-    count, t = propose_units(turn.session, turn.me, cluster_id, year, picks, turn.now), turn.t
+    count = propose_units(turn.session, turn.me, cluster_id, year, picks, turn.now)
+    t = turn.t
     notice = t.n(
         "✅ %(count)s proposal has been recorded.",
         "✅ %(count)s proposals have been recorded.",

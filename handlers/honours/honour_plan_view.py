@@ -61,13 +61,15 @@ def lay_out_ranking(
     proposals: Mapping[int, ProposedHonour] | None = None,
 ) -> RankingRows:
     """Lay out the rows; each is a button if `route_of` gives it a route."""
-    entries, cells = [], []
+    entries = []
+    cells = []
     for row in rows:
         honours = [_describe_honour(unit_honour, proposals or {}, t) for unit_honour in row.honours]
         honour = Markup("; ").join(honours) or t("Not proposed")
         if row.left_on:
             honour = Markup("{} · ⚠️ {}").format(honour, describe_departure(row.left_on, t))
-        status, route = _describe_row(row, t), route_of(row)
+        status = _describe_row(row, t)
+        route = route_of(row)
         points = "" if row.points is None else t.points(row.points)
         label = f"{row.rank}. {row.short_name}" if row.rank else row.short_name
         entries.append(Entry(label, points, status, honour, to=route))
@@ -82,7 +84,8 @@ def lay_out_ranking(
 def _describe_honour(
     unit_honour: UnitHonour, proposals: Mapping[int, ProposedHonour], t: Translator
 ) -> Markup:
-    proposal, detail = proposals.get(unit_honour.proposal_id), Markup()
+    proposal = proposals.get(unit_honour.proposal_id)
+    detail = Markup()
     if (
         unit_honour.stand is Stand.PROPOSED
         and proposal
@@ -143,7 +146,8 @@ def warn_of_quotas(plan: HonourPlan, t: Translator, *, may_edit: bool) -> tuple[
 
 def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Button]:
     """List the buttons that propose all units of a tie, change the level, and show the others."""
-    key, links = (plan.cluster_id, plan.year), []
+    key = (plan.cluster_id, plan.year)
+    links = []
     for code, unit_ids in plan.group_tied().items():
         label = t("Propose all %(count)s tied units", count=len(unit_ids))
         args = (*key, abbreviate_code(code), meeting_id)
@@ -244,13 +248,15 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
         placeholder=t("Name of another honour"),
     )
     rows = make_rows(*choices, _offer_back(plan, meeting_id, t))
-    route, asks = pack("honours.row", *args, meeting_id), pack("honours.named", *args, meeting_id)
+    route = pack("honours.row", *args, meeting_id)
+    asks = pack("honours.named", *args, meeting_id)
     return compose(layout, rows, route=route, asks=asks)
 
 
 def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
     """Read back the honours that become proposals without a vote in the bot."""
-    key, rows = (plan.cluster_id, plan.year), {row.unit_id: row for row in plan.rows}
+    key = (plan.cluster_id, plan.year)
+    rows = {row.unit_id: row for row in plan.rows}
     layout = Layout(
         t("Has the cluster agreed on these honours?"),
         entries=tuple(
@@ -276,7 +282,8 @@ def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
 
 def render_quotas(plan: HonourPlan, t: Translator) -> Screen:
     """List the year's honours with their quotas."""
-    key, ground = (plan.cluster_id, plan.year), plan.ground
+    key = (plan.cluster_id, plan.year)
+    ground = plan.ground
     entries = tuple(
         Entry(
             format_honour_name(honour, t),

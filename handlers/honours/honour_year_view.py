@@ -141,7 +141,8 @@ def _make_row_route(plan: HonourPlan, row: PlanRow) -> str:
 
 def _list_steps(plan: HonourPlan, t: Translator, *, may_open: bool) -> list[Button]:
     """List what can be done next, the most pressing first."""
-    key, steps = (plan.cluster_id, plan.year), [offer_level(plan, 0, t)] if plan.lacks_level else []
+    key = (plan.cluster_id, plan.year)
+    steps = [offer_level(plan, 0, t)] if plan.lacks_level else []
     unnamed = [
         unit_honour
         for unit_honour in plan.select(Stand.PROPOSED)

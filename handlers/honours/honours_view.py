@@ -40,7 +40,8 @@ def render_proposal(
     proposal: ProposedHonour, t: Translator, *, may_run: bool, revote: Button | None = None
 ) -> Screen:
     """Show a proposal; the head also gets the buttons that record its outcome."""
-    proposal_id, links = proposal.proposal_id, [revote] if revote else []
+    proposal_id = proposal.proposal_id
+    links = [revote] if revote else []
     main: Rows = ()
     if may_run and proposal.state in LIVE:
         label = t("🏅 Record the decision")
@@ -158,7 +159,8 @@ def preview_withdrawal(
     proposal: ProposedHonour, reason: str, t: Translator, *, needs_consent: bool
 ) -> Screen:
     """Show what follows from withdrawing a proposal."""
-    proposal_id, is_sent = proposal.proposal_id, proposal.state is HonourState.FORWARDED
+    proposal_id = proposal.proposal_id
+    is_sent = proposal.state is HonourState.FORWARDED
     correction = Correction(
         t("Withdraw the proposal"),
         name_proposed_honour(proposal, t),

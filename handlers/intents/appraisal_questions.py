@@ -14,12 +14,15 @@ from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal
 from models.scoring.rules.clauses import read_clauses
 from models.scoring.tables import ExchangeKind
 
-_REPLIES_SHOWN, _REPLY_LENGTH = 3, 200
+_REPLIES_SHOWN = 3
+_REPLY_LENGTH = 200
 
 
 def serve_question_to_unit(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Draft the question of “hỏi Hải quan xem …”, or say whether the unit has answered."""
-    turn, t, units = facts.turn, facts.turn.t, sentence.list_values(UNIT)
+    turn = facts.turn
+    t = facts.turn.t
+    units = sentence.list_values(UNIT)
     sheet = facts.waiting.find_sheet(units[0]) if len(units) == 1 else None
     if sheet is None:
         return None
@@ -51,7 +54,8 @@ def _find_item(facts: Facts, sentence: Sentence) -> int:
 
 def serve_appraised_unit(facts: Facts, sentence: Sentence) -> Reply | None:
     """Open the own unit's waiting question, or draft its answer."""
-    turn, is_asked = facts.turn, grammar.is_question(sentence)
+    turn = facts.turn
+    is_asked = grammar.is_question(sentence)
     if not (facts.sheet and facts.sent) or facts.appraises or sentence.find(UNIT):
         return None
     appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)

@@ -96,7 +96,8 @@ def handle_control_word(
     turn: Turn, place: TypingPlace, control: ControlWord
 ) -> str | Screen | None:
     """Return the route or the reply for a control word; None if it is an answer here."""
-    t, is_busy = turn.t, bool(place.asks or place.holds_input)
+    t = turn.t
+    is_busy = bool(place.asks or place.holds_input)
     match control:
         case ControlWord.HOME:
             return HOME

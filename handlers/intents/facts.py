@@ -55,7 +55,8 @@ class Facts:
     """The names that `requests.toml` may use: these attributes, rights, features and stages."""
 
     def __init__(self, turn: Turn) -> None:
-        self.turn, self.session = turn, turn.session
+        self.turn = turn
+        self.session = turn.session
         self.seat = None if turn.me.body else turn.me.seat
         self.cluster = self.seat.cluster_id if self.seat else 0
         self.unit = self.seat.unit_id if self.seat else None
@@ -115,10 +116,8 @@ class Facts:
             first, *others = self.named_units or (0,)
             scope = (first, self.named_period, *others) if others or self.named_period else (first,)
             route = ":".join((*route.split(":")[:2], *map(str, scope)))
-        label, item = (
-            self.turn.t.pick(target.vi, target.en),
-            self.named_item and self.get_item(self.named_item),
-        )
+        label = self.turn.t.pick(target.vi, target.en)
+        item = self.named_item and self.get_item(self.named_item)
         return button(label.replace("{item}", item.code if item else ""), *route.split(":"))
 
     @cached_property

@@ -142,7 +142,9 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     asks_of_stand_in = (is_question or guide) and not command and sentence.find(_STAND_IN)
     if (intent == "substitute" or asks_of_stand_in) and facts.sitting:
         # It is too late to answer the invitation, and the rules do not say what to do now.
-        intent, command, guide = "substitute", None, None
+        intent = "substitute"
+        command = None
+        guide = None
     if command and not (guide and command.is_blank):
         offers = _offer_command(facts, command, intent)
         *_, ending = sentence.split(",|;")
@@ -206,7 +208,8 @@ def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button,
 
 def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str) -> None:
     """Note what the sentence names; a follow-up keeps the rest from the last exchange."""
-    units, is_own = sentence.list_values(UNIT), speaks_of_self(sentence)
+    units = sentence.list_values(UNIT)
+    is_own = speaks_of_self(sentence)
     is_judging = last.appraised_sheet or (intent == "why_changed" and last.dispute)
     if is_judging and intent in _OF_APPRAISED_ITEMS:
         is_own = bool(sentence.find(OWN_UNIT))  # a mere “tôi” is the appraiser

@@ -57,7 +57,8 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     if rest.find("^(?:vẫn )?mở$"):  # it is no new wording, even while the preview asks for one
         return place.route
     usual = f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|trả lời|mở|:"
-    question, is_marked = read_draft(turn, place.asks), sentence.find(MARKS_DEADLINE)
+    question = read_draft(turn, place.asks)
+    is_marked = sentence.find(MARKS_DEADLINE)
     if rest.drop(usual).tokens or not (rest.find(_TIME) and (question or is_marked)):
         return _serve_new_order(turn, place)
     is_deadline = is_marked or place.route.startswith("quick.edit")
@@ -83,7 +84,8 @@ def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply:
 
 def change_command(turn: Turn, asked: str = "") -> Screen | None:
     """Change a slot other than the one `asked` for, or repeat the last command for other units."""
-    facts, command = Facts(turn), confirmation.find_command(turn)
+    facts = Facts(turn)
+    command = confirmation.find_command(turn)
     # “cho tôi xem bảng của Kho bạc” names a unit, and repeats nothing.
     if command is None and DONE in turn.kept and not Sentence.read(turn.text[:LONGEST]).find("xem"):
         command = replace(Command.from_stored(turn.kept[DONE]), units=(), stamp=turn.draft_id)
@@ -112,7 +114,9 @@ def change_command(turn: Turn, asked: str = "") -> Screen | None:
 
 def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Reply:
     """Serve a text that corrects no slot. Only a clear order for something else leaves the card."""
-    facts, first, present = Facts(turn), requests[0], confirmation.find_command(turn)
+    facts = Facts(turn)
+    first = requests[0]
+    present = confirmation.find_command(turn)
     if (
         present is None
         or present.cluster != facts.cluster
@@ -233,7 +237,8 @@ def serve_beside_slot(turn: Turn, place: TypingPlace) -> Reply | None:
         return corrected
     present = confirmation.find_command(turn)
     requests = read_message(turn, turn.text, place.exchange)
-    first, is_prose = requests[0], unpack(place.asks)[1] == (CommandSlot.TEXT,)
+    first = requests[0]
+    is_prose = unpack(place.asks)[1] == (CommandSlot.TEXT,)
     if present and not first.command and _fills_slot(turn, present, unpack(place.asks)[1][0]):
         return None
     is_call = present and present.verb is Verb.CALL_MEETING

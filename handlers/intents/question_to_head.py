@@ -46,7 +46,8 @@ def _find_unsent(turn: Turn, asks: str) -> str:
 
 
 def _render_question(turn: Turn, cluster_id: int, text: str) -> Screen:
-    t, asks = turn.t, pack("ask.typed", cluster_id)
+    t = turn.t
+    asks = pack("ask.typed", cluster_id)
     layout = Layout(
         t("Ask the %(head)s", head=_name_head(turn, cluster_id)),
         body=text and quote(text),
@@ -102,9 +103,11 @@ def _describe_state(inquiry: InquiryState, t: Translator) -> Status:
 
 
 def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
-    t, inquiry = turn.t, load_inquiry(turn.session, turn.me, inquiry_id, turn.today)
+    t = turn.t
+    inquiry = load_inquiry(turn.session, turn.me, inquiry_id, turn.today)
     may_reply = not inquiry.reply and may(turn.me, inquiry.cluster_id, Right.RUN)
-    reply, asks = reply if may_reply else "", pack("ask.drafted", inquiry_id) if may_reply else ""
+    reply = reply if may_reply else ""
+    asks = pack("ask.drafted", inquiry_id) if may_reply else ""
     prompt = t("Send this, or type it anew.") if reply else t("Type your reply.")
     layout = Layout(
         t("Question to the %(head)s", head=_name_head(turn, inquiry.cluster_id)),
@@ -161,7 +164,8 @@ def _label_inquiry(inquiry: InquiryState, *, with_unit: bool) -> str:
 @on.show("ask.list")
 def show_inquiries(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List my questions; for the head, everybody's."""
-    t, is_head = turn.t, may(turn.me, cluster_id, Right.RUN)
+    t = turn.t
+    is_head = may(turn.me, cluster_id, Right.RUN)
     buttons = [
         button(
             _label_inquiry(inquiry, with_unit=is_head),
@@ -183,7 +187,8 @@ def show_inquiries(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 @on.letter("inquiry")
 def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Bring the head a question, unless a colleague has replied already."""
-    t, inquiry = turn.t, load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
+    t = turn.t
+    inquiry = load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
     if inquiry.reply:
         return None
     layout = Layout(t("💬 %(who)s asks:", who=_name_asker(inquiry, t)), body=quote(inquiry.text))
@@ -193,6 +198,7 @@ def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
 @on.letter("inquiry-reply")
 def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Bring the reply to the person who asked."""
-    t, inquiry = turn.t, load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
+    t = turn.t
+    inquiry = load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
     title = t("💬 The %(head)s has replied.", head=_name_head(turn, inquiry.cluster_id))
     return compose(Layout(title, body=_quote_exchange(inquiry, t)))

@@ -141,7 +141,8 @@ def _compute_first_time(turn: Turn, draft: Draft) -> Draft:
 def advance_draft(turn: Turn, draft: Draft) -> Screen:
     """Set the writer's own reminder if it is complete; otherwise ask what is still open."""
     draft = _compute_first_time(turn, draft)
-    session, at = turn.session, draft.moment
+    session = turn.session
+    at = draft.moment
     if at is None or at <= turn.now or draft.cluster or draft.is_repeated or draft.lacks_addressee:
         return ask_about_draft(turn, draft)
     is_snooze = not (draft.text or draft.timing)
@@ -185,7 +186,8 @@ def _cancel_replaced(turn: Turn, draft: Draft) -> str:
 def _warn_of_deadline(turn: Turn, at: datetime) -> str:
     for duty in own_duties(turn.session, turn.me, turn.now):
         if turn.now < duty.due_at <= at and not duty.is_suggested:
-            what, when = name_shared_duty(duty, turn.t), format_reminder_time(turn, duty.due_at)
+            what = name_shared_duty(duty, turn.t)
+            when = format_reminder_time(turn, duty.due_at)
             return turn.t("⚠️ Due before then: %(what)s, %(when)s.", what=what, when=when)
     return ""
 
@@ -219,7 +221,8 @@ def load_draft(turn: Turn) -> Draft:
 
 def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
     """Ask for the time, the addressee or the words, or for the press that reminds units."""
-    t, at = turn.t, draft.moment
+    t = turn.t
+    at = draft.moment
     whom = draft.cluster and requested.describe_addressees(turn, draft.addressees)
     body = join_lines(whom, draft.text and quote(draft.text))
     if draft.cluster and draft.text and turn.notifier_contacts:

@@ -134,7 +134,8 @@ def _begin_reminder(turn: Turn, place: TypingPlace, request: ReminderRequest) ->
 
 def _is_request(turn: Turn, words: str) -> bool:
     """Say whether words give an item its result or give an order, which a reminder would bury."""
-    facts, is_order = Facts(turn), grammar.is_imperative(extract_meaningful_words(words))
+    facts = Facts(turn)
+    is_order = grammar.is_imperative(extract_meaningful_words(words))
     clauses = read_clauses(words, facts.criteria) if words and facts.criteria else []
     if any(x.items and (decides_points(x) or "%" in x.value) for x in clauses):
         return True
@@ -143,7 +144,8 @@ def _is_request(turn: Turn, words: str) -> bool:
 
 def _offer_snooze(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
     """Offer a reminder to somebody who says when she will go on."""
-    when, at = parsing.read_pause(sentence), None
+    when = parsing.read_pause(sentence)
+    at = None
     if when is None or (place.asks and not place.is_at_sheet) or COMMAND in turn.kept:
         return None
     with suppress(Refusal):
@@ -151,7 +153,8 @@ def _offer_snooze(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen 
     if at is None or not list_duties_to_snooze(turn.session, turn.me, at, turn.now):
         return None
     label = turn.t("Remind at %(when)s?", when=format_reminder_time(turn, at))
-    draft, offer = _note_origin(turn, place), button(label, "ask.when", at)
+    draft = _note_origin(turn, place)
+    offer = button(label, "ask.when", at)
     screen = reply_at_origin(turn, draft, reply_to_remark(Remark.LATER, turn.t), [offer])
     return replace(screen, kept={**screen.kept, REMINDER: asdict(draft)})
 
@@ -317,7 +320,8 @@ def _amend_draft(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen |
     """Take a text for the missing time or words, or for a correction of the time just set."""
     if REMINDER not in turn.kept:
         return None
-    draft, is_asked = load_draft(turn), place.route == QUESTION_ROUTE
+    draft = load_draft(turn)
+    is_asked = place.route == QUESTION_ROUTE
     if not is_asked:
         pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
         is_pending = any(reminder.letter_id == draft.letter_id for reminder in pending)

@@ -95,10 +95,12 @@ def _serve_two(turn: Turn, first: Request, second: Request) -> Screen:
         if request.command and not _find_lack(turn, request.command):
             confirmation = card.render_command(Facts(turn), request.command)
             return add_reply(confirmation, *compose_reply(turn, other))
-    (text, links), (also, more) = compose_reply(turn, first), compose_reply(turn, second)
+    (text, links) = compose_reply(turn, first)
+    (also, more) = compose_reply(turn, second)
     answers = [request.offers[0].to for request in (first, second) if request.is_answered]
     if not answers and first.is_sure and second.is_sure:
-        text, also = turn.t("Two things, then. Which one first?"), NO_WORDS
+        text = turn.t("Two things, then. Which one first?")
+        also = NO_WORDS
     also = join_lines(*(line for line in also.splitlines() if line not in text.splitlines()))
     buttons = list({link.to: link for link in (*links, *more)}.values())
     route = answers[-1] if answers else "ask.offer"
@@ -117,7 +119,8 @@ def _serve_one(turn: Turn, request: Request) -> Screen | ScreenOpening:
     has_question = request.intents == ("ask_head",) and len(request.text.split()) > _BARE_WISH
     if request.is_sure and not request.strangers and not has_question:
         notice = _mention_unused(turn, request)
-        link, is_guess = request.offers[0], request.is_guess and not request.is_explicit
+        link = request.offers[0]
+        is_guess = request.is_guess and not request.is_explicit
         opening = ScreenOpening(link, notice, request.is_explicit, is_guess, request.is_question)
         return pass_on_dictated(turn, link, request.dictated) or opening
     return render_offers(turn, request)
@@ -148,7 +151,8 @@ def point_to_screen(turn: Turn, link: Button) -> Markup:
 
 def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     """Return a reply as a sentence with buttons, which can also stand above another screen."""
-    t, offers = turn.t, list(request.offers)
+    t = turn.t
+    offers = list(request.offers)
     if request.command:
         return _offer_command(turn, request, request.command)
     if request.strangers and request.is_understood:
@@ -164,7 +168,8 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
 
 
 def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
-    t, offers = turn.t, list(request.offers)
+    t = turn.t
+    offers = list(request.offers)
     if request.remark:
         return reply_to_remark(request.remark, t), []
     if request.is_refusal:
@@ -181,10 +186,8 @@ def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
 def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Markup, list[Button]]:
     """Offer a command's confirmation, or say why there is none and what there is instead."""
     facts = Facts(turn)
-    name, lack = (
-        card.KINDS[command.verb].name(facts).striptags(),
-        card.find_unmet_precondition(facts, command),
-    )
+    name = card.KINDS[command.verb].name(facts).striptags()
+    lack = card.find_unmet_precondition(facts, command)
     if not lack:
         return point_to_screen(turn, request.offers[0]), list(request.offers)
     if lack == "ahead" and facts.held and facts.closed:

@@ -34,7 +34,8 @@ _FEW_WORDS = 2
 
 def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Take note of an acceptance, or make a statement about a changed item its explanation."""
-    turn, last = facts.turn, place.exchange
+    turn = facts.turn
+    last = place.exchange
     is_at_result = place.route.startswith("explaining.") or last.question == "rule-changed"
     is_of_others = last.appraised_sheet or last.dispute or last.units
     is_of_others = is_of_others or any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))

@@ -52,7 +52,8 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
     is_explicit = bool(sentence.find(_CHANGING))
     if grammar.is_question(sentence) or is_supposed(sentence):
         return None
-    facts, shown = Facts(turn), None
+    facts = Facts(turn)
+    shown = None
     if route in _SHEET_ROUTES:
         shown = access.any_sheet(turn.session, turn.me, int(unpack(place.route)[1][0]), turn.today)
     period = shown.period if shown else facts.latest
@@ -72,7 +73,8 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
 def _read_sentence(
     facts: Facts, period: Period, shown: OpenSheet | None, *, is_editing: bool, is_explicit: bool
 ) -> Screen | None:
-    turn, is_head = facts.turn, leads_period(facts.turn, period)
+    turn = facts.turn
+    is_head = leads_period(facts.turn, period)
     if not is_head and (is_editing or not may_object(turn.session, turn.me, period, turn.now)):
         return None
     units, rest = split_off_units(turn.text, facts.units)
@@ -103,8 +105,10 @@ def _preview(
     turn: Turn, opened: OpenSheet, clause: Clause, *, is_head: bool, may_ask: bool
 ) -> Screen | None:
     """Show a clause's change. `may_ask`: the head is asked for points that it does not name."""
-    (item,), (state, row) = clause.items, load_unit_scores(turn, opened)
-    table, number = state.table_for(row), list(row.items).index(item.code) + 1
+    (item,) = clause.items
+    (state, row) = load_unit_scores(turn, opened)
+    table = state.table_for(row)
+    number = list(row.items).index(item.code) + 1
     judged = JudgedItem(table, item, row.items[item.code].final)
     declared = row.items[item.code].layers.get(Layer.SELF)
     ruling = read_ruling(clause, judged, opened.targets.get(item.code), declared)

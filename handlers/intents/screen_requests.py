@@ -51,7 +51,8 @@ def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
     is_elsewhere = place.asks and not (place.is_at_sheet or place.exchange.appraised_sheet)
     is_answer = place.is_at_sheet and not Sentence.read(turn.text[:LONGEST]).find("phần|xem")
     is_busy = place.holds_input or place.is_ballot or {COMMAND, PROPOSAL} & turn.kept.keys()
-    facts, has_words = Facts(turn), any(map(str.isalpha, turn.text))
+    facts = Facts(turn)
+    has_words = any(map(str.isalpha, turn.text))
     if place.asks.startswith("explaining.typed") and PROPOSAL not in turn.kept:
         is_short = not turn.text.split()[_ACCEPTANCE_WORDS:]
         return accept_cuts(facts, place, Sentence.read(turn.text)) if is_short else None
@@ -131,7 +132,8 @@ def _serve_part(turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: in
     )
     if not (sentence.find("phần") and (is_asked or is_opened)) or sentence.find(f"{ITEM}|{UNIT}"):
         return None
-    t, sheet = turn.t, load_sheet(turn, sheet_id)
+    t = turn.t
+    sheet = load_sheet(turn, sheet_id)
     if (index := _find_part(place, sheet, sentence)) is None:
         return None
     if not is_asked:
@@ -148,7 +150,8 @@ def _serve_part(turn: Turn, place: TypingPlace, sentence: Sentence, sheet_id: in
 
 
 def _find_part(place: TypingPlace, sheet: SheetView, sentence: Sentence) -> int | None:
-    parts, item = sheet.loaded.table.parts, sheet.loaded.item_by_number(place.exchange.item)
+    parts = sheet.loaded.table.parts
+    item = sheet.loaded.item_by_number(place.exchange.item)
     here = find_part_index(sheet, item.code) if item else None
     if place.route.startswith("sheet.part"):
         here = int(unpack(place.route)[1][1])
@@ -163,7 +166,9 @@ def _find_part(place: TypingPlace, sheet: SheetView, sentence: Sentence) -> int 
 
 def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
     """Open a unit's sheet or item, offer to accept it as declared, or say its total."""
-    turn, units, last = facts.turn, sentence.list_values(UNIT), place.exchange
+    turn = facts.turn
+    units = sentence.list_values(UNIT)
+    last = place.exchange
     named = facts.waiting.find_sheet(units[0]) if len(units) == 1 else None
     sheet_id = named.sheet_id if named else 0 if units else last.appraised_sheet
     rest = sentence.drop(UNIT)
@@ -186,7 +191,8 @@ def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Re
 
 
 def _tell_total(turn: Turn, place: TypingPlace, sheet_id: int) -> Reply | None:
-    t, appraisal = turn.t, load_appraisal(turn.session, turn.me, sheet_id, turn.now)
+    t = turn.t
+    appraisal = load_appraisal(turn.session, turn.me, sheet_id, turn.now)
     if appraisal.from_outside:  # an outside body sees only its own items
         return None
     answer = t(

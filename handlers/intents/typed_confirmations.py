@@ -53,10 +53,12 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     """Confirm or drop what the screen has read back; None for any other text."""
     if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
         return None
-    main, refusal = _find_main_action(turn, place), _find_refusal(turn, place)
+    main = _find_main_action(turn, place)
+    refusal = _find_refusal(turn, place)
     sentence = Sentence.read(turn.text)
     rest = sentence.drop(f"{_MILD}|{POLITE}")
-    control, is_no = match_control_phrase(extract_meaningful_words(turn.text)), rest.find(_DENIAL)
+    control = match_control_phrase(extract_meaningful_words(turn.text))
+    is_no = rest.find(_DENIAL)
     if refusal and (control is ControlWord.CANCEL or is_no or ends_by_keeping(turn.text)):
         return TypedPress(refusal.to)
     trials = [link for link in place.buttons if link.to.startswith("sheet.propose")]

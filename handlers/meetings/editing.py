@@ -70,7 +70,8 @@ def ask_meeting_kind_and_start(
     last = suggest_repetition(turn.session, cluster_id, kind, year, turn.now)
     calendar = year_calendar(turn.session, cluster_id, year, turn.now)
     if dated := calendar.find_dated_start(kind, turn.now):
-        planned, offers = dated, [dated]
+        planned = dated
+        offers = [dated]
         last = replace(last, starts_at=dated) if last else None
     return meeting_view.ask_start_time(cluster_id, kind, offers, planned, turn.t, last)
 
@@ -212,7 +213,8 @@ def _preview_changes(turn: Turn, meeting_id: int, changes: Changes) -> Screen:
     if not changes:
         raise UnknownButton
     unit_count = len(list_invitees(turn, meeting))
-    all_changes, start = _add_implied(turn, state, changes), changes.get(MeetingField.STARTS)
+    all_changes = _add_implied(turn, state, changes)
+    start = changes.get(MeetingField.STARTS)
     # New deadlines move the meeting too, but would drop the other unconfirmed changes.
     warnings = (
         list_overrun_warnings(turn, meeting, start, may_replan=len(changes) == 1)

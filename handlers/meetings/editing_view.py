@@ -98,7 +98,8 @@ def ask_field(
     state: MeetingState, part: MeetingField, changes: Changes, today: date, t: Translator
 ) -> Screen:
     """Ask for one field, showing its current value."""
-    meeting_id, field = state.meeting_id, MEETING.field(part)
+    meeting_id = state.meeting_id
+    field = MEETING.field(part)
     current_value = changes.get(part, getattr(state, part))
     layout = Layout(
         t(field.label),
@@ -171,7 +172,8 @@ def _make_offer_rows(
 def _list_changes(state: MeetingState, changes: Changes, t: Translator) -> tuple[Entry, ...]:
     entries = []
     for part in sorted(changes, key=_ORDER.index):
-        label, new = t(MEETING.field(part).label), format_meeting_field(changes[part], t)
+        label = t(MEETING.field(part).label)
+        new = format_meeting_field(changes[part], t)
         old = t("Previously: %(when)s", when=format_meeting_field(getattr(state, part), t))
         entries.append(
             Entry(label, note=new)
@@ -190,7 +192,8 @@ def confirm_changes(
     warnings: Sequence[Entry] = (),
 ) -> Screen:
     """Show old and new values and their effect on the units, and ask before changing them."""
-    meeting_id, starts_at = state.meeting_id, changes.get(MeetingField.STARTS)
+    meeting_id = state.meeting_id
+    starts_at = changes.get(MeetingField.STARTS)
     day_off = (
         list_day_off_warnings(meeting_id, starts_at, t) if isinstance(starts_at, datetime) else ()
     )

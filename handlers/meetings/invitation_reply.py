@@ -279,7 +279,8 @@ def ask_correct_name(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
 @on.text("invited.renamed", kind=OwnValue(is_name))
 def save_correct_name(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Correct the substitute's name; where that is not possible, propose it as a new answer."""
-    session, now = turn.session, turn.now
+    session = turn.session
+    now = turn.now
     if substitutes.correct_delegate_name(session, turn.me, meeting_id, unit_id, turn.text, now):
         return show_invitation(turn, meeting_id, unit_id=unit_id)
     return read_substitute_name(turn, meeting_id, unit_id=unit_id)

@@ -53,11 +53,14 @@ def render_meeting(
 
     `there`: the unit is at the meeting already, so it is not asked whether it comes.
     """
-    meeting_id, args = state.meeting_id, _list_invitation_args(state, own)
-    layout, takes = _lay_out_summary(state, own, t, there=there), ""
+    meeting_id = state.meeting_id
+    args = _list_invitation_args(state, own)
+    layout = _lay_out_summary(state, own, t, there=there)
+    takes = ""
     answers: Rows = ()
     if own and state.stands(now) and not there:
-        layout, answers = _lay_out_open_invitation(state, own, t), make_answer_rows(state, own, t)
+        layout = _lay_out_open_invitation(state, own, t)
+        answers = make_answer_rows(state, own, t)
         takes = pack("invited.proof", *args) if own.reply is Reply.SUBSTITUTE else ""
         if is_leader:
             answers = _add_leader_buttons(answers, state, own, t)
@@ -72,7 +75,8 @@ def render_meeting(
             home_button(t),
         ),
     )
-    route, topic = pack("invited.show", *args), cluster_topic(state.cluster_id)
+    route = pack("invited.show", *args)
+    topic = cluster_topic(state.cluster_id)
     return compose(layout, rows, route=route, takes=takes, topic=topic)
 
 
@@ -181,7 +185,8 @@ def ask_field(
     people: Sequence[Speaker] = (),
 ) -> Screen:
     """Ask for one field of the answer; an optional one can be skipped. `people` become buttons."""
-    field, args = ANSWER.field(part), _list_invitation_args(state, own)
+    field = ANSWER.field(part)
+    args = _list_invitation_args(state, own)
     named = collect(bool(draft.name) and _make_substitute_entry(draft, t))
     hints = {"name": t("Full name"), "title": t("Position"), "why": t("Reason")}
     layout = replace(

@@ -74,7 +74,8 @@ def _find_next_dated_meeting(turn: Turn, cluster_id: int) -> tuple[datetime, Mee
 def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Show a draft, or a called meeting: office holders see its progress, others the invitation."""
     meeting = meeting_for(turn.session, turn.me, meeting_id)
-    state, invited = meeting_state(turn.session, meeting), list_invitees(turn, meeting)
+    state = meeting_state(turn.session, meeting)
+    invited = list_invitees(turn, meeting)
     if state.is_draft and state.is_cancelled:
         raise MeetingCancelled
     if state.is_draft:
@@ -226,7 +227,8 @@ def discard_draft(turn: Turn, meeting_id: int) -> Screen:
 def list_invitation_answers(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen:
     """List the units' answers to the invitation."""
     meeting = meeting_for(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
-    state, invited = meeting_state(turn.session, meeting), list_invitees(turn, meeting)
+    state = meeting_state(turn.session, meeting)
+    invited = list_invitees(turn, meeting)
     powers = _find_powers(turn, meeting)
     return reply_list_view.render_invitation_answers(
         state, invited, page, powers, turn.t, ahead=state.stands(turn.now)

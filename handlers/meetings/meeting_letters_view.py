@@ -123,7 +123,8 @@ def shorten_programme(programme: str) -> str:
 
 def split_programme(programme: str) -> list[str]:
     """Split the programme into pages, at line ends where possible."""
-    pages, rest = [], programme
+    pages = []
+    rest = programme
     while len(rest) > PAGE:
         end = rest.rfind("\n", PAGE // 2, PAGE)
         end = end if end > 0 else PAGE
@@ -261,9 +262,11 @@ def make_answer_rows(
     """Make the three answer buttons; none is primary once the unit has answered."""
     args = (state.meeting_id, state.version, own.unit_id)
     style = "" if own.stands else "primary"
-    comes, other = t("✅ We attend"), t("Send a substitute")
+    comes = t("✅ We attend")
+    other = t("Send a substitute")
     if own.sends:  # a plain "we attend" would read as the substitute's own to press
-        comes, other = t("The leader attends after all"), t("Send somebody else")
+        comes = t("The leader attends after all")
+        other = t("Send somebody else")
     return (
         (button(comes, "invited.comes", *args, style=style),),
         (

@@ -287,8 +287,10 @@ def render_called_meeting(
 
     `came` counts the units that have been present at the roll call.
     """
-    meeting_id, is_ahead = state.meeting_id, state.stands(now)
-    may_change, has_begun = powers.runs and is_ahead, bool(came) and state.started(now)
+    meeting_id = state.meeting_id
+    is_ahead = state.stands(now)
+    may_change = powers.runs and is_ahead
+    has_begun = bool(came) and state.started(now)
     waiting = [invitee.short_name for invitee in invited if not invitee.stands]
     count = came if has_begun else len(invited) - len(waiting)
     counted = t("units have come") if has_begun else t("units have answered")
@@ -331,7 +333,8 @@ def render_called_meeting(
         ),
     )
     if state.is_cancelled:
-        layout, rows = mark_cancelled(layout, state, t), ((answers,),)
+        layout = mark_cancelled(layout, state, t)
+        rows = ((answers,),)
     back = (back_button(t, "meeting.list", state.cluster_id), home_button(t))
     return compose(layout, (*rows, back), route=pack("meeting.show", meeting_id))
 
@@ -415,7 +418,8 @@ def ask_cancellation_reason(state: MeetingState, t: Translator) -> Screen:
         question=t("Please type the reason. Every invited unit will read it."),
         placeholder=t("Reason"),
     )
-    route, asks = pack("meeting.cancel", state.meeting_id), pack("meeting.why", state.meeting_id)
+    route = pack("meeting.cancel", state.meeting_id)
+    asks = pack("meeting.why", state.meeting_id)
     return compose(
         layout, (make_back_row(t, "meeting.show", state.meeting_id),), route=route, asks=asks
     )

@@ -384,7 +384,8 @@ TICKED_PER_PAGE = 8
 
 def render_absent_units(state: Roll, page: int, t: Translator) -> Screen:
     """List the absent units; a press marks one as present."""
-    meeting_id, waiting = state.meeting_id, [unit for unit in state.units if unit.here is None]
+    meeting_id = state.meeting_id
+    waiting = [unit for unit in state.units if unit.here is None]
     current = select_page(waiting, page, TICKED_PER_PAGE, "rollcall.tick", meeting_id)
     layout = replace(
         _describe_turnout(state, t),

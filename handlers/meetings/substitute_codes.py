@@ -20,7 +20,8 @@ from models.voting.actions.voters.substitutes import invite_delegate
 @on.act("invited.code", light=True)
 def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Show the unit's answer with a message that lets its substitute join."""
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     invitation = invite_delegate(session, turn.me, meeting_id, unit_id, turn.now, turn.rng)
     cluster_id = meeting_for(session, turn.me, meeting_id).cluster_id
     if is_unit_leader(turn.me, cluster_id, unit_id):

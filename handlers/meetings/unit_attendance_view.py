@@ -72,7 +72,8 @@ def ask_another_attendee(
     state: Roll, row: RollUnit, here: Stay, people: tuple[Speaker, ...], t: Translator
 ) -> Screen:
     """Ask who else attends for the unit."""
-    meeting_id, unit_id = state.meeting_id, row.unit_id
+    meeting_id = state.meeting_id
+    unit_id = row.unit_id
     layout = Layout(
         row.name,
         body=_format_stay(here, state, t),

@@ -54,7 +54,8 @@ def list_movements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 def show_movement(turn: Turn, movement_id: int) -> Screen:
     """Show a movement and the progress of the person's units."""
     card = movement_card(turn.session, turn.me, movement_id, turn.today)
-    movement, unreported = card.movement, 0
+    movement = card.movement
+    unreported = 0
     if movement.takes_reports(turn.today):
         unreported = count_unreported_targets(
             turn.session, turn.me, movement.cluster_id, movement.year, turn.now
@@ -294,7 +295,8 @@ def _show_next_step(turn: Turn, draft: MovementDraft) -> Screen:
 @on.show("movement.ask")
 def edit_field(turn: Turn, cluster_id: int, field_name: str) -> Screen:
     """Ask for one field of the draft again; required fields come first."""
-    draft, field = _load_draft(turn, cluster_id), MOVEMENT.field(field_name)
+    draft = _load_draft(turn, cluster_id)
+    field = MOVEMENT.field(field_name)
     if MOVEMENT.missing(draft) and not field.needed:
         return _show_next_step(turn, draft)
     return _ask_for(turn, draft, field)
@@ -395,7 +397,9 @@ def open_proposed_movement(turn: Turn, cluster_id: int, author_id: int, draft_id
 @on.letter("movement-proposed", daytime=True)
 def write_proposal_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head that a unit proposes a movement."""
-    cluster_id, author_id, plan = params["cluster"], params["by"], as_plan(params["plan"])
+    cluster_id = params["cluster"]
+    author_id = params["by"]
+    plan = as_plan(params["plan"])
     if not may(turn.me, cluster_id, Right.RUN):
         return None
     name = access.seat_in(turn.me, cluster_id).cluster_name

@@ -101,7 +101,8 @@ def _list_offer_rows(
     draft: MovementDraft, field: Field[MovementDraft], today: date, t: Translator
 ) -> Rows:
     """Offer likely days. Reporting days do not fit into a button, so it sends 1 for several."""
-    offers, cluster_id = list_suggested_answers(field, draft, today, t), draft.cluster_id
+    offers = list_suggested_answers(field, draft, today, t)
+    cluster_id = draft.cluster_id
     if field.name == "reports":
         several = [(label, int("," in text)) for label, text in offers]
         return tuple(

@@ -60,7 +60,8 @@ def ask_progress_percent(
 ) -> Screen:
     """Ask what percentage of the goal the unit has reached."""
     args = (movement.movement_id, unit.unit_id)
-    report_day, last = unit.answers(movement.report_on, today), unit.last
+    report_day = unit.answers(movement.report_on, today)
+    last = unit.last
     coming = None if report_day else unit.next_report(movement.report_on, today)
     layout = Layout(
         movement.name,
@@ -118,7 +119,8 @@ def ask_end_reason(movement: MovementState, today: date, t: Translator) -> Scree
         placeholder=t("Reason"),
     )
     movement_id = movement.movement_id
-    route, asks = pack("movement.end", movement_id), pack("movement.why", movement_id)
+    route = pack("movement.end", movement_id)
+    asks = pack("movement.why", movement_id)
     return compose(
         layout, (make_back_row(t, "movement.show", movement_id),), route=route, asks=asks
     )

@@ -133,8 +133,10 @@ def render_movement(card: MovementCard, today: date, t: Translator, untold: int 
     `untold` is the number of the year's targets on which they have yet to report; a button leads to
     them.
     """
-    movement, my_units = card.movement, card.mine
-    movement_id, layout = movement.movement_id, lay_out_movement(movement, movement.cluster_name, t)
+    movement = card.movement
+    my_units = card.mine
+    movement_id = movement.movement_id
+    layout = lay_out_movement(movement, movement.cluster_name, t)
     targets = t("Targets (%(count)s to tell)", count=untold)
     layout = replace(
         layout,
@@ -202,7 +204,8 @@ def _list_unit_actions(
     movement: MovementState, unit: UnitProgress, today: date, t: Translator, *, many: bool
 ) -> tuple[Button, ...]:
     """Return a unit's buttons; if the reader has `many` units, each button names its unit."""
-    args, name = (movement.movement_id, unit.unit_id), f" · {unit.short_name}" if many else ""
+    args = (movement.movement_id, unit.unit_id)
+    name = f" · {unit.short_name}" if many else ""
     if unit.registered_at is None:
         return collect(
             movement.runs(today)
@@ -352,7 +355,8 @@ def render_launch_letter(
 
 def make_join_duty_key(movement: MovementState, unit_id: int) -> str:
     """Return the key of a unit's duty to register."""
-    subject, ref = f"join:{movement.movement_id}", str(movement.movement_id)
+    subject = f"join:{movement.movement_id}"
+    ref = str(movement.movement_id)
     return Duty(DutyKind.MOVEMENT, subject, ref, movement.cluster_id, unit_id, movement.at).key
 
 

@@ -26,7 +26,9 @@ from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
 from models.voting.rules.tally import quorum_needed
 
-_CODES_ROOM, _NAME_ROOM, _LINES_SHOWN = 600, 60, 8
+_CODES_ROOM = 600
+_NAME_ROOM = 60
+_LINES_SHOWN = 8
 _WORDS_BEFORE = 3
 
 
@@ -67,7 +69,8 @@ def describe_differences(session: Session, request: ConsentRequest, t: Translato
 
 
 def _describe_term(context: _Context, term: Difference) -> Iterator[Markup]:
-    t, cluster = context.t, context.session.get_one(Cluster, context.request.cluster_id)
+    t = context.t
+    cluster = context.session.get_one(Cluster, context.request.cluster_id)
     office = office_name(Office(term["office"]), cluster.kind, t)
     for rival in term.get("rivals", ()):
         unit = context.name_unit(rival)
@@ -119,7 +122,8 @@ def _describe_criteria(context: _Context, criteria: Difference) -> Iterator[Mark
 
 def _list_item_changes(context: _Context, year: int, stamp: str) -> list[Markup]:
     """Word the changed maximums and names, as long as the draft is the one that was asked for."""
-    t, place = context.t, (context.session, context.request.cluster_id, year)
+    t = context.t
+    place = (context.session, context.request.cluster_id, year)
     drafts = select(CriteriaSet).filter_by(cluster_id=place[1], year=year, state=SetState.DRAFT)
     draft = context.session.exec(
         drafts.where(col(CriteriaSet.content_hash).startswith(stamp))
@@ -158,7 +162,8 @@ def _contrast_words(old: str, new: str) -> str:
 
 def compare_rules(details: Difference, t: Translator) -> Markup:
     """Say how many units a lower voting rule needs, beside the cluster's own."""
-    terms, rule = read_terms(details["terms"]), read_terms(details["rule"])
+    terms = read_terms(details["terms"])
+    rule = read_terms(details["rule"])
     entitled = details["entitled"]
     return t(
         "Of %(all)s units, %(quorum)s would have to take part and %(votes)s to agree. The rule "
@@ -179,7 +184,8 @@ def _describe_period(context: _Context, period: Difference) -> Iterator[Markup]:
 
 
 def _describe_table(context: _Context, table: Difference) -> Iterator[Markup]:
-    t, period = context.t, context.name_period(table["period"])
+    t = context.t
+    period = context.name_period(table["period"])
     if table.get("is_rejected"):
         yield t(
             "Lock the score table for %(period)s, which the units have rejected.", period=period
@@ -189,7 +195,8 @@ def _describe_table(context: _Context, table: Difference) -> Iterator[Markup]:
 
 
 def _describe_ranking(context: _Context, change: Difference) -> Iterator[Markup]:
-    t, period = context.t, context.session.get_one(Period, change["period"])
+    t = context.t
+    period = context.session.get_one(Period, change["period"])
     yield from _describe_table(context, change)
     grounds = {
         x.code: t.pick(x.vi, x.en) for x in table_for(context.session, period).table.ineligibility

@@ -36,7 +36,8 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
         )
     elif request.kind is ConsentKind.CORRECTION:
         correction = session.get_one(Reopening, details["reopening"])
-        effect, why = t("The head asks to reopen the agreed score table"), correction.why
+        effect = t("The head asks to reopen the agreed score table")
+        why = correction.why
         if unit_id := details["points_of"]:
             unit = unit_names(session, [unit_id], local_date(request.at))[unit_id][0]
             title = t("The head asks to correct the points of %(unit)s", unit=unit)

@@ -30,7 +30,8 @@ def say_code_spent(t: Translator) -> Markup:
 @on.letter("code-exposed")
 def write_exposed_codes_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head whose codes were spent, and lead her to the new invitations."""
-    t, cluster_id = turn.t, params["cluster"]
+    t = turn.t
+    cluster_id = params["cluster"]
     access.require(turn.me, cluster_id, Right.INVITE)
     people = list_representatives(turn.session, cluster_id, turn.today, outside=True)
     units = unit_names(turn.session, [one.unit_id for one in people if one.unit_id], turn.today)

@@ -37,7 +37,8 @@ def format_invitee_name(name: str, t: Translator) -> str:
 
 
 def _format_addressee(speaker: Speaker, place: str, t: Translator) -> Markup:
-    name, role = address_as_comrade(speaker.name, t), role_name(speaker.role, t)
+    name = address_as_comrade(speaker.name, t)
+    role = role_name(speaker.role, t)
     if not place:
         return t("Invitation for %(who)s – %(role)s", who=name, role=role)
     if is_unnamed(speaker.name):

@@ -100,7 +100,8 @@ def _find_plain_handler(table: str, route: str) -> on.Handler:
 
 def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:
     """Serve the asker's request again. It must change exactly what the second office was shown."""
-    asked, differences = request.details["repeat"], request.details["differences"]
+    asked = request.details["repeat"]
+    differences = request.details["differences"]
     asker = load_actor(session, request.asked_by, local_date(now))
     turn = Turn(
         session,

@@ -72,7 +72,9 @@ def correct_spelling(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
 @on.letter("unit-respelled", daytime=True)
 def write_respelling_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the cluster's people how a unit's name was written, and how it is written now."""
-    t, old, new = turn.t, params["old"], params["new"]
+    t = turn.t
+    old = params["old"]
+    new = params["new"]
     layout = Layout(
         t("The spelling of a unit's name was corrected"),
         context=access.seat_in(turn.me, params["cluster"]).cluster_name,
@@ -82,5 +84,6 @@ def write_respelling_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
 
 
 def _join_names(names: Mapping[str, str]) -> str:
-    name, short_name = names["name"], names["short_name"]
+    name = names["name"]
+    short_name = names["short_name"]
     return name if short_name in name else f"{name} ({short_name})"

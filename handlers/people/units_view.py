@@ -60,7 +60,8 @@ def describe_unit_change(request: UnitRequest, names: Sequence[str], t: Translat
 
 
 def _state_change(request: UnitRequest, names: Sequence[str], t: Translator) -> Markup:
-    day, name = t.date(request.day), request.name
+    day = t.date(request.day)
+    name = request.name
     if request.kind is ChangeKind.ADD:
         return t("From %(day)s, %(name)s is a member.", day=day, name=name)
     if request.kind is ChangeKind.RENAME:
@@ -108,7 +109,8 @@ def ask_unit(
     t: Translator,
 ) -> Screen:
     """Ask which unit changes; in a merger, then which one it becomes part of."""
-    first, route = members.get(request.unit_id), ("units.ask", cluster_id, request.kind.value)
+    first = members.get(request.unit_id)
+    route = ("units.ask", cluster_id, request.kind.value)
     offered = [unit for unit in members.values() if unit is not first]
     if request.kind is ChangeKind.END:
         offered = [unit for unit in offered if Office.HEAD not in unit.offices]
@@ -131,7 +133,8 @@ def ask_name(
     cluster_id: int, request: UnitRequest, members: Mapping[int, MemberUnit], t: Translator
 ) -> Screen:
     """Ask for the new name; in a merger, either unit may go on instead."""
-    merges, units = request.kind is ChangeKind.MERGE, request.unit_ids
+    merges = request.kind is ChangeKind.MERGE
+    units = request.unit_ids
     layout = Layout(
         _name_kind(request.kind, t),
         context=join_lines(*(members[unit_id].name for unit_id in units)),
@@ -181,7 +184,8 @@ def render_preview(
         stays=t("The units will be told. If it takes effect on another day, type that: 01/07."),
     )
     args = ("units.change", cluster_id, request.fingerprint)
-    confirm, others = button(t("✅ Make this change"), *args), []
+    confirm = button(t("✅ Make this change"), *args)
+    others = []
     if effects.can_unrank:
         units = t.joined(effects.names[: len(request.leaving)])
         question = t("Is %(units)s still ranked, and considered for honours?", units=units)

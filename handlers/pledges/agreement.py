@@ -105,7 +105,8 @@ def list_signatures(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Scre
 @on.show("agreement.paper", needs="file")
 def export_agreement(turn: Turn, agreement_id: int, file_format: str, number: int = 0) -> Screen:
     """Send the edition with that number, else the last one, else the draft."""
-    screen, suffix = show_agreement(turn, agreement_id), "docx" if file_format == "docx" else "pdf"
+    screen = show_agreement(turn, agreement_id)
+    suffix = "docx" if file_format == "docx" else "pdf"
     editions = store_signed_agreement_edition(turn, agreement_id)
     if not 0 <= number <= len(editions):
         raise UnknownButton
@@ -297,7 +298,8 @@ def add_typed_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
 @on.file("agreement.word")
 def import_word_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Take contents from a Word file: in place of the suggested text, or after what was typed."""
-    draft, upload = _load_draft(turn, cluster_id, year), turn.upload
+    draft = _load_draft(turn, cluster_id, year)
+    upload = turn.upload
     if upload is None or upload.kind != "docx":
         raise WordNeeded
     text = turn.parse(parse_agreement_file, upload.content)

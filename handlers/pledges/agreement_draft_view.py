@@ -70,7 +70,8 @@ def render_draft(
     room: int | None = ROOM,
 ) -> Screen:
     """List the draft's contents and ask for more. In a short list, each leads to its editing."""
-    args, per_page = (draft.cluster_id, draft.year), count_clauses_per_page(draft.contents, room)
+    args = (draft.cluster_id, draft.year)
+    per_page = count_clauses_per_page(draft.contents, room)
     pager = select_page(draft.contents, page, per_page, "agreement.new", *args)
     is_long = len(pager.rows) > MENU_LIMIT
     layout = replace(
@@ -173,7 +174,8 @@ def ask_signing_deadline(
         for day in offers
     ]
     rows = make_rows(*split_into_rows(days, 2), back_button(t, "agreement.new", *args))
-    route, asks = pack("agreement.date", *args), pack("agreement.dated", *args)
+    route = pack("agreement.date", *args)
+    asks = pack("agreement.dated", *args)
     return compose(layout, rows, route=route, asks=asks, kept=draft.kept())
 
 

@@ -72,7 +72,8 @@ def render_agreement_file(
     turn: Turn, agreement: AgreementState, suffix: str, corrects: Edition | None = None
 ) -> File:
     """Render the agreement as a file, naming the edition or the signed text that it replaces."""
-    t, day = turn.t, local_date(agreement.at)
+    t = turn.t
+    day = local_date(agreement.at)
     head = load_letterhead(turn.session, agreement.cluster_id, day, year=agreement.year)
     basis = load_basis(turn.session, agreement.cluster_id, agreement.year, day).lines
     notes = [describe_correction(corrects, t)] if corrects else []

@@ -178,7 +178,8 @@ def _make_new_text_button(agreement: AgreementState, t: Translator) -> Button:
 
 def confirm_signing(agreement: AgreementState, unit: UnitWord, t: Translator) -> Screen:
     """Ask before signing, naming the unit and the text's code."""
-    args, code = (agreement.agreement_id, unit.unit_id), agreement.text_hash[:HASH_LENGTH]
+    args = (agreement.agreement_id, unit.unit_id)
+    code = agreement.text_hash[:HASH_LENGTH]
     layout = replace(
         lay_out_heading(agreement.year, format_clause_count(agreement.contents, t), t),
         body=t("Signing for: <b>%(unit)s</b>", unit=unit.name),
@@ -243,11 +244,13 @@ def confirm_reservation_or_refusal(
 
 def render_signatures(agreement: AgreementState, page: int, t: Translator, *, runs: bool) -> Screen:
     """List each unit's answer and signed page; the head can record a signature on paper."""
-    agreement_id, may_record = agreement.agreement_id, runs and not agreement.replaced
+    agreement_id = agreement.agreement_id
+    may_record = runs and not agreement.replaced
     pager = select_page(agreement.units, page, UNITS_PER_PAGE, "agreement.units", agreement_id)
     entries = []
     for unit in pager.rows:
-        entry, args = _make_answer_entry(unit, t), (agreement_id, unit.unit_id)
+        entry = _make_answer_entry(unit, t)
+        args = (agreement_id, unit.unit_id)
         if unit.sha256:
             entry = replace(entry, to=pack("agreement.signed", *args), action=t("The signed page"))
         elif may_record and not unit.signed:
@@ -362,7 +365,8 @@ def lay_out_heading(year: int, context: str, t: Translator) -> Layout:
 
 
 def _lay_out_progress(agreement: AgreementState, t: Translator) -> Layout:
-    signed, units = agreement.signed, len(agreement.units)
+    signed = agreement.signed
+    units = len(agreement.units)
     return replace(
         lay_out_heading(agreement.year, agreement.cluster_name, t),
         figure=count_units(signed, units, t("units have signed")),

@@ -64,7 +64,8 @@ def render_item_goal_links(
     unlinked = [binding for binding in bound if not binding.key and binding.alike]
     suggestions = []
     for likely in unlinked[:SUGGESTIONS_SHOWN]:
-        code, key = likely.item.code, likely.alike[0]
+        code = likely.item.code
+        key = likely.alike[0]
         label = t(
             "Link %(code)s to: %(name)s",
             code=code,
@@ -76,7 +77,8 @@ def render_item_goal_links(
 
 
 def _make_item_entry(binding: Bound, goals: Mapping[str, Goal], to: str, t: Translator) -> Entry:
-    item, note = binding.item, t("Not linked")
+    item = binding.item
+    note = t("Not linked")
     if binding.key:
         note = t(
             "Bound to: %(name)s", name=to_plain_text(name_goal(binding.key, goals, t), NAME_LENGTH)

@@ -80,7 +80,8 @@ def render_unit_goals(
     """
     args = (goals.cluster_id, goals.year, unit.unit_id)
     pager = select_page(unit.goals, page, GOALS_PER_PAGE, "goal.list", *args)
-    told, total = len(unit.goals) - len(unit.untold), len(unit.goals)
+    told = len(unit.goals) - len(unit.untold)
+    total = len(unit.goals)
     layout = replace(
         _lay_out_heading(goals, unit.name, t),
         figure=count_units(told, total, t("targets are told")) if total else None,
@@ -131,7 +132,8 @@ def render_goal(
     `sheet` is as for `render_unit_goals`.
     """
     args = (goals.cluster_id, goals.year, unit.unit_id, goal.key)
-    report, is_numeric = goal.told, goal.planned is not None
+    report = goal.told
+    is_numeric = goal.planned is not None
     layout = replace(
         _lay_out_heading(goals, unit.name, t),
         title=goal.content.text,
@@ -260,7 +262,8 @@ def render_reminder_letter(goals: GoalsState, units: Sequence[UnitGoals], t: Tra
 def _make_unit_entry(unit: UnitGoals, to: str, t: Translator) -> Entry:
     if not unit.goals:
         return Entry(unit.short_name, note=t("no targets"))
-    total, reached = len(unit.goals), sum(goal.done for goal in unit.goals)
+    total = len(unit.goals)
+    reached = sum(goal.done for goal in unit.goals)
     told = t("told %(told)s/%(all)s", told=total - len(unit.untold), all=total)
     return Entry(
         unit.short_name,
@@ -297,7 +300,8 @@ def build_goal_progress_table(goals: GoalsState, t: Translator) -> WideTable:
 
 def render_goal_by_unit(goals: GoalsState, page: int, t: Translator) -> Screen:
     """Show every unit's progress on the agreement's targets, one target a page."""
-    args, layout = (goals.cluster_id, goals.year), _lay_out_heading(goals, goals.cluster_name, t)
+    args = (goals.cluster_id, goals.year)
+    layout = _lay_out_heading(goals, goals.cluster_name, t)
     pager = select_page(goals.common, page, 1, "goal.across", *args)
     for goal in pager.rows:
         layout = replace(

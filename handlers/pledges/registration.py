@@ -365,7 +365,8 @@ def list_unit_registrations(
 ) -> Screen:
     """List which units have registered, and which are missing."""
     state = _load_board(turn, cluster_id, year)
-    reminds, is_head = _can_remind(turn, state), may(turn.me, cluster_id, Right.RUN)
+    reminds = _can_remind(turn, state)
+    is_head = may(turn.me, cluster_id, Right.RUN)
     screen = view.render_unit_registrations(
         state, page, turn.now, turn.t, reminds=reminds, runs=is_head
     )

@@ -72,7 +72,8 @@ def render_registration(
     t: Translator,
 ) -> Screen:
     """Show what a unit has registered, with the buttons that the reader may use."""
-    args, last = (registration.cluster_id, registration.year, unit.unit_id), unit.last
+    args = (registration.cluster_id, registration.year, unit.unit_id)
+    last = unit.last
     pager = select_page(
         last.targets if last else (), page, TARGETS_PER_PAGE, "registration.show", *args
     )
@@ -120,10 +121,12 @@ def _find_status(unit: UnitRegistration, t: Translator) -> Status:
 
 def _describe_author(unit: UnitRegistration, t: Translator) -> Markup:
     if (waiting := unit.waiting) is not None:
-        who, when = address_as_comrade(waiting.by, t), t.moment(waiting.at)
+        who = address_as_comrade(waiting.by, t)
+        when = t.moment(waiting.at)
         return t("Typed by %(who)s, %(when)s.", who=who, when=when)
     if (confirmed := unit.confirmed) is not None and confirmed.confirmed_at is not None:
-        who, when = address_as_comrade(confirmed.confirmed_by, t), t.moment(confirmed.confirmed_at)
+        who = address_as_comrade(confirmed.confirmed_by, t)
+        when = t.moment(confirmed.confirmed_at)
         if confirmed.sha256:
             return t("Registered on paper; noted by %(who)s, %(when)s.", who=who, when=when)
         return t("The registration was confirmed by %(who)s, %(when)s.", who=who, when=when)
@@ -174,7 +177,8 @@ def _list_changes(unit: UnitRegistration, t: Translator) -> Iterator[Entry]:
             continue
         gone = (*change.titles_gone, *map(_format_target, change.targets_gone))
         new = (*change.titles_new, *map(_format_target, change.targets_new))
-        day, who = t.date(text.confirmed_at), address_as_comrade(text.by, t)
+        day = t.date(text.confirmed_at)
+        who = address_as_comrade(text.by, t)
         yield Entry(t("Changed on %(day)s by %(who)s", day=day, who=who), note=text.why)
         yield from (Entry(name, status=Status(t("Taken out"))) for name in gone)
         yield from (Entry(name, status=Status(t("Newly added"), "good")) for name in new)
@@ -275,7 +279,8 @@ def ask_signed_page(
 
 
 def _make_unit_entry(state: RegistrationState, unit: UnitRegistration, t: Translator) -> Entry:
-    status, note = _find_status(unit, t), ""
+    status = _find_status(unit, t)
+    note = ""
     if unit.confirmed:
         status = Status(t("Has registered"), "good")
         pending = bool(unit.waiting) and t("A change waits for the unit's leader.")
@@ -314,7 +319,8 @@ def _build_table_row(
 
 
 def _count_contents(registered: Registered, t: Translator) -> str:
-    titles, targets = len(registered.titles), len(registered.targets)
+    titles = len(registered.titles)
+    targets = len(registered.targets)
     if registered.sha256 and not (titles or targets):
         return str(t("on paper"))
     counts = collect(

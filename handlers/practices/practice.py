@@ -75,7 +75,8 @@ def show_practice(turn: Turn, practice_id: int, page: int = 0) -> Screen:
 @on.show("practice.file", needs="file")
 def send_attachment(turn: Turn, practice_id: int) -> Screen:
     """Send the practice's picture or file, if it has one."""
-    practice, screen = _load_practice(turn, practice_id), show_practice(turn, practice_id)
+    practice = _load_practice(turn, practice_id)
+    screen = show_practice(turn, practice_id)
     return screen.with_files(view.make_attachment(practice)) if practice.sha256 else screen
 
 

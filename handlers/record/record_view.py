@@ -29,7 +29,8 @@ TITLE = 80
 
 def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
     """Describe in a few words what a milestone records."""
-    title, number = to_plain_text(entry.title, TITLE), entry.number
+    title = to_plain_text(entry.title, TITLE)
+    number = entry.number
     if entry.absent_until:
         return Markup("{} · {}").format(title, explain_extension(t, entry.at, entry.absent_until))
     return {

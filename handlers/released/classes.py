@@ -16,7 +16,8 @@ class _MessageTable(NullTranslations):
 
     def __init__(self, messages: Mapping[str, Sequence[str]], locale: str) -> None:
         super().__init__()
-        self._messages, self._locale = messages, locale
+        self._messages = messages
+        self._locale = locale
 
     def gettext(self, message: str) -> str:
         return self._messages.get(message, ("",))[0] or message
@@ -48,7 +49,8 @@ def extend_draft_kind(cls: Any) -> None:
     @wraps(initialize)
     def call(self: object, *args: Any, show: Any = None, **kwargs: Any) -> None:
         if args and callable(args[0]):
-            show, args = args[0], args[1:]
+            show = args[0]
+            args = args[1:]
         initialize(self, *args, **kwargs)
         vars(self)["show"] = show
 
@@ -59,7 +61,8 @@ def extend_draft_kind(cls: Any) -> None:
         routes = (ROUTES[route] for route, known in KINDS.items() if known is kind)
         return vars(kind).get("show") or next(routes, None)
 
-    cls.__init__, cls.show = call, property(find_handler)
+    cls.__init__ = call
+    cls.show = property(find_handler)
 
 
 def extend_snapshot(cls: Any) -> None:

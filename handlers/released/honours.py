@@ -96,7 +96,8 @@ def ask_quota(found: YearHonours, card: HonourCard, t: Translator) -> Screen:
         body=join_lines(t("Places so far: %(count)s", count=card.quota), card.source),
         question=t("Please type how many units may be proposed."),
     )
-    route, asks = pack("honours.quota", *key), pack("honours.counted", *key)
+    route = pack("honours.quota", *key)
+    asks = pack("honours.counted", *key)
     return compose(
         layout,
         (make_back_row(t, "honours.show", found.cluster_id, found.year),),
@@ -114,7 +115,8 @@ def ask_quota_source(found: YearHonours, card: HonourCard, count: int, t: Transl
         body=t("Places: %(count)s", count=count),
         question=t("Please type the plan or letter that gives this number."),
     )
-    route, asks = pack("honours.source", *args[:3]), pack("honours.sourced", *args)
+    route = pack("honours.source", *args[:3])
+    asks = pack("honours.sourced", *args)
     return compose(
         layout,
         (make_back_row(t, "honours.show", found.cluster_id, found.year),),

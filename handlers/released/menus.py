@@ -28,7 +28,9 @@ class Ways:
     told: Any = None
     unread: int = 0
     several: bool = False
-    has_dossier, has_mid_year_review, by_page = True, False, False
+    has_dossier = True
+    has_mid_year_review = False
+    by_page = False
 
     @property
     def cluster_id(self) -> int:

@@ -90,7 +90,8 @@ def confirm_void(state: VoteBoard, why: str, t: Translator) -> Screen:
         (button(t("Cancel the vote"), "voting.void", motion_id, style="danger"),),
         make_back_row(t, "voting.follow", motion_id),
     )
-    route, asks = pack("voting.voiding", motion_id), pack("voting.why", motion_id)
+    route = pack("voting.voiding", motion_id)
+    asks = pack("voting.why", motion_id)
     return compose(layout, rows, route=route, asks=asks, kept={"void": motion_id, "why": why})
 
 

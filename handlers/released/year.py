@@ -75,7 +75,8 @@ from models.year.refusals import StepHasMeeting
 from models.year.rules.review_deadlines import Schedule
 from models.year.rules.steps import Copied
 
-NUMBERS, LABEL = 7, 40
+NUMBERS = 7
+LABEL = 40
 MAX_NAME_SHOWN = 24
 """How many characters of a paper's name a button shows."""
 EXCERPT_LENGTH = 100

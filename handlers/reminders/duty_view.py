@@ -214,7 +214,8 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     status = Status(t("To be done"), "waiting")
     when = t("Due: %(when)s", when=t.moment(duty.due_at))
     if duty.kind is DutyKind.MEETING:
-        status, when = Status(t("Meeting ahead")), format_duty_deadline(duty, now, t)
+        status = Status(t("Meeting ahead"))
+        when = format_duty_deadline(duty, now, t)
     elif duty.is_optional:
         status = Status(t("If the unit wishes"))
     elif duty.is_suggested:
@@ -240,7 +241,8 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
         )
     if "done" not in duty.about:
         return layout
-    done, countable = duty.about["done"], duty.about["all"]
+    done = duty.about["done"]
+    countable = duty.about["all"]
     return replace(
         layout,
         status=Status(t("Not handed in"), status.tone),
@@ -361,7 +363,8 @@ _TEXTS = {"agreement": "agreement.show", "consultation": "consult.show"}
 
 
 def _find_step_route(duty: Duty) -> tuple[str, ...]:
-    begin, cluster = duty.about.get("begin"), str(duty.cluster_id)
+    begin = duty.about.get("begin")
+    cluster = str(duty.cluster_id)
     if duty.is_expected:
         return ("calendar.step", cluster, *duty.ref.split(":"))
     for key, route in _TEXTS.items():
@@ -370,7 +373,8 @@ def _find_step_route(duty: Duty) -> tuple[str, ...]:
     if duty.about["code"] == YearStep.REGISTRATION:
         return ("registration.show", cluster, str(duty.about["year"]), str(duty.unit_id))
     if begin is None:
-        year, code = str(duty.about["year"]), duty.about["code"]
+        year = str(duty.about["year"])
+        code = duty.about["code"]
         task = TASK_ROUTES.get(YearStep(code))
         return (task, cluster, year) if task else ("calendar.step", cluster, year, code)
     return _find_beginning_route(duty, begin)

@@ -78,7 +78,8 @@ def find_implied_cluster(turn: Turn) -> str:
 
 def _add_deadline(turn: Turn, layout: Layout, thing: str) -> Layout:
     """Add the reader's deadline for a duty, and the papers that are due on the same day."""
-    t, duties = turn.t, own_duties(turn.session, turn.me, turn.now)
+    t = turn.t
+    duties = own_duties(turn.session, turn.me, turn.now)
     called = (duty for duty in duties if thing in (duty.thing, f"{duty.cluster_id}/{duty.thing}"))
     if (duty := next(called, None)) is None:
         return layout

@@ -218,7 +218,8 @@ def _list_lines(layout: Layout, t: PublicTranslator) -> Iterator[str]:
         if text.endswith(".") or (t.has_date(text) and not text.endswith(":")):
             yield text
     for entry in layout.entries:
-        label, text = _keep_public(entry.label, t), _keep_public(entry.to_text(), t)
+        label = _keep_public(entry.label, t)
+        text = _keep_public(entry.to_text(), t)
         if label and t.has_date(text) and not t.has_date(label):
             yield f"• {text}" if entry.note else text
         elif entry.warns and label and entry.heading:

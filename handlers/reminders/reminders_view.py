@@ -77,13 +77,15 @@ class Reminder:
 def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     """Draw the most urgent duty as a card and list the others. A calm reminder makes no sound."""
     state = replace(state, items=sort_by_urgency(state.items, now))
-    own, late = state.own, state.late
+    own = state.own
+    late = state.late
     if late and not any(late < duty.due_at < now for duty in own):
         late = None  # the delay has cost her no deadline
     entries = [_make_entry(duty, state.names, now, t) for duty in own[:MAX_BUTTONS]]
     behind = [_lay_out_behind(duties, state, now, t) for duties in state.behind.values()]
     if state.items[0].own:
-        card, entries = _lay_out_own(own[0], state.names, now, t), entries[1:]
+        card = _lay_out_own(own[0], state.names, now, t)
+        entries = entries[1:]
     else:
         card = behind.pop(0)
     entries += [
@@ -269,9 +271,11 @@ def _lay_out_behind(
     duties: Sequence[Duty], state: Reminder, now: datetime, t: Translator
 ) -> Layout:
     """Lay out a duty that other units have not finished."""
-    duty, names = duties[0], state.names
+    duty = duties[0]
+    names = state.names
     units = sorted({names.units.get(other.unit_id, "") for other in duties})
-    count, listed = len(units), join_unit_names(units, t)
+    count = len(units)
+    listed = join_unit_names(units, t)
     if any((own.cluster_id, own.thing) == (duty.cluster_id, duty.thing) for own in state.own):
         unit_list = t.n(
             "%(count)s other unit has not finished: %(units)s",

@@ -49,7 +49,8 @@ def format_reminder_time(turn: Turn, at: datetime) -> str:
 
 def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
     """Say when a reminder comes; if nothing would alert the person, say that and offer a way."""
-    t, when = turn.t, format_reminder_time(turn, at)
+    t = turn.t
+    when = format_reminder_time(turn, at)
     if turn.by_zalo or is_reached(turn.session, turn.me.person_id):
         return format_snoozed(at, t, turn.now), []
     warning = t(  # a leading ⚠️ would mark a refusal, whose text stays in the page's box
@@ -103,7 +104,8 @@ def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
 
 def describe_addressees(turn: Turn, addressees: Addressees) -> Markup:
     """Say which units a scheduled reminder is for, and of which duties it reminds them."""
-    t, names = turn.t, join_unit_names(turn, addressees.units)
+    t = turn.t
+    names = join_unit_names(turn, addressees.units)
     if not (addressees.things or addressees.matter):
         return t("To: %(names)s", names=names or t("all units"))
     if addressees.matter:
@@ -162,7 +164,8 @@ def describe_outcome(
 
 def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup:
     """Name the units that no reminder alerts, and say if quiet hours will delay it."""
-    t, cluster_id = turn.t, addressees.cluster
+    t = turn.t
+    cluster_id = addressees.cluster
     book = load_snapshots(turn.session, [cluster_id], turn.now)[cluster_id]
     members = member_units(turn.session, cluster_id, turn.today)
     units = set(addressees.units or (unit.unit_id for unit in members))
@@ -189,13 +192,16 @@ def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
 @on.show("reminders.pending")
 def show_pending_reminders(turn: Turn) -> Screen:
     """List the words of the latest reminders, and the pending ones, which a press cancels."""
-    t, entries, rows = turn.t, list[Entry](), list[tuple[Button]]()
+    t = turn.t
+    entries = list[Entry]()
+    rows = list[tuple[Button]]()
     delivered = (
         join_lines(t("✅ Reminded at %(when)s:", when=format_reminder_time(turn, at)), quote(text))
         for at, text in list_delivered_words(turn.session, turn.me.person_id, turn.now)
     )
     for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
-        when, matter = format_reminder_time(turn, reminder.at), _describe_matter(turn, reminder)
+        when = format_reminder_time(turn, reminder.at)
+        matter = _describe_matter(turn, reminder)
         label = t("Cancel %(when)s: %(what)s", when=when, what=to_plain_text(matter, 24))
         cancel = button(label, "reminders.cancel", reminder.letter_id)
         if turn.by_page:
@@ -247,8 +253,10 @@ def _describe_standing(turn: Turn, params: Mapping[str, Any]) -> str:
 @on.letter("own-reminder", daytime=True)
 def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Bring a person's own words back. Mail and push only say where they are."""
-    t, title = turn.t, _name_reminder(turn, datetime.fromisoformat(params["promised"]))
-    lines, rows = [quote(params["text"])], [make_home_row(t)]
+    t = turn.t
+    title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
+    lines = [quote(params["text"])]
+    rows = [make_home_row(t)]
     written = datetime.fromisoformat(params.get("written", turn.now.isoformat()))
     if days_between(written, turn.now):  # her “mai” counts from that day
         lines.append(t("Written on %(day)s.", day=t.day(written, turn.now)))
@@ -268,7 +276,8 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
 @on.letter("units-reminder")
 def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell who scheduled a reminder which units it went to; a failure or a new owner alerts."""
-    t, units = turn.t, params["reminded"]
+    t = turn.t
+    units = params["reminded"]
     duties = _name_duties(turn, params["cluster"], params["things"]).striptags() if units else ""
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
     body = describe_outcome(turn, params["cluster"], params["text"] or duties, units)

@@ -112,7 +112,9 @@ def show_report(
 def _render_report(
     turn: Turn, overview: Reports, report: ReportState, last_part: str = ""
 ) -> Screen:
-    half, unreported, has_results = overview.half, 0, False
+    half = overview.half
+    unreported = 0
+    has_results = False
     if report.unit_id in overview.mine and overview.sent_on is None:
         unreported = count_unreported_targets(
             turn.session, turn.me, half.cluster_id, half.year, turn.now, report.unit_id
@@ -156,7 +158,8 @@ def show_report_section(
 ) -> Screen:
     """Show one part of a report; on the page, its own unit gets a form with all parts."""
     overview = _load_reports(turn, cluster_id, year, code)
-    report, name = overview.unit(unit_id), REPORT.field(part).name
+    report = overview.unit(unit_id)
+    name = REPORT.field(part).name
     if turn.by_page and unit_id in overview.mine and overview.sent_on is None:
         return view.render_form(report, name, turn.today, turn.t)
     return view.render_report_section(overview, report, name, page, turn.t)

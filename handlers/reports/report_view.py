@@ -41,7 +41,8 @@ def list_known_facts(known: UnitFacts, t: Translator) -> list[Markup]:
     if known.points is not None:
         fact_lines.append(t("Self-scoring: %(points)s points", points=t.points(known.points)))
     elif known.state is not None:
-        done, total = known.answered, known.countable
+        done = known.answered
+        total = known.countable
         unfinished = t(
             "Self-scoring: not handed in, %(done)s/%(all)s contents", done=done, all=total
         )
@@ -148,7 +149,8 @@ def _offer_sheet(report: ReportState, t: Translator) -> Button | None:
 
 
 def _fold_known_facts(known: UnitFacts, t: Translator) -> Details | None:
-    facts, shown = list_known_facts(known, t), MOVEMENTS_SHOWN + 2
+    facts = list_known_facts(known, t)
+    shown = MOVEMENTS_SHOWN + 2
     more = len(facts) > shown and t("… and %(more)s more", more=len(facts) - shown)
     return (
         Details(t("Figures that are known already"), join_lines(*facts[:shown], more))
@@ -220,7 +222,8 @@ def render_report_section(
     reports: Reports, report: ReportState, name: str, page: int, t: Translator
 ) -> Screen:
     """Show one part in full, page by page; its unit can type a replacement."""
-    args, field = (*reports.half, report.unit_id), REPORT.field(name)
+    args = (*reports.half, report.unit_id)
+    field = REPORT.field(name)
     is_editable = report.unit_id in reports.mine and reports.sent_on is None
     part_text = getattr(report.words, name)
     pager = select_page(split_into_pages(part_text), page, 1, "report.part", *args, name)

@@ -32,7 +32,8 @@ def make_sheet_part_button(
     part: Group, progress: ProgressBar | None, to: str, t: Translator
 ) -> Button:
     """Return a menu line for a part of a sheet; the page adds its name and progress."""
-    label, badge = to_plain_text(t("Part %(code)s", code=part.code)), None
+    label = to_plain_text(t("Part %(code)s", code=part.code))
+    badge = None
     if progress:
         is_done = progress.done == progress.total
         badge = Status(f"{progress.done}/{progress.total}", "good" if is_done else "neutral")

@@ -101,7 +101,9 @@ def join_rulings(
     pending = _drop_rejected(pending, turn.text, subjects)
     if pending.is_single and len({*pending.rows, *(x.number for x in subjects)}) <= 1:
         return None
-    rows, unused, unexplained = dict(pending.rows), [], list[int]()
+    rows = dict(pending.rows)
+    unused = []
+    unexplained = list[int]()
     for number, text, *_ in subjects:
         judged = sheet.judge(number)
         if number not in rows and not names_points(text):
@@ -129,10 +131,13 @@ def join_rulings(
 
 def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> Screen:
     """Show the list above the button that saves it, or ask for the first missing reason."""
-    rows, entries, lacking = rulings.rows, [], []
+    rows = rulings.rows
+    entries = []
+    lacking = []
     for number, (ruling, _) in sorted(rows.items()):
         judged = sheet.judge(number)
-        item, before = judged.item, None if judged.is_computed else judged.points
+        item = judged.item
+        before = None if judged.is_computed else judged.points
         name = name_item(item, t, min(_NAME_LENGTH, _NAMES_LENGTH // len(rows)))
         change = ruling.value if before is None else f"{t.points(before)} → {ruling.value}"
         reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
@@ -142,7 +147,8 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
     if rulings.accepts_rest:
         entries.append(Entry(t("Agree with the rest")))
     current = lacking[0] if lacking else [*rows][-1]
-    args, code = (sheet.key, current, rows[current].version), sheet.judge(current).item.code
+    args = (sheet.key, current, rows[current].version)
+    code = sheet.judge(current).item.code
     question = t("What is the reason for %(code)s?", code=code) if lacking else ""
     save = button(t("Yes, save it"), f"{sheet.routes}.save", *args, rulings.stamp, style="primary")
     back = make_back_row(t, f"{sheet.routes}.item", *args[:2], label=t("◀️ Back"))

@@ -11,7 +11,8 @@ from models.scoring.queries.sheets.sheet import ItemState, SheetView, load_sheet
 
 def offer_rule_repair(turn: Turn, view: SheetView, state: ItemState) -> tuple[Button, ...]:
     """Return the button to the item's row in the criteria table, or none."""
-    period, is_stated = view.status.period, state.answer and state.answer.points is not None
+    period = view.status.period
+    is_stated = state.answer and state.answer.points is not None
     if not (is_stated and period.stage.is_running and may(turn.me, period.cluster_id, Right.RUN)):
         return ()
     opened = any_sheet(turn.session, turn.me, view.status.sheet_id, turn.today)

@@ -134,7 +134,8 @@ def _read_subjects(
     judge: Callable[[int], JudgedItem],
     beside: int,
 ) -> list[Subject]:
-    address, is_proposing = split_off_address(turn.text), bool(load_ruling(turn).value)
+    address = split_off_address(turn.text)
+    is_proposing = bool(load_ruling(turn).value)
 
     def has_points(clause: Clause) -> bool:
         # A result may be another item's reason, unless it has a code or a sentence of its own.
@@ -211,7 +212,8 @@ def _make_subject(
         raise ItemUnclear(clause.name or clause.code, ", ".join(x.code for x in clause.items))
     if clause.item is None:
         raise UnknownItem(clause.code or clause.text)
-    number, text = loaded.number_of[clause.item.code], clause.words
+    number = loaded.number_of[clause.item.code]
+    text = clause.words
     judged = judge(number)
     read_whole_clause(clause, lambda x: infer_ruling(x, judged) or read_points(x, judged))
     if ruling := infer_ruling(clause, judged):

@@ -19,7 +19,8 @@ _LONGEST_LINE = 600
 @on.show("criteria.changes")
 def show_criteria_changes(turn: Turn, motion_id: int, page: int = 0) -> Screen:
     """List a page of all changes that a vote is about, and lead to the whole table."""
-    t, motion = turn.t, motion_for(turn.session, turn.me, motion_id)
+    t = turn.t
+    motion = motion_for(turn.session, turn.me, motion_id)
     changes = find_voted_changes(turn.session, motion.subject)
     if changes is None:
         raise UnknownButton

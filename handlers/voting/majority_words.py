@@ -113,7 +113,8 @@ def say_no_quorum_needed(t: Translator) -> Markup:
 
 def describe_threshold(threshold: Threshold, t: Translator) -> Markup:
     """Spell out a threshold and its base in words."""
-    share, base = format_share(threshold.num, threshold.den), name_majority_base(threshold.base, t)
+    share = format_share(threshold.num, threshold.den)
+    base = name_majority_base(threshold.base, t)
     if threshold.op is Op.MORE_THAN:
         return t("more than %(share)s of %(base)s", share=share, base=base)
     return t("at least %(share)s of %(base)s", share=share, base=base)
@@ -202,7 +203,8 @@ def describe_required_turnout(terms: MotionTerms, entitled: int, t: Translator) 
 
 def describe_current_quorum(progress: VoteProgress, present: int, t: Translator) -> Markup:
     """Say whether a running vote has reached its quorum."""
-    entitled, terms = len(progress.roll), progress.terms
+    entitled = len(progress.roll)
+    terms = progress.terms
     if terms.is_poll:
         return say_no_quorum_needed(t)
     if terms.quorum_on is QuorumOn.PRESENCE:

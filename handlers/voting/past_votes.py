@@ -22,7 +22,9 @@ _TITLE = 120
 @on.letter("past-votes")
 def write_past_votes(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """List the votes, each leading to its result."""
-    t, cluster_id, unit_id = turn.t, params["cluster"], params["unit"]
+    t = turn.t
+    cluster_id = params["cluster"]
+    unit_id = params["unit"]
     votes = list_past_votes(turn.session, cluster_id, unit_id, turn.me.person_id, turn.now)
     if not votes or not speaks_for(turn.me, cluster_id, unit_id):
         return None

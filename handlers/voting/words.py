@@ -224,7 +224,8 @@ def format_title(title: str, round_: int, t: Translator, limit: int = 300) -> Ma
 
 def format_turnout(progress: VoteProgress, t: Translator) -> Markup:
     """Say how many units have voted."""
-    voted, entitled = progress.voted, len(progress.roll)
+    voted = progress.voted
+    entitled = len(progress.roll)
     return bold(t("%(voted)s/%(all)s units have voted", voted=voted, all=entitled))
 
 

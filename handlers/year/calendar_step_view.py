@@ -61,7 +61,8 @@ def render_step(
     is_ahead = state.at > now and not (state.done or calendar.is_undated(state))
     missing = [name for unit, name in calendar.units.items() if unit not in state.done_by]
     is_counted = bool(state.asked and state.by_units) and not state.done
-    done, units = len(state.done_by), len(calendar.units)
+    done = len(state.done_by)
+    units = len(calendar.units)
     move = pack("calendar.move", *_get_step_key(calendar, state))
     may_move = reader.may_run and state.movable
     days_off = warn_of_days_off([(state.step, state.at)], t) if is_ahead else ()
@@ -205,7 +206,8 @@ def confirm_step_rescheduling(
     `ways` maps each way of moving the step to its changes; see `list_move_modes` for those that are
     missing. `better` is a working day near a date that is a day off.
     """
-    key, changes = _get_step_key(calendar, state), next(iter(ways.values()))
+    key = _get_step_key(calendar, state)
+    changes = next(iter(ways.values()))
     new = next(change.new for change in changes if change.step is state.step)
     along = [change for change in ways.get(MoveMode.ALONG, ()) if change.step is not state.step]
     day_off = warn_of_days_off([(state.step, new)], t)

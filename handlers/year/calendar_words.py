@@ -112,7 +112,8 @@ def warn_of_disorder(
     calendar: YearCalendar, now: datetime, t: Translator, changes: Sequence[StepMove] = ()
 ) -> Markup:
     """Name two steps that are out of order, or would be after `changes`; empty if none are."""
-    pair, plan = calendar.find_misplaced(now, changes), moved_plan(calendar.plan, changes)
+    pair = calendar.find_misplaced(now, changes)
+    plan = moved_plan(calendar.plan, changes)
     if pair is None:
         return Markup()
     first, second = (Markup("“{}” ({})").format(step.said(t), t.date(plan[step])) for step in pair)

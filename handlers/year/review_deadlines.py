@@ -80,7 +80,8 @@ def propose_deadlines_for_date(
 def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell of adopted deadlines, unless others have been adopted since."""
     seat = access.seat_in(turn.me, params["cluster"])
-    year, code = params["year"], PeriodCode(params["code"])
+    year = params["year"]
+    code = PeriodCode(params["code"])
     calendar = year_calendar(turn.session, seat.cluster_id, year, turn.now, seat.unit_id)
     schedule = calendar.reviews[code]
     if schedule.adopted_at != datetime.fromisoformat(params["at"]):

@@ -148,7 +148,8 @@ def describe_conference_start(
 
 def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Button:
     """Make the button that asks for another day of a review's conference."""
-    label, step = t("Change the day of the conference"), REVIEW_OF[code].conference
+    label = t("Change the day of the conference")
+    step = REVIEW_OF[code].conference
     return button(label, "calendar.move", cluster_id, year, step.value)
 
 

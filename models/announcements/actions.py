@@ -70,7 +70,8 @@ def send_announcement(
     """
     access.require(me, cluster_id, Right.RUN)
     key = draft_key(me, draft.stamp)
-    text, file = clean_announcement_text(draft.said) if draft.said else "", draft.file
+    text = clean_announcement_text(draft.said) if draft.said else ""
+    file = draft.file
     if not text and file is None:
         raise EmptyAnnouncement
     # A simultaneous press waits at this insert.
@@ -93,7 +94,8 @@ def send_announcement(
 
 
 def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now: datetime) -> None:
-    cluster_id, sent_id = sent.cluster_id, sent.id
+    cluster_id = sent.cluster_id
+    sent_id = sent.id
     members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
     units = frozenset(members if draft.units is None else members & draft.units)
     if not units:
@@ -144,10 +146,13 @@ def correct_announcement(
     asks all its units to confirm it again. The same text changes nothing. Refuses: NotForYou,
     NotYourCluster, AnnouncementWithdrawn, NothingTyped, TextTooLong.
     """
-    row, words = _sent(session, me, announcement_id), clean_announcement_text(text)
+    row = _sent(session, me, announcement_id)
+    words = clean_announcement_text(text)
     if row.said == words:
         return False
-    old, row.said, row.corrected_at = row.said, words, now
+    old = row.said
+    row.said = words
+    row.corrected_at = now
     new = {"said": words, "anew": anew}
     _note(session, me, row.cluster_id, announcement_id, "corrected", now, old=old, new=new)
     if anew:
@@ -159,7 +164,8 @@ def correct_announcement(
 
 def _ask_anew(session: Session, me: Actor, row: Announcement, now: datetime) -> None:
     """Delete the confirmations of the old text, and ask the units to confirm the new one."""
-    number, units = row.id, list_addressed_units(session, row.id)
+    number = row.id
+    units = list_addressed_units(session, row.id)
     session.execute(delete(AnnouncementRead).where(col(AnnouncementRead.announcement_id) == number))
     _read(session, me, number, units & list_own_unit_ids(me, row.cluster_id), now)
     people = list_reachable_people(session, row.cluster_id, units, local_date(now), me.person_id)
@@ -185,7 +191,8 @@ def withdraw_announcement(
     if announcement.withdrawn_at is not None:
         return False
     row = _sent(session, me, announcement_id)
-    row.withdrawn_at, row.withdrawn_why = now, checked_reason(why)
+    row.withdrawn_at = now
+    row.withdrawn_why = checked_reason(why)
     _note(session, me, row.cluster_id, announcement_id, "withdrawn", now, why=row.withdrawn_why)
     _edit_messages(session, announcement_id)
     _mark(session, me, row.cluster_id, announcement_id, now)

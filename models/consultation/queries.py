@@ -318,7 +318,8 @@ def consultation_state(session: Session, row: Consultation, today: date) -> Cons
 def with_table(state: ConsultationState, version: CriteriaSet) -> ConsultationState:
     """Return the consultation with its articles linked to the rows of this version."""
     rows = list_rows(read_table_document(version))
-    is_draft, matches = version.state == SetState.DRAFT, match_rows(state.known_articles, rows)
+    is_draft = version.state == SetState.DRAFT
+    matches = match_rows(state.known_articles, rows)
     return replace(state, table=ConsultedTable(version.id, version.stamp, is_draft, rows, matches))
 
 

@@ -259,9 +259,11 @@ def parse_share(text: str) -> Fraction | None:
     """Parse a share such as “2/3” or “70%”; None unless it is above 0 and at most 1."""
     typed_share = text.strip()
     if match := _FRACTION.fullmatch(typed_share):
-        part, whole = int(match[1]), int(match[2])
+        part = int(match[1])
+        whole = int(match[2])
     elif match := _PERCENT.fullmatch(typed_share):
-        part, whole = int(match[1]), _HUNDRED
+        part = int(match[1])
+        whole = _HUNDRED
     else:
         return None
     return Fraction(part, whole) if 0 < part <= whole else None
@@ -323,7 +325,8 @@ def count_peak_attendance(stays: Iterable[Span]) -> int:
 
 def _counts(stays: Iterable[Span]) -> Iterator[tuple[datetime, int]]:
     """Yield each moment of an arrival or departure, with the number present from then on."""
-    all_stays, count = tuple(stays), 0
+    all_stays = tuple(stays)
+    count = 0
     steps = [(stay.since, 1) for stay in all_stays]
     steps += [(stay.until, -1) for stay in all_stays if stay.until is not None]
     for at, together in groupby(sorted(steps), key=lambda step: step[0]):

@@ -108,7 +108,8 @@ def propose_movement(
     raises.
     """
     access.seat_in(me, cluster_id)
-    unit_id, today = unit_for(me, cluster_id), local_date(now)
+    unit_id = unit_for(me, cluster_id)
+    today = local_date(now)
     if unit_id is None:
         raise NotAMember
     check_days(plan, today)
@@ -146,7 +147,9 @@ def register_unit(
         row = _registered(session, movement_id, unit_id)
         if row is None or row.pledge == clean_pledge:
             return
-        old, row.pledge, row.by = row.pledge, clean_pledge, me.person_id
+        old = row.pledge
+        row.pledge = clean_pledge
+        row.by = me.person_id
     facts = {"unit_id": unit_id, "old": old, "new": clean_pledge}
     thing = f"movement:{movement_id}"
     log_duty_change(session, me, movement.cluster_id, thing, "joined", now, **facts)
@@ -226,8 +229,10 @@ def end_movement(session: Session, me: Actor, movement_id: int, why: str, now: d
     if not movement.runs(local_date(now)):
         raise MovementOver
     reason = checked_reason(why)
-    row.ended_at, row.ended_why = now, reason
-    cluster_id, thing = movement.cluster_id, f"movement:{movement_id}"
+    row.ended_at = now
+    row.ended_why = reason
+    cluster_id = movement.cluster_id
+    thing = f"movement:{movement_id}"
     tell_others(session, me, cluster_id, "movement-ended", movement_id, now, movement=movement_id)
     log_duty_change(session, me, cluster_id, thing, "ended", now, why=reason)
 

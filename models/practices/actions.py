@@ -59,7 +59,8 @@ def share_practice(
     TextTooLong, HiddenCharacters.
     """
     access.seat_in(me, cluster_id)
-    unit_id, key = unit_for(me, cluster_id), draft_key(me, draft.stamp)
+    unit_id = unit_for(me, cluster_id)
+    key = draft_key(me, draft.stamp)
     if unit_id is None:
         raise UnitsShare
     new = insert_new(
@@ -162,7 +163,8 @@ def report_results(session: Session, me: Actor, practice_id: int, text: str, now
     unit_id = _other(me, row)
     follower = session.get_one(PracticeFollower, (practice_id, unit_id), populate_existing=True)
     if follower.said != words:
-        old, follower.said = follower.said, words
+        old = follower.said
+        follower.said = words
         facts = {"unit_id": unit_id, "old": old, "new": words}
         _noted(session, me, row, "practice reported on", now, **facts)
 

@@ -40,7 +40,9 @@ from models.year.rules.steps import YearStep
 TAKEN_OVER = RULE_KEYS
 """The rules that are taken from the cluster's last table if a file does not state them."""
 SHORT_AT_MOST = SHORT_NAME_LIMIT
-Officer, NONE = Signatory, NOBODY  # as the scripts of release 0.1.0 call them
+# The scripts of release 0.1.0 use these two names.
+Officer = Signatory
+NONE = NOBODY
 _HELD = (
     select_columns(Meeting)
     .where(

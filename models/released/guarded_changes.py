@@ -133,7 +133,8 @@ def enter_paper_sheet(
     session: Session, me: Actor, sheet_id: int, received: Received, seen: int, now: datetime
 ) -> None:
     """Do `enter_sheet`, behind the comparison."""
-    step, sheet = RankingStep.ENTER_SHEET, received.to_json()
+    step = RankingStep.ENTER_SHEET
+    sheet = received.to_json()
     _take_step(session, me, now, step=step, received=sheet, sheets=[sheet_id], seen=[seen])
 
 

@@ -64,7 +64,8 @@ class WeekState:
 
 def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> WeekState:
     """Load the head's week: what is due, who is late, and which reminders will be sent."""
-    where, until = load_reminder_scope(session, me, cluster_id), digest_after(now)
+    where = load_reminder_scope(session, me, cluster_id)
+    until = digest_after(now)
     book = load_snapshot(session, cluster_id, now)
     names = _short_names(session, {duty.unit_id for duty in book.duties}, now)
     period = latest_period(session, cluster_id)

@@ -143,7 +143,8 @@ _NAME_TODAY = (
     .limit(1)
     .scalar_subquery()
 )
-_EARLIER_SHEET, _EARLIER_PERIOD = aliased(Sheet), aliased(Period)
+_EARLIER_SHEET = aliased(Sheet)
+_EARLIER_PERIOD = aliased(Period)
 _MIDYEAR_ID = (
     select_columns(_EARLIER_SHEET.id)
     .join(_EARLIER_PERIOD, col(_EARLIER_PERIOD.id) == _EARLIER_SHEET.period_id)

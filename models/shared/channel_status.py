@@ -134,7 +134,9 @@ def record_traffic(session: Session, channel: str, direction: Direction, now: da
     if before is not None and before <= now < before + PRECISION:
         return
     if direction == "heard_at":
-        row.unanswered_since, row.unanswered_days, row.is_operator_warned = None, 0, False
+        row.unanswered_since = None
+        row.unanswered_days = 0
+        row.is_operator_warned = False
     elif channel != ONE_WAY:
         _count_unanswered(row, now)
     setattr(row, direction, now)
@@ -144,7 +146,8 @@ def _count_unanswered(row: ChannelProof, now: datetime) -> None:
     if row.heard_at is not None and abs(now - row.heard_at) < REPLY_WITHIN:
         return
     if row.unanswered_since is None or row.sent_at is None:
-        row.unanswered_since, row.unanswered_days = now, 1
+        row.unanswered_since = now
+        row.unanswered_days = 1
     elif local_date(now) > local_date(row.sent_at):
         row.unanswered_days += 1
 
@@ -161,21 +164,24 @@ def record_receiving(
     """Record how a bot receives, and the `fault` of a webhook that it cannot use."""
     row = _get_or_create(session, channel)
     if row.receiving != receiving:
-        row.receiving, row.receiving_since = receiving.value, now
+        row.receiving = receiving.value
+        row.receiving_since = now
     row.webhook_fault = fault[:LONGEST_FAULT]
 
 
 def record_report(session: Session, channel: str, report: str, now: datetime) -> None:
     """Keep the description of the last error, in place of the one before."""
     row = _get_or_create(session, channel)
-    row.report, row.reported_at = report[:LONGEST_REPORT], now
+    row.report = report[:LONGEST_REPORT]
+    row.reported_at = now
 
 
 def record_failure(
     session: Session, channel: str, direction: Direction, error: CallError | None
 ) -> None:
     """Record the error that keeps a channel from sending or receiving; None once it works."""
-    row, failure = _get_or_create(session, channel), str(error or "")[:LONGEST_FAULT]
+    row = _get_or_create(session, channel)
+    failure = str(error or "")[:LONGEST_FAULT]
     if direction == "sent_at":
         row.send_failure = failure
     else:
@@ -204,7 +210,8 @@ def count_error(
         row = ChannelErrorCount(**key, times=0, last_at=now, outline="")
         session.add(row)
     row.times += times
-    row.last_at, row.outline = now, error.outline[:LONGEST_REPORT]
+    row.last_at = now
+    row.outline = error.outline[:LONGEST_REPORT]
 
 
 def list_errors(session: Session, channel: str) -> list[tuple[CallError, int, datetime]]:
@@ -231,7 +238,8 @@ def confirm_trial(session: Session, channel: str, code_hash: str, now: datetime)
     row = _get_or_create(session, channel)
     if row.code_hash != code_hash:
         return False
-    row.code_hash, row.heard_at = "", now
+    row.code_hash = ""
+    row.heard_at = now
     return True
 
 

@@ -20,8 +20,12 @@ from models.shared.text import fold_text
 LIFETIME = timedelta(minutes=30)
 PAUSE_SECONDS = 10
 DIGITS = ("1", "2", "3", "4", "5")
-NEXT, STOP, BUTTON = "xong", "dừng", "connection-trial"
-PASSED, SKIPPED, TOO_LATE = "ok", "skipped", "not written during the pause"
+NEXT = "xong"
+STOP = "dừng"
+BUTTON = "connection-trial"
+PASSED = "ok"
+SKIPPED = "skipped"
+TOO_LATE = "not written during the pause"
 REMEMBERED_MESSAGES = 100
 _START = re.compile(r"kiem tra ket noi (\d{6})\.?")
 _LONG_TEXT_RESULTS = {"a": PASSED, "b": "whole, but not bold", "c": "cut or missing"}
@@ -107,7 +111,8 @@ def advance_trial(
     row = session.get(ChannelTrial, channel, with_for_update=True)
     if row is None or not _to_state(row).is_current(now):
         return None
-    step, key = TrialStep(row.step), _hash_id(f"{message.writer}/{message.number}")
+    step = TrialStep(row.step)
+    key = _hash_id(f"{message.writer}/{message.number}")
     if message.number and key in row.seen:
         return TrialMove(step, _to_state(row))
     if not _belongs_to_trial(row, message):
@@ -125,13 +130,16 @@ def _apply_message(
     """Change the trial as a message asks, and say whether it fits the present step."""
     step = TrialStep(row.step)
     if step is TrialStep.CODE:
-        row.writer, row.ends_at, row.step = _hash_id(message.writer), now + LIFETIME, steps[0]
+        row.writer = _hash_id(message.writer)
+        row.ends_at = now + LIFETIME
+        row.step = steps[0]
     elif fold_text(message.text) == fold_text(STOP):
         row.step = TrialStep.ENDED
     elif step is TrialStep.BURST and message.text in DIGITS:
         row.digits = (row.digits + message.text)[: 2 * len(DIGITS)]
     elif step is TrialStep.BEFORE_PAUSE and message.has_paused_polling:
-        row.step, row.paused_at = TrialStep.PAUSE, message.sent_at
+        row.step = TrialStep.PAUSE
+        row.paused_at = message.sent_at
     elif step is TrialStep.BEFORE_PAUSE and step not in steps:
         _finish_step(row, SKIPPED, steps)
     elif result := _judge_answer(row, message):

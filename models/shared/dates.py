@@ -165,7 +165,8 @@ def _take_hour(folded: str, shown: str) -> tuple[time | None, str]:
         return None, _without_fillers(rest)
     part = ""
     if not hour.part and (elsewhere := _PART_OF_DAY.search(rest)):
-        part, rest = elsewhere[1], _PART_OF_DAY.sub(" ", rest, count=1)
+        part = elsewhere[1]
+        rest = _PART_OF_DAY.sub(" ", rest, count=1)
     if (time_of_day := hour.to_time(part)) is None:
         raise NotADate(shown)
     return time_of_day, _without_fillers(rest)
@@ -214,7 +215,9 @@ def _read_day(text: str, today: date, shown: str) -> date:
 
 def _dated(match: re.Match[str], today: date) -> date | None:
     """Read a day, a month and an optional year; None if no such date has the given weekday."""
-    day, month, year = int(match["day"]), int(match["month"]), match["year"]
+    day = int(match["day"])
+    month = int(match["month"])
+    year = match["year"]
     if year:
         result = _day_or_none(int(year) + (_CENTURY if len(year) == len("26") else 0), month, day)
     else:
@@ -271,7 +274,8 @@ def _near(match: re.Match[str], today: date) -> date:
 
 def _last_of(match: re.Match[str], today: date) -> date | None:
     """Return the last day of a month, quarter or year; without a number, of the present one."""
-    in_a_year, ordinal = _PARTS_OF_A_YEAR[match["unit"]], match["number"]
+    in_a_year = _PARTS_OF_A_YEAR[match["unit"]]
+    ordinal = match["number"]
     months = 12 // in_a_year
     if ordinal:
         number = int(_QUARTERS.get(ordinal, ordinal))
@@ -451,7 +455,9 @@ def end_of_working_day(moment: datetime, days: int) -> datetime:
 
 def resolve_past_day(match: re.Match[str], shown: str, today: date) -> date:
     """Return the day of a match of day, month and optional year. Raises NoSuchDay, DateInFuture."""
-    day, month, year = int(match[1]), int(match[2]), int(match[3] or today.year)
+    day = int(match[1])
+    month = int(match[2])
+    year = int(match[3] or today.year)
     try:
         given = date(year, month, day)
         if given > today and not match[3]:

@@ -81,7 +81,8 @@ def add_edition(
 ) -> None:
     """Store an edition with its files (name, wording, hash), unless it exists already."""
     if insert_new(session, PaperEdition, **asdict(edition), at=now):
-        subject, number = edition.subject, edition.number
+        subject = edition.subject
+        number = edition.number
         session.add_all(
             PaperFile(subject=subject, edition=number, name=name, wording=wording, sha256=sha256)
             for name, wording, sha256 in files

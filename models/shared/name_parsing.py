@@ -18,7 +18,8 @@ _YES = _any_of("dạ|vâng|thưa|xin chào|chào bạn|chào")
 _SELF = _any_of("tôi|em|mình|tui|cháu|anh|chị|tớ")
 _OTHER = _any_of("đồng chí ấy|đồng chí đó|anh ấy|chị ấy|người đó|người thay|người dự thay|đó")
 _NAME = _any_of("họ và tên|họ tên|tên") + f"(?: {_any_of('đầy đủ|đúng')}(?= l[àa] |:))?"
-_WHO, _IS = f"(?:{_OTHER}|{_SELF})", "(?:là|(?-i:la))"
+_WHO = f"(?:{_OTHER}|{_SELF})"
+_IS = "(?:là|(?-i:la))"
 _LEAD_IN = re.compile(
     rf"(?:{_YES}(?: ạ)?[ ,.!]+)*(?:"
     rf"(?:{_WHO} {_NAME}|{_NAME} (?:{_any_of('của')} )?{_WHO}(?= {_IS} |:)|{_NAME} tôi)(?: {_IS})?"

@@ -39,7 +39,8 @@ _LOOKALIKES = re.compile(
 _PERCENT = re.compile(r"ph[ầa]n tr[ăa]m|per ?cent|％")
 THOUSANDS = re.compile(r"[1-9][0-9]{0,2}\.[0-9]{3}")
 """Read as thousands, though it might be a decimal."""
-_TEN, _HUNDRED = 10, 100
+_TEN = 10
+_HUNDRED = 100
 
 
 class Number(NamedTuple):
@@ -92,14 +93,18 @@ class _Sum:
 
     def multiply(self, factor: int) -> None:
         self.group += (1 if self.digits is None else self.digits) * factor
-        self.digits, self.place = None, 1 if factor == _TEN else factor
+        self.digits = None
+        self.place = 1 if factor == _TEN else factor
 
     def add_scale(self, scale: int) -> None:
         if scale > self.scale:
-            self.total, self.scale = (self.value or Decimal(1)) * scale, scale
+            self.total = (self.value or Decimal(1)) * scale
+            self.scale = scale
         else:
             self.total += (self.group + (self.digits or 0)) * scale
-        self.group, self.digits, self.place = Decimal(0), None, scale
+        self.group = Decimal(0)
+        self.digits = None
+        self.place = scale
 
     @property
     def value(self) -> Decimal:
@@ -114,7 +119,8 @@ class _Sum:
         if word in ("mươi", "chục") or (word == "mười" and self.digits is not None):
             self.multiply(_TEN)
         elif word in _TENS:
-            self.group, self.place = self.group + _TENS[word], 1
+            self.group = self.group + _TENS[word]
+            self.place = 1
         elif word in SCALES:
             self.add_scale(SCALES[word])
         elif word == "trăm":
@@ -132,9 +138,11 @@ class _Sum:
 
 def find_numbers(words: list[str]) -> list[Number]:
     """Return the numbers among the words. Raises what `parse_decimal` raises."""
-    numbers, start = [], 0
+    numbers = []
+    start = 0
     while start < len(words):
-        word, is_zero_point = words[start], words[start : start + 2] == ["không", "phẩy"]
+        word = words[start]
+        is_zero_point = words[start : start + 2] == ["không", "phẩy"]
         if word[0].isdigit() or word in (*_DIGITS, *_TENS, "trăm", "chục") or is_zero_point:
             numbers.append(_read_number(words, start))
         start = max(start + 1, numbers[-1].stop if numbers else 0)
@@ -147,9 +155,11 @@ def read_small_number(text: str) -> int:
 
 
 def _read_number(words: list[str], start: int) -> Number:
-    number, stop = _Sum(), start
+    number = _Sum()
+    stop = start
     while stop < len(words):
-        word, following = words[stop], "".join(words[stop + 1 : stop + 2])
+        word = words[stop]
+        following = "".join(words[stop + 1 : stop + 2])
         if (
             word[0].isdigit()
             and number.digits is None
@@ -163,21 +173,25 @@ def _read_number(words: list[str], start: int) -> Number:
         ):
             zeros = "0" * (following == "không")
             whole = number.group + (number.digits or 0)
-            number.group, number.place = Decimal(0), 1
+            number.group = Decimal(0)
+            number.place = 1
             number.digits = whole + Decimal(f"0.{zeros}{int(decimals[0].value)}")
             stop += decimals[0].stop
         elif _ends_number(words, start, stop) or not number.read(word):
             break
         stop += 1
-    value, is_percent = number.value, words[stop : stop + 1] == ["%"]
+    value = number.value
+    is_percent = words[stop : stop + 1] == ["%"]
     if is_percent and words[stop + 1 : stop + 2] == ["rưỡi"]:
-        value, stop = value + Decimal("0.5"), stop + 1
+        value = value + Decimal("0.5")
+        stop = stop + 1
     return Number(value, start, stop + is_percent, is_percent, number.scale > SCALES["nghìn"])
 
 
 def _ends_number(words: list[str], start: int, stop: int) -> bool:
     """Say whether a word that could be a digit begins something else: “2 năm”, “ba không đạt”."""
-    word, following = words[stop], "".join(words[stop + 1 : stop + 2])
+    word = words[stop]
+    following = "".join(words[stop + 1 : stop + 2])
     if word == "không":
         return following not in ("trăm", "phẩy")
     return (

@@ -28,7 +28,8 @@ KEPT_CURSORS = 200
 _SCALARS = (str, bytes, dict)
 """Values that have a length, but are not IN lists."""
 _NOT_A_LIST = -1
-_fetch_all, _count_rows = methodcaller("fetchall"), attrgetter("rowcount")
+_fetch_all = methodcaller("fetchall")
+_count_rows = attrgetter("rowcount")
 
 
 def fetch_rows(
@@ -147,7 +148,9 @@ def _prepare(
 
 def _execute(connection: Connection, sql: str, parameters: Any, read: Callable[[Any], T]) -> T:
     """Run SQL on the driver's cursor, with SQLAlchemy's cursor events and exception classes."""
-    driver, dialect, events = connection.connection, connection.dialect, connection.dispatch
+    driver = connection.connection
+    dialect = connection.dialect
+    events = connection.dispatch
     cursor = _get_cursor(driver, sql)
     has_listeners = connection._has_events or connection.engine._has_events  # noqa: SLF001
     try:

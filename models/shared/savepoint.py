@@ -15,7 +15,9 @@ class Savepoint:
     """The writes of a block. They are kept unless it raises or calls `undo`."""
 
     def __init__(self, session: Session, nested: SessionTransaction) -> None:
-        self._session, self._nested, self._has_written = session, nested, False
+        self._session = session
+        self._nested = nested
+        self._has_written = False
 
     def has_written(self) -> bool:
         """Say whether the block has inserted, updated or deleted so far."""
@@ -36,7 +38,8 @@ class Savepoint:
 def open_savepoint(session: Session) -> Iterator[Savepoint]:
     """Watch a block's statements inside a savepoint."""
     with session.begin_nested() as nested:
-        savepoint, connection = Savepoint(session, nested), session.connection()
+        savepoint = Savepoint(session, nested)
+        connection = session.connection()
         event.listen(connection, "before_cursor_execute", savepoint.note_statement)
         try:
             yield savepoint

@@ -5,7 +5,9 @@ from datetime import time
 from typing import NamedTuple
 
 LAST_SECOND = time(23, 59, 59)
-_DAWN, _NOON, _MIDNIGHT = 5, 12, 24
+_DAWN = 5
+_NOON = 12
+_MIDNIGHT = 24
 _HOUR = re.compile(
     r"(?<![0-9])([0-9]{1,2})(?:"
     r":([0-9]{2})(?::([0-9]{2}))?(?![0-9:])"

@@ -93,7 +93,8 @@ def read_ballot(plain: bytes) -> tuple[str, tuple[str, ...]]:
     """Parse an opened envelope into its random id and marks. Raises ValueError."""
     try:
         content = json.loads(plain)
-        rid, marks = content["rid"], tuple(content["marks"])
+        rid = content["rid"]
+        marks = tuple(content["marks"])
     except (ValueError, KeyError, TypeError) as error:
         raise ValueError("no ballot") from error
     if not (isinstance(rid, str) and _RID.fullmatch(rid)) or not all(

@@ -42,10 +42,12 @@ class Helper:
     """Plays the steps. Each raises NoWayOnError if the visitor has made it impossible."""
 
     def __init__(self, installation: Installation, language: str) -> None:
-        self._installation, self._language = installation, language
+        self._installation = installation
+        self._language = language
         self._cluster = installation.cluster
         self.head = PageUser(installation, installation.head)
-        self._zalo, self._telegram = ZaloUser(installation, language), TelegramUser(installation)
+        self._zalo = ZaloUser(installation, language)
+        self._telegram = TelegramUser(installation)
         self.acting = ""
         """Whose screen is being used: `head`, `zalo` or `telegram`."""
 
@@ -72,7 +74,8 @@ class Helper:
 
     async def lead_to(self, step: TourStep) -> None:
         """Bring the people of a step to its screens, and leave the step itself to the visitor."""
-        progress, cluster = await self.read_progress(), self._cluster
+        progress = await self.read_progress()
+        cluster = self._cluster
         if step in progress.done:
             return
         is_voting = step is TourStep.VOTE and bool(progress.motion_id)
@@ -128,7 +131,8 @@ class Helper:
         await self.head.press("quick.open")
 
     async def _vote(self) -> None:
-        progress, cluster = await self.read_progress(), self._cluster
+        progress = await self.read_progress()
+        cluster = self._cluster
         if not progress.motion_id:
             raise NoWayOnError
         self.acting = "zalo"

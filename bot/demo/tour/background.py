@@ -57,6 +57,7 @@ def _cast_next_vote(session: Session, cluster: TourCluster, now: datetime) -> No
         voted = list_voted_units(session, motion.id)
         if voter := next((x for x in cluster.others if x.unit_id not in voted), None):
             marks = [option.key for option in read_options(motion.options)[:1]] or [YES]
-            me, rng = load_persona_actor(session, voter, now), SystemRandom()
+            me = load_persona_actor(session, voter, now)
+            rng = SystemRandom()
             casting.cast_vote(session, me, motion.id, voter.unit_id, marks, now, rng, informed=True)
             return

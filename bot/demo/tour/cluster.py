@@ -25,7 +25,10 @@ from models.voting.actions.conferences.hall_codes import make_code
 
 CODE = "tour"
 CRITERIA = Path(__file__).with_name("criteria.yaml")
-JOINED_DAYS_AGO, OPENED_DAYS_AGO, HANDED_IN_DAYS_AGO, DUE_IN_DAYS = 35, 6, 1, 4
+JOINED_DAYS_AGO = 35
+OPENED_DAYS_AGO = 6
+HANDED_IN_DAYS_AGO = 1
+DUE_IN_DAYS = 4
 LATE_ANSWERS = ("0", "1", "0", "2")
 """What the four units that have handed in declare at I.3, so that their scores differ."""
 
@@ -95,7 +98,8 @@ def seed_cluster(
     session: Session, store: Store, world: World, language: str, now: datetime
 ) -> TourCluster:
     """Create the cluster, let its leaders join, hand in four sheets and begin the meeting."""
-    names, rng = NAMES[language], Random(2026)  # noqa: S311 - the same story each time
+    names = NAMES[language]
+    rng = Random(2026)  # noqa: S311 - the same story each time
     joined = now - timedelta(days=JOINED_DAYS_AGO)
     import_cluster(session, _write_roster(language, local_date(now).year), joined)
     table = read_criteria(CRITERIA, translator(language))
@@ -118,7 +122,8 @@ def seed_cluster(
     }
     hand_in(session, month, HANDED_IN_DAYS_AGO, declared, {})
 
-    me, kind = month.head(session, now), MeetingKind.THEMATIC
+    me = month.head(session, now)
+    kind = MeetingKind.THEMATIC
     meeting_id = start_unplanned(session, me, month.cluster_id, kind, names.meeting, now)
     mark_all_units_present(session, me, meeting_id, now)
     hall_code = make_code(session, me, meeting_id, now, rng)
@@ -131,7 +136,8 @@ def seed_cluster(
 
 def _write_roster(language: str, year: int) -> dict[str, Any]:
     """Return the cluster in the format of an import."""
-    names, term = NAMES[language], {"from": date(year, 1, 1), "to": date(year, 12, 31)}
+    names = NAMES[language]
+    term = {"from": date(year, 1, 1), "to": date(year, 12, 31)}
     units = {f"{CODE}-{number}": unit for number, unit in enumerate(names.units)}
     head, _, _, deputy, *_ = units
     return {

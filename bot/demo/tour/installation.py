@@ -61,7 +61,8 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
         temporary = tempfile.TemporaryDirectory(prefix="thidua-tour-", ignore_cleanup_errors=True)
         folder = Path(stack.enter_context(temporary))
         database = Database(f"sqlite:///{folder / 'tour.db'}", durable=False)
-        store, keys = Store(folder / "files"), KeyStore(folder / "keys")
+        store = Store(folder / "files")
+        keys = KeyStore(folder / "keys")
         # The migrations take far longer, and this database is never opened again.
         await asyncio.to_thread(METADATA.create_all, database.engine)
         cluster = await database.run(lambda x: seed_cluster(x, store, world, language, clock()))
@@ -79,7 +80,8 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
         world.windows = {head.id: head, zalo.id: zalo}
         await database.run(lambda x: devices.sign_in(x, head.id, head.cookie[1], clock()))
 
-        kind, platform = AddressKind.ZALO_BOT, BotPlatform(clock, ZALO_TOKEN)
+        kind = AddressKind.ZALO_BOT
+        platform = BotPlatform(clock, ZALO_TOKEN)
         platform.introduce(ZALO_ADDRESS)
         zalo.arrived = partial(platform.arrivals.of, ZALO_ADDRESS)
         zalo.write = partial(platform.write, ZALO_ADDRESS)

@@ -77,7 +77,8 @@ class PageUser:
             follow_redirects=True,
         )
         self._screen = _Screen("")
-        self.path, self.moves = "", 0
+        self.path = ""
+        self.moves = 0
 
     async def open(self, route: str) -> None:
         """Go to a screen."""
@@ -107,7 +108,8 @@ class PageUser:
         if not response.is_success:
             raise NoWayOnError(response.status_code)
         self._screen = _Screen(response.text)
-        self.path, self.moves = response.url.path, self.moves + 1
+        self.path = response.url.path
+        self.moves = self.moves + 1
         await asyncio.sleep(READING_SECONDS)
 
 
@@ -120,7 +122,8 @@ class ZaloUser:
     """The leader who works in Zalo."""
 
     def __init__(self, installation: Installation, language: str = "vi") -> None:
-        self._window, self._app = installation.zalo, installation.app
+        self._window = installation.zalo
+        self._app = installation.app
         self._words = _VIETNAMESE if language == "vi" else {}
 
     async def choose_or_ask_for_menu(self, *names: str) -> None:
@@ -165,7 +168,8 @@ class TelegramUser:
     """The leader who works in Telegram."""
 
     def __init__(self, installation: Installation) -> None:
-        self._world, self._app = installation.world, installation.app
+        self._world = installation.world
+        self._app = installation.app
         self._person = self._world.person(installation.cluster.in_telegram.user_id)
         self._chat = self._world.chat_for(self._person)
 

@@ -43,7 +43,8 @@ class Tour:
     """The routes that the tour adds to those of its playground."""
 
     def __init__(self, installation: Installation, language: str, number: str) -> None:
-        self._installation, self._number = installation, number
+        self._installation = installation
+        self._number = number
         self._helper = Helper(installation, language)
         self._background = asyncio.create_task(play_background(installation))
         self._helping: asyncio.Task[None] | None = None
@@ -71,9 +72,11 @@ class Tour:
 
     async def _send_state(self, _: Request) -> Response:
         """Describe the steps and the three people, and sign the browser in to their pages."""
-        installation, helper = self._installation, self._helper
+        installation = self._installation
+        helper = self._helper
         is_helping = self._is_helping  # first, so that a step which ends meanwhile is seen as done
-        cluster, done = installation.cluster, (await helper.read_progress()).done
+        cluster = installation.cluster
+        done = (await helper.read_progress()).done
         current = next((step for step in TourStep if step not in done), TourStep.MINUTES)
         state = {
             "number": self._number,
@@ -120,7 +123,8 @@ class Tour:
             self._failed = step
 
     async def _load_minutes(self) -> bytes:
-        key, installation = (await self._helper.read_progress()).minutes, self._installation
+        key = (await self._helper.read_progress()).minutes
+        installation = self._installation
         content = key and installation.pages.channel.out.get(key, installation.app.clock())
         if not content:
             raise PlaygroundError(404, "There are no minutes.")
@@ -152,7 +156,8 @@ def _render_pages(pdf: bytes) -> bytes:
     with pypdfium2.PdfDocument(pdf) as document:
         pages = [page.render(scale=PICTURE_SCALE).to_pil() for page in document]
         width, height = pages[0].size
-        picture, content = Image.new("RGB", (width, height * len(pages))), io.BytesIO()
+        picture = Image.new("RGB", (width, height * len(pages)))
+        content = io.BytesIO()
         for number, page in enumerate(pages):
             picture.paste(page, (0, height * number))
     picture.save(content, "PNG", compress_level=1)

@@ -32,7 +32,8 @@ class _Run:
     """A tour in a task of its own, so that no request's end takes it along."""
 
     def __init__(self, open_tour: "asyncio.Future[OpenTour]", language: str) -> None:
-        self.number, self.stop = secrets.token_hex(4), asyncio.Event()
+        self.number = secrets.token_hex(4)
+        self.stop = asyncio.Event()
         self._app: asyncio.Future[ASGIApp] = asyncio.get_running_loop().create_future()
         self.task = asyncio.create_task(self._run(open_tour, language))
 

@@ -154,7 +154,8 @@ def _read_button(
     stored: StoredButton, meaningful: Collection[str], t: Translator, *, filled: bool
 ) -> Action:
     whole = stored.get("full_label") or stored["label"]
-    role, url = stored.get("role", ""), stored.get("url", "")
+    role = stored.get("role", "")
+    url = stored.get("url", "")
     style: str = stored.get("style", "")
     role = "" if role == "entry" else role  # its layout was replaced by plain text
     sign, label = split_sign(whole)
@@ -170,7 +171,8 @@ def _read_button(
         style = "secondary"
     if url and not url.startswith(("https://", "http://", GUIDES_PATH)):
         url = "/"
-    selected, status = stored.get("selected", False), stored.get("badge")
+    selected = stored.get("selected", False)
+    status = stored.get("badge")
     badge = Status(sanitize_html(status.get("label", "")), status["tone"]) if status else None
     return Action(
         label.replace(" ▶️", " ›"), stored.get("to", ""), url, style, role, selected, badge, sign

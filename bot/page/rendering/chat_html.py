@@ -52,7 +52,8 @@ def render_error_page(words: Markup, t: Translator) -> str:
 def _render_letter(number: int, stored: str, t: Translator) -> Markup:
     """Render a letter's content. It is cached, since every press shows the same letters again."""
     screen = json.loads(stored)
-    content, buttons = read_content(screen), arrange_letter(screen, t)
+    content = read_content(screen)
+    buttons = arrange_letter(screen, t)
     return render_template(
         "letter.html", t, content=content, buttons=buttons, form=f"reply-{number}"
     )

@@ -83,13 +83,15 @@ def read_content(screen: StoredScreen, header: str = "") -> CardContent:
     notice = screen.get("notice", "")
     if "layout" in screen:
         stored = dict(screen["layout"])
-        notice, closing = f"{notice}\n\n{stored.pop('before', '')}", stored.pop("after", "")
+        notice = f"{notice}\n\n{stored.pop('before', '')}"
+        closing = stored.pop("after", "")
         layout = _restore("layout", stored)
         text = str(layout.body)
     else:
         title, text = split_heading(screen["text"].removeprefix(notice).strip())
         text = text.removeprefix(f"{escape(header)}\n")
-        layout, closing = Layout(sanitize_html(title)), ""
+        layout = Layout(sanitize_html(title))
+        closing = ""
     listing = screen.get("listed")
     body, listed, after = text.partition(listing) if listing else (text, "", "")
     table = screen.get("table") or {"columns": (), "rows": ()}

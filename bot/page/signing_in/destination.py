@@ -30,7 +30,8 @@ class Arrival:
     @classmethod
     def read(cls, request: Request) -> Self:
         """Read them from a sign-in step's query, or from any request made while signed out."""
-        url, query = request.url, request.query_params
+        url = request.url
+        query = request.query_params
         wanted = f"{url.path}?{url.query}".removesuffix("?")
         if url.path in DOOR:
             wanted = query.get("next", HOME)

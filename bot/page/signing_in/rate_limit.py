@@ -28,7 +28,9 @@ class WrongTries:
     def __init__(
         self, database: Database, clock: Clock, sleep: Callable[[float], Awaitable[None]]
     ) -> None:
-        self._database, self._clock, self._sleep = database, clock, sleep
+        self._database = database
+        self._clock = clock
+        self._sleep = sleep
         self._waiting: Counter[str] = Counter()
 
     async def wrong(self, address: str) -> bool:

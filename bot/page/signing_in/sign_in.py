@@ -80,9 +80,14 @@ class Door:
         *,
         mails: bool,
     ) -> None:
-        self._database, self._clock, self._say, self._press = database, clock, say, press
-        self._visits, self._mails = Visits(database, clock), mails
-        self._rng, self._tries = SystemRandom(), WrongTries(database, clock, sleep)
+        self._database = database
+        self._clock = clock
+        self._say = say
+        self._press = press
+        self._visits = Visits(database, clock)
+        self._mails = mails
+        self._rng = SystemRandom()
+        self._tries = WrongTries(database, clock, sleep)
 
     def routes(self) -> list[Route]:
         """Return the routes; that for lost access only if codes can be sent by mail."""
@@ -139,14 +144,16 @@ class Door:
         """Sign in with a posted code: an invitation, or a code for another device."""
         async with open_form(request, max_fields=5) as form:
             sent = {name: str(value)[:PASTED] for name, value in form.items()}
-        typed, t = sent.get("code", ""), self._visits.words(request)
+        typed = sent.get("code", "")
+        t = self._visits.words(request)
         known = None if "new" in sent else await self._visits.who(request)
         code = invitation_codes.extract_invitation_code(typed)
         if code and "new" not in sent and "same" not in sent:
             asked = await self._asked(request, code, known, sent.get("pin", ""), t)
             if asked is not None:
                 return asked
-        token, kind = secrets.token_urlsafe(32), describe_browser(request)
+        token = secrets.token_urlsafe(32)
+        kind = describe_browser(request)
         work = partial(self._open, typed=typed, token=token, known=known, kind=kind)
         admission = await self._database.run(work)
         if admission is None:
@@ -235,7 +242,8 @@ class Door:
                 ),
                 422,
             )
-        token, kind = secrets.token_urlsafe(32), describe_browser(request)
+        token = secrets.token_urlsafe(32)
+        kind = describe_browser(request)
 
         def work(session: Session) -> int:
             number = pins.restore_seat_by_pin(session, code, person_id, now, self._rng)
@@ -294,7 +302,8 @@ class Door:
 
     async def offers_pin(self, request: Request) -> bool:
         """Say whether to offer a PIN: the person has a seat, and no PIN yet."""
-        now, token = self._clock(), self._visits.token(request)
+        now = self._clock()
+        token = self._visits.token(request)
 
         def work(session: Session) -> bool:
             who = devices.find_signed_in_account(session, token, now)
@@ -319,7 +328,8 @@ class Door:
         return await self._choosing(request)
 
     async def _choosing(self, request: Request, error: Any = "", status: int = 200) -> Response:
-        token, t = self._visits.token(request), await self._t(request)
+        token = self._visits.token(request)
+        t = await self._t(request)
         if await self._database.run(partial(pins.needs_pin, token=token, now=self._clock())):
             return respond_with_html(drawing.render_pin_prompt({"next": "/pin"}, t, error), status)
         pin = await self._database.run(partial(pins.load_stored_pin, token=token))
@@ -329,7 +339,8 @@ class Door:
         """Set or remove the PIN, or check one that was entered in a new browser."""
         async with open_form(request, max_fields=10) as form:
             sent = {name: str(value)[:200] for name, value in form.items()}
-        token, now = self._visits.token(request), self._clock()
+        token = self._visits.token(request)
+        now = self._clock()
         if await self._visits.who(request) is None:
             return RedirectResponse("/", 303)
         if sent.get("do") == "prove":
@@ -349,7 +360,9 @@ class Door:
 
     async def _prove(self, request: Request, sent: Mapping[str, str]) -> Response:
         """Check the PIN entered in a new browser; if it is right, resume what was interrupted."""
-        token, t, now = self._visits.token(request), await self._t(request), self._clock()
+        token = self._visits.token(request)
+        t = await self._t(request)
+        now = self._clock()
         onward = {name: sent[name] for name in (*CARRIED, "next") if name in sent}
         try:
             digits = read_pin(sent.get("pin", ""))
@@ -388,7 +401,8 @@ class Door:
 
     async def change_devices(self, request: Request) -> Response:
         """Issue a code for another device, sign a browser or chat out, or set Zalo consent."""
-        who, token = await self._visits.who(request), self._visits.token(request)
+        who = await self._visits.who(request)
+        token = self._visits.token(request)
         if who is None:
             return RedirectResponse("/", 303)
         async with open_form(request, max_fields=5) as form:

@@ -73,7 +73,8 @@ class Visits:
     """Reads and sets a browser's cookies, and finds who is signed in."""
 
     def __init__(self, database: Database, clock: Clock) -> None:
-        self._database, self._clock = database, clock
+        self._database = database
+        self._clock = clock
 
     def _cookie(self, request: Request) -> tuple[str, bool]:
         """Return the cookie's name for this request, and whether only HTTPS may carry it."""

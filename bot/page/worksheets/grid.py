@@ -62,9 +62,14 @@ class Grids:
         visits: Visits,
         page: PageChannel | None = None,
     ) -> None:
-        self._database, self._reader, self._store, self._visits = database, reader, store, visits
-        self._previews, self._news = Previews(reader, store), GridNews(reader, visits, page)
-        self._workers, self._slots = Workers(), asyncio.Semaphore(FILES_AT_ONCE)
+        self._database = database
+        self._reader = reader
+        self._store = store
+        self._visits = visits
+        self._previews = Previews(reader, store)
+        self._news = GridNews(reader, visits, page)
+        self._workers = Workers()
+        self._slots = asyncio.Semaphore(FILES_AT_ONCE)
 
     def routes(self) -> list[Route]:
         """Return the routes."""
@@ -97,7 +102,8 @@ class Grids:
 
     async def show_detail(self, request: Request) -> Response:
         """Send a row's detail panel; without scripts, as a page of its own."""
-        route, key = request.path_params["route"], request.path_params["key"]
+        route = request.path_params["route"]
+        key = request.path_params["key"]
         detail, turn = await self._reader.read(
             request, lambda turn: (open_grid(turn, route).read_detail(key), turn)
         )
@@ -132,14 +138,17 @@ class Grids:
         if _read_length(request) > SMALL_FORM:
             await self._admit(request)
         async with open_form(request, max_fields=MAX_FIELDS, max_bytes=MAX_BODY) as form:
-            edits, pressed, person = read_edits(form), str(form.get("next")), form.get("person")
+            edits = read_edits(form)
+            pressed = str(form.get("next"))
+            person = form.get("person")
         if len(edits) > 1 and len(edits) > await self._count_rows(request, route):
             raise HTTPException(413)
         saved, refused, t = await self._save_edits(request, edits, person)
         route = saved[-1].route if saved else route
         if refused or t is None:
             snapshot, turn = await self._read(request, route, refused)
-            saved, t = [*saved, snapshot], turn.t
+            saved = [*saved, snapshot]
+            t = turn.t
         faults = {
             key: NotSavedError(fault.said(t)) if isinstance(fault, Refusal) else fault
             for key, fault in refused.items()
@@ -162,7 +171,8 @@ class Grids:
             _check_person(person, turn)
             return *save_and_watch(turn, route, batch), turn.t
 
-        route, t = request.path_params["route"], None
+        route = request.path_params["route"]
+        t = None
         saved: list[WorksheetSnapshot] = []
         refused: dict[str, NotSavedError | Refusal] = {}
         while batch := edits[: find_kind(route).rows_at_once]:
@@ -175,12 +185,14 @@ class Grids:
             else:
                 ticket = self._news.issue_ticket(request, route, state) if state else ""
                 saved.append(replace(snapshot, ticket=ticket))
-                route, edits = snapshot.route, edits[len(batch) :]
+                route = snapshot.route
+                edits = edits[len(batch) :]
         return saved, refused, t
 
     async def attach(self, request: Request) -> Response:
         """Add a file to a row."""
-        route, key = request.path_params["route"], request.path_params["key"]
+        route = request.path_params["route"]
+        key = request.path_params["key"]
         turn = await self._admit(request)
         async with open_form(request, max_fields=10, max_files=1, max_bytes=MAX_BODY) as form:
             _check_person(form.get("person"), turn)

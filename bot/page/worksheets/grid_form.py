@@ -16,10 +16,12 @@ def read_edits(form: Mapping[str, object]) -> list[Edit]:
         if not field.startswith("v."):
             continue
         key, _, name = field.removeprefix("v.").partition(".")
-        value, seen = str(sent).replace("\r\n", "\n").strip(), str(form.get(f"s.{key}.{name}"))
+        value = str(sent).replace("\r\n", "\n").strip()
+        seen = str(form.get(f"s.{key}.{name}"))
         if make_change_digest(value) != seen:
             edit = edits.setdefault(key, Edit(key, confirmed=f"sure.{key}" in form))
-            edit.values[name], edit.expected[name] = value, seen
+            edit.values[name] = value
+            edit.expected[name] = seen
     key, _, payload = str(form.get("press", "")).partition(".")
     if payload:
         edits.setdefault(key, Edit(key)).pressed = payload

@@ -136,10 +136,8 @@ def _outdate_card(turn: Turn) -> None:
 
 
 def _keep_draft(turn: Turn, grid: Grid) -> None:
-    card, key = (
-        lock_or_create_card(turn.session, turn.chat_id),
-        pack(grid.draft_route, grid.subject_id),
-    )
+    card = lock_or_create_card(turn.session, turn.chat_id)
+    key = pack(grid.draft_route, grid.subject_id)
     Drafts(replace(turn, kept={}), card, "").save_changes(
         Screen(NO_WORDS, route=key, kept=grid.turn.kept)
     )

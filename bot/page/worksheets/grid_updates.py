@@ -55,7 +55,9 @@ class GridNews:
     """Answers `/bang/ROUTE/moi`. Without a `page` it holds no request."""
 
     def __init__(self, reader: PageReader, visits: Visits, page: PageChannel | None) -> None:
-        self._reader, self._visits, self._page = reader, visits, page
+        self._reader = reader
+        self._visits = visits
+        self._page = page
 
     async def answer(self, request: Request) -> Response:
         """Send a stamp for each row, unless the browser shows the present revision.
@@ -64,7 +66,9 @@ class GridNews:
         ticket, if there is one. If the browser names that ballot too, the empty answer is held
         until there is a reason to ask again.
         """
-        asked, route, headers = request.query_params, request.path_params["route"], {}
+        asked = request.query_params
+        route = request.path_params["route"]
+        headers = {}
         state = self._redeem(request) or await self.read(request, route, asked.get("seen", ""))
         if state.stamps is None and self._page and state.ballot_url == asked.get("ballot"):
             if latest := await self._hold(request, self._page.changes, state):
@@ -91,7 +95,9 @@ class GridNews:
         asked = request.query_params
         if self._page is None or not {"seen", "ballot", "ticket"} <= asked.keys():
             return None
-        revision, ballot_url, ticket = asked["seen"], asked["ballot"], asked["ticket"]
+        revision = asked["seen"]
+        ballot_url = asked["ballot"]
+        ticket = asked["ticket"]
         subject = self._visits.token(request), request.path_params["route"], revision, ballot_url
         watch = self._page.tickets.redeem(ticket, subject)
         return GridState(revision, ballot_url, watch, ticket) if watch else None
@@ -99,10 +105,12 @@ class GridNews:
     async def _hold(self, request: Request, changes: Changes, shown: GridState) -> GridState | None:
         """Wait for a change or the time limit, and return the last state; None if turned away."""
         now = asyncio.get_running_loop().time
-        until, state = now() + WAIT_SECONDS, shown
+        until = now() + WAIT_SECONDS
+        state = shown
         unchecked = self._visits.token(request) if "ticket" in request.query_params else None
         while (state.revision, state.ballot_url) == (shown.revision, shown.ballot_url):
-            left, (topics, count, lasts, own) = until - now(), state.watch
+            left = until - now()
+            (topics, count, lasts, own) = state.watch
             try:
                 async with asyncio.timeout(min(left, lasts)):
                     counts = await changes.wait_for_counts(topics, count, request, unchecked)
@@ -115,7 +123,8 @@ class GridNews:
                 # Mostly the person's own cell. The browser knows whether it is, so nothing is read.
                 if any(counts[topic] != seen for topic, seen in own.items()):
                     return replace(state, ticket="")
-            state, unchecked = await self.read(request, request.path_params["route"]), None
+            state = await self.read(request, request.path_params["route"])
+            unchecked = None
         return state
 
 
@@ -137,7 +146,8 @@ def _read_state(turn: Turn, route: str, seen: str | None) -> GridState:
     own_topics = kind.list_topics(turn, subject_id)
     # Counted first: a change that comes while reading is then noticed once more, never missed.
     counts = _count_each(turn, own_topics | _list_person_topics(turn))
-    grid, own = open_grid(turn, route), {topic: counts[topic] for topic in own_topics}
+    grid = open_grid(turn, route)
+    own = {topic: counts[topic] for topic in own_topics}
     state = _build_state(turn, grid.read_revision(), grid.list_deadlines(), counts, own)
     if seen in (None, state.revision):
         return state

@@ -59,7 +59,8 @@ class BotSide:
 
     async def call(self, name: str, method: Method, params: Params) -> Any:
         """Run a method, subject to the injected faults, and log the call."""
-        start, at = perf_counter(), self.world.clock().isoformat()
+        start = perf_counter()
+        at = self.world.clock().isoformat()
         code: int | None = None
         try:
             return await self._run(name, method, params)
@@ -101,7 +102,8 @@ class FileSide:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Respond with the file's bytes, or with an error as JSON."""
-        path, world = scope["path_params"], self.bot_side.world
+        path = scope["path_params"]
+        world = self.bot_side.world
         if world.faults.outage:
             await cut_connection(scope, receive, send)
             return

@@ -86,7 +86,8 @@ class StageEndpoints:
 
     async def clock(self, _: Request) -> Response:
         """Return the world's time, and the bot's next deadline and reminder."""
-        deadline, reminder = self.world.next_deadline(), self.world.next_reminder()
+        deadline = self.world.next_deadline()
+        reminder = self.world.next_reminder()
         return json_reply(
             {
                 "now": self.world.clock().isoformat(),
@@ -97,7 +98,8 @@ class StageEndpoints:
 
     async def set_clock(self, request: Request) -> Response:
         """Set the clock, or move it by a duration."""
-        clock, body = self.world.clock, await read_json(request)
+        clock = self.world.clock
+        body = await read_json(request)
         if not isinstance(clock, MovableClock):
             raise PlaygroundError(409, "This clock cannot be moved.")
         if "now" in body:

@@ -138,7 +138,8 @@ class PeopleSide:
 
     async def _send_file(self, request: Request, person: SimulatedUser) -> Response:
         async with request.form() as form:
-            file, kind = form.get("file"), form.get("kind", "document")
+            file = form.get("file")
+            kind = form.get("kind", "document")
             if not isinstance(file, UploadFile) or kind not in {"photo", "document"}:
                 raise PlaygroundError(400, "A form needs a file and a kind, photo or document.")
             mime = file.content_type or "application/octet-stream"
@@ -171,7 +172,8 @@ class PeopleSide:
 
     async def open_page(self, request: Request) -> Response:
         """Follow a link in a person's chat: sign the browser in to their page, and go there."""
-        person, query = self._person(request), request.url.query
+        person = self._person(request)
+        query = request.url.query
         if self.world.open_page is None:
             raise PlaygroundError(404, "This bot's page is not known here.")
         window = await self.world.open_page(person.id)
@@ -205,7 +207,8 @@ class PeopleSide:
 
     async def write(self, request: Request) -> Response:
         """Send a Zalo message as a person without Telegram. A `photo` comes in base64."""
-        body, write = await read_json(request), self._window(request).write
+        body = await read_json(request)
+        write = self._window(request).write
         text = str(body.get("text") or "").strip()
         try:
             photo = base64.b64decode(str(body.get("photo") or ""), validate=True)

@@ -12,7 +12,9 @@ MAX_DOWNLOAD = 20 * 1024 * 1024
 MAX_PHOTO = 10 * 1024 * 1024
 MAX_PHOTO_SIDES = 10_000
 MAX_PHOTO_RATIO = 20
-PNG, GIF, JPEG = b"\x89PNG\r\n\x1a\n", b"GIF8", b"\xff\xd8"
+PNG = b"\x89PNG\r\n\x1a\n"
+GIF = b"GIF8"
+JPEG = b"\xff\xd8"
 PICTURES = {PNG: "image/png", GIF: "image/gif", JPEG: "image/jpeg"}
 JPEG_FRAMES = set(range(0xFFC0, 0xFFD0)) - {0xFFC4, 0xFFC8, 0xFFCC}
 
@@ -80,7 +82,8 @@ class Files:
         if stored is None:
             raise bad_request("wrong file identifier/HTTP URL specified")
         if kind is not None and stored.kind != kind:
-            was, wanted = stored.kind.capitalize(), kind.capitalize()
+            was = stored.kind.capitalize()
+            wanted = kind.capitalize()
             raise bad_request(f"can't use file of type {was} as {wanted}")
         return stored
 

@@ -24,8 +24,10 @@ class _Bucket:
     """A token bucket that refills with the world's clock."""
 
     def __init__(self, rate: float, size: int, now: datetime) -> None:
-        self.rate, self.size = rate, size
-        self.tokens, self.at = float(size), now
+        self.rate = rate
+        self.size = size
+        self.tokens = float(size)
+        self.at = now
 
     def wait(self, now: datetime) -> float:
         """Refill the bucket; return the seconds until a token is available, or 0."""

@@ -97,7 +97,8 @@ class World:
 
     def open_with(self, people: Sequence[int]) -> None:
         """Mark the demo as ready, and choose the people whom the page opens first."""
-        self.preparing, self.opened = "", people
+        self.preparing = ""
+        self.opened = people
 
     def next_version(self) -> int:
         """Return the next version number, which orders all visible changes."""

@@ -76,7 +76,8 @@ def describe_membership(world: World, chat: Chat, user_id: int) -> Json:
 
 def change_member_status(world: World, chat: Chat, user_id: int, status: str, by: int) -> None:
     """Change a user's status in a chat, with the resulting update and service message."""
-    was, before = chat.present(user_id), describe_membership(world, chat, user_id)
+    was = chat.present(user_id)
+    before = describe_membership(world, chat, user_id)
     chat.members[user_id] = status
     report_member(world, chat, user_id, before, by)
     if chat.type != "private" and was != (status in MEMBERS):

@@ -85,7 +85,8 @@ class WebhookDelivery:
         self._lanes.clear()
         self.webhook = webhook
         self._slots = asyncio.Semaphore(webhook.max_connections if webhook else 1)
-        client, self._client = self._client, None
+        client = self._client
+        self._client = None
         if client is not None:
             self._keep(client.close())
 
@@ -224,7 +225,8 @@ class Updates:
 
     def interrupt(self, error: ApiError | ConnectionCutError) -> None:
         """End a poll that is under way with this error."""
-        poll, self._poll = self._poll, None
+        poll = self._poll
+        self._poll = None
         if poll is not None and not poll.done():
             poll.set_exception(error)
 
@@ -238,7 +240,9 @@ class Updates:
 
     def _alive(self, limit: int) -> list[Update]:
         """Return the oldest unexpired updates, dropping the expired ones on the way."""
-        now, updates, expired = self.clock(), [], []
+        now = self.clock()
+        updates = []
+        expired = []
         for update in self.pending.values():
             if update.expires <= now:
                 expired.append(update.id)

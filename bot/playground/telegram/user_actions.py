@@ -118,9 +118,11 @@ def press_button(
 
 def _find_button(data: Json, wanted: Any) -> Json | None:
     rows: list[list[Json]] = data.get("reply_markup", {}).get("inline_keyboard", [])
-    field, value = ("text", wanted)
+    field = "text"
+    value = wanted
     if isinstance(wanted, dict):
-        field, value = ("callback_data", wanted.get("data"))
+        field = "callback_data"
+        value = wanted.get("data")
     return next((button for row in rows for button in row if button.get(field) == value), None)
 
 

@@ -35,14 +35,17 @@ class BotError(Exception):
 
     def __init__(self, code: int, description: str) -> None:
         super().__init__(description)
-        self.code, self.description = code, description
+        self.code = code
+        self.description = description
 
 
 class BotPlatform:
     """One bot and the people who write to it. `idle`: seconds until a poll ends without news."""
 
     def __init__(self, clock: Clock, token: str, idle: float = 30.0, quota: int = A_MONTH) -> None:
-        self._clock, self._token, self._idle = clock, token, idle
+        self._clock = clock
+        self._token = token
+        self._idle = idle
         self.quota = quota
         self.arrivals = Arrivals()
         self.keeps_messages = True
@@ -50,7 +53,8 @@ class BotPlatform:
         self.dropped: list[dict[str, Any]] = []
         """The events that met no open poll, or that `lose_share` has picked."""
         self.open_polls = 0
-        self._lost_share, self._rng = 0.0, Random(0)  # noqa: S311 - must be repeatable
+        self._lost_share = 0.0
+        self._rng = Random(0)  # noqa: S311 - must be repeatable
         self.lost = 0
         """How many more updates are taken from the queue but never arrive."""
         self.failures = 0
@@ -81,12 +85,16 @@ class BotPlatform:
         """How many more trial calls may be asked for today."""
         self.webhook = self._secret = ""
         self.deliver: Deliver | None = None
-        self.pictures, self._times = PictureHost(), Timestamps(clock)
+        self.pictures = PictureHost()
+        self._times = Timestamps(clock)
         self._known: set[str] = set()
         self._waiting = deque[dict[str, Any]]()
         self._news = asyncio.Event()
         self._numbers = itertools.count(1)
         self._spent = Counter[str]()
+        self._add_routes()
+
+    def _add_routes(self) -> None:
         self._methods = {
             "getMe": self._get_me,
             "getUpdates": self._get_updates,
@@ -114,9 +122,11 @@ class BotPlatform:
         message = self._record_message(person, "PRIVATE", person, text, has_file=bool(photo))
         name, content = ("text", {"text": text}) if text else ("unsupported", {})
         if photo:
-            name, content = "image", {"photo_url": self.pictures.put(photo), "caption": text}
+            name = "image"
+            content = {"photo_url": self.pictures.put(photo), "caption": text}
         if person in self.protected or (self.previews_links and not photo and _LINK.search(text)):
-            name, content = "unsupported", {}
+            name = "unsupported"
+            content = {}
         return {"event_name": f"message.{name}.received", "message": message | content}
 
     def compose_in_group(self, group: str, person: str, text: str) -> dict[str, Any]:
@@ -213,11 +223,13 @@ class BotPlatform:
         return {"id": BOT_ID, **names, "can_join_groups": self.can_join_groups}
 
     async def _set_webhook(self, body: dict[str, Any]) -> Any:
-        url, secret = body.get("url", ""), body.get("secret_token", "")
+        url = body.get("url", "")
+        secret = body.get("secret_token", "")
         is_valid = url.startswith("https://") and len(secret) in SECRET_LENGTHS
         if not is_valid or not self.reaches_webhooks:
             raise BotError(400, "Bad request")
-        self.webhook, self._secret = url, secret
+        self.webhook = url
+        self._secret = secret
         return {"url": url, "verification": self._verify_webhook()}
 
     async def _test_webhook(self, _body: dict[str, Any]) -> Any:
@@ -263,7 +275,9 @@ class BotPlatform:
         return update
 
     async def _send_message(self, body: dict[str, Any]) -> Any:
-        person, text, now = body.get("chat_id"), body.get("text"), self._clock()
+        person = body.get("chat_id")
+        text = body.get("text")
+        now = self._clock()
         if not isinstance(person, str) or not isinstance(text, str):
             raise BotError(400, "Bad request")
         if not 1 <= len(text.encode("utf-16-le")) // 2 <= LONGEST:

@@ -16,7 +16,8 @@ class Timestamps:
     """Strictly increasing millisecond timestamps, even if the demo's clock stops or goes back."""
 
     def __init__(self, clock: Clock) -> None:
-        self._clock, self._last = clock, 0
+        self._clock = clock
+        self._last = 0
 
     def __next__(self) -> int:
         self._last = max(self._last + 1, int(self._clock().timestamp() * 1000))

@@ -33,7 +33,8 @@ class AccountError(Exception):
 
     def __init__(self, code: int, message: str) -> None:
         super().__init__(message)
-        self.code, self.message = code, message
+        self.code = code
+        self.message = message
 
 
 class AccountPlatform:
@@ -42,7 +43,10 @@ class AccountPlatform:
     def __init__(
         self, clock: Clock, app_id: str, secret: str, key: str, *, government: bool = False
     ) -> None:
-        self._clock, self._app_id, self._secret, self._key = clock, app_id, secret, key
+        self._clock = clock
+        self._app_id = app_id
+        self._secret = secret
+        self._key = key
         self.government = government
         self.oa_id = "2512523625412515"
         self.arrivals = Arrivals()
@@ -63,7 +67,8 @@ class AccountPlatform:
         self._numbers = itertools.count(1)
         self._wrote: dict[str, datetime] = {}
         self._calls = deque[datetime]()
-        self.pictures, self._times = PictureHost(), Timestamps(clock)
+        self.pictures = PictureHost()
+        self._times = Timestamps(clock)
         self.app = Starlette(
             routes=[
                 Route("/v4/oa/access_token", self._renew, methods=["POST"]),
@@ -87,7 +92,8 @@ class AccountPlatform:
         self._access = ("", self._clock())
 
     async def _renew(self, request: Request) -> Response:
-        form, now = await request.form(), self._clock()
+        form = await request.form()
+        now = self._clock()
         self.asked_anew.set()
         await self.may_answer.wait()
         if self.refused_renewals:
@@ -145,8 +151,10 @@ class AccountPlatform:
         return JSONResponse({"error": 0, "message": "Success", "data": data})
 
     def _keep(self, body: dict[str, Any]) -> dict[str, str]:
-        person, text = body["recipient"]["user_id"], body["message"]["text"]
-        now, wrote = self._clock(), self._wrote.get(person)
+        person = body["recipient"]["user_id"]
+        text = body["message"]["text"]
+        now = self._clock()
+        wrote = self._wrote.get(person)
         if not isinstance(person, str) or not 1 <= len(text) <= LONGEST:
             raise AccountError(-201, "Params is invalid")
         if wrote is None or now - wrote > WINDOW:
@@ -165,12 +173,14 @@ class AccountPlatform:
         self, person: str, text: str = "", photo: bytes = b"", file_name: str = ""
     ) -> dict[str, Any]:
         """Record a person's text, photo or named document (else a recording); return its event."""
-        now, number = self._clock(), f"m{next(self._numbers)}"
+        now = self._clock()
+        number = f"m{next(self._numbers)}"
         self._wrote[person] = now
         self.arrivals.append(
             ArrivedMessage(WAY, person, text, now, key=number, mine=True, has_file=bool(photo))
         )
-        name, message = "text", dict[str, Any](text=text, msg_id=number)
+        name = "text"
+        message = dict[str, Any](text=text, msg_id=number)
         if photo or not text:
             name = "file" if file_name else "image" if photo else "audio"
             payload = {"url": self.pictures.put(photo)} | ({"name": file_name} if file_name else {})

@@ -34,7 +34,8 @@ class BinaryView(KindView):
         return ((yes, no),)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
-        result, most = f"{RESULT}{block.row}", f"{MOST}{block.row}"
+        result = f"{RESULT}{block.row}"
+        most = f"{MOST}{block.row}"
         met, not_met = map(quote_formula_string, list_met_labels(t))
         return f'IF({result}="","",IF({result}={met},{most},IF({result}={not_met},0,"?")))'
 

@@ -60,7 +60,8 @@ class CountView(KindView):
 
     def basis(self, state: ItemState, t: Translator) -> Markup:
         item = state.item
-        points, highest = t.points(item.per_unit or Decimal(0)), format_highest_points(item, t)
+        points = t.points(item.per_unit or Decimal(0))
+        highest = format_highest_points(item, t)
         if item.counts_once:
             return t("%(points)s points, counted once.", points=points)
         if item.every > 1:
@@ -109,7 +110,8 @@ class CountView(KindView):
         return split_into_rows(offers, QUICK_COUNTS)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
-        item, result = block.item, f"{RESULT}{block.row}"
+        item = block.item
+        result = f"{RESULT}{block.row}"
         times = result if item.every == 1 else f"INT({result}/{item.every})"
         highest = format_highest_formula(block)
         earned = f"ROUND(MIN({times}*{format_formula_number(item.per_unit)},{highest}),2)"

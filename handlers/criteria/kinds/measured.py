@@ -26,7 +26,8 @@ class MeasuredView(KindView):
 
     def read(self, rows: ItemRows) -> Answer:
         if _is_typed_whole(rows):
-            line, assigned = str(rows.result.value).strip(), rows.state.target
+            line = str(rows.result.value).strip()
+            assigned = rows.state.target
             return read_cell(rows.result, lambda _: parse_answer(rows.item, line, assigned))
         actual = read_cell(rows.result, lambda cell: read_amount_cell(cell, rows.item))
         rows.checked(rows.result, Answer(actual=actual))

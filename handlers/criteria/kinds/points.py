@@ -61,7 +61,8 @@ class PointsView(KindView):
         return split_into_rows(offers, 3)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
-        result, most = f"{RESULT}{block.row}", format_highest_formula(block)
+        result = f"{RESULT}{block.row}"
+        most = format_highest_formula(block)
         fits = f'IF(AND({result}>=0,{result}<={most}),ROUND({result},2),"?")'
         return wrap_if_number(result, fits)
 

@@ -77,7 +77,8 @@ class ProportionalView(MeasuredView):
         return t("Or type another number")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
-        goal, sign = get_target(state), format_unit_suffix(state.item)
+        goal = get_target(state)
+        sign = format_unit_suffix(state.item)
         if goal is None:
             return ()
         quick = QUICK_RATES if state.item.unit == PERCENT else (f"{goal.normalize():f}",)
@@ -89,8 +90,11 @@ class ProportionalView(MeasuredView):
         return split_into_rows(offers, 4)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
-        item, row = block.item, block.row
-        result, most, target = f"{RESULT}{row}", f"{MOST}{row}", f"{TARGET}{row}"
+        item = block.item
+        row = block.row
+        result = f"{RESULT}{row}"
+        most = f"{MOST}{row}"
+        target = f"{TARGET}{row}"
         if block.takes_target and item.target is not None:
             target = f'IF({target}="",{format_formula_number(item.target)},{target})'
         highest = format_highest_formula(block)
@@ -101,13 +105,15 @@ class ProportionalView(MeasuredView):
         if item.floor_rate:
             short = f"ROUND({result}-{target}*{format_formula_number(item.floor_rate)},{NOISE})<0"
             earned = f"IF({short},0,{earned})"
-        deducted, lowest = build_deduction_formula(block), format_formula_number(item.lowest)
+        deducted = build_deduction_formula(block)
+        lowest = format_formula_number(item.lowest)
         left = f"ROUND(MAX(MIN({earned},{highest})-{deducted},{lowest}),2)"
         return wrap_if_number(result, f'IF(N({target})>0,{left},"")')
 
 
 def _describe_share(state: ItemState, t: Translator) -> Markup:
-    goal, highest = get_target(state), format_highest_points(state.item, t)
+    goal = get_target(state)
+    highest = format_highest_points(state.item, t)
     if price := state.item.per_percent:
         return t(
             "Full points at %(target)s; each 1%% short costs %(points)s points.",

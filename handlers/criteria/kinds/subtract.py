@@ -61,7 +61,8 @@ class SubtractView(KindView):
         return tuple(rows)
 
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
-        deducted, lowest = build_deduction_formula(block), format_formula_number(block.item.lowest)
+        deducted = build_deduction_formula(block)
+        lowest = format_formula_number(block.item.lowest)
         left = f"ROUND(MAX({MOST}{block.row}-{deducted},{lowest}),2)"
         if not block.counted:
             return left

@@ -43,7 +43,8 @@ class TieredView(KindView):
     def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         """Look the level up by comparison; MATCH would take a question mark for any letter."""
         first, last = block.levels
-        words, points = f"{MARKS}!$C${first}:$C${last}", f"{MARKS}!$D${first}:$D${last}"
+        words = f"{MARKS}!$C${first}:$C${last}"
+        points = f"{MARKS}!$D${first}:$D${last}"
         result = f"{RESULT}{block.row}"
         chosen = f"SUMPRODUCT(({words}={result})*{points})"
         known = f"SUMPRODUCT(--({words}={result}))=1"
@@ -61,7 +62,8 @@ class TieredView(KindView):
 
 def _read_level_cell(rows: ItemRows, cell: WorkbookCell) -> Answer:
     """Read a level by its label in the list, or else as it would be typed."""
-    item, typed = rows.item, one_line(read_as_typed(cell), LINE_LIMIT)
+    item = rows.item
+    typed = one_line(read_as_typed(cell), LINE_LIMIT)
     for locale in LOCALES:
         labels = list_level_labels(item, translator(locale))
         matches = [

@@ -209,7 +209,8 @@ class WrongCell(Exception):  # noqa: N818 - carries a refusal out to where its c
 
     def __init__(self, place: str, refusal: Refusal) -> None:
         super().__init__(place)
-        self.place, self.refusal = place, refusal
+        self.place = place
+        self.refusal = refusal
 
 
 def read_cell(cell: WorkbookCell, read: Callable[[WorkbookCell], T]) -> T:
@@ -315,10 +316,15 @@ class ItemRows:
     """What was filled in for an item: its own cells, and `times` by the code of the violation."""
 
     def __init__(self, block: ItemBlock, book: OpenedWorkbook) -> None:
-        self.block, self.item, self.state = block, block.item, block.state
+        self.block = block
+        self.item = block.item
+        self.state = block.state
         own = book.rows[self.item.code]
-        self.result, self.target, self.mark = own[RESULT], own[TARGET], own[MARK]
-        self.noted, self.numbers_levels = own[NOTE], book.numbers_levels
+        self.result = own[RESULT]
+        self.target = own[TARGET]
+        self.mark = own[MARK]
+        self.noted = own[NOTE]
+        self.numbers_levels = book.numbers_levels
         self.times = {
             violation.code: book.rows[f"{self.item.code}/{violation.code}"][RESULT]
             for violation, _ in block.counted

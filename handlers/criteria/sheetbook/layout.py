@@ -194,7 +194,8 @@ Value = Decimal | int | str
 
 def map_input_cells(block: ItemBlock, t: Translator) -> dict[str, Value]:
     """Map each cell that a person fills in for an item ("G12") to its value, or to ""."""
-    state, row = block.state, block.row
+    state = block.state
+    row = block.row
     answer = state.answer or Answer()
     cells: dict[str, Value | None] = {f"{NOTE}{row}": clean_cell_text(state.note)}
     if block.takes_result:

@@ -28,7 +28,10 @@ CELL = {**FONT, "border": 1, "border_color": "#8C8C8C", "valign": "vcenter", "te
 CENTRED = {"align": "center"}
 BOLD = {"bold": True}
 POINTS_SHOWN = {"num_format": "#,##0.00", "align": "right", "indent": 1}
-PART, GROUP, INPUT, NOTHING = "#D9E2EF", "#EEF2F8", "#FFF8DC", "#F5F5F5"
+PART = "#D9E2EF"
+GROUP = "#EEF2F8"
+INPUT = "#FFF8DC"
+NOTHING = "#F5F5F5"
 
 
 @dataclass(frozen=True, slots=True)

@@ -38,7 +38,9 @@ _LOOKS: dict[Look, dict[str, Any]] = {
     "day": {"align": "center", "valign": "vcenter", "num_format": "dd/mm/yyyy"},
     "choice": _MIDDLE,
 }
-PART, GROUP, NEEDED = "#D9E2EF", "#EEF2F8", "#B4C7E0"
+PART = "#D9E2EF"
+GROUP = "#EEF2F8"
+NEEDED = "#B4C7E0"
 _FILLED_IN = {"bg_color": "#FFF8DC", "align": "left", "indent": 1}
 
 

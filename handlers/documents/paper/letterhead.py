@@ -122,7 +122,8 @@ def prevent_breaks_in_phrases(name: str) -> str:
 
 def _begins_phrase(syllables: Sequence[str], at: int) -> bool:
     """Say whether a phrase begins at this syllable."""
-    before, current = syllables[at - 1], syllables[at]
+    before = syllables[at - 1]
+    current = syllables[at]
     if before in LINKS or _is_place(syllables, at - 1) or _is_place(syllables, at - 2):
         return False
     named = current[0].isupper() and before[0].islower()
@@ -152,7 +153,8 @@ def format_job_title(title: str, unit: str) -> str:
     """
     for short, full in ABBREVIATED.items():
         title = title.replace(short, full)
-    held, named = title.split(), unit.split()
+    held = title.split()
+    named = unit.split()
     if fold_text(unit) in fold_text(title):
         return title
     for many in range(min(len(held), len(named)), 0, -1):

@@ -178,7 +178,8 @@ def _read_xlsx_sheet(sheet: Any, grid: SheetCells) -> _Sheet:
 
 def _read_xlsx_cell(cell: Any) -> _Cell:
     value = NO_RESULT if cell.value is None and cell.data_type == "n" else cell.value
-    text, font = _format_value(value, cell.number_format, cell.column - 1), cell.font
+    text = _format_value(value, cell.number_format, cell.column - 1)
+    font = cell.font
     return _Cell(text, font.name or "", bool(font.b), int(cell.alignment.indent), bool(font.strike))
 
 
@@ -217,7 +218,8 @@ def _read_xls_sheet(sheet: Any) -> _Sheet:
 
 
 def _read_xls_cell(book: Any, cell: Any, column: int) -> _Cell:
-    style, value = book.xf_list[cell.xf_index], cell.value
+    style = book.xf_list[cell.xf_index]
+    value = cell.value
     if cell.ctype == xlrd.XL_CELL_DATE:
         with suppress(OverflowError):  # a large number in a cell formatted as a date
             value = xlrd.xldate_as_datetime(value, book.datemode)

@@ -30,7 +30,8 @@ def convert_doc(content: bytes) -> bytes:
     if program is None:
         raise OldWordUnreadable
     with TemporaryDirectory() as folder:
-        source, profile = Path(folder, "file.doc"), Path(folder, "profile")
+        source = Path(folder, "file.doc")
+        profile = Path(folder, "profile")
         source.write_bytes(content)
         (profile / "user").mkdir(parents=True)  # its own, or it would join a running LibreOffice
         (profile / "user" / "registrymodifications.xcu").write_text(_SETTINGS, "utf-8")

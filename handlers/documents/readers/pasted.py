@@ -85,13 +85,15 @@ def _mend_rows(lines: list[list[str]]) -> list[list[str]]:
     first_width = next(len(cells) for cells in lines if len(cells) > 1)
     width = max(first_width, *(length if times > 1 else 0 for length, times in widths.items()))
     rows: list[list[str]] = []
-    start, filled = 0, 0  # where the unfinished row begins, and how many cells it has
+    start = 0  # where the unfinished row begins
+    filled = 0  # how many cells it has
     for cells in lines:
         fits = filled + len(cells) - 1 <= width and not re.fullmatch(LABEL, cells[0].strip())
         if 1 < filled < width and fits and cells[0].strip():
             filled += len(cells) - 1
         else:
-            start, filled = len(rows), len(cells)
+            start = len(rows)
+            filled = len(cells)
         rows.append(cells)
         if filled == width:
             rows[start:] = [_BREAK.join("\t".join(row) for row in rows[start:]).split("\t")]
@@ -130,7 +132,8 @@ def _split_at_numbers(lines: list[str]) -> list[list[str]]:
     first = next(at for at, (label, _, numbers) in enumerate(split) if label or numbers)
     rows: list[list[str]] = []
     for label, words, numbers in split[first : scored[-1] + 1]:
-        name, points = " ".join(words + numbers[:-columns]), numbers[-columns:]
+        name = " ".join(words + numbers[:-columns])
+        points = numbers[-columns:]
         wrapped = not label and (not name or name[0].islower())
         if rows and wrapped and not (points and rows[-1][2:]):
             rows[-1][1] = f"{rows[-1][1]} {name}".strip()

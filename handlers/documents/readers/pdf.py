@@ -80,7 +80,8 @@ def _read_pages(content: bytes) -> list[Blocks | None]:
 
 def _read_legible(page: Page) -> Blocks | None:
     """Return None for a scan, even with recognised text behind it, whose digits are guesses."""
-    blocks, chars = read_pdf_page(page), page.chars
+    blocks = read_pdf_page(page)
+    chars = page.chars
     pictured = sum(image["width"] * image["height"] for image in page.images)
     scanned = pictured > (_SCANNED * page.width * page.height if len(blocks) > 1 else 0)
     garbled = sum(char["text"].startswith("(cid:") for char in chars) > _GARBLED * len(chars)

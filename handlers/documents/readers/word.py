@@ -140,7 +140,9 @@ class _Reader:
     """Turns paragraphs and tables into rows, in order, because the numbering counts along."""
 
     def __init__(self, styles: Styles, numbering: Numbering, decoder: Decoder) -> None:
-        self._styles, self._numbering, self._decoder = styles, numbering, decoder
+        self._styles = styles
+        self._numbering = numbering
+        self._decoder = decoder
         self._table_numbers = count()
         self._hidden: list[str] = []
 
@@ -174,7 +176,9 @@ class _Reader:
         label, list_indent = self._numbering.advance(style) if numbered else ("", 0)
         boxes: list[Element] = []
         pieces = [run for node in nodes for run in self._read_runs(node, style, _Look(), boxes)]
-        shown, hidden, bold = [], [], 0
+        shown = []
+        hidden = []
+        bold = 0
         for look, group in groupby(pieces, key=lambda piece: piece[0]):
             text = self._decoder.decode("".join(piece[1] for piece in group), look.font)
             if look.hidden:

@@ -92,7 +92,8 @@ class _Level:
 def _read_levels(node: Element) -> dict[int, _Level]:
     levels = {}
     for level in node.iter(f"{W}lvl"):
-        depth, properties = int(level.get(f"{W}ilvl", "0")), read_properties(level)
+        depth = int(level.get(f"{W}ilvl", "0"))
+        properties = read_properties(level)
         levels[depth] = _Level(
             properties.get("numFmt", "decimal"),
             properties.get("lvlText", ""),
@@ -120,7 +121,8 @@ class Numbering:
         self._restarts: set[tuple[str, int]] = set()
         self._counts: dict[str, dict[int, int]] = defaultdict(dict)  # shared by lists of one shape
         for node in root.iter(f"{W}num"):
-            list_id, shape = node.get(f"{W}numId"), read_properties(node).get("abstractNumId", "")
+            list_id = node.get(f"{W}numId")
+            shape = read_properties(node).get("abstractNumId", "")
             shape = by_style.get(links.get(shape, {}).get("numStyleLink", ""), shape)
             levels = shapes.get(shape, {}) | _read_levels(node)
             for override in node.iter(f"{W}startOverride"):

@@ -20,7 +20,8 @@ def show_personal_data(turn: Turn) -> Screen:
 @on.show("personal.file", needs="personal data")
 def export_personal_data(turn: Turn) -> Screen:
     """Send all data about the person as a workbook."""
-    now, t = turn.now, turn.t
+    now = turn.now
+    t = turn.t
     dossier = load_personal_data(turn.session, turn.me.person_id, now)
     name = build_file_name("du-lieu-ca-nhan", dossier.name, f"{turn.today:%Y-%m-%d}", "xlsx")
     return view.render_personal_data(dossier, t).with_files(

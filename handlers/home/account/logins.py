@@ -26,7 +26,8 @@ def show_logins(turn: Turn) -> Screen:
 @on.act("ways.code", light=True)
 def create_login_code(turn: Turn) -> Screen:
     """Create a code that adds a login. It is shown once, below the screen."""
-    screen, account = show_logins(turn), turn.me.chat
+    screen = show_logins(turn)
+    account = turn.me.chat
     code = create_sign_in_code(turn.session, account, turn.now, turn.rng)
     return view.attach_login_code(screen, code, turn.page, turn.bot_name, turn.t)
 

@@ -186,7 +186,8 @@ def _ask_for_code(state: AddressState, t: Translator) -> Markup:
 def _list_address_buttons(
     state: AddressState, t: Translator, offers_sign_in: bool
 ) -> list[tuple[Button, ...]]:
-    name, kind = name_channel(state.kind, t), state.kind.value
+    name = name_channel(state.kind, t)
+    kind = state.kind.value
     trial = button(t("Try %(name)s", name=name), "bells.try", kind, role="link")
     remove = button(t("Remove %(name)s", name=name), "bells.remove", kind, role="link")
     change = button(t("Another address"), "bells.mail", role="link")

@@ -45,7 +45,8 @@ def write_news_letter(turn: Turn, params: Params) -> Screen | None:
         return write_call(turn, news)
     text = write_post(turn, cluster_id, kind, news)
     rows = ((bot_button(turn.bot_name, turn.t),),)
-    is_silent, thread = bool(params.get("forwarded")), params.get("thread", 0)
+    is_silent = bool(params.get("forwarded"))
+    thread = params.get("thread", 0)
     return Screen(text, rows, silent=is_silent, thread=thread) if text else None
 
 
@@ -112,7 +113,8 @@ def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:
 
 
 def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
-    question, t = GroupQuestion(params["question"]), turn.t
+    question = GroupQuestion(params["question"])
+    t = turn.t
     # What is not understood may be the name of an option.
     warning = question is GroupQuestion.UNKNOWN and _warn_of_typed_choice(turn, cluster_id)
     if params.get("forwarded"):
@@ -143,7 +145,8 @@ def _warn_of_typed_choice(turn: Turn, cluster_id: int) -> Markup:
 
 def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
     """Say how things stand in a topic, as an answer or a preview; empty if there is nothing."""
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     if topic is PostTopic.REMINDERS:
         return _write_reminder(turn, cluster_id, {"things": None, "topics": [*PostTopic]})
     if topic is PostTopic.MEETINGS:

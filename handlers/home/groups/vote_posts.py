@@ -52,7 +52,8 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
 
     In Telegram the call is rewritten as units vote, and in the end shows the result.
     """
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     opened = opened_together(session, params["agenda"], params["opening"], turn.now)
     votes = [vote for vote in opened if vote.is_open]
     is_card = is_in_telegram(turn) and "checkpoint" in params
@@ -83,7 +84,8 @@ def _find_topic(turn: Turn, params: Params) -> int:
 
 
 def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
-    forms, first = {vote.form for vote in votes}, votes[0]
+    forms = {vote.form for vote in votes}
+    first = votes[0]
     if forms == {VotingForm.PAPER}:
         return Markup()
     if turn.page:
@@ -105,7 +107,8 @@ def _format_checkpoint(turn: Turn, params: Params) -> Markup:
 @on.act("group.vote", idempotent=True)
 def cast_group_vote(turn: Turn, motion_id: int, stamp: str, index: int) -> Screen:
     """Cast the presser's unit's vote. Only she sees the screen's toast, and nobody its text."""
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     vote = load_group_vote(session, turn.chat_id, motion_id, turn.now)
     choices = view.list_card_choices(vote, t)
     if not choices:

@@ -45,7 +45,8 @@ class PostSize(NamedTuple):
     titles: int
 
 
-IN_TELEGRAM, IN_ZALO = PostSize(24, 1400), PostSize(3, 210)
+IN_TELEGRAM = PostSize(24, 1400)
+IN_ZALO = PostSize(3, 210)
 
 
 class Choice(NamedTuple):

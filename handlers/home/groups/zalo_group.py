@@ -86,7 +86,8 @@ def show_reminder_text(turn: Turn, cluster_id: int) -> Screen:
 
 def warn_of_unreached_units(situation: Situation) -> tuple[Entry, ...]:
     """Name the units that owe something soon and that nothing reaches, for the head's home."""
-    turn, cluster_id = situation.turn, situation.cluster_id
+    turn = situation.turn
+    cluster_id = situation.cluster_id
     own_units = access.list_own_unit_ids(turn.me, cluster_id)
     pressing = [
         duty

@@ -57,9 +57,11 @@ def render_group(
             else t("The bot cannot join Zalo groups here. You can send its reminder yourself.")
         )
     elif group.problem:
-        status, body = Status(t("Posts do not arrive"), "bad"), t(_PROBLEMS[group.problem])
+        status = Status(t("Posts do not arrive"), "bad")
+        body = t(_PROBLEMS[group.problem])
     elif group.posted_at is None:
-        status, body = Status(t("Linked"), "waiting"), t("The bot is about to greet the group.")
+        status = Status(t("Linked"), "waiting")
+        body = t("The bot is about to greet the group.")
     else:
         status = Status(t("Linked"), "good")
         body = t("The bot last posted at %(when)s.", when=t.moment(group.posted_at))
@@ -137,7 +139,9 @@ def render_link_steps(cluster_id: int, invitation: str, code: str, t: Translator
 
 def render_topic(group: GroupState, topic: PostTopic, preview: str, t: Translator) -> Screen:
     """Show a kind of post with its switch, and how it would read now."""
-    cluster_id, (name, purpose), is_on = group.cluster_id, _TOPICS[topic], topic not in group.muted
+    cluster_id = group.cluster_id
+    (name, purpose) = _TOPICS[topic]
+    is_on = topic not in group.muted
     layout = Layout(
         t(name),
         status=_describe_switch(group, topic, t),

@@ -36,7 +36,8 @@ class CorrectionTasks:
 
 def list_correction_tasks(here: Situation) -> CorrectionTasks:
     """Find the next step of each correction; without one under way, nothing is read."""
-    tasks, years = CorrectionTasks(), here.survey.years
+    tasks = CorrectionTasks()
+    years = here.survey.years
     if not (here.seat.unit_id or here.seat.finishes):
         return tasks
     if here.survey.has.correction:
@@ -65,7 +66,8 @@ def warn_of_overtaken_honours(here: Situation) -> tuple[Entry, ...]:
 
 def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> bool:
     """Add the reader's step for a table, and return whether its points are final again."""
-    session, t = here.turn.session, here.t
+    session = here.turn.session
+    t = here.t
     if request := waiting_reopening(session, period.id):
         _add_request_task(here, period, request, tasks)
         return False
@@ -88,7 +90,8 @@ def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> 
 def _add_request_task(
     here: Situation, period: Period, request: Reopening, tasks: CorrectionTasks
 ) -> None:
-    turn, t = here.turn, here.t
+    turn = here.turn
+    t = here.t
     if may_confirm(turn.session, turn.me, period, request, turn.today):
         label = t("Decide on the correction") if request.sheet_id else t("🔓 Decide on reopening")
         decide = button(label, "agreeing.second", period.id)
@@ -107,7 +110,8 @@ def _add_vote_task(
     here: Situation, period: Period, approval: TableApproval, tasks: CorrectionTasks
 ) -> None:
     """Lead the head to the new vote; a vote that is open has its own task."""
-    t, last = here.t, list_table_motions(here.turn.session, period)[-1]
+    t = here.t
+    last = list_table_motions(here.turn.session, period)[-1]
     if last.state is MotionState.OPEN and period.voted_version == period.version:
         return
     vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
@@ -124,7 +128,8 @@ def _make_task(here: Situation, period: Period, action: Button, body: str) -> Ta
 
 
 def _find_dossier_task(here: Situation, year: int) -> Task | None:
-    t, differences = here.t, list_differences(here.turn.session, here.cluster_id, year)
+    t = here.t
+    differences = list_differences(here.turn.session, here.cluster_id, year)
     if not differences:
         return None
     layout = Layout(

@@ -29,7 +29,8 @@ def list_report_tasks(here: Situation) -> Iterator[Task]:
         is_near = not row.closed_at and here.now < row.starts_at <= here.now + SOON
         if not (code and is_near and row.cluster_id == here.cluster_id):
             continue
-        periods, half = here.get_records(row.year).periods, Half(row.cluster_id, row.year, code)
+        periods = here.get_records(row.year).periods
+        half = Half(row.cluster_id, row.year, code)
         if any(period.period is code and period.stage is Stage.SCORING for period in periods):
             continue
         if here.leads(row.year) and load_details(here.turn.session, half, None).lacks_report_texts:
@@ -54,7 +55,8 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
     """Lead the head, also an outgoing one, to the papers of a review that is over."""
     if here.is_head:
         yield from _list_mid_year_report(here)
-    t, year = here.t, review_year(here.turn.today) if here.is_head else here.seat.finishes
+    t = here.t
+    year = review_year(here.turn.today) if here.is_head else here.seat.finishes
     if year is None or is_left_to_predecessor(here, year):
         return
     records = here.get_records(year)
@@ -78,7 +80,8 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
 
 def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
     """Lead to the conference, unless it was held here or the head has enclosed its minutes."""
-    cluster_id, kind = situation.cluster_id, MeetingKind.YEAR_END
+    cluster_id = situation.cluster_id
+    kind = MeetingKind.YEAR_END
     meetings = [row for row in situation.get_records(year).meetings if row.kind in REVIEWS]
     is_held = any(row.closed_at for row in meetings)
     if is_held or has_own_minutes(situation.turn.session, cluster_id, year):
@@ -92,7 +95,8 @@ def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
 
 def _list_mid_year_report(situation: Situation) -> Iterator[Task]:
     """Offer the report and the minutes until the head has been asked for their numbers."""
-    today, code = situation.turn.today, PeriodCode.MID_YEAR
+    today = situation.turn.today
+    code = PeriodCode.MID_YEAR
     if today.month not in _MID_YEAR_MONTHS or not _is_reviewed(situation, today.year, code):
         return
     half = Half(situation.cluster_id, today.year, code)

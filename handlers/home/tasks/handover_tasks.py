@@ -18,7 +18,8 @@ from models.year.rules.steps import LAST_MONTH, YearStep, review_year
 
 def list_handover_tasks(here: Situation) -> Iterator[Task]:
     """List the handover while it waits for the reader, with or without a calendar."""
-    turn, today = here.turn, here.turn.today
+    turn = here.turn
+    today = here.turn.today
     year = today.year - (today.month <= LAST_MONTH)
     row = find_handover(turn.session, here.cluster_id, year) if here.survey.has.handover else None
     if row is None:
@@ -61,7 +62,8 @@ def _name_first_step(situation: Situation, year: int) -> Markup | None:
     if not situation.leads(year):
         return None
     outlook = build_outlook(situation.survey.records, situation.cluster_id, year, situation.now)
-    succession, records = outlook.succession, situation.get_records(year)
+    succession = outlook.succession
+    records = situation.get_records(year)
     if outlook.needs_successor and situation.is_head:
         return situation.t("🏛 Record the head of %(year)s", year=year + 1)
     if succession is None or succession.incoming_id is None or not outlook.is_over:

@@ -89,8 +89,11 @@ def _list_review_tasks(
     situation: Situation, code: PeriodCode, at: datetime, schedule: Schedule, ready: Sequence[Duty]
 ) -> Iterator[Task]:
     """Offer new deadlines first if the adopted ones cannot hold, and others still can."""
-    t, now, year = situation.t, situation.now, situation.calendar.year
-    period, meeting_at = situation.find_period(year, code), schedule.find_next_meeting(now) or at
+    t = situation.t
+    now = situation.now
+    year = situation.calendar.year
+    period = situation.find_period(year, code)
+    meeting_at = schedule.find_next_meeting(now) or at
     # Objections that have begun may run into the meeting: the head can end them in the hall.
     overrun = schedule.list_overruns(meeting_at) and not (period and period.stage is Stage.REVIEW)
     due_at = schedule.get_planned(Milestone.SCORING, now)
@@ -123,7 +126,8 @@ def _list_review_tasks(
 
 
 def _make_head_task(situation: Situation, duty: Duty) -> Task:
-    task, glance = make_duty_task(situation, duty), situation.glance
+    task = make_duty_task(situation, duty)
+    glance = situation.glance
     closing = (
         glance and duty.about.get("begin") == Begin.CLOSE and duty.ref == str(glance.period.id)
     )

@@ -80,7 +80,10 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
 
 def _list_scoring_session(situation: Situation) -> Iterator[Task]:
     """Offer a unit in the room to propose a change while its meeting agrees the scores."""
-    turn, t, period, sheet = situation.turn, situation.t, situation.period, situation.sheet
+    turn = situation.turn
+    t = situation.t
+    period = situation.period
+    sheet = situation.sheet
     if period is None or situation.leads(period.year):
         return
     if is_in_scoring_session(turn.session, turn.me, period, turn.now):
@@ -103,7 +106,8 @@ def _list_office_tasks(situation: Situation) -> Iterator[Task]:
 
 def _list_meetings_to_close(situation: Situation) -> Iterator[Task]:
     """Lead to a meeting of an earlier day that was reopened, and whose minutes lack their end."""
-    turn, t = situation.turn, situation.t
+    turn = situation.turn
+    t = situation.t
     for row in situation.survey.records.meetings:
         is_left_open = not row.closed_at and local_date(row.starts_at) < turn.today
         is_own = row.cluster_id == situation.cluster_id and situation.leads(row.year)
@@ -121,7 +125,8 @@ def list_predecessors_meetings(situation: Situation) -> Iterator[Task]:
 
 
 def _list_corrections_to_confirm(situation: Situation) -> Iterator[Task]:
-    turn, t = situation.turn, situation.t
+    turn = situation.turn
+    t = situation.t
     for request in list_waiting(turn.session, situation.cluster_id, situation.now):
         if request.kind is ConsentKind.CORRECTION or not request.kind.is_about_vote:
             continue  # these have tasks of their own
@@ -135,14 +140,17 @@ def _ask_to_confirm(request_id: int, body: str, t: Translator) -> Task:
 
 
 def _list_newcomer_to_confirm(situation: Situation) -> Iterator[Task]:
-    turn, t = situation.turn, situation.t
+    turn = situation.turn
+    t = situation.t
     if request := find_hall_request(turn.session, turn.me, turn.now):
         yield _ask_to_confirm(request.id, describe_change(turn.session, request, t), t)
 
 
 def _list_missed_vote(situation: Situation) -> Iterator[Task]:
     """Tell somebody who came after a vote was opened how her unit can still vote."""
-    turn, t, seat = situation.turn, situation.t, situation.seat
+    turn = situation.turn
+    t = situation.t
+    seat = situation.seat
     missed = []
     if seat.role in (Role.OFFICER, Role.SUBSTITUTE):
         latecomers = list_latecomers(turn.session, turn.me, seat.cluster_id, turn.now)
@@ -177,7 +185,8 @@ def _list_roll_calls(situation: Situation) -> Iterator[Task]:
 
     A tick by the chair stands for the unit's leader, so its other people are still asked.
     """
-    turn, t = situation.turn, situation.t
+    turn = situation.turn
+    t = situation.t
     is_leader = situation.seat.role == Role.LEADER
     for row in situation.survey.records.meetings:
         is_open = row.roll_until and turn.now < row.roll_until and not row.closed_at
@@ -209,7 +218,8 @@ def _list_witness_requests(situation: Situation) -> Iterator[Task]:
 
 def _list_results_to_confirm(situation: Situation) -> Iterator[Task]:
     """Lead the head to provisional results that their meeting has left behind."""
-    turn, cluster_id = situation.turn, situation.cluster_id
+    turn = situation.turn
+    cluster_id = situation.cluster_id
     for motion in list_provisional(turn.session, cluster_id)[:1]:
         review = turn.session.get_one(ReviewSession, motion.session_id)
         is_head = situation.leads(review.year)
@@ -271,7 +281,8 @@ def _find_todays_meeting(situation: Situation) -> Row[Any] | None:
 
 def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]:
     """Lead to the chair's screen on the whole day of a meeting, also if none was called for it."""
-    t, today = situation.t, situation.turn.today
+    t = situation.t
+    today = situation.turn.today
     if row is not None:
         if row.closed_at and situation.chairs and row.kind in _WITH_PAPERS:
             yield from list_review_wrap_up_tasks(situation)  # its screen holds the minutes too

@@ -61,7 +61,8 @@ def _has_dates(calendar: YearCalendar) -> bool:
 
 def _heads_next_year(situation: Situation) -> bool:
     """Say whether the year at hand is over, and the reader's unit heads the next."""
-    records, year = situation.survey.records, situation.calendar.year
+    records = situation.survey.records
+    year = situation.calendar.year
     succession = find_succession(situation.get_records(year), year)
     is_mine = succession is not None and succession.incoming_id == situation.seat.unit_id
     return is_mine and is_year_over(records, situation.cluster_id, year, situation.now)
@@ -78,7 +79,8 @@ def find_near_review(situation: Situation) -> PeriodCode | None:
     if calendar.state(YearStep.YEAR_REPORT).link or situation.get_records(calendar.year).dossiers:
         return None
     for code, review in REVIEW_OF.items():
-        sheets, conference = calendar.state(STEP_OF[code]), calendar.state(review.conference)
+        sheets = calendar.state(STEP_OF[code])
+        conference = calendar.state(review.conference)
         is_missed = code is PeriodCode.MID_YEAR and conference.at < situation.now
         if sheets.link or conference.done or is_missed or situation.now < sheets.at - REVIEW_NEAR:
             continue
@@ -90,7 +92,8 @@ def find_near_review(situation: Situation) -> PeriodCode | None:
 
 def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
     """List what comes first in a year that is begun in good time."""
-    t, calendar = here.t, here.calendar
+    t = here.t
+    calendar = here.calendar
     year = calendar.year
     dating = button(t("📅 Set the day of the conference"), "schedule.day", here.cluster_id)
     steps = [_check_invitations(here), (_has_dates(calendar), t("Day of the conference"), dating)]
@@ -110,7 +113,9 @@ def _check_table(situation: Situation) -> Check:
 
 def _check_invitations(situation: Situation) -> Check:
     """Inviting is enough: no unit has to join."""
-    turn, t, units = situation.turn, situation.t, len(situation.calendar.units)
+    turn = situation.turn
+    t = situation.t
+    units = len(situation.calendar.units)
     absent = list_unrepresented_units(turn.session, situation.cluster_id, turn.now, turn.today)
     joined = units - len(absent)
     are_invited = all(unit.invited for unit in absent)
@@ -148,10 +153,14 @@ def _make_checklist(
 
 def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Task:
     """List what comes before self-scoring."""
-    turn, calendar = here.turn, here.calendar
-    t, cluster_id, year = turn.t, calendar.cluster_id, calendar.year
+    turn = here.turn
+    calendar = here.calendar
+    t = turn.t
+    cluster_id = calendar.cluster_id
+    year = calendar.year
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
-    sheets, conference = calendar.state(STEP_OF[code]), calendar.state(REVIEW_OF[code].conference)
+    sheets = calendar.state(STEP_OF[code])
+    conference = calendar.state(REVIEW_OF[code].conference)
     dating = button(t("📅 Set the day of the conference"), "schedule.day", cluster_id)
     if conference.source is not DateSource.USUAL and conference.starts_at > turn.now:
         if sheets.source is not DateSource.USUAL:

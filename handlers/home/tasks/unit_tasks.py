@@ -31,7 +31,8 @@ CHANGES_SHOWN = 2
 
 def list_consent_requests(here: Situation) -> Iterator[Task]:
     """List what others have asked the reader to consent to."""
-    turn, t = here.turn, here.t
+    turn = here.turn
+    t = here.t
     if here.survey.has.seat_request and (
         requests := [
             request
@@ -51,7 +52,10 @@ def list_consent_requests(here: Situation) -> Iterator[Task]:
 
 def list_unit_tasks(here: Situation) -> Iterator[Task]:
     """List the unit's pressing work, the most pressing first."""
-    appraisal, period, sheet, t = here.appraisal, here.period, here.sheet, here.t
+    appraisal = here.appraisal
+    period = here.period
+    sheet = here.sheet
+    t = here.t
     if appraisal and (appraisal.questions or appraisal.differing):
         yield make_task_from_button(
             list_appraisal_buttons(appraisal, t)[0][0], body=describe_appraisal(appraisal, t)
@@ -89,7 +93,8 @@ def list_results(here: Situation) -> Iterator[Task]:
     """List what there is to read of the latest period."""
     if here.glance is None:
         return
-    period, t = here.glance.period, here.t
+    period = here.glance.period
+    t = here.t
     if period.stage.is_open or (
         period.stage is Stage.APPRAISAL and has_right(here.seat, Right.SEE_POINTS, period.year)
     ):
@@ -116,7 +121,8 @@ def _make_result_button(here: Situation, period: Period) -> Button:
 
 def make_board_task(here: Situation, glance: Glance) -> Task:
     """Make the task of following how many units have handed in."""
-    period, t = glance.period, here.t
+    period = glance.period
+    t = here.t
     layout = Layout(
         t("Progress, %(period)s", period=period_name(period.code, period.year, t)),
         figure=Figure(str(glance.submitted), t("/%(all)s units have submitted", all=glance.units)),
@@ -146,7 +152,8 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
             body=describe_proxy(here.proxy, t) if here.proxy else "",
         )
         return Task(layout, button(t("📋 See the submitted sheet"), "sheet.show", sheet.id))
-    due_at, returned = sheet_due(sheet, period), sheet.state == SheetState.RETURNED
+    due_at = sheet_due(sheet, period)
+    returned = sheet.state == SheetState.RETURNED
     state = t("Returned to be corrected") if returned else t("Not handed in")
     caption = t(
         "/%(all)s items · %(points)s points", all=sheet.countable, points=t.points(sheet.points)

@@ -57,7 +57,10 @@ from models.year.rules.review_deadlines import Milestone
 
 
 def _tell_deadline(facts: Facts) -> Answer:
-    t, now, status, period = facts.turn.t, facts.turn.now, facts.status, facts.latest
+    t = facts.turn.t
+    now = facts.turn.now
+    status = facts.status
+    period = facts.latest
     if period is None or not (period.stage is Stage.SCORING or (status and status.editable)):
         return _tell_next_due(facts)
     if facts.named_units:
@@ -101,7 +104,8 @@ def _tell_extensions(facts: Facts) -> Answer:
 
 
 def _tell_objection_deadline(facts: Facts) -> Answer:
-    t, period = facts.turn.t, facts.latest
+    t = facts.turn.t
+    period = facts.latest
     if facts.told and facts.sheet:
         return tell_explanation_deadline(facts, facts.sheet)
     if period is None or not period.stage.is_open or period.review_due_at is None:
@@ -128,7 +132,9 @@ def _tell_objection_deadline(facts: Facts) -> Answer:
 
 
 def _tell_report_deadline(facts: Facts) -> Answer:
-    turn, t, code = facts.turn, facts.turn.t, PeriodCode(facts.half)
+    turn = facts.turn
+    t = facts.turn.t
+    code = PeriodCode(facts.half)
     calendar = year_calendar(turn.session, facts.cluster, facts.year, turn.now)
     report = t(
         "The written report for %(period)s is due at <b>%(when)s</b>.",
@@ -143,7 +149,9 @@ def _tell_report_deadline(facts: Facts) -> Answer:
 
 def _tell_lateness(facts: Facts) -> Answer:
     """Add to the deadline until when a late sheet is accepted, and what it costs."""
-    t, status, period = facts.turn.t, facts.status, facts.latest
+    t = facts.turn.t
+    status = facts.status
+    period = facts.latest
     if period is None or period.stage.is_fixed:
         sentence = t("How late a sheet may be is set when self-scoring is opened.")
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
@@ -167,7 +175,8 @@ def _tell_lateness(facts: Facts) -> Answer:
 
 def _tell_next_due(facts: Facts) -> Answer:
     """Say what else is due while no sheet is."""
-    t, closed = facts.turn.t, _say_no_scoring(facts)
+    t = facts.turn.t
+    closed = _say_no_scoring(facts)
     situation = Situation(facts.turn)
     if not situation.duties:
         return join_lines(closed[0], describe_next_calendar_step(situation)), closed[1]
@@ -214,7 +223,9 @@ def _tell_status(facts: Facts) -> Answer:
 
 
 def _tell_missing(facts: Facts) -> Answer:
-    turn, t, status = facts.turn, facts.turn.t, facts.status
+    turn = facts.turn
+    t = facts.turn.t
+    status = facts.status
     if facts.named_units not in ((), (facts.unit,)):
         return _tell_progress_of_units(facts)
     if status is None or not status.editable:
@@ -235,7 +246,8 @@ def _tell_missing(facts: Facts) -> Answer:
 
 
 def _tell_of_evidence(facts: Facts) -> Answer:
-    t, status = facts.turn.t, facts.status
+    t = facts.turn.t
+    status = facts.status
     if status is None:
         return _say_no_scoring(facts)
     sentence = t("Evidence belongs to an item. Type, for example, “evidence for item 3”.")
@@ -247,7 +259,9 @@ def _tell_of_evidence(facts: Facts) -> Answer:
 
 
 def _tell_evidence_sent(facts: Facts) -> Answer:
-    turn, t, status = facts.turn, facts.turn.t, facts.status
+    turn = facts.turn
+    t = facts.turn.t
+    status = facts.status
     if status is None:
         return _say_no_scoring(facts)
     items = my_sheet(turn.session, turn.me, status.sheet_id, turn.now).items.values()
@@ -263,7 +277,8 @@ def _tell_evidence_sent(facts: Facts) -> Answer:
 
 
 def _tell_points(facts: Facts) -> Answer:
-    t, status = facts.turn.t, facts.status
+    t = facts.turn.t
+    status = facts.status
     if facts.named_units not in ((), (facts.unit,)):
         return _tell_unit(facts)
     ranked = _describe_rank(facts, (facts.unit or 0,))
@@ -290,7 +305,8 @@ def _read_score_table(facts: Facts) -> ScoreTable | None:
 
 def _describe_rank(facts: Facts, unit_ids: Sequence[int]) -> Answer | None:
     """Say the points and ranks of units, from the table as this person may read it."""
-    t, table = facts.turn.t, _read_score_table(facts)
+    t = facts.turn.t
+    table = _read_score_table(facts)
     if table is None:
         return None
     lines = [
@@ -319,7 +335,8 @@ def _describe_rank(facts: Facts, unit_ids: Sequence[int]) -> Answer | None:
 
 def _tell_leaders(facts: Facts) -> Answer:
     """Name the first three units and the last."""
-    t, table = facts.turn.t, _read_score_table(facts)
+    t = facts.turn.t
+    table = _read_score_table(facts)
     rows = [row for row in table.rows if row.final is not None] if table else []
     if table is None or not rows:
         sentence = t("Ranks are known once the score table is open.")
@@ -340,7 +357,8 @@ def _tell_leaders(facts: Facts) -> Answer:
 
 
 def _tell_late(facts: Facts) -> Answer:
-    t, progress = facts.turn.t, facts.board
+    t = facts.turn.t
+    progress = facts.board
     if progress is None:
         return _say_no_scoring(facts)
     if facts.named_units:
@@ -361,14 +379,16 @@ def _tell_unit(facts: Facts) -> Answer:
 
 def _describe_self_score(facts: Facts) -> Markup | None:
     """Say what the one named unit has given itself, if the reader may see that."""
-    t, rows = facts.turn.t, [row for row in facts.rows if (row.unit_id,) == facts.named_units]
+    t = facts.turn.t
+    rows = [row for row in facts.rows if (row.unit_id,) == facts.named_units]
     if not rows or rows[0].points is None:
         return None
     return t("Self-scored: %(points)s points.", points=t.points(rows[0].points))
 
 
 def _tell_progress_of_units(facts: Facts) -> Answer:
-    t, progress = facts.turn.t, facts.board
+    t = facts.turn.t
+    progress = facts.board
     if progress is None:
         return _say_no_scoring(facts)
     rows = [row for row in progress.rows if row.unit_id in facts.named_units]
@@ -432,7 +452,8 @@ def answer_question(
     turn: Turn, question: str, unit_id: int = 0, period_key: str = "", *other_units: int
 ) -> Screen:
     """Answer a question about the cluster at hand or some of its units, in a period."""
-    facts, t = Facts(turn), turn.t
+    facts = Facts(turn)
+    t = turn.t
     if question not in _QUESTIONS or not facts.cluster:
         raise UnknownButton
     facts.focus((unit_id, *other_units) if unit_id else (), period_key)
@@ -457,7 +478,8 @@ def _name_scope(facts: Facts, question: str) -> Markup | None:
 
 
 def _say_no_such_period(facts: Facts) -> Answer:
-    t, (year, code) = facts.turn.t, split_period_key(facts.named_period)
+    t = facts.turn.t
+    (year, code) = split_period_key(facts.named_period)
     sentence = t("There is no earlier scoring period.")
     if year or code:
         name = period_name(code, year or facts.year, t) if code else str(year)

@@ -14,7 +14,9 @@ from models.scoring.tables import ExchangeKind
 
 def tell_left_to_appraise(facts: Facts) -> Answer:
     """Say how many items of the named unit wait for the reader, or else how many sheets."""
-    turn, t, waiting = facts.turn, facts.turn.t, facts.waiting
+    turn = facts.turn
+    t = facts.turn.t
+    waiting = facts.waiting
     if sheet := waiting.find_sheet(facts.named_unit):
         done, total = load_appraisal(turn.session, turn.me, sheet.sheet_id, turn.now).progress
         sentence = t(
@@ -37,7 +39,8 @@ def tell_left_to_appraise(facts: Facts) -> Answer:
 
 def tell_appraised_points(facts: Facts, sheet_id: int) -> Answer:
     """Say the own unit's total after the appraisal that it has been sent."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     appraisal = load_own_appraisal(turn.session, turn.me, sheet_id, turn.now)
     sentence = join_lines(
         t(
@@ -54,7 +57,8 @@ def tell_appraised_points(facts: Facts, sheet_id: int) -> Answer:
 
 def tell_explanation_deadline(facts: Facts, sheet_id: int) -> Answer:
     """Say until when the own unit may explain the appraisal that it has been sent."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     until = load_own_appraisal(turn.session, turn.me, sheet_id, turn.now).explain_until or turn.now
     sentence = (
         t("Explanations are taken until <b>%(when)s</b>.", when=t.moment(until))
@@ -82,7 +86,8 @@ def tell_own_objections(facts: Facts) -> Answer:
 
 def tell_replies(facts: Facts) -> Answer:
     """Say what has become of the unit's explanations, objections, questions and requests."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     link = button(t("Questions and replies"), "ask.list", facts.cluster)
     inquiries = list_inquiries(turn.session, turn.me, facts.cluster, turn.today)
     replies = [(f"“{to_plain_text(x.text)}”", x.reply) for x in inquiries[:1]]

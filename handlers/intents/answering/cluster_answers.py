@@ -30,7 +30,8 @@ def tell_turnout(facts: Facts) -> Answer:
         return t("No vote is open now."), button(
             t("Scoring, ballots"), "agenda.list", facts.cluster
         )
-    vote, sees_board = facts.votes[0], facts.look_up("see_board")
+    vote = facts.votes[0]
+    sees_board = facts.look_up("see_board")
     waiting = [voter.short_name for voter in vote.waiting]
     own = next((voter for voter in vote.roll if voter.unit_id == facts.unit), None)
     sentence = join_lines(
@@ -52,7 +53,8 @@ def tell_turnout(facts: Facts) -> Answer:
 
 def tell_of_stand_in(facts: Facts) -> Answer:
     """Say how somebody who has come in a leader's place gets the unit's vote."""
-    t, meeting_id = facts.turn.t, facts.sitting
+    t = facts.turn.t
+    meeting_id = facts.sitting
     if meeting_id is None:
         return tell_meeting(facts)
     if facts.look_up("run"):
@@ -70,7 +72,8 @@ def tell_of_stand_in(facts: Facts) -> Answer:
 
 def tell_meeting(facts: Facts) -> Answer:
     """Say when and where the coming meeting is held."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     if not facts.meeting:
         here = Situation(turn)
         calendar = here.calendar
@@ -104,7 +107,8 @@ def tell_meeting(facts: Facts) -> Answer:
 
 def tell_offices(facts: Facts) -> Answer:
     """Name the units that hold an office, and all members."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     people = list_representatives(turn.session, facts.cluster, turn.today)
     leaders = {
         person.unit_id: address_as_comrade(person.name, t)

@@ -72,7 +72,8 @@ def search_guides(facts: Facts, sentence: Sentence) -> Button | None:
 @on.show("ask.guide")
 def quote_guide(turn: Turn, index: int, intent: str = "") -> Screen:
     """Quote a passage, with the button to the screen of the intent that it is about."""
-    facts, passages = Facts(turn), load_passages()
+    facts = Facts(turn)
+    passages = load_passages()
     if intent and intent not in load_intents():
         raise UnknownButton
     if intent and (words := load_intents()[intent].guide):

@@ -19,11 +19,13 @@ class Waiting:
     """A period's open work as one person may see it. Each part is read at most once."""
 
     def __init__(self, turn: Turn, period: Period | None) -> None:
-        self._turn, self._period = turn, period
+        self._turn = turn
+        self._period = period
 
     @cached_property
     def _appraisal(self) -> AppraisalOverview | None:
-        turn, period = self._turn, self._period
+        turn = self._turn
+        period = self._period
         if period is None or period.stage is not Stage.APPRAISAL:
             return None
         reader = build_reader(turn.session, turn.me, period, turn.today)
@@ -43,7 +45,8 @@ class Waiting:
     @cached_property
     def objections(self) -> list[Objection]:
         """The objections without an answer, which every member may read."""
-        turn, period = self._turn, self._period
+        turn = self._turn
+        period = self._period
         if period is None or period.stage is not Stage.REVIEW:
             return []
         objections = objections_in(turn.session, period.id, turn.today)

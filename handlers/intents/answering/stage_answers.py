@@ -10,7 +10,8 @@ from models.scoring.rules.stages import Stage
 
 def describe_stage(facts: Facts) -> Markup:
     """Say in a sentence what the latest period is at."""
-    t, period = facts.turn.t, facts.latest
+    t = facts.turn.t
+    period = facts.latest
     if period is None:
         return t("No self-scoring is open now.")
     if period.stage is Stage.SCORING:
@@ -28,7 +29,8 @@ def describe_stage(facts: Facts) -> Markup:
 
 def name_missing_units(facts: Facts) -> Markup:
     """Name the units that have not handed in, or say that all have."""
-    t, late = facts.turn.t, [row.short_name for row in facts.rows if row.unit_id in facts.owing]
+    t = facts.turn.t
+    late = [row.short_name for row in facts.rows if row.unit_id in facts.owing]
     if not late:
         return t("All units have handed in.")
     return t(

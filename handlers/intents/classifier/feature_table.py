@@ -9,14 +9,16 @@ from collections.abc import Mapping
 from struct import Struct
 from zlib import crc32
 
-_HEADER, _NUMBER = Struct("<II"), Struct("<I")
+_HEADER = Struct("<II")
+_NUMBER = Struct("<I")
 
 
 class FeatureTable:
     """The rows of a model by their features."""
 
     def __init__(self, packed: memoryview) -> None:
-        self._packed, self._numbers = packed, packed.cast("b")
+        self._packed = packed
+        self._numbers = packed.cast("b")
         self._slot_count, self._width = _HEADER.unpack_from(packed)
 
     def find_row(self, feature: str) -> memoryview | None:
@@ -34,7 +36,8 @@ class FeatureTable:
 def pack_table(rows: Mapping[str, bytes]) -> bytes:
     """Write rows of equal width as `FeatureTable` reads them."""
     (width,) = {len(row) for row in rows.values()}
-    slots, entries = [0] * (2 * len(rows)), bytearray()
+    slots = [0] * (2 * len(rows))
+    entries = bytearray()
     first_entry = _HEADER.size + len(slots) * _NUMBER.size
     for feature, row in rows.items():
         key = _encode_feature(feature)

@@ -25,7 +25,8 @@ ANSWER = "answer"
 """The label of a text that is meant for the open field, or else for nobody."""
 PAIR = "two"
 """The label of a message with two requests."""
-_UNLIKELY, _DOUBTFUL = 0.02, 0.2
+_UNLIKELY = 0.02
+_DOUBTFUL = 0.2
 
 
 class FreeTextKind(StrEnum):
@@ -45,7 +46,8 @@ class Tagger:
 
         # The library reads from these bytes without copying them. It takes no mapped file.
         self._weights = path.read_bytes()
-        self._tagger, self._lock = pycrfsuite.Tagger(), Lock()
+        self._tagger = pycrfsuite.Tagger()
+        self._lock = Lock()
         self._tagger.open_inmemory(self._weights)
 
     def tag(self, words: Sequence[Sequence[str]]) -> list[str]:
@@ -87,7 +89,8 @@ def classify(sentence: Sentence, context: str = "") -> list[Guess]:
 
 def find_parts(sentence: Sentence, intent: str) -> dict[FreeTextKind, list[range]]:
     """Return the runs of tokens of each kind of free text in a command."""
-    tagger, words = _load_tagger("parts"), describe_words(sentence, intent)
+    tagger = _load_tagger("parts")
+    words = describe_words(sentence, intent)
     tags = tagger.tag(words)
     if not any(tag.endswith(FreeTextKind.TEXT) for tag in tags):
         # A doubtful reason is shown on the confirmation, while a dropped one goes unnoticed.
@@ -112,7 +115,8 @@ def find_joint(sentence: Sentence) -> tuple[int, float]:
     The tagger finds the place well; whether both halves ask for something takes all their words.
     """
     weights = _load_tagger("joints").weigh_tag(describe_words(sentence), SECOND)
-    joint, tagged = max(range(1, len(weights)), key=weights.__getitem__), min(sum(weights), 0.99)
+    joint = max(range(1, len(weights)), key=weights.__getitem__)
+    tagged = min(sum(weights), 0.99)
     if tagged < _UNLIKELY:
         return joint, 0
     judged = dict(_load_network("pairs").rank(describe_halves(sentence, joint)))[PAIR]

@@ -62,7 +62,8 @@ def find_command(turn: Turn) -> Command | None:
 
 def load_command(turn: Turn) -> tuple[Facts, Command]:
     """Return the command on the card. Raises StaleCard, and NotForYou if it is not allowed now."""
-    facts, command = Facts(turn), find_command(turn)
+    facts = Facts(turn)
+    command = find_command(turn)
     if command is None or command.cluster != facts.cluster:
         raise StaleCard
     if find_unmet_precondition(facts, command):
@@ -84,7 +85,9 @@ def render_command(facts: Facts, command: Command, slot: CommandSlot | None = No
     """Ask for `slot` or for the first missing one; if none is, ask for confirmation."""
     if command.verb is Verb.QUICK_VOTE:
         return _preview_quick_vote(facts.turn, command)
-    t, kind, had_units = facts.turn.t, KINDS[command.verb], bool(command.units)
+    t = facts.turn.t
+    kind = KINDS[command.verb]
+    had_units = bool(command.units)
     command = kind.complete(facts, command)
     slot = slot or _find_missing(kind, command)
     if (
@@ -106,7 +109,8 @@ def render_command(facts: Facts, command: Command, slot: CommandSlot | None = No
         layout = replace(layout, footnote=t("To drop this, type “cancel”."))
     cancel = button(t("Never mind"), "home.show", role="link")
     if slot:
-        route, asks = pack("ask.command", command.verb, slot), pack("ask.slot", slot)
+        route = pack("ask.command", command.verb, slot)
+        asks = pack("ask.slot", slot)
         rows = (*_offer_values(facts, command, slot), (cancel,))
         return compose(layout, rows, route=route, asks=asks, kept=store_command(command))
     confirm = button(proposal.label, "ask.run", hash_command(command), style="primary")
@@ -153,7 +157,8 @@ def _ask_for_slot(facts: Facts, command: Command, slot: CommandSlot) -> Markup:
 
 
 def _offer_values(facts: Facts, command: Command, slot: CommandSlot) -> Rows:
-    t, kind = facts.turn.t, KINDS[command.verb]
+    t = facts.turn.t
+    kind = KINDS[command.verb]
     choices: list[Button] = []
     if slot is CommandSlot.UNITS:
         choices = [
@@ -181,7 +186,8 @@ def _offer_moments(facts: Facts, command: Command) -> list[datetime]:
 @on.show("ask.command")
 def show_command(turn: Turn, verb: Verb, slot: CommandSlot | None = None) -> Screen:
     """Show the command on the card, or begin an empty one; with `slot`, ask for that."""
-    facts, command = Facts(turn), find_command(turn)
+    facts = Facts(turn)
+    command = find_command(turn)
     if command is None or (command.verb, command.cluster) != (verb, facts.cluster):
         command = Command(verb, facts.cluster)
     if verb is Verb.QUICK_VOTE or (slot and slot not in list_slots(command)):
@@ -194,7 +200,8 @@ def show_command(turn: Turn, verb: Verb, slot: CommandSlot | None = None) -> Scr
 @on.show("ask.edit")
 def ask_what_to_change(turn: Turn) -> Screen:
     """Offer the slots of the command on the card."""
-    (facts, command), t = load_command(turn), turn.t
+    (facts, command) = load_command(turn)
+    t = turn.t
     labels = {
         CommandSlot.UNITS: t("Change the units"),
         CommandSlot.AT: t("Change the day or hour"),

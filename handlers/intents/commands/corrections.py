@@ -47,7 +47,9 @@ _OF_A_UNIT = ("unit", "status", "late", "correct")
 _MEETS_AT = r"họp (?:ở|tại) (?P<place>.+?)(?= (?:,|;|nhé|ạ|đi|thôi|vì)(?!\S)|$)"
 WRITTEN = (Verb.ANNOUNCE, Verb.OBJECT)
 """The commands whose point is a text that their writer has composed."""
-_LONGEST_SLOT, _LOOSE_WORDS, _OTHER_REQUEST = 300, 7, 0.8
+_LONGEST_SLOT = 300
+_LOOSE_WORDS = 7
+_OTHER_REQUEST = 0.8
 
 
 def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> Command:
@@ -145,12 +147,14 @@ def _change_hours(command: Command, sentence: Sentence) -> Command | None:
 
 def _change_place(facts: Facts, command: Command, sentence: Sentence) -> Command | None:
     wording = Wording.read(sentence, "change_meeting")
-    place, frame = wording.quote(FreeTextKind.PLACE), wording.frame
+    place = wording.quote(FreeTextKind.PLACE)
+    frame = wording.frame
     if (match := sentence.find(_MEETS_AT)) and not grammar.is_question(sentence):
         named = sentence.extract(match, "place")
         # In “họp ở thư viện, phòng hội đồng đang sửa” the tagger may take either for the place.
         if not place.startswith(named.typed) and not named.list_typed(*TIMES):
-            place, frame = named.typed, sentence.cut(0, sentence.locate(match)[0])
+            place = named.typed
+            frame = sentence.cut(0, sentence.locate(match)[0])
     if not place or sentence.find("đâu|nào"):
         return None
     place = strip_courtesies(place, PARTICLES)
@@ -200,7 +204,8 @@ def _rename_meeting(command: Command, sentence: Sentence) -> Command | None:
     is_only_name = rest.find("^(?:họp|hội nghị)") and not rest.find("|".join(("ở|tại", *TIMES)))
     if not is_only_name or grammar.is_question(sentence):
         return None
-    kind, name = find_meeting_kind(rest), find_meeting_name(rest)
+    kind = find_meeting_kind(rest)
+    name = find_meeting_name(rest)
     is_said = name or kind != MeetingKind.THEMATIC
     return replace(command, title=kind, name=name) if is_said else None
 

@@ -68,7 +68,9 @@ class Wording:
             parts = {FreeTextKind.TEXT: [range(*sentence.locate(because, "reason"))]}
         if intent == "quick_vote" and (texts := parts.get(FreeTextKind.TEXT)):
             # The model would begin a question after a second colon, and end it before “hay 18/12”.
-            order, start, stop = sentence.find("^mở biểu quyết :"), texts[0].start, texts[-1].stop
+            order = sentence.find("^mở biểu quyết :")
+            start = texts[0].start
+            stop = texts[-1].stop
             start = sentence.locate(order)[1] if order else start
             stop = len(sentence.tokens) if sentence.cut(stop).find("^[^,;]*hay [^,;]+$") else stop
             parts = {**parts, FreeTextKind.TEXT: [range(start, stop)]}
@@ -109,13 +111,15 @@ class Wording:
 
     def quote_message(self) -> str:
         """Return a dictated message: all that follows its colon or its first word, as typed."""
-        sentence, colon = self.sentence, self.sentence.find(":")
+        sentence = self.sentence
+        colon = self.sentence.find(":")
         starts = [run.start for run in self.parts.get(FreeTextKind.TEXT, ())[:1]]
         if colon and sentence.cut(sentence.locate(colon)[1]).tokens:
             starts.append(sentence.locate(colon)[1])
         if not starts:
             return ""
-        words, rest = sentence.cut(min(starts)), self.frame.cut(min(starts))
+        words = sentence.cut(min(starts))
+        rest = self.frame.cut(min(starts))
         if not colon and rest.find(
             f"{UNIT}|{EVERYBODY}|thông báo|^,(?: \\S+){{0,4}} (?:nhắn|báo|gửi)"
         ):
@@ -147,18 +151,22 @@ def read_person(words: Sentence) -> tuple[str, str]:
     words = words.drop(_COURTESY).drop(
         rf"^(?:(?:{_NOBODY}|{'|'.join(TIMES)}) )*(?:{_HONORIFIC})(?= \S)"
     )
-    name, position = words, words.cut(0, 0)
+    name = words
+    position = words.cut(0, 0)
     if match := words.find(_POSITION):
         start, stop = words.locate(match)
         following = words.cut(stop).find(rf",|là|{_HONORIFIC}")
         if words.cut(0, start).drop(_NOBODY).tokens:
-            name, position = words.cut(0, start), words.cut(start)
+            name = words.cut(0, start)
+            position = words.cut(start)
         else:
             stop += words.cut(stop).locate(following)[0] if following else 0
-            name, position = words.cut(stop), words.cut(start, stop)
+            name = words.cut(stop)
+            position = words.cut(start, stop)
     elif comma := words.find(","):
         start, stop = words.locate(comma)
-        name, position = words.cut(0, start), words.cut(stop)
+        name = words.cut(0, start)
+        position = words.cut(stop)
     name = name.drop(rf"^(?:(?:,|là|{_HONORIFIC}) )+|(?:(?:,|là)(?: |$))+$")
     typed = name.typed if name.drop(_NOBODY).tokens else ""
     return typed.title() if typed.islower() else typed, capitalise(

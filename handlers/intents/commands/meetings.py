@@ -53,7 +53,8 @@ def _link_meeting(facts: Facts, meeting_id: int) -> Button:
 class CallMeeting(CommandKind):
     """The head calls a meeting."""
 
-    needs, required = ("run",), (CommandSlot.AT, CommandSlot.PLACE)
+    needs = ("run",)
+    required = (CommandSlot.AT, CommandSlot.PLACE)
     optional = (CommandSlot.NAME, CommandSlot.TEXT, CommandSlot.UNITS)
 
     def name(self, facts: Facts) -> Markup:
@@ -75,12 +76,14 @@ class CallMeeting(CommandKind):
     def _make_title(self, facts: Facts, command: Command) -> str:
         if command.name:
             return checked_text(MeetingField.TITLE, command.name)
-        kind, t = MeetingKind(command.title), in_cluster_language(facts.turn, facts.cluster).t
+        kind = MeetingKind(command.title)
+        t = in_cluster_language(facts.turn, facts.cluster).t
         start = command.moment if command.at else facts.turn.now
         return propose_title(kind, meeting.find_meeting_year(kind, start), t)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
-        t, coming = facts.turn.t, facts.coming
+        t = facts.turn.t
+        coming = facts.coming
         lines = (
             self._make_title(facts, command),
             command.at and bold(format_when(facts, command.moment)),
@@ -98,8 +101,10 @@ class CallMeeting(CommandKind):
         return CommandProposal(t("Call this meeting?"), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, title = facts.turn, self._make_title(facts, command)
-        session, kind = turn.session, MeetingKind(command.title)
+        turn = facts.turn
+        title = self._make_title(facts, command)
+        session = turn.session
+        kind = MeetingKind(command.title)
         meeting_id = meeting.create_draft(
             session, turn.me, command.cluster, kind, title, command.moment, turn.now
         )
@@ -190,7 +195,8 @@ class RemindInvited(_OfMeeting):
         return facts.turn.t("Send the reminder")
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
-        t, called = facts.turn.t, self._load(facts, command)
+        t = facts.turn.t
+        called = self._load(facts, command)
         units = list_invited_units(facts.session, called, facts.turn.today)
         lines = (
             ", ".join(unit.short_name for unit in units if not unit.stands),
@@ -209,7 +215,8 @@ class RemindInvited(_OfMeeting):
 class Attend(_OfMeeting):
     """A unit answers that its leader comes."""
 
-    needs, reply = ("ahead", "invited"), Reply.COMES
+    needs = ("ahead", "invited")
+    reply = Reply.COMES
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Confirm attendance")
@@ -228,11 +235,9 @@ class Attend(_OfMeeting):
         return CommandProposal(self._ask(facts), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, answer = (
-            facts.turn,
-            invitation_reply.InvitationAnswer(
-                self.reply, command.name, command.title, command.text
-            ),
+        turn = facts.turn
+        answer = invitation_reply.InvitationAnswer(
+            self.reply, command.name, command.title, command.text
         )
         answer_invitation(
             turn.session,
@@ -250,7 +255,8 @@ class Attend(_OfMeeting):
 class Excuse(Attend):
     """A unit answers that nobody can come."""
 
-    required, reply = (CommandSlot.TEXT,), Reply.EXCUSED
+    required = (CommandSlot.TEXT,)
+    reply = Reply.EXCUSED
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Ask to be excused")
@@ -262,7 +268,8 @@ class Excuse(Attend):
 class SendSubstitute(Attend):
     """A unit answers that somebody comes in its leader's place."""
 
-    required, reply = (CommandSlot.NAME,), Reply.SUBSTITUTE
+    required = (CommandSlot.NAME,)
+    reply = Reply.SUBSTITUTE
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send a substitute")
@@ -285,7 +292,8 @@ class SendSubstitute(Attend):
 
     def complete(self, facts: Facts, command: Command) -> Command:
         """Complete “chị Hạnh” to the one colleague of that name."""
-        turn, command = facts.turn, super().complete(facts, command)
+        turn = facts.turn
+        command = super().complete(facts, command)
         people = list_colleagues(
             turn.session, turn.me, self._load(facts, command), facts.unit or 0, local_date(turn.now)
         )

@@ -25,7 +25,9 @@ from models.voting.actions import open_votes
 class Announce(CommandKind):
     """The head sends an announcement to all units, or to some."""
 
-    needs, required, optional = ("in_office",), (CommandSlot.TEXT,), (CommandSlot.UNITS,)
+    needs = ("in_office",)
+    required = (CommandSlot.TEXT,)
+    optional = (CommandSlot.UNITS,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send the announcement")
@@ -42,7 +44,8 @@ class Announce(CommandKind):
         return CommandProposal(t("Send this announcement?"), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, t = facts.turn, facts.turn.t
+        turn = facts.turn
+        t = facts.turn.t
         draft = announcement.ToSend(
             command.stamp, command.text, units=frozenset(command.units) or None
         )
@@ -92,7 +95,8 @@ class RemindVoters(CommandKind):
         return CommandProposal(t("Remind them to vote?"), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, t = facts.turn, facts.turn.t
+        turn = facts.turn
+        t = facts.turn.t
         count = open_votes.remind_voters(turn.session, turn.me, command.subject, turn.now)
         receipt = t.n(
             "🔔 %(count)s person is being reminded.",
@@ -136,7 +140,8 @@ class Quiet(CommandKind):
         return CommandProposal(t("Set these quiet hours?"), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, t = facts.turn, facts.turn.t
+        turn = facts.turn
+        t = facts.turn.t
         choose_quiet_hours(turn.session, turn.me, *command.hours)
         receipt = t("✅ Quiet hours: %(hours)s.", hours=_describe_hours(facts, command))
         return receipt, button(t("See the settings"), "settings.show")

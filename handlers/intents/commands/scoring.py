@@ -63,9 +63,11 @@ def _list_sheets(facts: Facts, command: Command) -> list[int]:
 
 def _keep_units(facts: Facts, command: Command, possible: list[int]) -> Command:
     """Drop the units that the command cannot be about, and say why."""
-    t, rows = facts.turn.t, {row.unit_id: row for row in facts.rows}
+    t = facts.turn.t
+    rows = {row.unit_id: row for row in facts.rows}
     for unit_id in (unit_id for unit_id in command.units if unit_id not in possible):
-        name, row = name_units(facts, (unit_id,)), rows.get(unit_id)
+        name = name_units(facts, (unit_id,))
+        row = rows.get(unit_id)
         if row is None:
             why = t("%(unit)s has no sheet in this period.", unit=name)
         elif unit_id not in facts.owing:
@@ -105,11 +107,9 @@ def _link_board(facts: Facts, command: Command) -> Button:
 class Extend(_OfPeriod):
     """The head gives some units a later deadline."""
 
-    needs, required, optional = (
-        ("run", "running"),
-        (CommandSlot.UNITS, CommandSlot.AT),
-        (CommandSlot.TEXT,),
-    )
+    needs = ("run", "running")
+    required = (CommandSlot.UNITS, CommandSlot.AT)
+    optional = (CommandSlot.TEXT,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Give more time")
@@ -118,7 +118,8 @@ class Extend(_OfPeriod):
         return facts.owing
 
     def complete(self, facts: Facts, command: Command) -> Command:
-        turn, due_at = facts.turn, _get_period(facts, command).due_at
+        turn = facts.turn
+        due_at = _get_period(facts, command).due_at
         command = _keep_units(facts, super().complete(facts, command), facts.owing)
         rows = _list_rows(facts, command)
         if rows:
@@ -136,7 +137,9 @@ class Extend(_OfPeriod):
         return replace(command, text=(not rows[1:] and sheet.time_asked_why) or usual)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
-        t, count, latest = facts.turn.t, len(command.units), _get_period(facts, command)
+        t = facts.turn.t
+        count = len(command.units)
+        latest = _get_period(facts, command)
         title = t.n("Give %(count)s unit more time?", "Give %(count)s units more time?", count)
         lines = (
             name_units(facts, command.units),
@@ -162,7 +165,8 @@ class Extend(_OfPeriod):
             deadline_extension.grant_time(
                 turn.session, turn.me, sheet_id, command.moment, command.text, turn.now
             )
-        names, when = name_units(facts, command.units), format_when(facts, command.moment)
+        names = name_units(facts, command.units)
+        when = format_when(facts, command.moment)
         receipt = turn.t("✅ %(unit)s has until %(when)s.", unit=names, when=when)
         return receipt, _link_board(facts, command)
 
@@ -170,7 +174,8 @@ class Extend(_OfPeriod):
 class MoveDeadline(_OfPeriod):
     """The head moves the deadline of the whole cluster."""
 
-    needs, required = ("run", "scoring"), (CommandSlot.AT,)
+    needs = ("run", "scoring")
+    required = (CommandSlot.AT,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Change the deadline")
@@ -180,7 +185,8 @@ class MoveDeadline(_OfPeriod):
         return _count_days(super().complete(facts, command.drop_text(facts.turn.t)), start)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
-        t, latest = facts.turn.t, _get_period(facts, command)
+        t = facts.turn.t
+        latest = _get_period(facts, command)
         lines = (
             _describe_deadline(facts, command),
             t("At present: %(when)s", when=format_when(facts, latest.due_at)),
@@ -190,7 +196,8 @@ class MoveDeadline(_OfPeriod):
         return CommandProposal(t("Move the deadline for all units?"), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, when = facts.turn, format_when(facts, command.moment)
+        turn = facts.turn
+        when = format_when(facts, command.moment)
         period.move_deadline(turn.session, turn.me, command.subject, command.moment, turn.now)
         receipt = turn.t("✅ The deadline is now %(when)s. All units are being told.", when=when)
         return receipt, _link_board(facts, command)
@@ -199,17 +206,16 @@ class MoveDeadline(_OfPeriod):
 class AskTime(_OfPeriod):
     """A unit asks the head for more time."""
 
-    needs, required, optional = (
-        ("running", "unsent", "may_ask_time"),
-        (CommandSlot.TEXT,),
-        (CommandSlot.AT,),
-    )
+    needs = ("running", "unsent", "may_ask_time")
+    required = (CommandSlot.TEXT,)
+    optional = (CommandSlot.AT,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Ask for more time")
 
     def complete(self, facts: Facts, command: Command) -> Command:
-        turn, command = facts.turn, super().complete(facts, command)
+        turn = facts.turn
+        command = super().complete(facts, command)
         return _count_days(
             command, max(turn.now, facts.status.due_at if facts.status else turn.now)
         )
@@ -225,7 +231,9 @@ class AskTime(_OfPeriod):
         return CommandProposal(t("Ask for more time?"), lines, t("Send the request"))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, t, reason = facts.turn, facts.turn.t, command.text
+        turn = facts.turn
+        t = facts.turn.t
+        reason = command.text
         if command.at:
             when = format_when(facts, command.moment)
             reason = t("%(why)s (asks for time until %(when)s)", why=reason, when=when).unescape()
@@ -237,7 +245,8 @@ class AskTime(_OfPeriod):
 class Remind(_OfPeriod):
     """The head or the secretary reminds units of their sheets."""
 
-    needs, required = ("remind", "running"), (CommandSlot.UNITS,)
+    needs = ("remind", "running")
+    required = (CommandSlot.UNITS,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send the reminder")
@@ -249,7 +258,8 @@ class Remind(_OfPeriod):
         return _keep_units(facts, super().complete(facts, command), self.list_units(facts))
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
-        t, count = facts.turn.t, len(command.units)
+        t = facts.turn.t
+        count = len(command.units)
         title = t.n(
             "Remind %(count)s unit to hand in?", "Remind %(count)s units to hand in?", count
         )
@@ -285,11 +295,9 @@ class Remind(_OfPeriod):
 class Return(_OfPeriod):
     """The head returns sheets for correction."""
 
-    needs, required, optional = (
-        ("run", "running"),
-        (CommandSlot.UNITS, CommandSlot.TEXT),
-        (CommandSlot.AT,),
-    )
+    needs = ("run", "running")
+    required = (CommandSlot.UNITS, CommandSlot.TEXT)
+    optional = (CommandSlot.AT,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Return the sheet")
@@ -298,7 +306,8 @@ class Return(_OfPeriod):
         return [row.unit_id for row in facts.rows if row.unit_id not in facts.owing]
 
     def complete(self, facts: Facts, command: Command) -> Command:
-        turn, latest = facts.turn, _get_period(facts, command)
+        turn = facts.turn
+        latest = _get_period(facts, command)
         command = _keep_units(facts, super().complete(facts, command), self.list_units(facts))
         command = _count_days(command, turn.now)
         sheets = (
@@ -339,11 +348,9 @@ class Return(_OfPeriod):
 class Object(_OfPeriod):
     """A unit objects to an item's points, its own or another unit's."""
 
-    needs, required, optional = (
-        ("review", "unit"),
-        (CommandSlot.ITEM, CommandSlot.TEXT),
-        (CommandSlot.UNITS,),
-    )
+    needs = ("review", "unit")
+    required = (CommandSlot.ITEM, CommandSlot.TEXT)
+    optional = (CommandSlot.UNITS,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send the objection")
@@ -357,7 +364,9 @@ class Object(_OfPeriod):
         return replace(super().complete(facts, command), units=units)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
-        t, item, unit = facts.turn.t, facts.get_item(command.item), name_units(facts, command.units)
+        t = facts.turn.t
+        item = facts.get_item(command.item)
+        unit = name_units(facts, command.units)
         lines = (
             t("About the points of your own unit, <b>%(unit)s</b>", unit=unit)
             if command.units == (facts.unit,)
@@ -369,7 +378,9 @@ class Object(_OfPeriod):
         return CommandProposal(facts.turn.t("Object to these points?"), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, t, item = facts.turn, facts.turn.t, facts.get_item(command.item)
+        turn = facts.turn
+        t = facts.turn.t
+        item = facts.get_item(command.item)
         sheet_id = find_sheet_id(turn.session, _get_period(facts, command).id, command.units[0])
         if item is None or sheet_id is None:
             raise StaleCard

@@ -65,7 +65,8 @@ _USUAL_MANNER = (
 _DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
 _CUT_OFF_OPTIONS = r"^(?![,;])(?:[^; ]+ )*(?:hay|hoặc) (?!không)\S+"
 """The question's own clause goes on with a choice, after the tagger has ended it."""
-_NOON, _DAY_MINUTES = 12, 24 * 60
+_NOON = 12
+_DAY_MINUTES = 24 * 60
 _ABOUT_CALLED_MEETING = (
     Verb.MOVE_MEETING,
     Verb.REMIND_INVITED,
@@ -191,7 +192,9 @@ def _list_wanted_units(sentence: Sentence) -> list[int]:
 
 def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     """Add the moment or the number of days that a sentence names, or say why that is not used."""
-    t, hours, day = facts.turn.t, DEADLINE_HOURS, _find_present_day(facts, command)
+    t = facts.turn.t
+    hours = DEADLINE_HOURS
+    day = _find_present_day(facts, command)
     sentence = sentence.drop(_INSTEAD_OF)
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         hours = dict(_MEETING_HOURS)
@@ -244,7 +247,8 @@ def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: LastQues
 
 
 def _read_more_time(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
-    command, frame = _read_with_reason(facts, Verb.EXTEND, wording, last), wording.frame
+    command = _read_with_reason(facts, Verb.EXTEND, wording, last)
+    frame = wording.frame
     if not (command.at or command.days or list_other_days(frame)):
         command = fill_time(facts, command, mark_bare_day(frame.drop(VAGUE)))
     if not facts.look_up("run"):
@@ -268,7 +272,8 @@ def _read_return(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
 
 
 def _read_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
-    sentence, frame = wording.sentence, wording.frame
+    sentence = wording.sentence
+    frame = wording.frame
     command = fill_units(facts, Command(Verb.REMIND), frame if frame.find(_WHO) else sentence, last)
     is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
     names_person = sentence.find(
@@ -314,7 +319,8 @@ def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -
 
 
 def _read_objection(facts: Facts, wording: Wording, last: LastQuestion) -> Command | None:
-    frame, reason = wording.frame, _quote_objection(wording)
+    frame = wording.frame
+    reason = _quote_objection(wording)
     codes = frame.list_values(ITEM) or wording.sentence.list_values(ITEM)
     item = (
         facts.find_item(codes[0])
@@ -364,7 +370,8 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
 
 
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:
-    frame, text = wording.frame, wording.quote(FreeTextKind.TEXT)
+    frame = wording.frame
+    text = wording.quote(FreeTextKind.TEXT)
     if verb is Verb.MOVE_MEETING and frame.find("hủy|không họp|bỏ"):
         return None
     command = Command(

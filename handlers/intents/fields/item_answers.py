@@ -46,7 +46,8 @@ def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | Non
     """Return the button that proposes a text's figure for the item that has just been saved."""
     if not (last.answered and any(map(str.isdigit, text))):
         return None
-    saved, shown = facts.get_item(last.answered), facts.get_item(last.item)
+    saved = facts.get_item(last.answered)
+    shown = facts.get_item(last.item)
     if saved is None or shown is None or names_item(shown, standardize_name(text)):
         return None
     figures = read_figures(load_sheet(facts.turn, facts.sheet or 0).items[saved.code], text)
@@ -59,7 +60,8 @@ def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | Non
 
 def read_figures(state: ItemState, text: str) -> str:
     """Return a text's answer, or the choices that it leaves, for a button; empty if it has none."""
-    item, text = state.item, drop_rest_clause(text)
+    item = state.item
+    text = drop_rest_clause(text)
     difference, rest = split_off_difference(text)
     # “bớt 1 điểm” counts from the saved points, but “chậm 2 lần, trừ 1 điểm” is a new result.
     if difference and state.answer and state.points is not None and state.points >= 0:
@@ -85,11 +87,13 @@ def link_proposal(
         facts.look_up("run") and {*sentence.list_values(UNIT)} - {facts.unit}
     ):
         return None  # the figure is about another unit's sheet
-    sheet, number = facts.sheet or 0, _find_item(facts, sentence, last, intent)
+    sheet = facts.sheet or 0
+    number = _find_item(facts, sentence, last, intent)
     item = facts.get_item(number) if number else None
     if item is None or not sentence.find(_STATES_VALUE) or not facts.unsent:
         return None
-    text, state = remove_item_codes(sentence), load_sheet(facts.turn, sheet).items[item.code]
+    text = remove_item_codes(sentence)
+    state = load_sheet(facts.turn, sheet).items[item.code]
     unused = list_unused(Clause((item,), text, text), lambda x: [read_figures(state, x.words)])
     if not (figures := read_figures(state, text)) or find_leftovers(unused):
         return None

@@ -38,7 +38,8 @@ _WRONG_UNIT = "không|phải|nhầm|sai|là|mà|chứ|mới đúng|đây|này|ý
 
 def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     """Propose points for items of the named unit, or of the sheet on screen; else return None."""
-    facts, is_in_field = Facts(turn), place.asks.startswith(_FIELDS)
+    facts = Facts(turn)
+    is_in_field = place.asks.startswith(_FIELDS)
     is_busy = place.asks or place.holds_input or place.is_ballot or COMMAND in turn.kept
     if (is_busy and not is_in_field) or not (facts.look_up("appraisal") and facts.criteria):
         return None
@@ -47,15 +48,14 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     if is_asked or is_supposed(statement) or statement.find("giải trình"):
         return None
     units = [*dict.fromkeys(statement.list_values(UNIT))]
-    meant, text = (
-        units or place.exchange.list_judged_units(facts),
-        _drop_names(turn.text, statement),
-    )
+    meant = units or place.exchange.list_judged_units(facts)
+    text = _drop_names(turn.text, statement)
     clauses = read_clauses(text, facts.criteria)
     has_points = any(x.items and names_points(x.words) for x in clauses)
     if not meant:
         return _ask_which_unit(facts, place, statement) if has_points else None
-    sheet, is_order = facts.waiting.find_sheet(meant[0]), units and parse_appraisal_command(text)
+    sheet = facts.waiting.find_sheet(meant[0])
+    is_order = units and parse_appraisal_command(text)
     is_shown = is_in_field and sheet and sheet.sheet_id == place.exchange.appraised_sheet
     if sheet and units and not is_shown and (reply := _serve_other_unit(facts, place, sheet, text)):
         return reply
@@ -117,7 +117,8 @@ def _serve_other_unit(
     facts: Facts, place: TypingPlace, sheet: UnitAppraisal, text: str
 ) -> Screen | None:
     """Move proposed points to the unit that was meant, or answer its only explanation."""
-    turn, sentence = facts.turn, Sentence.read(text[:LONGEST])
+    turn = facts.turn
+    sentence = Sentence.read(text[:LONGEST])
     rulings = load_rulings(turn, place.exchange.item, 0).rows
     if rulings and place.asks.startswith(_FIELDS):
         is_moved = (

@@ -81,7 +81,8 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
     """Serve a statement about items of the own sheet; None if it is for the field, or a request."""
     amendment = split_off_rejection(turn.text) if place.route.startswith(_PROPOSALS) else ""
     message = amendment or turn.text
-    text, sentence = drop_rest_clause(message), Sentence.read(message[:LONGEST])
+    text = drop_rest_clause(message)
+    sentence = Sentence.read(message[:LONGEST])
     has_rest = text != message
     is_for_field = "=" in text and not (has_rest or split_off_difference(text)[0])
     if is_for_field or not _may_state_results(place, sentence):
@@ -176,7 +177,8 @@ def _cut_message(
 
 def _list_other_items(sheet: SheetView, clause: Clause) -> list[str]:
     """Return the parts of a clause that begin with the name of another item: “giáo dục tốt”."""
-    items, parts = sheet.loaded.table.items, [clause.lead, *_JOINT.split(clause.value)[1:]]
+    items = sheet.loaded.table.items
+    parts = [clause.lead, *_JOINT.split(clause.value)[1:]]
     return [
         part
         for part in parts
@@ -323,7 +325,9 @@ def _propose(
     has_rest: bool,
 ) -> Reply | TypedPress:
     """Propose all answers, or open the only item that has none. Raises WordsLeftOver."""
-    figures, rest, unread = dict(pending.figures), pending.rest, list[Clause]()
+    figures = dict(pending.figures)
+    rest = pending.rest
+    unread = list[Clause]()
     # A second question asks for a target or a count, which must not pass for the result.
     is_asked = get_route_name(place.route) in ("sheet.item", "sheet.again", PROPOSING)
     for clause in clauses:
@@ -378,7 +382,8 @@ def _name_other_units(turn: Turn) -> str:
 
 def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
     """Return a clause's whole answer, if it has one. Raises WordsLeftOver if it says more."""
-    target, readings = sheet.items[item.code].target, _read_clause(sheet, clause, item).split(OR)
+    target = sheet.items[item.code].target
+    readings = _read_clause(sheet, clause, item).split(OR)
     # A list can ask “points or results?”, but not which of several figures is meant.
     is_open = readings[1:] and not readings[-1].endswith(IN_POINTS)
     if is_open or not all(x and is_answer(item, x, target) for x in readings):

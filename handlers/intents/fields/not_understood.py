@@ -37,7 +37,8 @@ def is_unread(text: str, refusal: Refusal) -> bool:
 
 def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen:
     """Say above the open question that nothing was saved, and offer other uses of the text."""
-    t, screen = turn.t, place.redraw()
+    t = turn.t
+    screen = place.redraw()
     if is_asked:
         return _offer_to_ask_head(turn, screen)
     name, args = unpack(place.asks)
@@ -52,7 +53,8 @@ def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen
 
 
 def _offer_to_ask_head(turn: Turn, screen: Screen) -> Screen:
-    t, facts = turn.t, Facts(turn)
+    t = turn.t
+    facts = Facts(turn)
     sentence = t("I cannot answer that. Nothing was saved.")
     if facts.seat is None or facts.look_up("run"):
         return screen.with_notice(sentence)

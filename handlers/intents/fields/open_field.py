@@ -158,7 +158,8 @@ def _is_for_bot(
     turn: Turn, place: TypingPlace, request: Request, *, is_asked: bool, writes: bool
 ) -> bool:
     """Say whether a text that the field could take is rather a question, a request or a pause."""
-    kind, is_clear = get_kind(place.asks), request.certainty >= CLEAR
+    kind = get_kind(place.asks)
+    is_clear = request.certainty >= CLEAR
     if is_clear and (request.is_refusal or request.is_skip or request.remark is Remark.LATER):
         return True
     words = extract_meaningful_words(turn.text)
@@ -207,7 +208,8 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
 
 def _set_text_aside(turn: Turn, place: TypingPlace, request: Request) -> Screen:
     """Reply above the open question, and offer to take the text as its answer after all."""
-    t, text = turn.t, TextProposal(place.route, place.asks, turn.text)
+    t = turn.t
+    text = TextProposal(place.route, place.asks, turn.text)
     sentence, buttons = compose_reply(turn, request)
     unsaved = t("“%(text)s” was not saved.", text=to_plain_text(turn.text.strip()))
     use = button(t("Use it as my answer"), "ask.keep", text.digest)

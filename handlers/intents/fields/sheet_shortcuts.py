@@ -62,7 +62,8 @@ def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
 
 def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPress:
     """Undo the last change. An earlier confirmation is taken back only by its own button."""
-    sheet_id, last = sheet.status.sheet_id, sheet.undo
+    sheet_id = sheet.status.sheet_id
+    last = sheet.undo
     if last and last.batch:
         return TypedPress(pack("sheet.unrest", sheet_id, last.batch))
     if last:
@@ -75,7 +76,8 @@ def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPres
 
 def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "") -> Reply:
     """Open the list of what “the rest” would be, in a `part` or from the item on screen."""
-    t, here = turn.t, None if part else sheet.loaded.item_by_number(place.exchange.item)
+    t = turn.t
+    here = None if part else sheet.loaded.item_by_number(place.exchange.item)
     states = (state for state in sheet.items.values() if part in ("", state.part))
     if sheet.status.editable and not sheet.allows_parts:
         raise ItemByItemRequired

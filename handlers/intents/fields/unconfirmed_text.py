@@ -171,7 +171,8 @@ def render_question(turn: Turn, route: str) -> Screen:
 
 
 def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Screen:
-    text, digest = proposal.text, proposal.digest
+    text = proposal.text
+    digest = proposal.digest
     if proposal.meets_draft:
         main = _choose_main_route(turn, proposal)
         screen = view.offer_replace_or_append(question, text, digest, main, turn.t)

@@ -7,7 +7,9 @@ from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 
-CONFIRM, APPEND, DROP = "ask.confirm", "ask.append", "ask.drop"
+CONFIRM = "ask.confirm"
+APPEND = "ask.append"
+DROP = "ask.drop"
 _TEXT_SHOWN = 1200
 """Characters of the text; the question's own words must fit into the same message."""
 

@@ -10,7 +10,11 @@ from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
 
-DAY, HOUR, SPAN, MINUTES, VAGUE = "xday", "xhour", "xspan", "xminutes", "xvague"
+DAY = "xday"
+HOUR = "xhour"
+SPAN = "xspan"
+MINUTES = "xminutes"
+VAGUE = "xvague"
 TIMES = (DAY, HOUR, SPAN, MINUTES, VAGUE)
 """The words that stand for a day, an hour, some days, some minutes, and “next week”."""
 
@@ -114,7 +118,8 @@ def read_moment(
     day means its end. An hour alone is on `day`, or today. Of “from … to …” the last day counts.
     Raises NotADate, NoSuchDay, DateInPast, DateTooFar.
     """
-    days, typed_hours = sentence.list_values(DAY), sentence.list_values(HOUR)
+    days = sentence.list_values(DAY)
+    typed_hours = sentence.list_values(HOUR)
     match = sentence.find(
         rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)"
         rf"|buổi (?P<alone>{_PART})"
@@ -154,7 +159,9 @@ def _refuse_passed_date(wording: str, moment: datetime, now: datetime) -> None:
 
 # -- the time of a reminder -----------------------------------------------------------------------
 
-PART, AHEAD, REPEATED = "xpart", "xahead", "xrepeated"
+PART = "xpart"
+AHEAD = "xahead"
+REPEATED = "xrepeated"
 REVIEW = "xreview"
 REMINDER_TIMES = (*TIMES, PART, AHEAD, REPEATED, REVIEW)
 """The further words: a part of the day, “two days before”, “every”, “a week before the review”."""
@@ -302,7 +309,8 @@ def _read_to(sentence: Sentence, match: re.Match[str]) -> Hour:
 
 
 def _sum_durations(sentence: Sentence) -> timedelta:
-    days, minutes = sum(sentence.list_values(SPAN)), sum(sentence.list_values(MINUTES))
+    days = sum(sentence.list_values(SPAN))
+    minutes = sum(sentence.list_values(MINUTES))
     return timedelta(days=days, minutes=minutes)
 
 

@@ -116,7 +116,8 @@ class Matcher:
 
     def rank(self, words: Words) -> list[Match]:
         """Return the likeliest intents, the best first."""
-        index, exact = self._index, self._exact.get(words)
+        index = self._index
+        exact = self._exact.get(words)
         query = index.weigh(self._count_features(words))
         centres = _multiply(query, index.by_centre, len(self._intents))
         likely = sorted(range(len(centres)), key=lambda n: (n != exact, -centres[n]))[:SHORTLIST]
@@ -170,7 +171,8 @@ class _Index:
 
     def weigh(self, features: Vector) -> Vector:
         """Return the features as a vector of length 1, in which the rare ones count more."""
-        rarity, unknown = self._rarity, self._unknown_rarity
+        rarity = self._rarity
+        unknown = self._unknown_rarity
         return _normalise({x: weight * rarity.get(x, unknown) for x, weight in features.items()})
 
 

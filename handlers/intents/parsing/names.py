@@ -40,16 +40,20 @@ LONGEST_NAME = 12
 def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
     """Put a slot with the unit's id in place of each name, and mark the names of strangers."""
     names = _list_names(units)
-    owners, parts = _map_aliases(names), map_name_parts(names)
+    owners = _map_aliases(names)
+    parts = map_name_parts(names)
     ordinary = sentence.find(_ORDINARY)
     skipped = sentence.locate(ordinary)[0] if ordinary and ordinary[0] != "thue" else -1
-    words, spans, start = fold_text(sentence.line).split(), [], 0
+    words = fold_text(sentence.line).split()
+    spans = []
+    start = 0
     while start < len(words):
         stop, unit_id = _match_name(sentence, words, start, owners)
         unit_ids: tuple[int, ...] = (unit_id,) if unit_id else ()
         end, named_by_part = _match_part(sentence, start, parts)
         if named_by_part and (end > stop or not unit_id):
-            stop, unit_ids = end, named_by_part
+            stop = end
+            unit_ids = named_by_part
         if unit_ids and start != skipped:
             spans.append((start, stop, unit_ids))
         start = stop

@@ -11,7 +11,8 @@ from handlers.intents.parsing.sentence import Sentence
 from models.scoring.tables import Period, PeriodCode
 from models.shared.number_words import read_small_number
 
-PERIOD, BEFORE = "xperiod", "before"
+PERIOD = "xperiod"
+BEFORE = "before"
 _YEAR = r"(?P<last>năm (?:ngoái|trước|rồi|vừa rồi|qua)|last year)|(?P<earlier>năm kia)"
 _PERIODS = (
     rf"{_YEAR}|(?:năm )?(?P<year>20[0-9]{{2}})|(?P<this>năm nay|(?:kỳ|đợt) này)"

@@ -187,7 +187,8 @@ def _read_parts(
         ):
             # “… xã nào chưa gửi thì nhắc” names the units first.
             time = before.extract(subject, "time").tokens if subject["time"] else ()
-            units, rest = before.extract(subject, "units"), after.drop("^họ")
+            units = before.extract(subject, "units")
+            rest = after.drop("^họ")
             after = replace(after, tokens=time + units.tokens + rest.tokens)
             before = before.cut(0, before.locate(subject)[0])
         named = after if after.find(_ADDRESSEES) else mark_units(after, load_units())
@@ -344,7 +345,8 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
     The time nearest to the verb counts. Another one only adds a missing day or hour, and then only
     after “vào” or “lúc”; otherwise it belongs to the words: “8h mai nhắc tôi họp lúc 14h”.
     """
-    when, parts = before.cut(0, 0), [before, after]
+    when = before.cut(0, 0)
+    parts = [before, after]
     places = (
         # In “đi vắng hết tuần, thứ hai nhắc tôi” the first day ends its own clause.
         (0, rf"(?:{times.DAY}|{times.VAGUE}) , (?=.*{times.DAY}){_TIME_BEFORE_VERB}"),
@@ -360,7 +362,8 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         if not (match := part.find(pattern)):
             continue
         start, stop = part.locate(match, "time")
-        phrase, lead = part.cut(start, stop), part.cut(0, start)
+        phrase = part.cut(start, stop)
+        lead = part.cut(0, start)
         names_event = side and when.tokens and part.find("họp|hội nghị")
         is_of_event = names_event and (start or when.find(times.HOUR))
         is_loose = side and when.tokens and phrase.find(f"^(?!vào|lúc).*{times.DAY}")
@@ -434,13 +437,15 @@ def _read_immediate(addressed: Sentence) -> ReminderRequest | None:
 def _address_units(addressed: Sentence, when: Sentence, words: Sentence) -> ReminderRequest:
     count = len(addressed.tokens) - len(addressed.drop(_ADDRESSEES).tokens)
     units = addressed.cut(0, count).list_values(UNIT)
-    is_missing, is_bare = words.find(_MISSING), not _drop_matter(words).tokens
+    is_missing = words.find(_MISSING)
+    is_bare = not _drop_matter(words).tokens
     owed = words
     clause = words.find(rf"{_MISSING}(?: \S+){{0,6}}? (?:thì|là|rằng|[,:])") or words.find(
         rf"{_MISSING}(?: kịp)?(?: \S+){{1,6}}?(?= (?:{_ERRAND}) )"
     )
     if clause and not is_bare:
-        owed, words = words.extract(clause), words.cut(words.locate(clause)[1])
+        owed = words.extract(clause)
+        words = words.cut(words.locate(clause)[1])
     matter = next((key for key, pattern in _MATTERS.items() if owed.find(pattern)), Matter.ANY)
     if is_bare and (is_missing or matter is not Matter.REPORT):
         return ReminderRequest(when, "", True, tuple(units), matter)

@@ -57,7 +57,8 @@ def split_off_units(text: str, units: Sequence[MemberUnit]) -> tuple[list[int], 
     Only the first names count: a later one may be a word of the item or of the reason.
     """
     sentence = mark_units(Sentence.read(text), units)
-    text, match = sentence.text, sentence.find(_NAMES)
+    text = sentence.text
+    match = sentence.find(_NAMES)
     if match is None:
         return [], text
     named = sentence.extract(match)

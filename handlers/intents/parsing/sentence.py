@@ -96,10 +96,8 @@ class Sentence:
     @property
     def typed_with_rest(self) -> str:
         """These words and all that was typed after them, less a closing quotation mark."""
-        before, rest = (
-            self.text[: self.tokens[0].start],
-            self.text[self.tokens[0].start :].strip(" ,;\n"),
-        )
+        before = self.text[: self.tokens[0].start]
+        rest = self.text[self.tokens[0].start :].strip(" ,;\n")
         return rest.rstrip('”"') if before.rstrip().endswith(("“", '"')) else rest
 
     def find(self, pattern: str) -> re.Match[str] | None:

@@ -35,7 +35,8 @@ _SAME_MATTER = (
 
 def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") -> list[Request]:
     """Return the one or two requests of a message; `intent` is what its writer chose."""
-    facts, text = Facts(turn), _reword_call_for_vote(text)
+    facts = Facts(turn)
+    text = _reword_call_for_vote(text)
     if vote := _read_ordered_choice(facts, text, last) or _read_vote_with_options(
         facts, text, last
     ):
@@ -109,7 +110,8 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     joint, likelihood = find_joint(sentence)
     if likelihood < POSSIBLE:
         return []
-    start, rest = sentence.cut(0, joint), sentence.cut(joint)
+    start = sentence.cut(0, joint)
+    rest = sentence.cut(joint)
     is_list = start.find(f"{UNIT}$") and rest.find(f"^(?:và|với) {UNIT}")
     if is_list or (rest.find("^nếu") and not grammar.is_question(rest.cut(1))):
         return []  # a condition belongs to the request before it

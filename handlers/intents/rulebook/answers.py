@@ -36,7 +36,9 @@ from models.shared.points import parse_decimal
 from models.shared.refusals import Refusal, UnknownButton
 
 Answer = tuple[Markup, Button]
-LINES_AT_MOST, NAME_LIMIT, QUOTE_LIMIT = 8, 160, 1200
+LINES_AT_MOST = 8
+NAME_LIMIT = 160
+QUOTE_LIMIT = 1200
 
 
 def _link_table(facts: Facts) -> Button:
@@ -52,7 +54,8 @@ def _link_item(facts: Facts, number: int) -> Button:
 
 def _load_named_appraisal(facts: Facts) -> AppraisalView | None:
     """Return the named unit's appraisal, if the asker appraises it."""
-    turn, sheet_id = facts.turn, facts.appraised_sheet
+    turn = facts.turn
+    sheet_id = facts.appraised_sheet
     return load_appraisal(turn.session, turn.me, sheet_id, turn.now) if sheet_id else None
 
 
@@ -95,7 +98,8 @@ def _explain_item(facts: Facts, table: CriteriaTable, item: Item, number: int) -
 
 def _describe_answer(facts: Facts, state: ItemState) -> Markup | None:
     """Say what the unit has entered for an item, and how its points follow from that."""
-    t, item = facts.turn.t, state.item
+    t = facts.turn.t
+    item = state.item
     if state.answer is None:
         return t("Not scored yet") if facts.unsent and not facts.appraised_sheet else None
     answer = format_answer(item, state.answer, t)
@@ -160,7 +164,8 @@ def _explain_evidence(facts: Facts, table: CriteriaTable, item: Item | None) -> 
 
 def _suppose(facts: Facts, table: CriteriaTable, item: Item, number: int, figures: str) -> Markup:
     """Work out what a result would give; nothing is stored."""
-    t, target = facts.turn.t, _load_state(facts, item, number).target
+    t = facts.turn.t
+    target = _load_state(facts, item, number).target
     try:
         answer = parse_answer(item, figures.replace("~", "/"), target)
     except Refusal as refusal:
@@ -178,7 +183,8 @@ def _suppose(facts: Facts, table: CriteriaTable, item: Item, number: int, figure
 
 
 def _explain_grades(facts: Facts, table: CriteriaTable, figures: str) -> Markup:
-    t, most = facts.turn.t, table.scale.base_max
+    t = facts.turn.t
+    most = table.scale.base_max
     if not table.has_grades:
         return t("The table gives points and ranks, but no grades.")
     verdict = None
@@ -235,7 +241,8 @@ def _explain_honours(facts: Facts, table: CriteriaTable) -> Markup:
 
 def _explain_changes(facts: Facts, item: Item | None) -> Answer:
     """Quote why the appraised or the own unit's points differ from its self-score."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     if appraisal := _load_named_appraisal(facts):
         name = appraisal.sheet.status.unit_name
         link = button(name, "appraisal.sheet", facts.appraised_sheet)
@@ -280,9 +287,11 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
 
 def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
     """List the saved items of the own sheet that fall short of their maximum."""
-    turn, t = facts.turn, facts.turn.t
+    turn = facts.turn
+    t = facts.turn.t
     sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
-    bonus, deductions = sheet.loaded.table.bonus, sheet.loaded.table.deductions
+    bonus = sheet.loaded.table.bonus
+    deductions = sheet.loaded.table.deductions
     lines = [
         Markup("{}: <b>{}</b>").format(
             to_plain_text(f"{code} {t.pick(state.item.name_vi, state.item.name_en)}"),
@@ -376,7 +385,8 @@ def _explain_sheet(facts: Facts, topic: RuleTopic) -> Answer:
 
 
 def _quote_article(facts: Facts, topic: RuleTopic, index: int) -> Answer:
-    t, (year, articles) = facts.turn.t, load_articles(facts, topic)
+    t = facts.turn.t
+    (year, articles) = load_articles(facts, topic)
     if index not in range(NO_ARTICLE, len(articles)):
         raise UnknownButton
     source = t("The regulation of %(year)s, as last put to the units, says:", year=year)
@@ -394,7 +404,9 @@ def _quote_article(facts: Facts, topic: RuleTopic, index: int) -> Answer:
 def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> Answer:
     if facts.criteria is None or facts.latest is None:
         raise UnknownButton
-    table, item, headings = facts.criteria.table, facts.get_item(subject), list_headings(facts)
+    table = facts.criteria.table
+    item = facts.get_item(subject)
+    headings = list_headings(facts)
     if topic is RuleTopic.GRADES:
         sentence = _explain_grades(facts, table, figures)
     elif topic is RuleTopic.HONOURS:

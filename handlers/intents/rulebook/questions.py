@@ -51,7 +51,8 @@ _OF_SUBJECT = {
     "why_changed": RuleTopic.CHANGED,
 }
 _OF_ARTICLE = {"rule_regulation": RuleTopic.REGULATION, "rule_agreement": RuleTopic.AGREEMENT}
-_FIGURES_AT_MOST, _LABEL_LIMIT = 24, 60
+_FIGURES_AT_MOST = 24
+_LABEL_LIMIT = 60
 NO_ARTICLE = -1
 _REGULATION_YEARS = 5
 """A regulation holds until the next one, which is looked for so many years back."""
@@ -149,7 +150,8 @@ def _list_extra_part(facts: Facts, sentence: Sentence) -> list[int]:
 
 def _link_subject(facts: Facts, sentence: Sentence, topic: RuleTopic, subject: int) -> Button:
     """Link to a subject's rule; a supposed result that cannot be read gets the rule itself."""
-    t, item = facts.turn.t, facts.get_item(subject)
+    t = facts.turn.t
+    item = facts.get_item(subject)
     node = item or list_headings(facts)[-subject - 1]
     label = to_plain_text(f"{node.code} {t.pick(node.name_vi, node.name_en)}", _LABEL_LIMIT)
     if topic is not RuleTopic.SUPPOSED:

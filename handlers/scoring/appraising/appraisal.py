@@ -92,7 +92,8 @@ def show_sheet(turn: Turn, sheet_id: int, part: int | None = None, page: PageNum
 
 
 def _render_sheet(turn: Turn, appraisal: AppraisalView) -> Screen:
-    status, period = appraisal.sheet.status, appraisal.sheet.status.period
+    status = appraisal.sheet.status
+    period = appraisal.sheet.status.period
     # An outside body sees only its own items, which add up to no total.
     is_changed = appraisal.differing and not appraisal.from_outside
     return view.render_sheet(
@@ -174,17 +175,21 @@ def read_typed_points(
         turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: "appraisal.sheet"})
     if not load_ruling(turn).value and parse_appraisal_command(turn.text):
         return point_to_main_button(check_sheet(turn, sheet_id), turn.t)
-    pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
+    pending = load_rulings(turn, number, version)
+    text = drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
-    sheet, just_saved = _describe_sheet(appraisal), _find_just_saved(turn, appraisal, number)
+    sheet = _describe_sheet(appraisal)
+    just_saved = _find_just_saved(turn, appraisal, number)
     subjects = list_subjects(
         replace(turn, text=text), appraisal.sheet.loaded, number, just_saved, sheet.judge, listed
     )
     if view.can_appraise(appraisal) and (screen := join_rulings(turn, sheet, pending, subjects)):
         return _keep_origin(turn, screen)
-    subject, typing = subjects[-1], turn
+    subject = subjects[-1]
+    typing = turn
     if subject.number != number or version is None:
-        typing, version = replace(turn, kept={}), appraisal.by_number(subject.number).version
+        typing = replace(turn, kept={})
+        version = appraisal.by_number(subject.number).version
     return _keep_origin(turn, _propose_points(typing, appraisal, subject, version))
 
 
@@ -196,7 +201,8 @@ def _keep_origin(turn: Turn, screen: Screen) -> Screen:
 
 
 def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
-    status, find = appraisal.sheet.status, appraisal.by_number
+    status = appraisal.sheet.status
+    find = appraisal.by_number
     return ScoredSheet(
         "appraisal",
         status.sheet_id,
@@ -226,7 +232,8 @@ def describe_judged_item(appraisal: AppraisalView, item: AppraisedItem) -> Judge
 
 
 def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, version: int) -> Screen:
-    item, ruling = appraisal.by_number(subject.number), load_ruling(turn)
+    item = appraisal.by_number(subject.number)
+    ruling = load_ruling(turn)
     if not subject.text or (not ruling.value and only_agrees(subject.text)):
         screen = _render_item(turn, appraisal, item)
         return point_to_main_button(screen, turn.t) if subject.text else screen
@@ -293,7 +300,8 @@ def show_proposed_points(
 ) -> Screen:
     """Show the proposed points again; the item if neither they nor a reason were typed."""
     appraisal = _load_appraisal(turn, sheet_id)
-    item, ruling = appraisal.by_number(number), load_ruling(turn)
+    item = appraisal.by_number(number)
+    ruling = load_ruling(turn)
     reason = ruling.reason or turn.kept_text(item_view.REMARK)
     if reason and not ruling.value and version is not None and view.can_appraise(appraisal):
         ruling = check_reason(Ruling(reason=reason))

@@ -48,7 +48,8 @@ def tabulate_appraisal(state: AppraisalOverview, t: Translator) -> WideTable:
     rows = []
     for entry in (_list_unit(state, row, t) for row in state.rows):
         if entry.status:
-            status, note = to_plain_text(entry.status.to_text()), to_plain_text(entry.note, 300)
+            status = to_plain_text(entry.status.to_text())
+            note = to_plain_text(entry.note, 300)
             rows.append(WideRow((entry.label, status, note), entry.to))
     return WideTable(tuple(map(to_plain_text, (t("Unit"), t("State"), t("Note")))), tuple(rows))
 
@@ -155,7 +156,8 @@ def offer_waiting_sheets(state: AppraisalOverview, t: Translator) -> Rows:
 
 
 def _list_period_actions(state: AppraisalOverview, t: Translator) -> Rows:
-    period_id, rows = state.period.period_id, []
+    period_id = state.period.period_id
+    rows = []
     if state.waiting:
         count = len(state.waiting)
         label = t.n("💬 Answer %(count)s explanation", "💬 Answer %(count)s explanations", count)

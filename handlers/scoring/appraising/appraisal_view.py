@@ -66,7 +66,8 @@ def render_sheet(
     `others`: the ids of the other sheets that wait, the next one first. `total`: the appraised
     total, if any item was changed. `number`: the sheet's place among those that the reader judges.
     """
-    sheet, status = view.sheet, view.sheet.status
+    sheet = view.sheet
+    status = view.sheet.status
     together = sum(bool(item.state.batch) for item in view.items.values())
     body = (
         not view.items
@@ -155,7 +156,8 @@ def _list_notable_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]
 
 def _is_doubtful(item: AppraisedItem) -> bool:
     """Return whether the item lacks points or evidence, or is a bonus or deduction that counts."""
-    points, maximum = item.declared, item.state.item.max
+    points = item.declared
+    maximum = item.state.item.max
     if item.working.not_assigned:
         return False
     if item.state.item.kind in ADDED:
@@ -164,7 +166,8 @@ def _is_doubtful(item: AppraisedItem) -> bool:
 
 
 def _list_declared_item(item: AppraisedItem, t: Translator) -> Entry:
-    state, pieces = item.state, item.state.proof.pieces
+    state = item.state
+    pieces = item.state.proof.pieces
     points = "–" if item.declared is None else t.points(item.declared)
     is_said = state.answer and is_in_points(state.item, state.answer)
     answer = "" if is_said else to_plain_text(format_stated_answer(state, t))
@@ -292,7 +295,8 @@ def _offer_next_step(
 ) -> Button | None:
     if not can_appraise(view):
         return None
-    sheet_id, waiting = view.sheet.status.sheet_id, len(view.to_agree())
+    sheet_id = view.sheet.status.sheet_id
+    waiting = len(view.to_agree())
     if waiting:
         label = (
             t("✅ Accept and on to the next (%(left)s left)", left=len(others))
@@ -328,7 +332,8 @@ def _list_part_buttons(view: AppraisalView, t: Translator) -> Rows:
 
 
 def _list_links(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
-    status, links = view.sheet.status, offer_files(view.sheet, t)
+    status = view.sheet.status
+    links = offer_files(view.sheet, t)
     if may_run and can_appraise(view):
         give_back = button(t("↩️ Return for correction"), "board.return", status.sheet_id)
         correct = button(t("✍️ Correct the entry"), "proxy.show", status.sheet_id)
@@ -339,7 +344,8 @@ def _list_links(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
 
 def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Translator) -> Screen:
     """Show one page of a part's items with their declared and recognised points."""
-    status, part = view.sheet.status, view.sheet.loaded.table.parts[number]
+    status = view.sheet.status
+    part = view.sheet.loaded.table.parts[number]
     part_items = [view.items[state.item.code] for state in view.sheet.in_part(part.code)]
     items = select_page(part_items, page, PART_SHOWN, "appraisal.sheet", status.sheet_id, number)
     waiting = len(view.marked(AppraisalMark.WAITING, part.code))

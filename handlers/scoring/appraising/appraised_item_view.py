@@ -316,7 +316,8 @@ def render_explanation(
             ),
             placeholder=t("Correction and reason"),
         )
-    args, period_id = make_item_route_args(view, appraised), view.sheet.status.period.period_id
+    args = make_item_route_args(view, appraised)
+    period_id = view.sheet.status.period.period_id
     label = t("✋ Keep %(value)s", value=format_recognised_points(appraised, t))
     rows = (
         *([(button(label, "appraisal.keep", exchange.exchange_id),)] if answerable else []),
@@ -356,7 +357,8 @@ def name_verdict(item: AppraisedItem, ruling: Ruling, t: Translator) -> Markup:
     """Say whether an answer declines an explanation, or gives back some or all of the points."""
     if not ruling.accepts:
         return t("The points stay as they are.")
-    given, present = ruling.points, item.judgement.points if item.judgement else None
+    given = ruling.points
+    present = item.judgement.points if item.judgement else None
     if item.computed or given is None or present is None or item.declared is None:
         return t("Accept the explanation")
     is_partial = min(present, item.declared) < given < max(present, item.declared)

@@ -73,7 +73,8 @@ def send_explanation(turn: Turn, sheet_id: int, key: str) -> Screen:
 def attach_to_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Attach a file to the explanation. Its caption is offered as one if none was typed yet."""
     upload = turn.require_upload()
-    evidence, caption = convert_upload(upload), upload.caption
+    evidence = convert_upload(upload)
+    caption = upload.caption
     act.attach_explanation_evidence(
         turn.session, turn.me, sheet_id, str(number), evidence, caption, turn.now
     )
@@ -86,7 +87,8 @@ def attach_to_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
 def attach_to_answer(turn: Turn, exchange_id: int) -> Screen:
     """Attach a file to the item that the appraiser's question is about."""
     upload = turn.require_upload()
-    evidence, caption = convert_upload(upload), upload.caption
+    evidence = convert_upload(upload)
+    caption = upload.caption
     appraisal, item, _ = _load_exchange(turn, exchange_id)
     sheet_id = appraisal.sheet.status.sheet_id
     act.attach_explanation_evidence(

@@ -181,7 +181,8 @@ def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout
         return replace(layout, body=t("The result of the appraisal has not been sent yet."))
     if not view.differing:
         return replace(layout, body=t("✅ Every item is recognised as the unit declared it."))
-    count, until = len(view.differing), t.moment(view.explain_until)
+    count = len(view.differing)
+    until = t.moment(view.explain_until)
     is_open = is_explanation_period_open(view, now)
     if is_open and (view.accepted or _has_explained(view)):
         body = t("Explanations are taken until <b>%(when)s</b>.", when=until)
@@ -295,7 +296,8 @@ def render_item(
 
 def lay_out_appraised_item(view: AppraisalView, appraised: AppraisedItem, t: Translator) -> Layout:
     """Return an item's heading, for its unit and for its appraiser."""
-    item, status = appraised.state.item, view.sheet.status
+    item = appraised.state.item
+    status = view.sheet.status
     highest = describe_highest_points(item, t)
     context = join_with_dots(status.unit_name, highest, format_who_entered_sheet(status.proxy, t))
     return Layout(format_with_code(item, t), context=context, section=t("Appraising"))

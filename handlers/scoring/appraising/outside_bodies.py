@@ -119,7 +119,8 @@ def _load_overview(turn: Turn, period: Period) -> AppraisalOverview:
 
 def show_outside_scorer_home(turn: Turn, seat: Seat) -> Screen:
     """Show the home screen of a person of an outside body: what there is to score."""
-    period, unit_id = latest_period(turn.session, seat.cluster_id), seat.unit_id or 0
+    period = latest_period(turn.session, seat.cluster_id)
+    unit_id = seat.unit_id or 0
     body_name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
     state = None
     if period is not None and list_outside_body_items(turn.session, turn.me, period):

@@ -200,7 +200,8 @@ def _describe_work(state: AppraisalOverview | None, t: Translator) -> Markup:
 def _list_steps(state: AppraisalOverview | None, t: Translator) -> Rows:
     if state is None or state.period.stage is not Stage.APPRAISAL:
         return ()
-    period_id, count = state.period.period_id, len(state.waiting)
+    period_id = state.period.period_id
+    count = len(state.waiting)
     label = t.n("💬 Answer %(count)s explanation", "💬 Answer %(count)s explanations", count)
     answers = (button(label, "appraisal.answers", period_id, style="primary"),)
     all_units = (button(t("⚖️ All units"), "appraisal.show", period_id),)

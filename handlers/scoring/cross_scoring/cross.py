@@ -103,9 +103,11 @@ def read_typed_points(
         return view.render_cross_scoring_task(task, turn.t)
     if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, task, order)
-    pending, text = load_rulings(turn, number, version), drop_agreement_with_rest(turn.text)
+    pending = load_rulings(turn, number, version)
+    text = drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
-    sheet, just_saved = _describe_sheet(task), _find_just_saved(turn, task, number)
+    sheet = _describe_sheet(task)
+    just_saved = _find_just_saved(turn, task, number)
     subjects = list_subjects(
         replace(turn, text=text), task.loaded, number, just_saved, sheet.judge, listed
     )
@@ -113,7 +115,8 @@ def read_typed_points(
         return screen
     subject = subjects[-1]
     if subject.number != number or version is None:
-        turn, version = replace(turn, kept={}), task.by_key(str(subject.number)).version
+        turn = replace(turn, kept={})
+        version = task.by_key(str(subject.number)).version
     return _propose_points(turn, task, subject, version)
 
 
@@ -156,7 +159,8 @@ def _find_just_saved(turn: Turn, task: TaskView, shown: int | None) -> int | Non
 
 
 def _propose_points(turn: Turn, task: TaskView, subject: Subject, version: int) -> Screen:
-    item, ruling = task.by_number(subject.number), load_ruling(turn)
+    item = task.by_number(subject.number)
+    ruling = load_ruling(turn)
     if not subject.text or (not ruling.value and only_agrees(subject.text)):
         screen = view.render_item(task, item, turn.t)
         return point_to_main_button(screen, turn.t) if subject.text else screen
@@ -187,7 +191,8 @@ def show_proposed_points(
     turn: Turn, task_id: int, number: int, version: int | None = None
 ) -> Screen:
     """Show the proposed points again; the item if none were typed."""
-    task, ruling = _load_task(turn, task_id), load_ruling(turn)
+    task = _load_task(turn, task_id)
+    ruling = load_ruling(turn)
     if not task.editable or not ruling.value or version is None:
         return show_item(turn, task_id, number)
     if not (rulings := load_rulings(turn, number, version)).is_single:
@@ -215,7 +220,8 @@ def save_proposed_points(
 
 def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
     """Say what was saved; show the next unscored item, or after a list the overview."""
-    t, task = turn.t, _load_task(turn, task_id)
+    t = turn.t
+    task = _load_task(turn, task_id)
     notice = say_saved({x: view.format_points(task.items[x], t) for x in saved_codes}, t)
     item = None if saved_codes[1:] else task.after(saved_codes[0])
     screen = (

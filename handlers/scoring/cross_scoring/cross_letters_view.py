@@ -23,7 +23,8 @@ def _lead_to_tasks(
     title: Markup, tasks: Sequence[TaskView], due: Markup, t: Translator, footnote: str = ""
 ) -> Screen:
     """Return a letter that lists the units to score, and offers the only task or the list."""
-    first, label = tasks[0], t("🔎 Begin cross-scoring")
+    first = tasks[0]
+    label = t("🔎 Begin cross-scoring")
     if len(tasks) == 1:
         start = button(label, "cross.task", first.task_id, style="primary")
     else:

@@ -98,7 +98,8 @@ def _offer_other_parts(
 
 def summarize_scores(item: ItemResult, t: Translator) -> Markup:
     """Format an item's declared points, its combined cross-scores and their disagreement."""
-    declared, highest = t.points(item.declared), format_standard_points(item.item, t)
+    declared = t.points(item.declared)
+    highest = format_standard_points(item.item, t)
     received = f"{len(item.scores)}/{item.expected}"
     if item.aggregate is None:
         return t(

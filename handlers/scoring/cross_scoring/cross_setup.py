@@ -94,7 +94,8 @@ def _build_draft(turn: Turn, period: Period, state: SetUp, **changes: Any) -> vi
     due_at = decode_moment(str(stored.get("due", ""))) or usual
     pairs = tuple((int(rater), int(scored)) for rater, scored in stored.get("pairs", ()))
     drawn_for = (stored.get("units"), stored.get("drawn"), stored.get("barred"))
-    units, barred = list(state.units), sorted(sorted(pair) for pair in state.barred)
+    units = list(state.units)
+    barred = sorted(sorted(pair) for pair in state.barred)
     # Exactly what was on screen is opened, as long as it was drawn for these units and conflicts.
     is_current = drawn_for == (units, per_unit, barred)
     if not is_current or not is_assignment_valid(pairs, state.units, per_unit, state.barred):
@@ -232,7 +233,8 @@ def remind_raters(turn: Turn, period_id: int) -> Screen:
 def ask_new_deadline(turn: Turn, period_id: int, due_at: datetime | None = None) -> Screen:
     """Ask for another deadline or, once one is chosen, for its confirmation."""
     period = _load_period(turn, period_id)
-    state, offers = _load_progress(turn, period), _list_deadlines(turn, period)
+    state = _load_progress(turn, period)
+    offers = _list_deadlines(turn, period)
     screen = view.ask_new_deadline(state, offers, due_at, turn.now, turn.t)
     return _add_warning(turn, period, screen, due_at)
 

@@ -31,9 +31,11 @@ PER_PAGE = 12
 
 def render_progress(state: RoundProgress, page: int, now: datetime, t: Translator) -> Screen:
     """Show for each task how many items are scored, or that it is submitted."""
-    period_id, count = state.period.period_id, len(state.rows)
+    period_id = state.period.period_id
+    count = len(state.rows)
     listed = select_page(state.rows, page, PER_PAGE, "cross.progress", period_id)
-    done, closed_at = count - len(state.owing), state.closed_at
+    done = count - len(state.owing)
+    closed_at = state.closed_at
     heading = t("Not submitted, so missing (never 0 points)")
     layout = lay_out_period(
         t("Cross-scoring"),
@@ -69,7 +71,8 @@ def _list_missing(state: RoundProgress, heading: str) -> tuple[Entry, ...]:
 
 
 def _list_progress_buttons(state: RoundProgress, now: datetime, t: Translator) -> Rows:
-    period_id, home = state.period.period_id, make_home_row(t)
+    period_id = state.period.period_id
+    home = make_home_row(t)
     if state.closed_at is not None:
         results = button(
             t("🔎 Results of cross-scoring"), "cross.sheets", period_id, style="primary"
@@ -111,7 +114,8 @@ def ask_new_deadline(
         route = pack("cross.move", period_id, chosen)
     else:
         dates = [button(t.day(offer, now), "cross.move", period_id, offer) for offer in offers]
-        rows, route = split_into_rows(dates, 2), pack("cross.move", period_id)
+        rows = split_into_rows(dates, 2)
+        route = pack("cross.move", period_id)
     back = make_back_row(t, "cross.progress", period_id)
     asks = pack("cross.move", period_id)
     return compose(layout, (*rows, back), route=route, asks=asks, expects="date")
@@ -122,7 +126,8 @@ def confirm_closing(state: RoundProgress, now: datetime, *, own: bool, t: Transl
 
     `own`: the head's own unit has not submitted, so it would not see the cross-scores.
     """
-    period_id, waits = state.period.period_id, bool(state.owing) and now <= state.due_at
+    period_id = state.period.period_id
+    waits = bool(state.owing) and now <= state.due_at
     body = join_lines(
         waits
         and t(

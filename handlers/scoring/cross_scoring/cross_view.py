@@ -198,7 +198,8 @@ def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Transla
 
 def _list_item(task: TaskView, item: CrossItem, t: Translator) -> Entry:
     """Return an item's row, under the number by which it is typed."""
-    state, pieces = item.state, item.state.proof.pieces
+    state = item.state
+    pieces = item.state.proof.pieces
     return Entry(
         name_row(task.loaded, state.item, t),
         f"{format_points(item, t).striptags()}/{format_standard_points(state.item, t)}",
@@ -387,7 +388,8 @@ def list_menu_rows(state: Crossing, *, appraises: bool, t: Translator) -> list[t
     waiting = [task for task in state.tasks if task.submitted_at is None]
     rows: list[tuple[Button, ...]] = [(_offer_task(task, t),) for task in waiting[:ON_HOME]]
     if len(state.tasks) > len(rows):
-        done, task_count = len(state.tasks) - len(waiting), len(state.tasks)
+        done = len(state.tasks) - len(waiting)
+        task_count = len(state.tasks)
         label = t("🔎 Cross-scoring: %(done)s/%(all)s submitted", done=done, all=task_count)
         rows.append((button(label, "cross.mine", period_id),))
     if state.may_set_up:

@@ -33,7 +33,8 @@ class AppraisalGrid(SheetGrid):
     _has_changed = False
 
     def open(self, *, lock: bool) -> None:
-        turn, sheet_id = self.turn, self.subject_id
+        turn = self.turn
+        sheet_id = self.subject_id
         if lock:
             access.hold_period(turn.session, sheet_id)
         self.found = access.require_sheet_to_judge(
@@ -69,7 +70,9 @@ class AppraisalGrid(SheetGrid):
         }
 
     def summarize(self) -> Summary:
-        t, view, sums = self.t, self.view, sum_appraised(self.turn.session, self.view)
+        t = self.t
+        view = self.view
+        sums = sum_appraised(self.turn.session, self.view)
         is_notified = view.told_at is not None and not view.changed_since_told
         link = button(t("Other actions"), "appraisal.whole", self.subject_id)
         if can_appraise(view) and not is_notified:
@@ -93,11 +96,15 @@ class AppraisalGrid(SheetGrid):
         )
 
     def read_item(self, item: Item) -> Row:
-        t, appraised = self.t, self.view.items[item.code]
-        declared, value, reason = self._write_declared(appraised), "", ""
+        t = self.t
+        appraised = self.view.items[item.code]
+        declared = self._write_declared(appraised)
+        value = ""
+        reason = ""
         if judgement := None if appraised.stale else appraised.judgement:
             result = format_answer_for_cell(judgement.answer, t) if judgement.answer else declared
-            value, reason = write_number(judgement.points, t) or result, judgement.reason
+            value = write_number(judgement.points, t) or result
+            reason = judgement.reason
         is_open = can_appraise(self.view) and not appraised.working.not_assigned
         columns = self.describe(item)
         columns["answer"] = format_declared_points(appraised, t)
@@ -120,15 +127,20 @@ class AppraisalGrid(SheetGrid):
         return format_answer_for_cell(answer, self.t) if answer else ""
 
     def read_detail(self, key: str) -> RowDetail:
-        t, turn, item, sheet = self.t, self.turn, self.find_item(key), self.view.sheet
+        t = self.t
+        turn = self.turn
+        item = self.find_item(key)
+        sheet = self.view.sheet
         appraised = self.view.items[item.code]
-        state, args = appraised.state, (self.subject_id, appraised.state.number)
+        state = appraised.state
+        args = (self.subject_id, appraised.state.number)
         links = [button(t("Open this item"), "appraisal.item", *args)]
         links += offer_rule_repair(turn, sheet, state)
         declared = describe_declaration(
             state, appraised.working, name_required_evidence(sheet, state, t), t
         )
-        text, uses = join_lines(explain_scoring(state, t), declared), {}
+        text = join_lines(explain_scoring(state, t), declared)
+        uses = {}
         if state.proof.pieces:
             access.load_sheet_for_evidence(turn.session, turn.me, self.subject_id, turn.today)
             links.append(button(t("Download evidence"), "evidence.of", *args))
@@ -139,7 +151,8 @@ class AppraisalGrid(SheetGrid):
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
         appraised = self.view.items[self.find_item(edit.key).code]
         verdict = read_verdict(values["points"])
-        points, reason = verdict.value, verdict.reason or values["note"]
+        points = verdict.value
+        reason = verdict.reason or values["note"]
         if not points:
             raise NotSavedError(self.t("Enter the recognised points."))
         recognition = act.parse_recognition(appraised, points)

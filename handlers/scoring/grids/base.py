@@ -64,7 +64,8 @@ class SheetGrid(Grid):
         return {sheet_topic(subject_id)}
 
     def list_deadlines(self) -> Iterable[datetime]:
-        sheet, period = self.found.sheet, self.found.period
+        sheet = self.found.sheet
+        period = self.found.period
         return sheet_due(sheet, period), sheet_closes_at(sheet, period)
 
     def list_keys(self) -> Iterable[str]:

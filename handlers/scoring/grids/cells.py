@@ -34,7 +34,8 @@ def format_answer_for_cell(answer: Answer, t: Translator) -> str:
 
 def make_cells(state: ItemState, t: Translator) -> dict[str, Cell]:
     """Return the cells `result` and `target` where the item has them, and one for each count."""
-    item, answer = state.item, state.answer or Answer()
+    item = state.item
+    answer = state.answer or Answer()
     cells = {
         event.code: Cell(
             f"count{index}", write_number(answer.counts.get(event.code), t), t("times")
@@ -58,7 +59,8 @@ def _write_points(item: Item, points: Decimal, t: Translator) -> str:
 
 
 def _make_result(state: ItemState, t: Translator) -> Cell:
-    item, value = state.item, format_answer_for_cell(state.answer or Answer(), t)
+    item = state.item
+    value = format_answer_for_cell(state.answer or Answer(), t)
     points = state.answer.points if state.answer else None
     if points is not None:
         value = _write_points(item, points, t)

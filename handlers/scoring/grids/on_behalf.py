@@ -63,7 +63,8 @@ class ProxyGrid(SheetGrid):
         }
 
     def summarize(self) -> Summary:
-        t, view = self.t, preview_draft(self.turn, self.found, self.draft)
+        t = self.t
+        view = preview_draft(self.turn, self.found, self.draft)
         return Summary(
             t("Entering for %(unit)s", unit=self.found.unit_name),
             Status(t("Entered"), "good")
@@ -85,7 +86,8 @@ class ProxyGrid(SheetGrid):
         return Row(key, item.code, {**self.describe(item), "points": cell}, is_heading=True)
 
     def read_item(self, item: Item) -> Row:
-        columns, value = self.describe(item), ""
+        columns = self.describe(item)
+        value = ""
         if answer := self.draft.answers.get(item.code):
             working = compute_item_points(
                 item, answer, assigned_target=self.found.targets.get(item.code)
@@ -100,7 +102,8 @@ class ProxyGrid(SheetGrid):
         return Row(make_key(item), item.code, columns, hint=self.draft.warnings.get(item.code, ""))
 
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
-        draft, item = self.draft, self.totals.get(edit.key) or self.find_item(edit.key)
+        draft = self.draft
+        item = self.totals.get(edit.key) or self.find_item(edit.key)
         if text := edit.values.get("points"):
             answer = parse_points_or_result(item, text, self.found.targets.get(item.code))
             draft.put(self.table, item.code, answer)

@@ -94,7 +94,8 @@ class OwnGrid(SheetGrid):
         return self._load_view()
 
     def _load_view(self, rows: SheetRows | None = None) -> SheetView:
-        turn, opened = self.turn, self.found
+        turn = self.turn
+        opened = self.found
         # Otherwise a viewer only adds the search for a change to undo, which no grid offers.
         viewer = turn.me.person_id if opened.is_being_replaced else None
         return sheet_view(turn.session, opened, turn.now, viewer, rows=rows)
@@ -122,7 +123,9 @@ class OwnGrid(SheetGrid):
         }
 
     def summarize(self) -> Summary:
-        t, view, status = self.t, self.view, self.view.status
+        t = self.t
+        view = self.view
+        status = self.view.status
         links = [button(t("Excel, PDF, more"), "sheet.downloads", self.subject_id)]
         if status.editable:
             links.append(
@@ -149,7 +152,8 @@ class OwnGrid(SheetGrid):
         )
 
     def _write_warning(self) -> str:
-        t, status = self.t, self.view.status
+        t = self.t
+        status = self.view.status
         return join_lines(
             describe_lateness(status, t),
             status.replaces
@@ -165,14 +169,17 @@ class OwnGrid(SheetGrid):
         )
 
     def read_item(self, item: Item) -> Row:
-        t, state = self.t, self.view.items[item.code]
-        takes_files, is_editable = self.view.takes_evidence(item.code), self.view.status.editable
+        t = self.t
+        state = self.view.items[item.code]
+        takes_files = self.view.takes_evidence(item.code)
+        is_editable = self.view.status.editable
         columns = self.describe(item)
         columns["points"] = "–" if state.points is None else t.points(state.points)
         columns["evidence"] = self.count_evidence(state) or (t("+ Add") if takes_files else "")
         columns["note"] = Cell("note", state.note) if is_editable else state.note
         below: tuple[tuple[str, Cell | str], ...] = ()
-        hint, cells = self._write_hint(state), make_cells(state, t) if is_editable else {}
+        hint = self._write_hint(state)
+        cells = make_cells(state, t) if is_editable else {}
         if is_editable:
             columns["answer"] = cells.get("result", "")
             if known := self._find_known_target(state):
@@ -205,7 +212,8 @@ class OwnGrid(SheetGrid):
 
     def _describe_claim(self, state: ItemState) -> str:
         """Say what the part's button would store, or that it has stored this answer."""
-        t, claim = self.t, find_claim(self.view, state)
+        t = self.t
+        claim = find_claim(self.view, state)
         if claim is None:
             return mark_confirmed_together(state, t)
         return t(
@@ -220,7 +228,9 @@ class OwnGrid(SheetGrid):
         return find_known_target_of(self.turn, self.view, state)
 
     def _write_hint(self, state: ItemState) -> str:
-        t, item, target = self.t, state.item, get_target(state)
+        t = self.t
+        item = state.item
+        target = get_target(state)
         if mark := mark_stated_points(state, t):
             return mark
         if state.complete and state.points is None:
@@ -234,7 +244,8 @@ class OwnGrid(SheetGrid):
         return explain_scoring(state, t) if item.per_unit else ""
 
     def read_detail(self, key: str) -> RowDetail:
-        t, item = self.t, self.find_item(key)
+        t = self.t
+        item = self.find_item(key)
         state = self.view.items[item.code]
         args = (self.subject_id, state.number)
         links = [
@@ -282,7 +293,8 @@ class OwnGrid(SheetGrid):
 
     def _check_meaning(self, state: ItemState, edits: Mapping[str, str]) -> None:
         """Offer to save a number as points if it is an unlikely result, or cannot be one."""
-        t, cell = self.t, next(iter(make_cells(state, self.t).values()))
+        t = self.t
+        cell = next(iter(make_cells(state, self.t).values()))
         text = edits.get(cell.name, "")
         *results, points = list_readings(state.item, text, state.target, is_asked=True)
         if cell.choices or points == text:
@@ -302,7 +314,8 @@ class OwnGrid(SheetGrid):
         state = self.view.items[self.find_item(key).code]
         if ITEM_LINE not in values:
             return [PastedReading("", self._describe_edits(state, values))]
-        item, cell = state.item, next(iter(make_cells(state, self.t).values()))
+        item = state.item
+        cell = next(iter(make_cells(state, self.t).values()))
         text = values[ITEM_LINE]
         chosen = [value for value, label in cell.choices if label.casefold() == text.casefold()]
         readings = chosen[:1] or list_readings(item, text, state.target)
@@ -344,7 +357,8 @@ class OwnGrid(SheetGrid):
         return self.t("Enter the target in the cell below.")
 
     def _check_plausible(self, state: ItemState, typed: str, answer: str) -> None:
-        t, item = self.t, state.item
+        t = self.t
+        item = state.item
         if doubt := find_doubt(item, answer, state.target):
             reading = explain_how_answer_was_read(state, doubt, t)
             if doubt.likely is None:
@@ -357,7 +371,8 @@ class OwnGrid(SheetGrid):
             raise NotSavedError(question, "doubt", correction)
 
     def attach(self, key: str, upload: Upload) -> None:
-        turn, code = self.turn, self.find_item(key).code
+        turn = self.turn
+        code = self.find_item(key).code
         evidence.attach_file(
             turn.session, turn.me, self.subject_id, code, convert_upload(upload), "", turn.now
         )

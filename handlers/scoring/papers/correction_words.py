@@ -7,7 +7,8 @@ from models.scoring.queries.score_table.scores import ScoreTable
 
 def describe_corrections(table: ScoreTable, t: Translator) -> list[str]:
     """Return a sentence for each correction or reopening, with its day and its reason."""
-    names, sentences = {row.sheet_id: row.name for row in table.rows}, []
+    names = {row.sheet_id: row.name for row in table.rows}
+    sentences = []
     for correction in table.corrections:
         facts = {"day": t.date(correction.day), "why": correction.reason.rstrip(". ")}
         if correction.sheet_id not in names:

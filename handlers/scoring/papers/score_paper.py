@@ -127,7 +127,8 @@ def _list_unannexed_reasons(table: ScoreTable, t: Translator) -> list[str]:
 
 
 def _format_annex_reference(table: ScoreTable, number: str, t: Translator) -> str:
-    cluster, period = table.period.cluster_name, score_table_words.name_period(table, t)
+    cluster = table.period.cluster_name
+    period = score_table_words.name_period(table, t)
     reference = (
         t("(With the score summary No. %(number)s, %(cluster)s)", number=number, cluster=cluster)
         if number

@@ -36,7 +36,8 @@ def build_score_picture_data(
     table: ScoreTable, t: Translator, now: datetime, leaf: int = 0
 ) -> Data:
     """Return the contents of one picture of the table as text, for its template."""
-    layers, count = score_table_words.list_visible_layers(table), count_score_pictures(table)
+    layers = score_table_words.list_visible_layers(table)
+    count = count_score_pictures(table)
     rows = _select_rows(table.rows, leaf, count)
     return {
         "lang": t.locale,

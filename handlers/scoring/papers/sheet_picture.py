@@ -54,7 +54,8 @@ def describe_state(view: SheetView, t: Translator) -> str:
 
 def list_submission_details(view: SheetView, t: Translator) -> list[str]:
     """List the receipt of a submitted sheet, or else its deadline, and any days of lateness."""
-    status, receipt = view.status, view.receipt
+    status = view.status
+    receipt = view.receipt
     lines = [t("Deadline %(when)s", when=t.moment(status.due_at))]
     if receipt:
         lines = [

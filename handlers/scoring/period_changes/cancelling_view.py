@@ -22,7 +22,8 @@ from models.shared.topic_names import board_topic
 
 def list_period_options(period: PeriodState, t: Translator) -> Screen:
     """List the period's seldom needed changes, which are kept off the board."""
-    period_id, stage = period.period_id, period.stage
+    period_id = period.period_id
+    stage = period.stage
     buttons = []
     if not (period.of_periods and stage.is_running):
         buttons += [

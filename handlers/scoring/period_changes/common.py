@@ -46,7 +46,9 @@ def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
 
 def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:
     """Offer the period's cross-scoring, and the cluster's other periods."""
-    session, t, name = turn.session, turn.t, board.period.cluster_name
+    session = turn.session
+    t = turn.t
+    name = board.period.cluster_name
     crossing = summarize_cross_scoring(session, turn.me, period, name, turn.now, turn.today)
     rows = list_menu_rows(crossing, appraises=board.may_appraise, t=t) if crossing else []
     if list_cluster_periods(session, period.cluster_id)[1:]:

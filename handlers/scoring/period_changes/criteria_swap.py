@@ -92,7 +92,8 @@ def ask_about_rewording(
 
 def _list_doubts(turn: Turn, draft: CriteriaSet) -> list[tuple[str, str]]:
     """List what the head should look at before she adopts a draft, each with its route."""
-    table, t = load_editable(turn.session, draft), turn.t
+    table = load_editable(turn.session, draft)
+    t = turn.t
     doubts = (
         (warn_of_consultation(turn, draft)[0], pack("criteria.adopting", draft.id)),
         (describe_sums(table, t) if table.differences else "", pack("outline.show", draft.id)),

@@ -23,7 +23,8 @@ from models.scoring.queries.sheets.sheet import SheetStatus
 from models.scoring.tables import SheetState
 from models.shared.refusals import UnknownButton
 
-PER_PAGE, REWORDINGS_PER_PAGE = 12, 4
+PER_PAGE = 12
+REWORDINGS_PER_PAGE = 4
 NAME_SHOWN = 300
 UNASKED = "-"
 """In place of the answers about reworded items, before the head has given any."""
@@ -194,7 +195,8 @@ def preview_criteria_table_swap(
             ),
         ),
     )
-    label, checked = t("✅ Swap to the new table"), plan.fingerprint
+    label = t("✅ Swap to the new table")
+    checked = plan.fingerprint
     confirm = (
         button(label, "swap.adopt", *swap.key, plan.criteria.stamp, checked, swap.same)
         if swap.draft_id

@@ -91,7 +91,8 @@ def _preview_grant(turn: Turn, sheet_id: int, due_at: datetime, reason: str) -> 
     opened = _open_sheet(turn, sheet_id)
     act.require_later(opened, due_at, turn.now)
     warning = warn_of_date(turn, opened.period, Milestone.LATE, due_at)
-    status, reason = sheet_status(opened, turn.now), reason or opened.sheet.time_asked_why
+    status = sheet_status(opened, turn.now)
+    reason = reason or opened.sheet.time_asked_why
     return view.confirm_deadline_extension(status, due_at, reason, warning, turn.t)
 
 

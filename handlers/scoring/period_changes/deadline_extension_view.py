@@ -49,7 +49,8 @@ def ask_extension_reason(status: SheetStatus, why: str, now: datetime, t: Transl
         button(t("📨 Send the request to the head"), "extension.send", sheet_id, style="primary"),
     )
     back = make_back_row(t, "sheet.show", sheet_id)
-    route, draft = pack("extension.ask", sheet_id), {make_reason_draft_key(sheet_id): why}
+    route = pack("extension.ask", sheet_id)
+    draft = {make_reason_draft_key(sheet_id): why}
     return compose(layout, (send, back) if why else (back,), route=route, asks=route, kept=draft)
 
 
@@ -66,7 +67,8 @@ def render_pending_extension_request(
         footnote=t("Until it is granted, the present deadline holds."),
         kind="success",
     )
-    route, topic = pack("sheet.show", status.sheet_id), sheet_topic(status.sheet_id)
+    route = pack("sheet.show", status.sheet_id)
+    topic = sheet_topic(status.sheet_id)
     return compose(layout, (_offer_sheet(status, t), make_home_row(t)), route=route, topic=topic)
 
 
@@ -138,6 +140,7 @@ def render_extension_decision_letter(
         if granted_why
         else t("The head has not given more time for the sheet")
     )
-    due, body = format_deadline(status.due_at, now, t), granted_why and quote(granted_why)
+    due = format_deadline(status.due_at, now, t)
+    body = granted_why and quote(granted_why)
     layout = lay_out_sheet_news(title, status, t, due=due, body=body)
     return compose(layout, (_offer_sheet(status, t),))

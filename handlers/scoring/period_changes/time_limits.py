@@ -96,7 +96,8 @@ def end_time_limit_now(turn: Turn, period_id: int, name: str) -> Screen:
 def write_timer_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit of the new limit, unless something has overtaken it."""
     period = access.period_for(turn.session, turn.me, params["period"])
-    timer, until = Timer(params["timer"]), datetime.fromisoformat(params["until"])
+    timer = Timer(params["timer"])
+    until = datetime.fromisoformat(params["until"])
     cut_short = until > turn.now and period.stage not in STAGES_OF[timer]
     # The letter about the locked table says that objections have ended.
     if cut_short or period.stage.is_fixed or get_chosen_deadline(period, timer) != until:

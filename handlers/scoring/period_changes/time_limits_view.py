@@ -99,7 +99,8 @@ def ask_new_time_limit(
     args = (period.period_id, timer.value)
     end = (button(t("⏹ End now"), "timer.end", *args, style="danger"),)
     back = make_back_row(t, "board.show", period.period_id, label=t("◀️ Not yet"))
-    route, rows = pack("timer.show", *args), (end, back) if can_end else (back,)
+    route = pack("timer.show", *args)
+    rows = (end, back) if can_end else (back,)
     return compose(layout, rows, route=route, topic=board_topic(period.period_id), asks=route)
 
 

@@ -28,7 +28,8 @@ def render_part(
     state: Outline, table: CriteriaTable, place: int, page: int, t: Translator, *, runs: bool
 ) -> Screen:
     """Show one page of a part's items, with buttons to the other parts."""
-    set_id, part = state.version.set_id, table.parts[place]
+    set_id = state.version.set_id
+    part = table.parts[place]
     entries = [_list_item(item, part.code, t) for item in part.items]
     if runs:
         entries = [

@@ -105,7 +105,8 @@ def _list_openable(turn: Turn, cluster_id: int, year: int) -> list[PeriodCode]:
         for code in periods
         if not code.is_week and (code in REVIEWS or find_period_days(code, year)[0] <= turn.today)
     ]
-    following, passed = weeks[reached:], weeks[:reached]
+    following = weeks[reached:]
+    passed = weeks[:reached]
     offered = [*following[:1], *longer, *following[1:], *passed]
     return [code for code in offered if code not in opened]
 

@@ -71,7 +71,8 @@ def ask_period(
     listed = select_page(periods, page, CHOICES, "period.new", cluster_id)
     rows = []
     for code, year in listed.rows:
-        label, args = period_name(code, year, t), (cluster_id, year, code.value)
+        label = period_name(code, year, t)
+        args = (cluster_id, year, code.value)
         style = "primary" if (code, year) == proposed else ""
         rows.append((button(label, "period.due", *args, style=style),))
     layout = Layout(
@@ -153,7 +154,8 @@ def ask_due(
     if cancelled_id is not None:
         restore = t("↩️ Restore the cancelled period")
         rows.append((make_secondary_button(restore, "period.restore", cancelled_id),))
-    back, route = make_back_row(t, "period.new", cluster_id), pack("period.due", *args)
+    back = make_back_row(t, "period.new", cluster_id)
+    route = pack("period.due", *args)
     return compose(layout, (*rows, back), route=route, asks=route, expects="date")
 
 
@@ -214,7 +216,8 @@ def render_preview(
         "Nobody has joined yet from: %(units)s. They can still be invited after opening.",
         units=t.joined(plan.missing),
     )
-    grace, change = t("Grace: %(days)s days", days=plan.grace_days), t("Change it")
+    grace = t("Grace: %(days)s days", days=plan.grace_days)
+    change = t("Change it")
     recipients = t.n(
         "%(units)s units; %(count)s person will receive this message:",
         "%(units)s units; %(count)s people will receive this message:",
@@ -313,7 +316,8 @@ def render_deadline_moved(period: PeriodState, t: Translator) -> Screen:
 
 
 def _render_receipt(title: Markup, period: PeriodState, t: Translator) -> Screen:
-    entries, body = (_list_deadline(period.due_at, t),), t("The units are being told.")
+    entries = (_list_deadline(period.due_at, t),)
+    body = t("The units are being told.")
     layout = lay_out_period(title, period, t, body=body, entries=entries, kind="success")
     board = button(t("📊 Progress board"), "board.show", period.period_id, style="primary")
     return compose(layout, ((board,), make_home_row(t)), route=board.to)

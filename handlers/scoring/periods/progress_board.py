@@ -56,7 +56,8 @@ def show_progress(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
 def show_unit(turn: Turn, sheet_id: int) -> Screen:
     """Show one unit's progress and representatives, and what the reader can do for it."""
     opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
-    sheet, period = opened.sheet, opened.period
+    sheet = opened.sheet
+    period = opened.period
     state = _load_board(turn, sheet.period_id)
     row = next(row for row in state.rows if row.sheet_id == sheet.id)
     people = list_representatives(
@@ -95,13 +96,16 @@ def show_sheet(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
 def remind_units(turn: Turn, period_id: int, sheet_id: int) -> Screen:
     """Remind the unit of one sheet or, with 0, all units that have not submitted."""
     count = act.remind_missing_units(turn.session, turn.me, period_id, sheet_id or None, turn.now)
-    t, state, screen = turn.t, _load_board(turn, period_id), show_board(turn, period_id)
+    t = turn.t
+    state = _load_board(turn, period_id)
+    screen = show_board(turn, period_id)
     notice = say_units_reminded(turn, count, "reminder")
     unreached = [row for row in state.owing if row.is_unreached and sheet_id in (0, row.sheet_id)]
     if unreached:
         caution = mention_unreached(turn, len(unreached))
         share = button(t("Remind in Zalo"), "zalo.text", state.period.cluster_id, role="notice")
-        notice, screen = join_lines(notice, caution), replace(screen, rows=((share,), *screen.rows))
+        notice = join_lines(notice, caution)
+        screen = replace(screen, rows=((share,), *screen.rows))
     return screen.with_notice(notice)
 
 

@@ -95,7 +95,8 @@ def format_progress(state: Board, now: datetime, t: Translator) -> Markup:
 
 
 def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
-    period, unit_count = state.period, len(state.rows)
+    period = state.period
+    unit_count = len(state.rows)
     body = join_lines(
         period.stage is Stage.SCORING and format_deadline(period.due_at, now, t),
         period.stage is Stage.SCORING
@@ -161,7 +162,8 @@ def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
 
 
 def _list_period_actions(state: Board, now: datetime, t: Translator) -> Rows:
-    period, buttons = state.period, []
+    period = state.period
+    buttons = []
     reached = [row for row in state.owing if row not in state.unheard]
     if state.may_invite and state.unheard and not period.over:
         label = t.n(
@@ -257,13 +259,16 @@ def _describe_speaker(speaker: Speaker, t: Translator) -> Status:
 
 
 def _list_unit_actions(state: Board, row: UnitRow, t: Translator, *, undoable: bool) -> Rows:
-    period, sheet_id, buttons = state.period, row.sheet_id, []
+    period = state.period
+    sheet_id = row.sheet_id
+    buttons = []
     if row.points is not None and (row.answered or row.standing == BoardStatus.SUBMITTED):
         buttons.append(button(t("📋 Read the sheet"), "board.sheet", sheet_id, 0, style="primary"))
     owes = row.standing != BoardStatus.SUBMITTED and not row.over
     if row.standing == BoardStatus.NEVER_JOINED:
         if state.may_invite:
-            label, args = t("🎟 Invite a representative"), (period.cluster_id, row.unit_id)
+            label = t("🎟 Invite a representative")
+            args = (period.cluster_id, row.unit_id)
             buttons.append(button(label, "people.unit", *args, style="primary"))
     elif state.may_remind and owes and not row.reminded_today:
         buttons.append(button(t("🔔 Remind this unit"), "board.remind", period.period_id, sheet_id))
@@ -300,7 +305,8 @@ def render_sheet(
 
     `proven`: the reader may also open the evidence. `warnings`: what the submitted sheet lacks.
     """
-    status, items = view.status, list(view.items.values())
+    status = view.status
+    items = list(view.items.values())
     is_submitted = status.state == SheetState.SUBMITTED
     listed = select_page(items, page, SHEET_PAGE, "board.sheet", status.sheet_id)
     layout = Layout(
@@ -323,7 +329,8 @@ def render_sheet(
 
 def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool) -> Entry:
     """Return an item's row, which opens its evidence if there is some that the reader may see."""
-    item, pieces = state.item, state.proof.pieces if proven else 0
+    item = state.item
+    pieces = state.proof.pieces if proven else 0
     entry = Entry(
         name_item(item, t, 60),
         to=pack("evidence.of", view.status.sheet_id, state.number) if pieces else "",

@@ -68,7 +68,8 @@ def load_editable_item(
     if not period.stage.is_open:
         raise WrongStage(period.stage)
     state, row = load_unit_scores(turn, opened)
-    table, item = state.table_for(row), get_numbered_item(state, row, number)
+    table = state.table_for(row)
+    item = get_numbered_item(state, row, number)
     return opened, row, JudgedItem(table, item, row.items[item.code].final)
 
 
@@ -76,10 +77,12 @@ def weigh_change(
     turn: Turn, opened: OpenSheet, code: str, ruling: Ruling, asker: Actor
 ) -> view.ChangeEffect:
     """Work out what a change would do and who must approve it, without saving it."""
-    session, period = turn.session, opened.period
+    session = turn.session
+    period = opened.period
     reader = build_reader(session, turn.me, period, turn.today)
     tables = review.preview_change(session, reader, opened, code, ruling.value, turn.now)
-    is_year_end, is_head = period.code is PeriodCode.YEAR_END, leads_period(turn, period)
+    is_year_end = period.code is PeriodCode.YEAR_END
+    is_head = leads_period(turn, period)
     last = find_retractable_change(session, period, opened.sheet.id, code, turn.today)
     meeting = find_scoring_meeting(session, period, turn.now) if is_head else None
     running = find_open_score_vote(session, meeting) if meeting else None
@@ -174,7 +177,8 @@ def preview_retraction(turn: Turn, sheet_id: int, number: int) -> Screen:
 def read_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed points, the reason or both into the unsaved change."""
     _, _, judged = load_editable_item(turn, sheet_id, number)
-    earlier, text = load_ruling(turn), read_own_part(turn, judged)
+    earlier = load_ruling(turn)
+    text = read_own_part(turn, judged)
     if earlier.value and earlier.reason and is_confirmation(text):
         notice = turn.t("Nothing is saved yet. If this is right, press the button.")
         return preview_request(turn, sheet_id, number).with_notice(notice)
@@ -195,7 +199,8 @@ def preview_request(turn: Turn, sheet_id: int, number: int) -> Screen:
 def preview_ruling(turn: Turn, sheet_id: int, number: int, ruling: Ruling) -> Screen:
     """Show an unsaved change with its consequences, or ask for what it lacks."""
     opened, row, judged = load_editable_item(turn, sheet_id, number)
-    item, ruling = judged.item, check_reason(ruling)
+    item = judged.item
+    ruling = check_reason(ruling)
     if ruling.value:
         review.check_proposed_points(turn.session, opened, item.code, ruling.value)
     if not (ruling.value and ruling.reason):
@@ -216,7 +221,9 @@ def record_change(
     """Make the change on screen, which needs nobody's approval."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
     ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
-    session, code, t = turn.session, judged.item.code, turn.t
+    session = turn.session
+    code = judged.item.code
+    t = turn.t
     if exchange_id:
         review.accept_objection(
             session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now
@@ -246,7 +253,8 @@ def send_correction_request(
     ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
     change = (sheet_id, judged.item.code, ruling.value, ruling.reason)
     ask_correction(turn.session, turn.me, *change, turn.now, exchange_id or None)
-    period, t = opened.period, turn.t
+    period = opened.period
+    t = turn.t
     request = waiting_reopening(turn.session, period.id)
     if request and may_confirm(turn.session, turn.me, period, request, turn.today):
         return confirm_requested_correction(turn, period.id, request.id)

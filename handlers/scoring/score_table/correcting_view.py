@@ -294,7 +294,8 @@ def ask_second_office(change: ChangeEffect, request_id: int, t: Translator) -> S
 
 def render_waiting(change: ChangeEffect, t: Translator, *, may_drop: bool) -> Screen:
     """Show a correction that waits for somebody else's confirmation."""
-    correction, period_id = _describe(change, t), change.period_id
+    correction = _describe(change, t)
+    period_id = change.period_id
     layout = Layout(
         correction.change,
         context=correction.context,
@@ -310,7 +311,8 @@ def render_waiting(change: ChangeEffect, t: Translator, *, may_drop: bool) -> Sc
 
 def render_correction_request(change: ChangeEffect, t: Translator, *, decides: bool) -> Screen:
     """Announce a requested correction; a reader who `decides` gets a button for that."""
-    period, unit = change.before.period, change.pair_rows()[0][0].short_name
+    period = change.before.period
+    unit = change.pair_rows()[0][0].short_name
     title = t("The head asks to correct the points of %(unit)s", unit=unit)
     body = join_lines(_describe(change, t).change, t("Reason: %(reason)s", reason=change.reason))
     if not decides:

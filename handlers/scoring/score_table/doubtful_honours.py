@@ -44,9 +44,11 @@ def describe_doubtful_honours(
                 new=doubt.rank,
                 rival=doubt.rival_name,
             )
-        action, to = t("View"), pack("honours.proposal", doubt.proposal_id)
+        action = t("View")
+        to = pack("honours.proposal", doubt.proposal_id)
         if doubt.motion_id and may_vote_again:
-            action, to = t("Hold the vote again"), pack("revote.ask", doubt.motion_id)
+            action = t("Hold the vote again")
+            to = pack("revote.ask", doubt.motion_id)
         short = f"{to_plain_text(action)}: {doubt.unit_name}"
         warnings.append(Entry(label, to=to, action=action, short=short, warns=True))
     return tuple(warnings)

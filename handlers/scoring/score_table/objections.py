@@ -58,7 +58,8 @@ def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed objection back; the next button sends it."""
     _, item = _load_item(turn, sheet_id, number)
     opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
-    text, typed = checked_reason(turn.text), ""
+    text = checked_reason(turn.text)
+    typed = ""
     with suppress(Refusal):  # a figure that cannot be the item's points stays a part of the text
         judged = _load_judged_item(turn, opened, item.code)
         ruling = amend_answer(Ruling(), strip_own_request(text), judged, "")
@@ -72,7 +73,8 @@ def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
 def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the unsent objection again."""
     row, item = _load_item(turn, sheet_id, number)
-    text, typed = turn.kept_text("said"), turn.kept_text("typed")
+    text = turn.kept_text("said")
+    typed = turn.kept_text("typed")
     return view.confirm_objection(row, item, number, text, turn.t, typed)
 
 
@@ -80,7 +82,8 @@ def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
 def send_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Send the objection on screen."""
     _, item = _load_item(turn, sheet_id, number)
-    text, typed = turn.kept_text("said"), turn.kept_text("typed")
+    text = turn.kept_text("said")
+    typed = turn.kept_text("typed")
     propose_change(turn.session, turn.me, sheet_id, item.code, typed, text, turn.now)
     period = access.any_sheet(turn.session, turn.me, sheet_id, turn.today).period
     notice = turn.t("📨 The objection has been received; its answer comes as a message.")
@@ -117,7 +120,8 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     """Show one objection with the item's points; whoever appraises the sheet may answer it."""
     objection, opened = _load_objection(turn, exchange_id)
     state, row = load_unit_scores(turn, opened)
-    t, item = turn.t, state.table_for(row).item(objection.code)
+    t = turn.t
+    item = state.table_for(row).item(objection.code)
     points = join_with_dots(
         *(
             t("%(layer)s: %(points)s", layer=label_score_layer(layer, t), points=t.points(value))
@@ -126,7 +130,8 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     )
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     may_answer = reader.may_appraise(opened.sheet)
-    is_head, change = leads_period(turn, opened.period), weigh_proposal(turn, objection)
+    is_head = leads_period(turn, opened.period)
+    change = weigh_proposal(turn, objection)
     screen = view.render_objection(
         objection, item, points, t, answers=may_answer, runs=is_head, change=change
     )
@@ -232,7 +237,8 @@ def write_points_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     before, after = (
         None if params[key] is None else Decimal(params[key]) for key in ("before", "after")
     )
-    number, reason = list(loaded.items).index(item.code) + 1, str(params["why"])
+    number = list(loaded.items).index(item.code) + 1
+    reason = str(params["why"])
     return view.render_points_letter(opened.sheet.id, item, number, (before, after), reason, turn.t)
 
 

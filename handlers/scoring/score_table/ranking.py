@@ -148,9 +148,11 @@ def _apply_votes(state: ScoreTable, voted: Voted) -> ScoreTable:
 def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """Show a period's score table, with the reader's next steps."""
     period = access.period_for(turn.session, turn.me, period_id)
-    state, t = read_table(turn, period), turn.t
+    state = read_table(turn, period)
+    t = turn.t
     steps = list_next_steps(state, turn.me, t, is_early=_is_early(turn, period))
-    unit_id, own = find_own_unit(turn, period.cluster_id), _find_own_row(turn, state)
+    unit_id = find_own_unit(turn, period.cluster_id)
+    own = _find_own_row(turn, state)
     is_head = leads_period(turn, period)
     if own and not is_head:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))
@@ -165,7 +167,8 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
 
 def _warn_of_own_request(turn: Turn, period: Period) -> tuple[Entry, ...]:
     """Say for whom the reader's request to change the table waits, as long as it does."""
-    request, t = waiting_reopening(turn.session, period.id), turn.t
+    request = waiting_reopening(turn.session, period.id)
+    t = turn.t
     if request is None or not request.sheet_id or request.by != turn.me.person_id:
         return ()
     words = t("The request waits for the second confirmation.")
@@ -213,7 +216,8 @@ def _load_unit(turn: Turn, sheet_id: int) -> tuple[ScoreTable, TableRow, Reader]
 def show_unit(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
     """Show one unit's result; to the head and in a scoring session, with all of its items."""
     state, row, _ = _load_unit(turn, sheet_id)
-    period, t = turn.session.get_one(Period, state.period.period_id), turn.t
+    period = turn.session.get_one(Period, state.period.period_id)
+    t = turn.t
     may_correct = state.stage.is_open and leads_period(turn, period)
     if not (
         row.submitted
@@ -282,7 +286,8 @@ def _read_earlier_tables(turn: Turn, state: ScoreTable) -> list[ScoreTable]:
     """Return, for a year-end review, the agreed tables of its mid-year and of the year before."""
     if state.period.code != PeriodCode.YEAR_END:
         return []
-    cluster_id, year = state.period.cluster_id, state.period.year
+    cluster_id = state.period.cluster_id
+    year = state.period.year
     periods = (
         find_period(turn.session, cluster_id, year, PeriodCode.MID_YEAR),
         find_period(turn.session, cluster_id, year - 1, PeriodCode.YEAR_END),
@@ -330,7 +335,8 @@ def _list_item_actions(
     turn: Turn, state: ScoreTable, sheet_id: int, number: int, reader: Reader
 ) -> Rows:
     """Offer what the reader may do: object, record points, try points, see evidence and history."""
-    t, opened = turn.t, access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    t = turn.t
+    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
     rows: list[tuple[Button, ...]] = []
     if _may_object(turn, state):
         rows.append(
@@ -392,7 +398,8 @@ def export_pictures(turn: Turn, period_id: int) -> Screen:
 def export_pdf(turn: Turn, period_id: int) -> Screen:
     """Send the table for printing: a summary, and an annex for each part."""
     period = access.period_for(turn.session, turn.me, period_id)
-    state, day = read_table(turn, period), find_table_day(turn.session, period, turn.today)
+    state = read_table(turn, period)
+    day = find_table_day(turn.session, period, turn.today)
     head = load_letterhead(turn.session, period.cluster_id, day, year=period.year)
     return show_table(turn, period_id).with_files(make_table_file(turn, state, head))
 

@@ -58,7 +58,8 @@ def _preview_request(turn: Turn, period_id: int, reason: str) -> Screen:
 
 def _warn_of_reopening(turn: Turn, period: Period, screen: Screen) -> Screen:
     """Add what rests on the agreed table: its vote, and the dossier that was sent."""
-    t, sent_on = turn.t, find_dossier_sent_day(turn.session, period.cluster_id, period.year)
+    t = turn.t
+    sent_on = find_dossier_sent_day(turn.session, period.cluster_id, period.year)
     warnings = list_warnings(
         find_approval(turn.session, period) is TableApproval.APPROVED
         and t("⚠️ A reopened table needs a new vote, even if no points change."),
@@ -93,7 +94,8 @@ def ask_second_office(turn: Turn, period_id: int) -> Screen:
         return show_request(turn, period, request)
     if not may_confirm(turn.session, turn.me, period, request, turn.today):
         return view.render_waiting(load_period_state(turn, period), request.why, turn.t)
-    state, offers = load_period_state(turn, period), sorted(list_review_deadlines(turn, period))
+    state = load_period_state(turn, period)
+    offers = sorted(list_review_deadlines(turn, period))
     screen = view.ask_second_office(state, request.why, offers, turn.t)
     return _warn_of_reopening(turn, period, screen)
 

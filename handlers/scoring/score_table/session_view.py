@@ -85,11 +85,14 @@ def tabulate_parts(
         t("Total"),
         t("Note"),
     )
-    earlier, rows = {row.sheet_id: row for row in (before or table).rows}, []
+    earlier = {row.sheet_id: row for row in (before or table).rows}
+    rows = []
     for row in table.rows:
         old = earlier.get(row.sheet_id, row)
-        points, old_points = _list_points(row, parts, t), _list_points(old, parts, t)
-        name, state = name_ranked_unit(table, row), describe_unit_state(row, changes, t)
+        points = _list_points(row, parts, t)
+        old_points = _list_points(old, parts, t)
+        name = name_ranked_unit(table, row)
+        state = describe_unit_state(row, changes, t)
         if table.ranked and row.rank and old.rank and row.rank != old.rank:
             name += " ↑" if row.rank < old.rank else " ↓"
         if any(change.sheet_id == row.sheet_id for change in changes):
@@ -109,7 +112,8 @@ def tabulate_proposal(old: TableRow, new: TableRow, item: Item, t: Translator) -
     """Return an item's points by layer beside the proposed ones, above the total and the rank."""
     layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
     columns = (t("Item"), *layers, t("At present"), t("Proposed points"), "")
-    scores, proposed = old.items[item.code], new.items[item.code].final
+    scores = old.items[item.code]
+    proposed = new.items[item.code].final
     total = t("Total")
     if old.rank and new.rank == old.rank:
         total = t("Total, still rank %(rank)s", rank=old.rank)

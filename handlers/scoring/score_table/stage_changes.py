@@ -139,7 +139,8 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
         )
     state = load_scores(turn, period)
     offers = [until] if until else list_review_deadlines(turn, period)
-    unappraised, first = _list_unappraised(state), offers[0]
+    unappraised = _list_unappraised(state)
+    first = offers[0]
     screen = view.confirm_opening(state, unappraised, explaining, offers, turn.t, first)
     warnings = list_warnings(warn_of_date(turn, period, Milestone.OBJECTIONS, first))
     screen = add_entries(screen, warnings)

@@ -169,7 +169,8 @@ def confirm_opening(
 
 def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translator) -> Screen:
     """Ask before the table is locked; while units may object, offer to end their time."""
-    period, period_id = state.period, state.period.period_id
+    period = state.period
+    period_id = state.period.period_id
     until = period.review_due_at if period.review_due_at and now <= period.review_due_at else None
     unanswered = waiting and t.n(
         "%(count)s objection has no answer yet.",

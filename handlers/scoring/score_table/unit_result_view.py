@@ -88,7 +88,8 @@ def render_unit(
 
     `may_object`: a changed item leads straight to an objection. `earlier`: tables to compare with.
     """
-    changes, period_id = list_item_changes(state, row), state.period.period_id
+    changes = list_item_changes(state, row)
+    period_id = state.period.period_id
     listed = select_page(changes, page, CHANGES_PER_PAGE, "ranking.unit", row.sheet_id)
     changed = [
         _list_change(change, state.table_for(row), row.sheet_id, t, may_object=may_object)
@@ -151,7 +152,8 @@ def make_total_figure(row: TableRow, t: Translator) -> Figure | None:
 def _list_change(
     change: ItemChange, table: CriteriaTable, sheet_id: int, t: Translator, *, may_object: bool
 ) -> Entry:
-    gain, code = change.counted - change.declared, change.item.code
+    gain = change.counted - change.declared
+    code = change.item.code
     is_deduction = table.deductions is not None and code in table.deductions.codes
     points = t(
         "Self-scored %(declared)s, counted %(counted)s.",

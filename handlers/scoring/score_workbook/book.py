@@ -48,9 +48,16 @@ OPTIONS = {
     # by equally wide ones; with Excel's own a page held a third less elsewhere.
     "default_format_properties": {"font_name": "Times New Roman", "font_size": 11},
 }
-HEAD_ROW, FIRST_ROW, HEAD_HEIGHT = 4, 5, 34
-RANK, NAME, FIRST_COLUMN = 0, 1, 2
-RANK_WIDTH, NAME_WIDTH, POINTS_WIDTH, WORDS_WIDTH = 7, 34, 10, 30
+HEAD_ROW = 4
+FIRST_ROW = 5
+HEAD_HEIGHT = 34
+RANK = 0
+NAME = 1
+FIRST_COLUMN = 2
+RANK_WIDTH = 7
+NAME_WIDTH = 34
+POINTS_WIDTH = 10
+WORDS_WIDTH = 30
 
 Added = Mapping[tuple[int, Column], Scored]
 
@@ -84,7 +91,10 @@ class _Summary:
     """Writes the first worksheet, with each unit's totals, rank and grade."""
 
     def __init__(self, sheet: "Worksheet", look: Look, table: ScoreTable, t: Translator) -> None:
-        self.sheet, self.look, self.table, self.t = sheet, look, table, t
+        self.sheet = sheet
+        self.look = look
+        self.table = table
+        self.t = t
         self.layers = score_table_words.list_visible_layers(table)
         self.first_part = FIRST_COLUMN + len(self.layers)
         self.late = self.first_part + len(table.table.parts)
@@ -101,7 +111,8 @@ class _Summary:
         self._set_up_page()
 
     def _write_header(self, now: datetime) -> None:
-        t, table = self.t, self.table
+        t = self.t
+        table = self.table
         title = self.look(plain=True, bold=True, font_size=14)
         self.sheet.write_string(0, 0, unescape_text(t("SCORE SUMMARY")), title)
         subtitle = f"{table.period.cluster_name} · {score_table_words.name_period(table, t)}"
@@ -201,7 +212,8 @@ class _Summary:
 
     def _format_total(self, row: TableRow, column: Column, parts: Sequence[PartSheet]) -> str:
         """Return a total's formula: rescaled sections, plus bonus, less deductions."""
-        table, scale = self.table.table, self.table.table.scale
+        table = self.table.table
+        scale = self.table.table.scale
         sections = [part for part in parts if part.part in table.sections]
         base = "+".join(part.sum_of(row, column) for part in sections)
         reachable = "+".join(part.assigned_to(row, column) for part in sections)

@@ -33,17 +33,26 @@ if TYPE_CHECKING:
 FINAL = "final"
 Column = str
 """A layer's code, or FINAL."""
-UNIT_ROW, LAYER_ROW, FIRST_ROW = 3, 4, 5
-CODE, NAME, MAX, FIRST_COLUMN = 0, 1, 2, 3
-CODE_WIDTH, NAME_WIDTH, POINTS_WIDTH = 7, 32, 8.5
-HEAD_HEIGHT, LINE_HEIGHT = 32, 15
+UNIT_ROW = 3
+LAYER_ROW = 4
+FIRST_ROW = 5
+CODE = 0
+NAME = 1
+MAX = 2
+FIRST_COLUMN = 3
+CODE_WIDTH = 7
+NAME_WIDTH = 32
+POINTS_WIDTH = 8.5
+HEAD_HEIGHT = 32
+LINE_HEIGHT = 15
 A4, A4_ACROSS = 9, 990
 """Excel's number of the format, and how many pixels fit between its margins across: a few less than
 in Excel, since others draw columns a twentieth wider."""
 MIN_PRINT_SCALE = 60
 """The smallest size, in per cent, at which a page of figures is printed."""
 POINTS = "#,##0.00"
-RAISED, LOWERED = '#,##0.00" ▲"', '#,##0.00" ▼"'
+RAISED = '#,##0.00" ▲"'
+LOWERED = '#,##0.00" ▼"'
 
 
 @dataclass(frozen=True)
@@ -140,7 +149,11 @@ class PartWriter:
     def __init__(
         self, sheet: "Worksheet", look: Look, table: ScoreTable, part: Group, t: Translator
     ) -> None:
-        self.sheet, self.look, self.table, self.part, self.t = sheet, look, table, part, t
+        self.sheet = sheet
+        self.look = look
+        self.table = table
+        self.part = part
+        self.t = t
         self.nodes = tuple(walk_nodes(part))
         self.lines = {node.code: line for line, node in enumerate(self.nodes, start=FIRST_ROW)}
         self.sum_row = FIRST_ROW + len(self.nodes)
@@ -160,7 +173,8 @@ class PartWriter:
         return PartSheet(self.part, self.sheet, self.columns, self.sum_row)
 
     def _write_header(self) -> None:
-        t, title = self.t, f"{self.part.code}. {self._name_node(self.part)}"
+        t = self.t
+        title = f"{self.part.code}. {self._name_node(self.part)}"
         bold = self.look(plain=True, bold=True, font_size=14)
         self.sheet.write_string(0, 0, title, bold)
         subtitle = (
@@ -188,7 +202,8 @@ class PartWriter:
             self.sheet.write_string(LAYER_ROW, index, name_column(column, self.t), self.look.head())
 
     def _write_criterion(self, line: int, node: Group | Item) -> None:
-        bold, name = isinstance(node, Group), self._name_node(node)
+        bold = isinstance(node, Group)
+        name = self._name_node(node)
         self.sheet.set_row(line, compute_row_height((name, NAME_WIDTH, LINE_HEIGHT)))
         self.sheet.write_string(line, CODE, node.code, self.look(bold=bold))
         self.sheet.write_string(line, NAME, name, self.look(bold=bold))
@@ -197,7 +212,8 @@ class PartWriter:
         )
 
     def _write_sum_labels(self) -> None:
-        t, foot = self.t, self.look(bold=True, bg_color="#EBEBEB")
+        t = self.t
+        foot = self.look(bold=True, bg_color="#EBEBEB")
         points = self.look(bold=True, bg_color="#EBEBEB", num_format=POINTS)
         names = (t("Total of part %(code)s", code=self.part.code), t("Maximum assigned"))
         for line, name in enumerate(map(unescape_text, names), start=self.sum_row):
@@ -282,7 +298,8 @@ class PartWriter:
 
     def _add_assigned(self, index: int, rows: Sequence[Group | Item]) -> str:
         worth = sum((row.worth if isinstance(row, Group) else row.max for row in rows), Decimal(0))
-        cells, maxima = self._format_range(index, rows), self._format_range(MAX, rows, fixed=True)
+        cells = self._format_range(index, rows)
+        maxima = self._format_range(MAX, rows, fixed=True)
         unassigned = f'SUMIF({cells},"{unescape_text(self.t("n/a"))}",{maxima})'
         return f"{format_formula_number(worth)}-{unassigned}"
 
@@ -297,7 +314,8 @@ class PartWriter:
         return self.t.pick(node.name_vi, node.name_en)
 
     def _set_up_page(self) -> None:
-        sheet, columns_per_unit = self.sheet, len(list_columns(self.table))
+        sheet = self.sheet
+        columns_per_unit = len(list_columns(self.table))
         sheet.set_column(CODE, CODE, CODE_WIDTH)
         sheet.set_column(NAME, NAME, NAME_WIDTH)
         sheet.set_column(MAX, FIRST_COLUMN + len(self.columns) - 1, POINTS_WIDTH)

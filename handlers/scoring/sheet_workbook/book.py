@@ -87,8 +87,10 @@ def write_summary(page: "Worksheet", style: Style, formulas: Formulas, row: int)
 
 
 def _list_totals(formulas: Formulas, style: Style, row: int) -> Iterator[Line]:
-    view, t = formulas.view, formulas.t
-    totals, scale = view.totals, view.loaded.table.scale
+    view = formulas.view
+    t = formulas.t
+    totals = view.totals
+    scale = view.loaded.table.scale
     base, assigned, rescaled, final = (f"{POINTS}{row + offset}" for offset in range(4))
     yield strip_markup(t("All sections together")), formulas.base(), totals.base, style.line
     label = strip_markup(t("Highest points of what was assigned to the unit"))
@@ -183,7 +185,8 @@ class _SheetWriter:
     """Writes one sheet into a workbook."""
 
     def __init__(self, book: "Workbook", view: SheetView, t: Translator) -> None:
-        self.view, self.t = view, t
+        self.view = view
+        self.t = t
         self.layout = lay_out_sheet(view)
         self.formulas = Formulas(view, self.layout, t)
         self.style = Style(book)
@@ -220,7 +223,9 @@ class _SheetWriter:
         page.protect("", {"format_columns": True, "format_rows": True})
 
     def _write_header(self) -> None:
-        t, status, style = self.t, self.view.status, self.style
+        t = self.t
+        status = self.view.status
+        style = self.style
         period = strip_markup(period_of(status.period, t))
         due = strip_markup(t("Deadline %(when)s", when=t.moment(status.due_at)))
         lines = (
@@ -266,7 +271,8 @@ class _SheetWriter:
 
     def _write_heading(self, heading: Heading) -> None:
         band = self.style.part if heading.top else self.style.group
-        group, row = heading.group, heading.row
+        group = heading.group
+        row = heading.row
         name = self.t.pick(group.name_vi, group.name_en)
         self.page.set_row(row - 1, compute_row_height((name, 54, 16)))
         for column in (NUMBER, UNIT, TARGET, RESULT, MARK, NOTE):
@@ -298,7 +304,9 @@ class _SheetWriter:
 
     def _write_fixed_cells(self, block: ItemBlock) -> None:
         """Write the item's cells that come from the criteria table and are not filled in."""
-        item, row, style = block.item, block.row, self.style
+        item = block.item
+        row = block.row
+        style = self.style
         self.page.write_number(f"{NUMBER}{row}", block.state.number, style.centred)
         self.page.write_string(f"{CODE}{row}", item.code, style.words)
         name = self.t.pick(item.name_vi, item.name_en)
@@ -320,7 +328,8 @@ class _SheetWriter:
 
     def _compute_height(self, block: ItemBlock) -> float:
         """Return the row height that fits the longest of name, result and note."""
-        item, result = block.item, f"{RESULT}{block.row}"
+        item = block.item
+        result = f"{RESULT}{block.row}"
         chosen = map_input_cells(block, self.t).get(result, "")
         return max(
             compute_row_height(

@@ -50,7 +50,8 @@ class Formulas:
 
     def item(self, block: ItemBlock) -> str:
         """Return the formula of an item's points."""
-        item, row = block.item, block.row
+        item = block.item
+        row = block.row
         formula = self._format_item_points(block)
         heading = self.layout.parts[block.state.part]
         if not block.takes_result and self.optional(heading):
@@ -127,7 +128,8 @@ class Formulas:
         maximum = format_formula_number(sum((item.max for item in items), ZERO))
         if any(counts_in_full(self.view.loaded.table, item.code) for item in items):
             return maximum
-        marks, maxima = self._format_rows(MARK, rows), self._format_rows(MOST, rows)
+        marks = self._format_rows(MARK, rows)
+        maxima = self._format_rows(MOST, rows)
         return f'({maximum}-SUMIF({marks},"{NOT_ASSIGNED}",{maxima}))'
 
     def optional(self, heading: Heading) -> bool:

@@ -168,7 +168,8 @@ def _merge_changes(
         not_assigned=before.target == "-",
     )
     edit = _compare_block(_Rows(replace(block, state=original), book), faults)
-    answered, noted = edit.new != edit.old, edit.note_new != edit.note_old
+    answered = edit.new != edit.old
+    noted = edit.note_new != edit.note_old
     change = WorkbookChange(state.item.code, state.answer, state.answer, state.note, state.note)
     if answered:  # read again: the assigned target may have changed
         change = replace(change, new=_compare_block(_Rows(block, book), faults).new)
@@ -200,7 +201,8 @@ def _find_overwritten_points(
 
 def _compare_block(rows: "_Rows", faults: list[CellFault]) -> WorkbookChange:
     state = rows.block.state
-    answer, note = state.answer, state.note
+    answer = state.answer
+    note = state.note
     code = state.item.code
     try:
         answer = rows.answer()

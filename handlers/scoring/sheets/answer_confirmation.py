@@ -100,7 +100,8 @@ def ask_before_saving(turn: Turn, sheet_id: int, key: str, text: str) -> Screen 
     """Propose the whole answer that a text holds; None if it would not be saved anyway."""
     sheet = load_sheet(turn, sheet_id)
     state = find_state(sheet, key)
-    item, target = state.item, state.target
+    item = state.item
+    target = state.target
     if question := _propose_readings(turn, sheet, state, text):
         return question
     is_whole = sheet.status.editable and partial_answers.is_answer(item, text, target)
@@ -125,7 +126,8 @@ def _propose_typed_answer(
     turn: Turn, sheet: SheetView, state: ItemState, text: str, figures: str
 ) -> Screen:
     """Propose the figures of a text that was typed at the item, and keep a remark beside them."""
-    reading, remark = read_worded_answer(state.item, text), split_off_remark(state.item, text)
+    reading = read_worded_answer(state.item, text)
+    remark = split_off_remark(state.item, text)
     if reading and not remark:
         clause = Clause((state.item,), text, text)
         read = partial(read_worded_answer, state.item)

@@ -49,7 +49,8 @@ OR = "|"
 
 def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
     """Confirm the answer as it was read, with its points and, if they may surprise, why."""
-    item, answer = view.items[code].item, view.items[code].answer
+    item = view.items[code].item
+    answer = view.items[code].answer
     working = explain_item_points(view, code)
     if working is None or answer is None:
         result = t("Stored")
@@ -102,7 +103,8 @@ def propose_answer(
 
     A doubtful answer replaces none by the main button. A `remark` can be saved as the note.
     """
-    item, new = state.item, _describe_proposed(view, state.item, answer, t)
+    item = state.item
+    new = _describe_proposed(view, state.item, answer, t)
     written = write_answer(item, answer)
     if len(written) > LONGEST_PROPOSAL:
         sentence = t("Did you mean <b>%(answer)s</b>? If so, type it once more.", answer=new)
@@ -165,10 +167,12 @@ def offer_figures(
     screen: Screen, view: SheetView, state: ItemState, answers: Mapping[str, Answer], t: Translator
 ) -> Screen:
     """Ask in place of an item's `screen` which of a sentence's figures is its answer."""
-    item, item_args = state.item, (view.status.sheet_id, state.number)
+    item = state.item
+    item_args = (view.status.sheet_id, state.number)
     choices = []
     for answer in answers.values():
-        label, written = _describe_proposed(view, item, answer, t), write_answer(item, answer)
+        label = _describe_proposed(view, item, answer, t)
+        written = write_answer(item, answer)
         choices.append([button(label, "sheet.set", *item_args, written, state.version)])
     question = join_lines(
         describe_present_answer(view, state, t),

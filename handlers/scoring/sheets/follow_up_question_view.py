@@ -40,7 +40,8 @@ def ask_target(
     view: SheetView, state: ItemState, result: str, t: Translator, known: KnownTarget | None = None
 ) -> Screen:
     """Ask against which target `result` was reached; nothing is saved before the reply."""
-    item, args = state.item, (view.status.sheet_id, state.number)
+    item = state.item
+    args = (view.status.sheet_id, state.number)
     suffix = format_unit_suffix(item)
     usual = Decimal(100) if item.unit == PERCENT else Decimal(result)
     likely = {usual, known.value if known else None}
@@ -70,7 +71,8 @@ def ask_target(
 
 def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -> Screen:
     """Ask how often the deduction at `position`, counted from 1, applies to the stored result."""
-    item, args = state.item, (view.status.sheet_id, state.number)
+    item = state.item
+    args = (view.status.sheet_id, state.number)
     violation = item.counted[position - 1]
     stored = state.answer.counts.get(violation.code) if state.answer else None
 
@@ -97,7 +99,8 @@ def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -
 
 def ask_which_fault(view: SheetView, state: ItemState, times: int, t: Translator) -> Screen:
     """Ask which of the item's violations a typed count is for."""
-    item, args = state.item, (view.status.sheet_id, state.number)
+    item = state.item
+    args = (view.status.sheet_id, state.number)
     choices = []
     for violation in item.counted:
         label = name_fault(t.pick(violation.vi, violation.en))

@@ -27,7 +27,8 @@ def render_history(
     view: SheetView, code: str, changes: tuple[ItemChange, ...], t: Translator
 ) -> Screen:
     """List who changed an item of the unit's own sheet, when, and from what to what."""
-    state, sheet_id = view.items[code], view.status.sheet_id
+    state = view.items[code]
+    sheet_id = view.status.sheet_id
     return compose(
         _lay_out_history(state.item, "", changes, t),
         (make_back_row(t, "sheet.item", sheet_id, state.number),),

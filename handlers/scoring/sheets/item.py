@@ -62,7 +62,8 @@ def render_item(
 
 def find_goal_offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None:
     """Return what the year's goals or good practices can contribute to an item."""
-    status, state = sheet.status, sheet.items[code]
+    status = sheet.status
+    state = sheet.items[code]
     if not status.editable or state.not_assigned:
         return None
     key = (status.period.cluster_id, status.period.year, status.unit_id)

@@ -48,6 +48,7 @@ def read_item_fields(filled: Mapping[str, str]) -> tuple[str, int]:
     version = next((match[1] for match in map(_RESULT_KEY.fullmatch, filled) if match), None)
     if version is None:
         raise UnknownButton
-    result, target = filled[_RESULT + version], filled.get(_TARGET + version)
+    result = filled[_RESULT + version]
+    target = filled.get(_TARGET + version)
     is_whole = not target or "/" in result or says_not_assigned(result)
     return result if is_whole else f"{result}/{target}", int(version)

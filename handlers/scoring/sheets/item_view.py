@@ -205,7 +205,8 @@ def list_form_fields(view: SheetView, t: Translator) -> tuple[InputField, ...]:
     """Return a form field for every item, with its question, stored answer and choices."""
     form_fields = []
     for state in sorted(view.items.values(), key=lambda item_state: item_state.number):
-        item, kind = state.item, get_kind_view(state.item)
+        item = state.item
+        kind = get_kind_view(state.item)
         offers = kind.offers(state, t) if item.kind in CHOICE_KINDS or item.tiers else ()
         is_count = item.kind is RuleKind.SUBTRACT and item.counted
         question = kind.question(state, t)

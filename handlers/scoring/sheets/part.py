@@ -93,7 +93,8 @@ def confirm_rest(
     turn: Turn, sheet_id: int, part_index: int, page: PageNumber, batch: int
 ) -> Screen:
     """Store the claims of a list if they are still the `batch` that it showed, and go on."""
-    t, sheet = turn.t, load_sheet(turn, sheet_id)
+    t = turn.t
+    sheet = load_sheet(turn, sheet_id)
     is_whole = (part_index, page) == WHOLE_SHEET
     place = PartPage(0) if is_whole else _check_place(sheet, part_index, page)
     claims = list_claims(sheet, list_page_items(sheet, WHOLE_SHEET if is_whole else place))

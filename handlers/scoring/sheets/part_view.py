@@ -60,7 +60,9 @@ from models.shared.topic_names import sheet_topic
 
 NAMES_IN_ZALO = 600
 """Characters that the names share in Zalo, where a longer message would lose its last rows."""
-NOTE_LENGTH, NOTE_IN_ZALO, TITLE_IN_ZALO = 70, 32, 80
+NOTE_LENGTH = 70
+NOTE_IN_ZALO = 32
+TITLE_IN_ZALO = 80
 
 
 def render_part(
@@ -78,7 +80,8 @@ def render_part(
         layout, rows = _ask_for_extras(view, listed, t, by_zalo=by_zalo)
     else:
         place = PartPage(number, listed.number)
-        part, has_claims = view.loaded.table.parts[number], bool(claims)
+        part = view.loaded.table.parts[number]
+        has_claims = bool(claims)
         layout = (
             _lay_out_part_in_zalo(
                 part, listed.rows, _number_confirmation(view, place), t, has_claims=has_claims
@@ -95,7 +98,8 @@ def render_part(
         section=t("Self-assessment"),
     )
     # With the batch in it, a text that was typed below other claims counts as an old answer.
-    batch, first = identify_batch(claims) if claims else 0, listed.rows[0].number if items else 0
+    batch = identify_batch(claims) if claims else 0
+    first = listed.rows[0].number if items else 0
     return compose(
         layout,
         (*rows, make_back_row(t, "sheet.show", status.sheet_id, label=t("📋 Sheet"))),
@@ -270,14 +274,17 @@ def _list_rows(
     *,
     by_zalo: bool,
 ) -> tuple[Entry, ...]:
-    by_code, headings = {claim.code: claim for claim in claims}, _find_headings(view, states, t)
+    by_code = {claim.code: claim for claim in claims}
+    headings = _find_headings(view, states, t)
     names = [t.pick(state.item.name_vi, state.item.name_en) for state in states]
     cut = shorten_names([*names, *headings.values()], NAMES_IN_ZALO if by_zalo else NAMES_SHOWN)
     headings = dict(zip(headings, cut[len(names) :], strict=True))
     asked_next = {*view.totals.missing} - view.postponed - by_code.keys()
-    rows, is_begun = [], any(state.complete for state in states)
+    rows = []
+    is_begun = any(state.complete for state in states)
     for state, name in zip(states, cut, strict=False):
-        code, tick = state.item.code, "✓ " if state.complete else ""
+        code = state.item.code
+        tick = "✓ " if state.complete else ""
         value, note = _describe_row(view, state, by_code.get(code), t)
         if claims and view.goes_by_parts and code in asked_next:
             note = t("asked next")
@@ -337,7 +344,8 @@ def _describe_row(
     view: SheetView, state: ItemState, claim: Claim | None, t: Translator
 ) -> tuple[str, Markup]:
     """Return the points that an item has or would claim, and the words that go with them."""
-    item, answer = state.item, claim.answer if claim else state.answer
+    item = state.item
+    answer = claim.answer if claim else state.answer
     points = claim.points if claim else state.points
     if answer and answer.not_assigned:
         return "", t("not assigned")
@@ -347,7 +355,8 @@ def _describe_row(
         return "", _describe_open_item(view, state, t)
     if points is None:
         return "", join_with_dots(format_answer(item, answer, t), t("points follow later"))
-    table, value = view.loaded.table, t.points(points)
+    table = view.loaded.table
+    value = t.points(points)
     if item.code not in table.standard_codes:
         is_bonus = table.bonus is not None and state.part == table.bonus.code
         value = ("+" if is_bonus else "−") + value if points else value

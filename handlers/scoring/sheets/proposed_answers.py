@@ -48,7 +48,8 @@ class ProposedAnswers(NamedTuple):
 
 def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -> Screen | None:
     """Read the answers back with their points; None if the sheet can take none of them."""
-    sheet_id, answers = view.status.sheet_id, dict[str, list[Answer]]()
+    sheet_id = view.status.sheet_id
+    answers = dict[str, list[Answer]]()
     for code, state in view.items.items():
         for text in proposed.figures.get(state.number, "").split(OR):
             if text and is_answer(state.item, text, state.target):
@@ -106,8 +107,10 @@ def _sum_up_part(view: SheetView, answers: Mapping[str, list[Answer]], t: Transl
 def _make_row(
     view: SheetView, state: ItemState, name: str, readings: Sequence[Answer], t: Translator
 ) -> Entry:
-    item, answer = state.item, readings[0]
-    label, points = f"{item.code} {name}", _compute_points(view, state, answer)
+    item = state.item
+    answer = readings[0]
+    label = f"{item.code} {name}"
+    points = _compute_points(view, state, answer)
     saved = state.answer and t(
         "Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)
     )

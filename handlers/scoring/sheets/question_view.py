@@ -86,8 +86,10 @@ def ask_item(
     `is_edit`, a text that would replace the saved answer is read back first. `listed` is the
     first number of the list from which the item was opened.
     """
-    state, status = view.items[code], view.status
-    kind, item_args = get_kind_view(state.item), (status.sheet_id, state.number)
+    state = view.items[code]
+    status = view.status
+    kind = get_kind_view(state.item)
+    item_args = (status.sheet_id, state.number)
     previous = view.loaded.item_by_number(answered)
     rules = join_lines(
         explain_scoring(state, t),
@@ -129,7 +131,8 @@ def ask_item(
     origin: tuple[int, ...] = (answered, 1) if is_edit else (answered,) if previous else ()
     guard: tuple[object, ...] = GUARDED if state.complete and state.answer and not is_edit else ()
     if listed:
-        origin, guard = (answered, 1, listed), (0, "", 0, listed)
+        origin = (answered, 1, listed)
+        guard = (0, "", 0, listed)
     links = _offer_links(view, state, t)
     return compose(
         _join_heading(layout, state.item, t) if by_zalo else layout,
@@ -265,8 +268,12 @@ def _offer_answer(view: SheetView, state: ItemState, offer: SuggestedAnswer, lis
 
 
 def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
-    sheet_id, code, count = view.status.sheet_id, state.item.code, state.proof.pieces
-    usual, rare, onward = [], [], _offer_next(view, state, t)
+    sheet_id = view.status.sheet_id
+    code = state.item.code
+    count = state.proof.pieces
+    usual = []
+    rare = []
+    onward = _offer_next(view, state, t)
     if count or view.takes_evidence(code):
         label = t("Evidence") + (f" ({count})" if count else "")
         usual.append(button(label, "evidence.show", sheet_id, state.number))
@@ -293,7 +300,8 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
 
 def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
     """Skip to the next unanswered item; from an answered or optional one, go on in order."""
-    sheet_id, code = view.status.sheet_id, state.item.code
+    sheet_id = view.status.sheet_id
+    code = state.item.code
     if view.status.editable and code in view.totals.missing:
         skip = offer_next_unanswered(view, code, t("Skip for now"))
         postpone = replace(skip, to=pack("sheet.later", sheet_id, state.number))

@@ -144,7 +144,8 @@ def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
     The latest answer is corrected from the step that followed it, a slip from the check's warning,
     and any other answer of a finished part from that part's list.
     """
-    state, place = sheet.items[saved.code], find_page(sheet, saved.code)
+    state = sheet.items[saved.code]
+    place = find_page(sheet, saved.code)
     if not saved.had_one or saved.corrects_last or list_missing(sheet, place):
         return find_step_after_item(sheet, saved.code)
     was_slip = saved.replaced and is_implausible(state.item, saved.replaced, state.target)

@@ -145,12 +145,15 @@ def _list_part_entries(view: SheetView, t: Translator) -> tuple[Entry, ...]:
 
 def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
     """Return a part as a row with its points, and how many of its items are answered."""
-    table, points, note = view.loaded.table, t.points(view.totals.by_part[part.code]), NO_WORDS
+    table = view.loaded.table
+    points = t.points(view.totals.by_part[part.code])
+    note = NO_WORDS
     if part in (table.bonus, table.deductions):
         sign = "+" if part is table.bonus else "−"
         value = sign + points if view.totals.by_part[part.code] else points
     else:
-        value, items = f"{points}/{format_standard_points(part, t)}", view.in_part(part.code)
+        value = f"{points}/{format_standard_points(part, t)}"
+        items = view.in_part(part.code)
         if part.code not in view.items:
             missing = sum(state.item.code in view.totals.missing for state in items)
             note = t("%(done)s/%(all)s items", done=len(items) - missing, all=len(items))
@@ -229,7 +232,9 @@ def _offer_main_steps(view: SheetView, t: Translator) -> Rows:
 
 def _offer_proxy_steps(view: SheetView, t: Translator) -> Rows:
     """Offer to confirm or replace a sheet that was entered on the unit's behalf."""
-    status, proxy, buttons = view.status, view.status.proxy, []
+    status = view.status
+    proxy = view.status.proxy
+    buttons = []
     if status.replaces:
         buttons.append(button(t("Back to the entered sheet"), "proxy.keep", status.sheet_id))
     if proxy and not proxy.confirmed_by and not status.period.stage.is_fixed:
@@ -267,7 +272,8 @@ def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
 
 def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Translator) -> Rows:
     """Offer files and withdrawing; on a receipt, first the buttons for the `missing` papers."""
-    sheet_id, asked = view.status.sheet_id, {paper.to for row in missing_papers for paper in row}
+    sheet_id = view.status.sheet_id
+    asked = {paper.to for row in missing_papers for paper in row}
     links = [
         link
         for row in (*_offer_attaching(view, t), *_offer_extension(view, now, t))
@@ -291,7 +297,8 @@ def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Tr
 
 def list_downloads(view: SheetView, t: Translator) -> Screen:
     """Offer the sheet in each format, and the criteria table."""
-    status, sheet_id = view.status, view.status.sheet_id
+    status = view.status
+    sheet_id = view.status.sheet_id
     files = (
         button(t("📄 Excel file"), "workbook.get", sheet_id),
         button("📄 PDF", "sheet.paper", sheet_id),
@@ -345,7 +352,8 @@ def confirm_doubtful_answers(
 
 def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
     """Ask for an item's note, and offer to remove the one it has."""
-    state, sheet_id = view.items[code], view.status.sheet_id
+    state = view.items[code]
+    sheet_id = view.status.sheet_id
     layout = replace(
         lay_out_item(view, state, t, *list_note_lines(state, t)),
         kind="question",

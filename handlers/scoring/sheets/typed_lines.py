@@ -58,7 +58,8 @@ def save_typed_lines(
                 turn.session, turn.me, sheet_id, *pairs[0], None, turn.now, beside
             ):
                 return confirm_and_advance(turn, sheet_id, saved)
-    table, lines = load_sheet(turn, sheet_id).loaded, []
+    table = load_sheet(turn, sheet_id).loaded
+    lines = []
     for key, text in pairs:
         item = find_meant_item(table, key, beside, may_be_running=True)
         lines.append(f"{item.code if item and not table.find(key) else key}={text}")
@@ -96,7 +97,8 @@ def ask_what_numbers_mean(
 @on.show("sheet.numbers")
 def show_ambiguous_lines(turn: Turn, sheet_id: int) -> Screen:
     """Ask again whether the typed numbers are results or points."""
-    lines, is_form = turn.kept_text("numbers"), bool(turn.kept.get("whole"))
+    lines = turn.kept_text("numbers")
+    is_form = bool(turn.kept.get("whole"))
     question = ask_what_numbers_mean(turn, load_sheet(turn, sheet_id), lines, is_form=is_form)
     return question or show_sheet(turn, sheet_id)
 
@@ -215,9 +217,11 @@ def _point_to_questions(
     """Reword each refusal that would teach a notation: the sheet asks for every number."""
     if not refused:
         return refused
-    sheet, reworded = load_sheet(turn, sheet_id), []
+    sheet = load_sheet(turn, sheet_id)
+    reworded = []
     for key, text, refusal in refused:
-        item, reason = sheet.loaded.find(key), refusal
+        item = sheet.loaded.find(key)
+        reason = refusal
         if isinstance(refusal, TargetNeeded):
             reason = TargetFieldEmpty() if is_form else AnswerIncomplete(refusal.code)
         elif item and not is_form and partial_answers.read_lone_count(item, text):
@@ -228,7 +232,8 @@ def _point_to_questions(
 
 def _list_receipts(turn: Turn, sheet_id: int, keys: set[str]) -> list[Markup]:
     """Give the points of the saved answers; of a long list, first those that fall short."""
-    sheet, t = load_sheet(turn, sheet_id), turn.t
+    sheet = load_sheet(turn, sheet_id)
+    t = turn.t
     states = sorted((find_state(sheet, key) for key in keys), key=lambda state: state.number)
     more = len(states) - COUNTS_SHOWN
     if more > 0:

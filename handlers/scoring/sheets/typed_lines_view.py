@@ -25,7 +25,8 @@ def ask_meaning(
     view: SheetView, lines: Sequence[tuple[ItemState, Sequence[str]]], t: Translator
 ) -> Screen:
     """Show both readings of each line, and offer one choice for them all."""
-    sheet_id, more = view.status.sheet_id, len(lines) - LINES_SHOWN
+    sheet_id = view.status.sheet_id
+    more = len(lines) - LINES_SHOWN
     entries = tuple(
         Entry(
             to_plain_text(format_with_code(state.item, t)),

@@ -93,7 +93,8 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
 @on.show("ballot.paper", needs="file")
 def send_document(turn: Turn, motion_id: int, unit_id: int | None = None) -> Screen:
     """Send the document that is voted on, if the motion has one."""
-    state, screen = _load_ballot(turn, motion_id), show_ballot(turn, motion_id, unit_id)
+    state = _load_ballot(turn, motion_id)
+    screen = show_ballot(turn, motion_id, unit_id)
     return screen.with_files(File(state.file_name, stored=state.sha256)) if state.sha256 else screen
 
 
@@ -146,7 +147,8 @@ def _show_paper_or_receipt(turn: Turn, state: BallotState, line: RollLine) -> Sc
 
 
 def _show_paper(paper: BallotPaper, uncast: Uncast) -> Screen:
-    ballot, line = paper.choosing(uncast), paper.line
+    ballot = paper.choosing(uncast)
+    line = paper.line
     if not line.by_hand:
         return ballot
     return ballot.with_notice(_describe_hand(paper.turn, paper.state, line))
@@ -165,7 +167,8 @@ def _render_receipt(
     The screen keeps the token of the button that cast the vote, so that a second press of that
     button is recognised.
     """
-    state, votes = _get_ballot(states, motion_id), votes_to_cast(states, turn.now)
+    state = _get_ballot(states, motion_id)
+    votes = votes_to_cast(states, turn.now)
     screen = view.render_receipt(state, state.line(unit_id), votes, turn.now, turn.t)
     cast_token = token or turn.kept.get("cast", "")
     return replace(screen, kept={"cast": cast_token}) if cast_token else screen
@@ -383,7 +386,8 @@ def _render_letter(
 ) -> Screen:
     states = [state for state in states if votes_to_cast([state], turn.now)]
     votes = votes_to_cast(states, turn.now)
-    session_id, subject = params["agenda"], make_duty_subject(params["agenda"], params["opening"])
+    session_id = params["agenda"]
+    subject = make_duty_subject(params["agenda"], params["opening"])
     tells = {
         make_duty_key(state.cluster_id, subject, session_id, line.unit_id): title
         for state, line in votes

@@ -17,7 +17,8 @@ from models.voting.queries.ballot import BallotState, RollLine
 
 def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
     """Ask a voter one question, with its choices if a tap casts them."""
-    t, layout = turn.t, view.describe_motion(state, turn.t)
+    t = turn.t
+    layout = view.describe_motion(state, turn.t)
     if all(line.voted for line in state.mine):
         # It is not rewritten again, so it names neither the choice nor the deadline.
         receipt = button(t("See the vote"), "ballot.show", state.motion_id)
@@ -53,7 +54,9 @@ def render_ended_call(state: BallotState, outcome: str, t: Translator) -> Screen
 
 def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
     """Add the reader's ballot to a vote's turnout, or her choice once she has voted."""
-    t, layout, rows = turn.t, board.layout or Layout(""), board.rows
+    t = turn.t
+    layout = board.layout or Layout("")
+    rows = board.rows
     has_voted = all(line.voted for line in state.mine)
     if not has_voted:
         rows = tuple(map(_demote_reminder, rows))

@@ -77,7 +77,8 @@ class BallotPaper:
 
     @cached_property
     def _votes(self) -> list[Vote]:
-        turn, state = self.turn, self.state
+        turn = self.turn
+        state = self.state
         if not state.is_secret_honour:
             return [(state, self.line)]
         states = list_ballots_beside(turn.session, turn.me, state.motion_id, turn.now)
@@ -92,7 +93,8 @@ class BallotPaper:
 
     def words(self, step: str, choices: Collection[str]) -> Mapping[str, str]:
         """Map each choice to the token that its button carries. Raises BallotUnavailable."""
-        me, state = self.turn.me, self.state
+        me = self.turn.me
+        state = self.state
         context = f"{me.person_id}:{state.motion_id}:{self.line.unit_id}:{step}"
         if not state.secret:
             if state.follows_restore:  # other votes keep the tokens that released versions sent
@@ -184,13 +186,16 @@ class BallotPaper:
 
     def _finish_screen(self, shown: Screen, uncast: Uncast, name: str, chosen: Choices) -> Screen:
         """Add the route and the choice; a secret ballot is stored in clear only without it."""
-        turn, state, args = self.turn, self.state, (self.state.motion_id, self.line.unit_id)
+        turn = self.turn
+        state = self.state
+        args = (self.state.motion_id, self.line.unit_id)
         screen = shown if turn.by_page or turn.by_zalo else view.list_cut_names(shown)
         if state.secret:
             public = render_public_ballot(state, self.line, turn.t)
             screen = replace(public, secret_version=(self._seal, screen))
         asks = pack("ballot.said", *args) if state.method is Method.COMMENT else ""
-        topic, kept = make_ballot_topic(state), self._encode_uncast(uncast, chosen)
+        topic = make_ballot_topic(state)
+        kept = self._encode_uncast(uncast, chosen)
         return replace(screen, route=pack(name, *args), asks=asks, topic=topic, kept=kept)
 
     # -- screens ------------------------------------------------------------------------------
@@ -200,13 +205,16 @@ class BallotPaper:
         screen = self._render_options(uncast.marks, uncast.page)
         if self._votes[1:]:
             number = [x.motion_id for x, _ in self._votes].index(self.state.motion_id) + 1
-            t, place = self.turn.t, {"number": number, "all": len(self._votes)}
+            t = self.turn.t
+            place = {"number": number, "all": len(self._votes)}
             notice = t("Item %(number)s of %(all)s. You confirm once, at the end.", **place)
             screen = screen.with_notice(notice)
         return self._finish_screen(screen, uncast, "ballot.vote", chosen or self._earlier_choices)
 
     def _render_options(self, marks: Sequence[str], page: int) -> Screen:
-        state, line, t = self.state, self.line, self.turn.t
+        state = self.state
+        line = self.line
+        t = self.turn.t
         if state.method is Method.COMMENT:
             return view.ask_opinion(state, line, t)
         pages = {} if self.turn.by_zalo else self.words("page", view.list_page_choices(state))
@@ -222,7 +230,10 @@ class BallotPaper:
 
     def confirming(self, uncast: Uncast) -> Screen:
         """Go on to a motion without a choice, or read all back with a button that casts once."""
-        state, line, t, chosen = self.state, self.line, self.turn.t, self.map_choices(uncast)
+        state = self.state
+        line = self.line
+        t = self.turn.t
+        chosen = self.map_choices(uncast)
         for other, own in self._votes:
             if other.motion_id not in chosen:
                 return BallotPaper(self.turn, other, own).choosing(NOTHING, chosen)

@@ -39,7 +39,9 @@ from models.voting.rules.motion import Method
 
 _SIGN = "☑️"
 """Marks a chosen option."""
-_FEW_OPTIONS, _SHORT_NAME, _SHORT_TITLE = 3, 24, 80
+_FEW_OPTIONS = 3
+_SHORT_NAME = 24
+_SHORT_TITLE = 80
 NONE = ""
 """The choice of nobody."""
 Words = Mapping[str, str]
@@ -233,7 +235,8 @@ def render_ranking(
     """Render a ballot on which each press puts an option at the next place, the best first."""
     unranked = [key for key in state.keys if key not in marks]
     keys, paging = _paginate_options(state, line, words, page, t, unranked)
-    place, args = len(marks) + 1, (state.motion_id, line.unit_id)
+    place = len(marks) + 1
+    args = (state.motion_id, line.unit_id)
     rows: list[tuple[Button, ...]] = [
         (_make_option(state, key, pack("ballot.rank", *args, words[encode_rank(place, key)]), t),)
         for key in keys
@@ -329,7 +332,8 @@ def confirm_choices(
         )
         for number, (motion, marks) in enumerate(choices, 1)
     )
-    title, unsent = t("Choice of honours"), bold(t("Not sent yet. Press “Confirm” to send it."))
+    title = t("Choice of honours")
+    unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
     args = state.motion_id, line.unit_id, word
     rows = ((button(t("✅ Confirm"), "ballot.cast", *args, style="primary"),),)
     return _compose_ballot(state, line, "", rows, t, title=title, body=unsent, entries=entries)

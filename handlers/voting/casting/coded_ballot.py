@@ -73,7 +73,10 @@ class CodedBallot:
 
     def cast(self, choices: Choices) -> Markup:
         """Cast the vote, and return its receipt, which begins with the choice."""
-        turn, state, marks, t = self.turn, self.state, _to_marks(choices), self.turn.t
+        turn = self.turn
+        state = self.state
+        marks = _to_marks(choices)
+        t = self.turn.t
         cast_vote(
             turn.session, turn.me, state.motion_id, self.line.unit_id, marks, turn.now, turn.rng
         )

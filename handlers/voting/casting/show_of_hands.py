@@ -73,7 +73,8 @@ def preview_typed_hands(turn: Turn, motion_id: int, answer: str) -> Screen:
 
 def _is_free(state: ShowOfHands, unit: OnRoll, answer: str) -> bool:
     """Say whether a unit can raise its hand for an answer without giving up another choice."""
-    hand, seats = state.hands.get(unit.unit_id), state.board.progress.terms.seats
+    hand = state.hands.get(unit.unit_id)
+    seats = state.board.progress.terms.seats
     if hand is None:
         return not unit.voted and unit.unit_id not in state.board.marking
     if not hand.marks or answer == view.NO_OPTION:
@@ -110,7 +111,8 @@ def set_hand(turn: Turn, motion_id: int, answer: str, unit_id: int, is_raised: b
 def _change_marks(
     state: ShowOfHands, unit_id: int, answer: str, *, is_raised: bool
 ) -> list[str] | None:
-    hand, progress = state.hands.get(unit_id), state.board.progress
+    hand = state.hands.get(unit_id)
+    progress = state.board.progress
     others = [mark for mark in hand.marks if mark != answer] if hand else []
     if not is_raised:
         return others or None

@@ -100,7 +100,8 @@ def render_hands(
 ) -> Screen:
     """Ask for the units that raise a hand for one answer, by a tap on each or by their numbers."""
     progress = state.board.progress
-    motion_id, remaining = progress.motion_id, state.board.remaining_hands
+    motion_id = progress.motion_id
+    remaining = state.board.remaining_hands
     has_units = bool(state.units)
     counts = {"hands": len(state.hands), "own": progress.voted - len(state.hands)}
     chosen = to_plain_text(answers[answer], _ANSWER_SHOWN if has_taps else LABEL_LIMIT)
@@ -160,7 +161,8 @@ def read_hands_back(
     state: ShowOfHands, answers: Mapping[str, str], answer: str, typed: str, t: Translator
 ) -> Screen:
     """Name the typed units and whatever else would change, before their hands are entered."""
-    progress, named = state.board.progress, decode_units(state, typed)
+    progress = state.board.progress
+    named = decode_units(state, typed)
     args = (progress.motion_id, answer)
     lines = [_describe_typed_unit(state, unit, answers, answer, t) for unit in named]
     lowered = [x for x in state.units if x not in named and is_raised(state, x, answer)]
@@ -187,7 +189,8 @@ def read_hands_back(
 def _describe_typed_unit(
     state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str, t: Translator
 ) -> str:
-    hand, name = state.hands.get(unit.unit_id), unit.short_name
+    hand = state.hands.get(unit.unit_id)
+    name = unit.short_name
     if hand is None or is_raised(state, unit, answer):
         return t("%(unit)s: voted itself", unit=name) if unit.voted and not hand else name
     earlier = describe_raised_hand_choice(hand.marks, answers)
@@ -197,7 +200,8 @@ def _describe_typed_unit(
 def _render_unit(
     state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str, t: Translator
 ) -> Button:
-    hand, label = state.hands.get(unit.unit_id), unit.short_name
+    hand = state.hands.get(unit.unit_id)
+    label = unit.short_name
     if unit.voted and hand is None:
         label = t("%(unit)s: voted itself", unit=label)
         return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")

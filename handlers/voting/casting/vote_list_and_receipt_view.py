@@ -372,7 +372,8 @@ def render_ballots(
 
 def _describe_row(state: BallotState, now: datetime, t: Translator) -> Entry:
     label = format_numbered_title(state, state.title, state.round, t, 300)
-    status, to = _describe_own_state(state, now, t), pack("ballot.show", state.motion_id)
+    status = _describe_own_state(state, now, t)
+    to = pack("ballot.show", state.motion_id)
     return Entry(label, status=status, to=to, short=to_plain_text(label, LABEL))
 
 
@@ -401,7 +402,8 @@ def _describe_progress(
 
 def summarize_own_votes(votes: Sequence[Vote], t: Translator) -> Markup:
     """Say how many votes the reader has cast, and apart from them how many were entered."""
-    own, hands = sum(line.has_own_vote for _, line in votes), sum(line.by_hand for _, line in votes)
+    own = sum(line.has_own_vote for _, line in votes)
+    hands = sum(line.by_hand for _, line in votes)
     by_hand = hands and t("Entered by raised hand: %(count)s.", count=hands)
     written = sum(line.written for _, line in votes)
     in_writing = written and t("Entered as a written opinion: %(count)s.", count=written)

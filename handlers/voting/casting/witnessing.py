@@ -146,7 +146,8 @@ def object_to_lists(turn: Turn, session_id: int, checksum: str, motion_id: int =
 
     If the list has a provisional result, ask before that is annulled.
     """
-    reader, lists = _load_reader(turn, session_id), _list_to_witness(turn, session_id)
+    reader = _load_reader(turn, session_id)
+    lists = _list_to_witness(turn, session_id)
     meant = [
         x for x in lists if motion_id in (0, x.motion_id) and checksum == hash_hand_lists(lists)
     ]
@@ -304,7 +305,8 @@ def write_entry_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit of all its hands in open votes, unless a later message does."""
     reader = _load_reader(turn, params["agenda"])
     hands = _list_own_hands(turn, reader, MotionState.OPEN)
-    at, soon = datetime.fromisoformat(params["at"]), turn.now + TELL_AFTER + NOTICE
+    at = datetime.fromisoformat(params["at"])
+    soon = turn.now + TELL_AFTER + NOTICE
     # Else ever new entries in another vote could put this message off until a deadline has passed.
     is_urgent = any(
         hand.entered_at <= at and (hand.motion.closes_at or soon) < soon for hand in hands

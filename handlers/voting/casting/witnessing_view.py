@@ -242,7 +242,8 @@ def _lay_out_lists(lists: Sequence[HandList], reader: WitnessReader, t: Translat
             body=body,
         )
     titles = shorten_names([_name_list(hand_list, t) for hand_list in lists], _ROOM)
-    divided, unanimous = [], []
+    divided = []
+    unanimous = []
     for name, hand_list in zip(titles, lists, strict=True):
         figure, progress = _count_agreeing(hand_list, t)
         if progress and progress.done == progress.total and not hand_list.written:
@@ -273,13 +274,15 @@ def _name_list(hand_list: HandList, t: Translator) -> str:
 def _count_agreeing(hand_list: HandList, t: Translator) -> tuple[Figure | None, ProgressBar | None]:
     if hand_list.method is not Method.APPROVE or not hand_list.hands:
         return None, None
-    agreeing, total = list(hand_list.hands.values()).count((YES,)), len(hand_list.hands)
+    agreeing = list(hand_list.hands.values()).count((YES,))
+    total = len(hand_list.hands)
     return Figure(str(agreeing), t("/%(all)s hands agree", all=total)), ProgressBar(agreeing, total)
 
 
 def _describe_list(hand_list: HandList, reader: WitnessReader, room: int, t: Translator) -> Markup:
     """Name the units by answer, except those that agree: the figure counts them."""
-    answers, hands = map_answers_to_labels(hand_list.method, hand_list.options, t), hand_list.hands
+    answers = map_answers_to_labels(hand_list.method, hand_list.options, t)
+    hands = hand_list.hands
     by_answer = []
     for key, label in answers.items():
         units = [
@@ -494,7 +497,8 @@ def confirm_dispute(
     hand: OwnHand, reader: WitnessReader, t: Translator, answer: str = "", page: int = 0
 ) -> Screen:
     """Ask before a unit denies its hand, and let it say how it really voted."""
-    args, options = (hand.motion.id, hand.unit_id), read_options(hand.motion.options)
+    args = (hand.motion.id, hand.unit_id)
+    options = read_options(hand.motion.options)
     labels = map_answers_to_labels(choose_method(hand.motion.kind, options), options, t)
     others = list_other_answers(hand.motion, hand.marks)
     answer = answer if answer in others else ""

@@ -131,7 +131,8 @@ def show_step(turn: Turn, meeting_id: int, kind: str = "") -> Screen:
 @on.show("chair.steps")
 def show_steps(turn: Turn, meeting_id: int) -> Screen:
     """List all steps with their votes, each leading to its panel or its result."""
-    context, t = load_meeting_step(turn, meeting_id), turn.t
+    context = load_meeting_step(turn, meeting_id)
+    t = turn.t
     conference = context.conference
     hint = t("Choose a step to look at it, take it first or leave it for later.")
     links = as_links(
@@ -154,7 +155,8 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
 
 def _offer_next_criteria(context: StepContext) -> Button | None:
     """Lead to next year's table from a year-end conference, whose programme has no step for it."""
-    turn, meeting = context.turn, context.conference.meeting
+    turn = context.turn
+    meeting = context.conference.meeting
     if meeting.kind is not MeetingKind.YEAR_END or meeting.closed_at:
         return None
     if context.conference.find_step(StepKind.CRITERIA):
@@ -166,7 +168,9 @@ def _offer_next_criteria(context: StepContext) -> Button | None:
 
 def render_conference_step(context: StepContext) -> Screen:
     """Draw a step's panel above its neighbours."""
-    conference, step, t = context.conference, context.step, context.turn.t
+    conference = context.conference
+    step = context.step
+    t = context.turn.t
     ended = list_just_ended(context)
     panel = _render_panel(context, ended)
     if step is not conference.current:
@@ -178,7 +182,8 @@ def render_conference_step(context: StepContext) -> Screen:
         before = ()  # the minutes stand there
     previous = () if step.open_motions else before[1:][-1:]
     if context.turn.by_zalo:  # “Thêm” numbers its lines anew, and has the whole programme
-        previous, after = (), ()
+        previous = ()
+        after = ()
     menu = (
         # Roll call stays in reach for late arrivals.
         *_list_steps(context, (*before[:1], *previous), "menu" if ended else "earlier"),
@@ -251,7 +256,9 @@ def list_attendance_warnings(turn: Turn, conference: Conference) -> list[Entry]:
 
 def _list_warnings(context: StepContext, panel: Panel) -> Iterator[Entry]:
     """Tell the chair who cannot vote: all before a vote, else those who can be helped right now."""
-    turn, t, conference = context.turn, context.turn.t, context.conference
+    turn = context.turn
+    t = context.turn.t
+    conference = context.conference
     if conference.meeting.closed_at or not context.may(Right.RUN):
         return
     names = {unit.unit_id: unit.short_name for unit in conference.units}
@@ -287,7 +294,9 @@ def move_to_notice(rows: Rows, route: str) -> Rows:
 
 def _render_aside(context: StepContext, panel: Panel) -> Screen:
     """Draw a step that is not the current one. An unfinished one is taken up before it is run."""
-    step, t, meeting_id = context.step, context.turn.t, context.conference.meeting_id
+    step = context.step
+    t = context.turn.t
+    meeting_id = context.conference.meeting_id
     if step.kind.is_movable and step.state is not StepProgress.DONE and not step.open_motions:
         take = context.offer_act(t("Take this step now"), "chair.take")
         panel = replace(panel, layout=replace(panel.layout, footnote=""), action=take, choices=())
@@ -299,20 +308,23 @@ def _render_aside(context: StepContext, panel: Panel) -> Screen:
 
 
 def _offer_back(context: StepContext) -> Button:
-    t, meeting = context.turn.t, context.conference.meeting
+    t = context.turn.t
+    meeting = context.conference.meeting
     label = t("◀️ Back") if meeting.closed_at else t("Back to the conference")
     return button(label, "chair.show", meeting.id, role="back")
 
 
 def _compose(context: StepContext, layout: Layout, rows: Rows, route: str) -> Screen:
-    turn, conference = context.turn, context.conference
+    turn = context.turn
+    conference = context.conference
     layout = replace(layout, section=turn.t("Chair the meeting"))
     screen = compose(layout, rows, route=route, topic=group_topic(conference.meeting.cluster_id))
     return set_meeting_to_return_to(turn, screen, conference.meeting_id)
 
 
 def _list_tools(context: StepContext, panel: Panel) -> Rows:
-    t, meeting = context.turn.t, context.conference.meeting
+    t = context.turn.t
+    meeting = context.conference.meeting
     if meeting.closed_at is not None:
         return ()
     quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
@@ -324,7 +336,8 @@ def _list_tools(context: StepContext, panel: Panel) -> Rows:
 def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:
     rows = []
     for step in steps:
-        label, badge = _number_step(context, step), _describe_state(context, step)
+        label = _number_step(context, step)
+        badge = _describe_state(context, step)
         if badge and not context.turn.by_page:
             label = Markup("{} · {}").format(label, badge.label)
         args = (context.conference.meeting_id, step.kind)
@@ -348,16 +361,21 @@ def _list_votes(step: Step, t: Translator) -> Iterator[Entry]:
     for motion in opened[:_VOTES_LISTED]:
         label = to_plain_text(f"{format_vote_number(motion)}. {motion.title}", _TITLE_SHOWN)
         if motion in step.open_motions:
-            status, route = Status(t("Voting is open"), "waiting"), "voting.show"
+            status = Status(t("Voting is open"), "waiting")
+            route = "voting.show"
         elif motion.state is MotionState.VOID:
-            status, route = Status(t("Vote void")), "results.show"
+            status = Status(t("Vote void"))
+            route = "results.show"
         else:
-            status, route = Status(t("Voting has ended")), "results.show"
+            status = Status(t("Voting has ended"))
+            route = "results.show"
         yield Entry(label, status=status, to=pack(route, motion.id))
 
 
 def _describe_state(context: StepContext, step: Step) -> Status | None:
-    t, quorum, agreement = context.turn.t, context.conference.quorum, context.conference.agreement
+    t = context.turn.t
+    quorum = context.conference.quorum
+    agreement = context.conference.agreement
     if step.kind is StepKind.ROLL:
         return Status(f"{quorum.present}/{quorum.units}", "good" if quorum.met else "waiting")
     if step.kind is StepKind.AGREEMENT and agreement:
@@ -366,7 +384,8 @@ def _describe_state(context: StepContext, step: Step) -> Status | None:
     if step.state is StepProgress.DONE:
         return Status(t("Step done"), "good")
     if step.state is StepProgress.SKIPPED:
-        session, is_election = context.turn.session, step.kind is StepKind.ELECTION
+        session = context.turn.session
+        is_election = step.kind is StepKind.ELECTION
         is_half_done = is_election and find_last_vacancy(session, context.conference)
         return Status(t("Partly done") if is_half_done else t("Step skipped"))
     is_running = step.open_motions or step is context.conference.current

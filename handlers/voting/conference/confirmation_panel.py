@@ -21,7 +21,9 @@ _FINAL_ROUTES = frozenset(
 
 def require_confirmation(context: StepContext, panel: Panel) -> Panel:
     """While results are provisional, offer their confirmation in place of final actions."""
-    turn, t, meeting = context.turn, context.turn.t, context.conference.meeting
+    turn = context.turn
+    t = context.turn.t
+    meeting = context.conference.meeting
     pending = list_provisional(turn.session, meeting.cluster_id, meeting.year)
     if not pending:
         return panel

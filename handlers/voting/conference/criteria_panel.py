@@ -26,7 +26,8 @@ from models.voting.queries.voted_criteria import find_base_version
 
 def render_criteria_step_panel(context: StepContext) -> Panel:
     """Show what next year's table changes, and offer to edit it and to vote on it."""
-    t, changes = context.turn.t, _describe_table(context)
+    t = context.turn.t
+    changes = _describe_table(context)
     consultations = _list_consultations(context)
     entries = tuple(_make_entry(context, *pair) for pair in consultations.items())
     panel = Panel(Layout(context.title, body=changes, entries=entries))
@@ -58,7 +59,9 @@ def edit_criteria(turn: Turn, meeting_id: int) -> Screen:
 
 def _describe_table(context: StepContext) -> str:
     """Say what was passed, or else what would be voted on; nothing without any table."""
-    session, t, meeting = context.turn.session, context.turn.t, context.conference.meeting
+    session = context.turn.session
+    t = context.turn.t
+    meeting = context.conference.meeting
     key = meeting.cluster_id, meeting.year + 1
     if not context.next_votes.can_open:
         counted = [motion for motion in context.step.motions if motion.result]
@@ -73,7 +76,8 @@ def _describe_table(context: StepContext) -> str:
 
 def _list_consultations(context: StepContext) -> dict[ConsultedKind, ConsultationState]:
     """Return the consultations that the head has held for next year; the step begins none."""
-    turn, meeting = context.turn, context.conference.meeting
+    turn = context.turn
+    meeting = context.conference.meeting
     states = {
         kind: find_consultation(
             turn.session, meeting.cluster_id, meeting.year + 1, kind, turn.today
@@ -84,7 +88,8 @@ def _list_consultations(context: StepContext) -> dict[ConsultedKind, Consultatio
 
 
 def _make_entry(context: StepContext, kind: ConsultedKind, state: ConsultationState) -> Entry:
-    t, meeting = context.turn.t, context.conference.meeting
+    t = context.turn.t
+    meeting = context.conference.meeting
     name = name_document(kind, meeting.year + 1, t)
     status = Status(t("Comments settled"), "good")
     if state.ended_at is None:

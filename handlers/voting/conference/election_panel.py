@@ -57,7 +57,9 @@ def list_eligible(context: StepContext) -> list[Member]:
 
 
 def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
-    t, votes, meeting = context.turn.t, context.next_votes, context.conference.meeting
+    t = context.turn.t
+    votes = context.next_votes
+    meeting = context.conference.meeting
     nominees = {
         unit for draft in votes.drafts for unit in list_unit_ids_on_ballot(draft)
     } - votes.elected
@@ -79,7 +81,8 @@ def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
                 "%(count)s units stand for %(office)s of %(year)s.", count=len(nominees), **params
             )
             layout = Layout(context.title, body=count)
-    quorum, ballot = context.conference.quorum, context.conference.ballot
+    quorum = context.conference.quorum
+    ballot = context.conference.ballot
     footnote = join_lines(
         ballot.is_form_binding
         and ballot.secret
@@ -118,7 +121,8 @@ def list_elected(context: StepContext) -> list[Election]:
 
 def describe_term(elected: Election, t: Translator) -> Entry:
     """Return an elected unit with its office and its term, recorded or usual."""
-    term, office = elected.recorded or elected, office_name(elected.office, elected.kind, t)
+    term = elected.recorded or elected
+    office = office_name(elected.office, elected.kind, t)
     label = Markup("{}: {}").format(office, elected.unit_name)
     return Entry(label, note=f"{t.date(term.from_on)} – {t.date(term.to_on)}")
 

@@ -21,20 +21,23 @@ _ITEM_ROUTES = frozenset({"agreeing.correcting", "ranking.item", "ranking.histor
 
 def follow_chair(turn: Turn, screen: Screen) -> None:
     """Show the hall the unit and item of a screen that was opened from the chair's."""
-    meeting_id, route = get_meeting_to_return_to(turn), get_route_name(screen.route)
+    meeting_id = get_meeting_to_return_to(turn)
+    route = get_route_name(screen.route)
     if not (meeting_id and turn.person):
         return
     sheet_id = number = 0
     if route in _UNIT_ROUTES | _ITEM_ROUTES:
         _, args = unpack(screen.route)
-        sheet_id, number = int(args[0]), int(args[1]) if route in _ITEM_ROUTES else 0
+        sheet_id = int(args[0])
+        number = int(args[1]) if route in _ITEM_ROUTES else 0
     with suppress(NotForYou, NotYourCluster):  # the other offices look without steering the hall
         show_in_hall(turn.session, turn.me, meeting_id, sheet_id, number)
 
 
 def tabulate_shown_items(table: ScoreTable, row: TableRow, number: int, t: Translator) -> WideTable:
     """Return the items around the marked one; without one, first those whose layers differ."""
-    whole, scores = tabulate_items(table, row, t), list(row.items.values())
+    whole = tabulate_items(table, row, t)
+    scores = list(row.items.values())
     positions = sorted(
         range(len(scores)),
         key=lambda index: abs(index + 1 - number) if number else not scores[index].differs,

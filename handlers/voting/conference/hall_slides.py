@@ -210,7 +210,8 @@ def _select_fresh(votes: list[Motion], now: datetime) -> list[Motion]:
 
 
 def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) -> Markup:
-    item, points = objection.code, ""
+    item = objection.code
+    points = ""
     said = read_proposal(objection).reason if objection.typed else objection.said
     row = next((row for row in table.rows if row.sheet_id == objection.sheet_id), None)
     if row and objection.code in row.items:
@@ -259,7 +260,8 @@ def _render_open_votes(
     number, motion = next(x for x in enumerate(on_phones, 1) if x[1].id == vote.motion_id)
     entitled = [unit for unit in vote.roll if not unit.excluded]
     place = t("Item %(number)s of %(all)s", number=number, all=len(on_phones))
-    form, has_voted = results_words.name_voting_form(vote.form, t), Status(t("Has voted"), "good")
+    form = results_words.name_voting_form(vote.form, t)
+    has_voted = Status(t("Has voted"), "good")
     criteria = find_voted_changes(session, motion.subject)
     change = read_score_motion(motion.subject)
     layout = Layout(
@@ -327,7 +329,8 @@ def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
     ]
     if entries and result.count and result.method is not Method.RANK:
         base = result.count.needs[0].base if result.count.needs else Base.VALID
-        size, name = results_words.get_base_size(result), results_words.name_threshold_base(base, t)
+        size = results_words.get_base_size(result)
+        name = results_words.name_threshold_base(base, t)
         context.append(t("Shares of %(size)s %(base)s", size=size, base=name))
     layout = Layout(
         results_words.format_result_title(result, t),
@@ -350,7 +353,8 @@ def _fold_unchosen(entries: tuple[Entry, ...], t: Translator) -> tuple[Entry, ..
 def _summarize_result(result: Result, t: Translator) -> Entry:
     title = results_words.format_result_title(result, t) + describe_entered_vote_count(result, t)
     entry = Entry(title, note=results_words.abbreviate_outcome(result, t))
-    count, size = result.count, results_words.get_base_size(result)
+    count = result.count
+    size = results_words.get_base_size(result)
     if count is None or result.few:
         return entry
     if result.method is Method.APPROVE:

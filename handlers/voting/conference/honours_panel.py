@@ -23,7 +23,8 @@ from models.voting.rules.conference import StepKind, StepProgress
 
 def render_honours_panel(context: StepContext) -> Panel:
     """Show who is suggested for what. The head changes any row and opens the votes."""
-    t, meeting = context.turn.t, context.conference.meeting
+    t = context.turn.t
+    meeting = context.conference.meeting
     is_over = meeting.closed_at is not None
     plan = load_plan(
         context.turn.session,
@@ -40,7 +41,8 @@ def render_honours_panel(context: StepContext) -> Panel:
     panel = render_next_votes_panel(context) or Panel(
         Layout(context.title), _offer_next(context, plan)
     )
-    votes, may_edit = context.next_votes, context.may(Right.RUN) and not is_over
+    votes = context.next_votes
+    may_edit = context.may(Right.RUN) and not is_over
     if plan.lacks_level and may_edit and not votes.drafts:
         layout = Layout(context.title, question=t("Choose the level of honours"))
         return Panel(layout, links=(panel.action,), rows=list_levels(plan, meeting.id, t))
@@ -89,7 +91,8 @@ def render_honours_panel(context: StepContext) -> Panel:
 
 def _offer_next(context: StepContext, plan: HonourPlan) -> Button | None:
     """Return the main button while there is nothing to vote on."""
-    t, key = context.turn.t, (plan.cluster_id, plan.year)
+    t = context.turn.t
+    key = (plan.cluster_id, plan.year)
     if planned := plan.list_without_vote():
         label = t.n("Propose %(count)s unit", "Propose %(count)s units", len(planned))
         return context.offer_act(label, "chair.propose")

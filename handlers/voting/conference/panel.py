@@ -68,7 +68,8 @@ class StepContext:
     @property
     def title(self) -> Markup:
         """The step's name, and its place in the programme."""
-        t, steps = self.turn.t, self.conference.steps
+        t = self.turn.t
+        steps = self.conference.steps
         name = name_step(self.conference, self.step.kind, t)
         return t(
             "%(step)s (step %(number)s/%(all)s)", step=name, number=self.step.number, all=len(steps)
@@ -77,7 +78,8 @@ class StepContext:
     @cached_property
     def next_votes(self) -> NextVotes:
         """What would be put to the vote next."""
-        turn, cluster = self.turn, self.conference.cluster
+        turn = self.turn
+        cluster = self.conference.cluster
         _, source = make_motion_wording(cluster.locale, cluster.kind, self.conference.meeting.year)
         return plan_votes(turn.session, self.conference, self.step, source, turn.now)
 
@@ -89,7 +91,8 @@ class StepContext:
 
     def word_title(self, draft: MotionDraft) -> str:
         """Return a new motion's title in the cluster's language."""
-        cluster, meeting = self.conference.cluster, self.conference.meeting
+        cluster = self.conference.cluster
+        meeting = self.conference.meeting
         t = translator(cluster.locale)
         if year := draft.subject.get("criteria"):
             key = cluster.id, meeting.year + 1, ConsultedKind.REGULATION

@@ -18,7 +18,8 @@ from models.year.queries.half_years import find_dossier_sent_day
 @on.show("chair.reopening")
 def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
     """Show what reopening a closed meeting would do."""
-    conference, t = load_meeting_step(turn, meeting_id).conference, turn.t
+    conference = load_meeting_step(turn, meeting_id).conference
+    t = turn.t
     meeting = conference.meeting
     require(turn.me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.closed_at is None:
@@ -42,7 +43,8 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
         stays=t("Results, the published score table and recorded terms stay as they are."),
     )
     confirm = button(t("Reopen the meeting"), "chair.reopen", meeting_id)
-    back_to, route = pack("chair.show", meeting_id), pack("chair.reopening", meeting_id)
+    back_to = pack("chair.show", meeting_id)
+    route = pack("chair.reopening", meeting_id)
     return preview_correction(correction, confirm, back_to, t, route=route)
 
 

@@ -41,7 +41,8 @@ def open_vote_on_change(
     """Open the vote on the change on screen, in the meeting's manner of voting."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
     ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
-    item, t = judged.item, in_cluster_language(turn, opened.period.cluster_id).t
+    item = judged.item
+    t = in_cluster_language(turn, opened.period.cluster_id).t
     effect = weigh_change(turn, opened, item.code, ruling, turn.me)
     unit = to_plain_text(effect.pair_rows()[0][0].name, 150)
     title = _word_title(effect, unit, ruling.value, t)

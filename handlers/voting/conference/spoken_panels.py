@@ -28,7 +28,8 @@ def _offer_going_on(context: StepContext, label: str) -> Button | None:
 
 def render_report_panel(context: StepContext) -> Panel:
     """Offer the cluster's report to be read out; one that is not written yet is written first."""
-    t, report = context.turn.t, _load_report(context)
+    t = context.turn.t
+    report = _load_report(context)
     presented = _offer_going_on(context, t("The report has been presented"))
     if report.lacks_report_texts:
         write = context.offer(t("Write the cluster's report"), "dossier.details", *report.half)
@@ -41,7 +42,8 @@ def render_report_panel(context: StepContext) -> Panel:
 
 def render_discussion_panel(context: StepContext) -> Panel:
     """Show the latest notes of the discussion, and offer to add one."""
-    t, meeting = context.turn.t, context.conference.meeting
+    t = context.turn.t
+    meeting = context.conference.meeting
     notes = meeting.discussion[-_NOTES_SHOWN:] if context.may(Right.REMIND) else []
     layout = Layout(
         context.title,
@@ -55,7 +57,8 @@ def render_discussion_panel(context: StepContext) -> Panel:
 
 def render_decisions_panel(context: StepContext) -> Panel:
     """List what the preparatory meeting has decided, to be announced."""
-    turn, t = context.turn, context.turn.t
+    turn = context.turn
+    t = context.turn.t
     preparation = load_preparation(turn.session, context.conference.meeting)
     decisions = list_decisions(preparation, t) if preparation else []
     lines = (to_plain_text(line, _TEXT_SHOWN) for line in decisions[:_DECISIONS_SHOWN])
@@ -69,7 +72,8 @@ def render_decisions_panel(context: StepContext) -> Panel:
 
 def render_tasks_panel(context: StepContext) -> Panel:
     """Show the report's tasks for the second half-year, which the meeting may still reword."""
-    t, report = context.turn.t, _load_report(context)
+    t = context.turn.t
+    report = _load_report(context)
     tasks = to_plain_text(report.values[PaperDetail.TASKS], _TEXT_SHOWN)
     label = t("Edit the tasks") if tasks else t("Write down the tasks")
     edit = context.offer(label, "dossier.detail", *report.half, PaperDetail.TASKS)

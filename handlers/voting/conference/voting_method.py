@@ -20,7 +20,9 @@ from models.voting.rules.voting_method import (
 
 def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
     """Return the row of manners for the step's next votes; empty if there is nothing to choose."""
-    t, conference, planned = context.turn.t, context.conference, context.next_votes.planned
+    t = context.turn.t
+    conference = context.conference
+    planned = context.next_votes.planned
     if not planned or not context.may(Right.RUN) or conference.meeting.closed_at is not None:
         return ()
     labels = {
@@ -50,7 +52,9 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
 
 def explain_voting_method(context: StepContext, panel: Panel) -> Panel:
     """Say why phones are not among a panel's manners of voting; in a chat, make those minor."""
-    t, layout, choices = context.turn.t, panel.layout, panel.choices
+    t = context.turn.t
+    layout = panel.layout
+    choices = panel.choices
     planned = context.next_votes.planned if choices else ()
     notes = []
     if not all(_is_possible(Manner.PHONES, x.kind, context.conference) for x in planned):

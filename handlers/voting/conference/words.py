@@ -21,10 +21,12 @@ def name_step(conference: Conference, kind: StepKind, t: Translator) -> Markup:
 
 def lay_out_count(conference: Conference, kind: StepKind, title: str, t: Translator) -> Layout:
     """Show how many units have signed the agreement; at any other step, how many are present."""
-    done, total = conference.quorum.present, conference.quorum.units
+    done = conference.quorum.present
+    total = conference.quorum.units
     caption = t("/%(all)s units present", all=total)
     if kind is StepKind.AGREEMENT and conference.agreement:
-        done, total = conference.agreement.signed, len(conference.agreement.units)
+        done = conference.agreement.signed
+        total = len(conference.agreement.units)
         caption = t("/%(all)s units have signed", all=total)
     return Layout(title, figure=Figure(str(done), caption), progress=ProgressBar(done, total))
 

@@ -78,7 +78,8 @@ def _read_mistake(name: str) -> Mistake:
 @on.show("revote.list")
 def ask_vote(turn: Turn, meeting_id: int, kind: str, page: PageNumber = 0) -> Screen:
     """Ask which of a step's votes is to be held again."""
-    context, t = load_meeting_step(turn, meeting_id, kind), turn.t
+    context = load_meeting_step(turn, meeting_id, kind)
+    t = turn.t
     require(turn.me, context.conference.cluster.id, Right.RUN, context.conference.meeting.year)
     motions = [x for x in list_repeatable_votes(context.step) if can_vote_again(turn.session, x)]
     if not motions:
@@ -104,8 +105,10 @@ def ask_vote(turn: Turn, meeting_id: int, kind: str, page: PageNumber = 0) -> Sc
 @on.show("revote.ask")
 def ask_mistake(turn: Turn, motion_id: int) -> Screen:
     """Ask what was wrong with a vote."""
-    vote, t = _load_vote(turn, motion_id), turn.t
-    plan, choices = plans.load_honour_plan(vote), list[Button]()
+    vote = _load_vote(turn, motion_id)
+    t = turn.t
+    plan = plans.load_honour_plan(vote)
+    choices = list[Button]()
     has_other_units = bool(plan and plans.list_other_units(vote, plan))
     if plans.has_rank_changed(vote) and (has_other_units or plans.can_keep_unit(vote)):
         choices.append(
@@ -129,21 +132,27 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
         section=name_revote(vote.motion.kind, t),
     )
     rows = (*((choice,) for choice in choices), make_back_row(t, "results.show", motion_id))
-    route, asks = pack("revote.ask", motion_id), pack("revote.why", motion_id)
+    route = pack("revote.ask", motion_id)
+    asks = pack("revote.why", motion_id)
     return compose(layout, rows, route=route, asks=asks)
 
 
 @on.show("revote.choose")
 def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0) -> Screen:
     """Ask for the right unit, or the right honour."""
-    vote, mistake, t = _load_vote(turn, motion_id), _read_mistake(name), turn.t
+    vote = _load_vote(turn, motion_id)
+    mistake = _read_mistake(name)
+    t = turn.t
     choices = _list_replacements(vote, mistake)
     current_page = select_page(choices, page, _PER_PAGE, "revote.choose", motion_id, name)
-    title, context = t("Which honour is right?"), vote.winners
+    title = t("Which honour is right?")
+    context = vote.winners
     if mistake is Mistake.SCORE:
-        title, context = t("Which unit is to be proposed now?"), vote.result.title
+        title = t("Which unit is to be proposed now?")
+        context = vote.result.title
     elif mistake is Mistake.WITHDRAWN:
-        title, context = t("Which unit has withdrawn?"), vote.result.title
+        title = t("Which unit has withdrawn?")
+        context = vote.result.title
     elif mistake.changes_unit:
         title = t("Which unit is the right one?")
         context = t("In place of: %(earlier)s", earlier=vote.winners)
@@ -204,7 +213,8 @@ def _read_reason(vote: EarlierVote, mistake: Mistake) -> str:
 @on.show("revote.preview")
 def preview_revote(turn: Turn, motion_id: int, name: str = "count", choice: str = "") -> Screen:
     """Show the new vote and what would follow from it."""
-    vote, mistake = _load_vote(turn, motion_id), _read_mistake(name)
+    vote = _load_vote(turn, motion_id)
+    mistake = _read_mistake(name)
     return _render_preview(vote, mistake, choice, _read_reason(vote, mistake))
 
 
@@ -217,7 +227,8 @@ def take_typed_reason(turn: Turn, motion_id: int, name: str = "count", choice: s
 
 
 def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: str) -> Screen:
-    t, motion_id = vote.turn.t, vote.motion.id
+    t = vote.turn.t
+    motion_id = vote.motion.id
     question = plans.plan_question(vote, mistake, choice)
     names = to_plain_text(t.joined([option.label for option in question.options]), _TITLE_SHOWN)
     correction = Correction(
@@ -264,7 +275,8 @@ def _offer_hall(vote: EarlierVote) -> Rows:
 
 def _draft_new_vote(vote: EarlierVote, mistake: Mistake, choice: str) -> Motion:
     turn = vote.turn
-    question, reason = plans.plan_question(vote, mistake, choice), _read_reason(vote, mistake)
+    question = plans.plan_question(vote, mistake, choice)
+    reason = _read_reason(vote, mistake)
     t = translator(vote.cluster.locale)
     title = t("New vote of %(day)s", day=t.date(turn.today))
     return draft_revote(
@@ -313,7 +325,8 @@ def take_draft_reason(turn: Turn, motion_id: int) -> Screen:
 @on.letter("election-replaced", daytime=True)
 def write_replaced_election_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the unit that was elected first that a new election has replaced that result."""
-    result, t = result_for(turn.session, turn.me, params["motion"]), turn.t
+    result = result_for(turn.session, turn.me, params["motion"])
+    t = turn.t
     body = describe_corrections(result, t)[-1]
     layout = Layout(
         t("A new election has replaced that of your unit"),

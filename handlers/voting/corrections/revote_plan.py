@@ -33,7 +33,8 @@ from models.voting.rules.usual_motions import Member, MotionDraft, unit_option
 from models.voting.tables import Motion
 from models.year.queries.half_years import find_dossier_sent_day
 
-ALL_UNITS, SAME_UNIT = "all", "same"
+ALL_UNITS = "all"
+SAME_UNIT = "same"
 
 
 class Mistake(StrEnum):
@@ -96,7 +97,8 @@ def has_rank_changed(vote: EarlierVote) -> bool:
 
 def list_nominees(vote: EarlierVote) -> list[Member]:
     """List the units that can stand in a new election: all but the winner of the other office."""
-    turn, result = vote.turn, vote.result
+    turn = vote.turn
+    result = vote.result
     taken = find_other_winners(turn.session, result.cluster_id, result.year, result.kind)
     members = list_members(turn.session, result.cluster_id, turn.today)
     return [member for member in members if member.unit_id not in taken]
@@ -124,7 +126,8 @@ def _is_open_to(plan: HonourPlan, row: PlanRow, honour: Honour) -> bool:
 
 def can_keep_unit(vote: EarlierVote) -> bool:
     """Tell whether the unit that the vote proposed could still have its honour."""
-    plan, honour = load_honour_plan(vote), vote.result.honour
+    plan = load_honour_plan(vote)
+    honour = vote.result.honour
     return bool(plan and honour and _qualifies(plan, vote.motion.subject["unit"], honour))
 
 
@@ -169,17 +172,21 @@ def _plan_election(vote: EarlierVote, same: NewQuestion, choice: str) -> NewQues
 def _plan_honour(
     vote: EarlierVote, same: NewQuestion, mistake: Mistake, choice: str
 ) -> NewQuestion:
-    plan, result, cluster = load_honour_plan(vote), vote.result, vote.cluster
+    plan = load_honour_plan(vote)
+    result = vote.result
+    cluster = vote.cluster
     if plan is None or result.honour is None:
         raise UnknownButton
     t = translator(cluster.locale)
     honour: Honour | None
     if mistake.changes_unit:
         row = next((x for x in list_other_units(vote, plan) if str(x.unit_id) == choice), None)
-        honour, replaced = result.honour, vote.winners
+        honour = result.honour
+        replaced = vote.winners
     else:
         honours = {abbreviate_code(x.code): x for x in list_other_honours(vote, plan)}
-        row, honour = plan.find_row(vote.motion.subject["unit"]), honours.get(choice)
+        row = plan.find_row(vote.motion.subject["unit"])
+        honour = honours.get(choice)
         replaced = format_honour_name(result.honour, t)
     if row is None or honour is None:
         raise UnknownButton
@@ -204,7 +211,9 @@ def state_usual_reason(mistake: Mistake, t: Translator) -> str:
 
 def list_consequences(vote: EarlierVote, mistake: Mistake, choice: str) -> Iterator[Markup]:
     """List who votes when, and what a new result would change."""
-    turn, t, result = vote.turn, vote.turn.t, vote.result
+    turn = vote.turn
+    t = vote.turn.t
+    result = vote.result
     if find_revote_meeting(turn.session, vote.motion, turn.now):
         yield t("The units vote now, in the meeting")
     else:
@@ -225,7 +234,9 @@ def list_consequences(vote: EarlierVote, mistake: Mistake, choice: str) -> Itera
 
 
 def _list_term_consequences(vote: EarlierVote) -> Iterator[Markup]:
-    session, t, result = vote.turn.session, vote.turn.t, vote.result
+    session = vote.turn.session
+    t = vote.turn.t
+    result = vote.result
     term = find_term_of_vote(session, result.motion_id)
     if term is None:
         return

@@ -49,7 +49,8 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
 @on.letter("table-changed")
 def write_table_changed_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member that the table is no longer the one that was voted on."""
-    period, t = access.period_for(turn.session, turn.me, params["period"]), turn.t
+    period = access.period_for(turn.session, turn.me, params["period"])
+    t = turn.t
     approval = find_approval(turn.session, period)
     if approval is not TableApproval.OUTDATED:
         return None

@@ -48,7 +48,8 @@ def _go_back(turn: Turn, meeting_id: int) -> Screen:
 
 def make_back_button(turn: Turn, meeting_id: int) -> Button:
     """Make the button that returns to where the chair was warned of an absent voter."""
-    t, kept = turn.t, turn.kept
+    t = turn.t
+    kept = turn.kept
     if "opening" in kept:
         return back_button(t, "voting.open", kept["opening"])
     if "quick_minutes" in kept:
@@ -62,9 +63,11 @@ def show_absent_voter(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     absent = _find_absent_voter(turn, meeting_id, unit_id)
     if absent is None:
         return _go_back(turn, meeting_id)
-    session, t = turn.session, turn.t
+    session = turn.session
+    t = turn.t
     cluster_id = meeting_for(session, turn.me, meeting_id).cluster_id
-    back, review = make_back_button(turn, meeting_id), session_of_meeting(session, meeting_id)
+    back = make_back_button(turn, meeting_id)
+    review = session_of_meeting(session, meeting_id)
     motions = list_session_motions(session, review.id) if review else ()
     request = _find_request_to_join(turn, cluster_id, unit_id)
     if request and not absent.attendees:

@@ -89,7 +89,8 @@ def take_void_reason(turn: Turn, motion_id: int) -> Screen:
 
 
 def _preview_cancelling(turn: Turn, motion: Motion, reason: str) -> Screen:
-    t, together = turn.t, len(_list_opened_with(turn, motion))
+    t = turn.t
+    together = len(_list_opened_with(turn, motion))
     needs_consent = is_outcome_foreseeable(turn.session, motion) and needs_second_office(
         turn.session, turn.me, motion.cluster_id
     )

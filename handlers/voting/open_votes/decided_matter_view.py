@@ -15,7 +15,8 @@ from models.voting.refusals import NotRepeatable
 
 def render_reason_question(turn: Turn, motion_id: int) -> Screen:
     """Show the result that a draft would put to the vote again, and ask why."""
-    draft, t = motion_for(turn.session, turn.me, motion_id, Right.RUN), turn.t
+    draft = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    t = turn.t
     challenged = list_challenged_votes(turn.session, draft, turn.today)
     if not challenged:
         raise NotRepeatable

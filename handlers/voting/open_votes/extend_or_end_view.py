@@ -32,7 +32,8 @@ from models.voting.rules.motion import VotingForm
 
 def ask_later_closing_time(state: VoteBoard, now: datetime, t: Translator) -> Screen:
     """Ask for a later closing time."""
-    progress, motion_id = state.progress, state.progress.motion_id
+    progress = state.progress
+    motion_id = state.progress.motion_id
     offers = {5: t("+5 minutes"), 15: t("+15 minutes"), 60: t("+1 hour")}
     layout = replace(
         describe_vote(state, t),

@@ -30,7 +30,8 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
     votes = list_finished_votes(turn.session, opened, turn.now)
     if not votes or (turn.by_zalo and _has_count_on_screen(turn)):
         return None
-    vote, label = votes[0], t("Count the votes now")
+    vote = votes[0]
+    label = t("Count the votes now")
     doubts = warn_of_doubts(list_doubted_units(turn.session, votes), t)
     turnout = t("All units that can vote have voted.")
     if len(votes) > 1:

@@ -14,7 +14,8 @@ from models.voting.queries.ballot import ballot_state
 @on.letter("voter-admitted")
 def write_admission_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Name the unit; lead its new voter to the ballot."""
-    t, unit_id = turn.t, params["unit"]
+    t = turn.t
+    unit_id = params["unit"]
     ballot = ballot_state(turn.session, turn.me, params["motion"], turn.now)
     unit = unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
     layout = Layout(

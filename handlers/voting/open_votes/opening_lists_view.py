@@ -82,7 +82,8 @@ def _make_voter_row(unit: VotingUnit, session_id: int, t: Translator, *, can_cha
         row = replace(row, note=t("%(name)s (substitute)", name=unit.person_name))
     if not can_change:
         return row
-    action, to = t("Hand over the vote"), pack("agenda.voter", session_id, unit.unit_id)
+    action = t("Hand over the vote")
+    to = pack("agenda.voter", session_id, unit.unit_id)
     return replace(row, to=to, action=action, short=Markup("{}: {}").format(action, row.label))
 
 

@@ -54,11 +54,13 @@ def render_preview(
     t: Translator,
 ) -> Screen:
     """Show what would be opened; if units cannot vote on it, say so first and offer remedies."""
-    chosen, session_id = plan.list_chosen(state), state.session_id
+    chosen = plan.list_chosen(state)
+    session_id = state.session_id
     short = [] if needs_roll_call(state, chosen) else list(filter(state.is_short, chosen))
     layout = _lay_out_plan(state, plan, now, t, is_short=bool(short))
     if short:
-        layout, rows = _add_warning(layout, state, short, t), _list_remedies(state, plan, short, t)
+        layout = _add_warning(layout, state, short, t)
+        rows = _list_remedies(state, plan, short, t)
     else:
         rows = (
             *_offer_closing_times(state, plan, offers, t),
@@ -86,8 +88,10 @@ def _is_all_paper(chosen: Sequence[MotionToOpen]) -> bool:
 def _lay_out_plan(
     state: Opening, plan: OpeningPlan, now: datetime, t: Translator, *, is_short: bool
 ) -> Layout:
-    chosen, entitled = plan.list_chosen(state), len(state.units)
-    listed, hidden = chosen[:MOTIONS_SHOWN], len(chosen) - MOTIONS_SHOWN
+    chosen = plan.list_chosen(state)
+    entitled = len(state.units)
+    listed = chosen[:MOTIONS_SHOWN]
+    hidden = len(chosen) - MOTIONS_SHOWN
     entries = [
         Entry(
             format_numbered_title(draft, draft.title, draft.round, t, TITLE),
@@ -131,7 +135,8 @@ def _add_warning(
 ) -> Layout:
     """Put the shortage of voters on top, and the motions below the remedies."""
     worst = max(short, key=state.count_missing_voters)
-    able, missing = state.count_able(worst), state.count_missing_voters(worst)
+    able = state.count_able(worst)
+    missing = state.count_missing_voters(worst)
     if missing:
         title = t("Opened now, there will be too few votes: %(count)s needed", count=able + missing)
     else:

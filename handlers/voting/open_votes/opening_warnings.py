@@ -123,7 +123,8 @@ def _warn_of_missing_voters(
     ]
     if not missing:
         return []
-    named, hidden = missing[:UNITS_SHOWN], len(missing) - UNITS_SHOWN
+    named = missing[:UNITS_SHOWN]
+    hidden = len(missing) - UNITS_SHOWN
     overflow = [t.n("%(count)s more unit", "%(count)s more units", hidden)] if hidden > 0 else []
     return [t("⚠️ Nobody votes yet for: %(units)s.", units=t.joined([*named, *overflow]))]
 

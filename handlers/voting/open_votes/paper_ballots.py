@@ -111,7 +111,8 @@ def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 @on.letter("counts-agreed")
 def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Offer the head to end a paper vote, if its tellers still agree."""
-    state, t = paper_counts(turn.session, turn.me, params["motion"], turn.now), turn.t
+    state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
+    t = turn.t
     if not (state.state is MotionState.OPEN and state.agreed and state.may_run):
         return None
     body = join_lines(t("The tellers' counts agree"), state.lacks_quorum and t("Too few votes"))

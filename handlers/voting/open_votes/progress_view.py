@@ -68,7 +68,8 @@ def render_turnout_board(
     progress = state.progress
     if not progress.is_open:
         return render_ended_vote(state, t)
-    is_paper, entitled = progress.form is VotingForm.PAPER, len(progress.roll)
+    is_paper = progress.form is VotingForm.PAPER
+    entitled = len(progress.roll)
     listed = NO_WORDS if is_paper else _describe_missing_units(state, t)
     steps = list_next_steps(state, now, t, is_reminded=is_reminded)
     # Above many steps, the list would push the cancellation off a small phone.
@@ -102,7 +103,8 @@ def render_turnout_board(
 
 def explain_wait(state: VoteBoard, now: datetime, t: Translator) -> Markup:
     """Say what the count waits for: units that can still vote, or a witness."""
-    vote, hand_list = state.progress, state.hand_list
+    vote = state.progress
+    hand_list = state.hand_list
     if hand_list and vote.takes_votes(now):
         if state.awaits_witness:
             return _explain_notice(hand_list, now, t)
@@ -119,7 +121,8 @@ def explain_wait(state: VoteBoard, now: datetime, t: Translator) -> Markup:
 
 def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[Entry, ...]:
     """Warn of a late count or of an objection; the screen's main button repairs either."""
-    vote, hand_list = state.progress, state.hand_list
+    vote = state.progress
+    hand_list = state.hand_list
     if vote.is_interrupted:
         return list_warnings([explain_interruption([vote], t)])
     if is_count_overdue(vote, now):
@@ -196,7 +199,8 @@ def describe_vote(state: VoteBoard, t: Translator) -> Layout:
 
 def lay_out_turnout(state: VoteBoard, t: Translator) -> Layout:
     """Return the motion's title and, while votes come in, its turnout."""
-    progress, entitled = state.progress, len(state.progress.roll)
+    progress = state.progress
+    entitled = len(state.progress.roll)
     layout = describe_vote(state, t)
     if progress.form is VotingForm.PAPER or not progress.is_open:
         return layout
@@ -299,7 +303,8 @@ def list_next_steps(
     state: VoteBoard, now: datetime, t: Translator, *, is_reminded: bool = False
 ) -> Rows:
     """List what brings an open vote forward, the likeliest first."""
-    progress, motion_id = state.progress, state.progress.motion_id
+    progress = state.progress
+    motion_id = state.progress.motion_id
     if progress.is_interrupted:
         decide = button(t("Decide on the vote"), "voting.decide", motion_id, style="primary")
         return ((decide,),) if state.may_run else ()
@@ -359,7 +364,8 @@ def _list_counting_steps(state: VoteBoard, now: datetime, t: Translator) -> list
 
 def list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
     """List the ways to enter hands. Only in a show of hands does one press enter agreement."""
-    progress, remaining = state.progress, state.remaining_hands
+    progress = state.progress
+    remaining = state.remaining_hands
     if not (
         state.may_prepare and state.at_meeting and allows_hands(progress.form, progress.method)
     ):
@@ -377,7 +383,8 @@ def list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
 
 def _list_other_actions(state: VoteBoard, now: datetime, t: Translator) -> Rows:
     """List the links to written opinions, more time, an early end and voiding."""
-    progress, links = state.progress, dict[str, str]()
+    progress = state.progress
+    links = dict[str, str]()
     takes_written = progress.form is VotingForm.OPEN and progress.terms.absent is not Absent.NONE
     if state.may_prepare and takes_written:
         links["tellers.written"] = t("📄 Written opinions")

@@ -108,7 +108,8 @@ def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
 @on.show("standin.code")
 def follow_code(turn: Turn, meeting_id: int, unit_id: int, mandate_id: int) -> Screen:
     """Keep a code's card until the code is used; then say by whom, and what comes next."""
-    cluster_id, t = _load_roll(turn, meeting_id).cluster_id, turn.t
+    cluster_id = _load_roll(turn, meeting_id).cluster_id
+    t = turn.t
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
     speaker = next((person for person in people if person.mandate_id == mandate_id), None)
     if speaker is None:

@@ -94,7 +94,8 @@ def render_code(
 
     The web app shows a code for as long as the route stays, so no other screen has this route.
     """
-    args, name = (meeting_id, unit_id), speaker.name
+    args = (meeting_id, unit_id)
+    name = speaker.name
     layout = Layout(
         t("Show this code to comrade %(name)s only.", name=name), section=t("Roll call")
     )

@@ -26,7 +26,8 @@ _PER_PAGE = 6
 @on.show("voting.missing")
 def list_missing_units(turn: Turn, session_id: int, page: int = 0) -> Screen:
     """List the units that still have to join; once all have, go back to opening the vote."""
-    state, t = load_opening(turn.session, turn.me, session_id, turn.now), turn.t
+    state = load_opening(turn.session, turn.me, session_id, turn.now)
+    t = turn.t
     missing = [unit for unit in state.units if unit.must_join]
     if not missing:
         return opening.preview_motions_to_open(turn, session_id)
@@ -46,7 +47,8 @@ def list_missing_units(turn: Turn, session_id: int, page: int = 0) -> Screen:
             button(t("◀️ Back"), "voting.open", session_id, role="link"),
         ),
     )
-    plan, topic = get_vote_opening_plan(turn.kept, session_id), cluster_topic(state.cluster_id)
+    plan = get_vote_opening_plan(turn.kept, session_id)
+    topic = cluster_topic(state.cluster_id)
     return compose(
         layout, rows, route=current_page.route, topic=topic, kept=plan.kept() if plan else {}
     )
@@ -75,14 +77,16 @@ def issue_voter_invitation_codes(
     """Show one unit's code, so that nobody scans another's; without a unit, print them all."""
     args = (session_id, unit_id, partial(make_placeholder_name, t=turn.t))
     invitations = invite_missing_voters(turn.session, turn.me, *args, turn.now, turn.rng)
-    screen, entrances = list_missing_units(turn, session_id, page), find_ways_in(turn)
+    screen = list_missing_units(turn, session_id, page)
+    entrances = find_ways_in(turn)
     if not invitations:
         return screen
     messages = tuple(escape(format_plain_invitation(person, entrances)) for person in invitations)
     if turn.by_zalo:  # it carries no files
         return replace(screen, secrets=messages)
     if unit_id and (links := entrances.links(invitations[0].code)):
-        draw, caption = partial(render_qr_picture, links[0]), escape(invitations[0].place)
+        draw = partial(render_qr_picture, links[0])
+        caption = escape(invitations[0].place)
         screen = follow_unit_code(turn, session_id, page, unit_id)
         if links[0] == entrances.zalo:  # this QR code only opens the chat
             screen = replace(screen, secrets=messages)

@@ -29,7 +29,9 @@ def describe_hands(result: Result, t: Translator) -> Markup:
     """Describe the entered votes, their witness and disputes, one sentence to a line."""
     if not (result.hands or result.written) or result.count is None:
         return Markup()
-    hands, written, cast = len(result.hands), len(result.written), result.count.sizes.cast
+    hands = len(result.hands)
+    written = len(result.written)
+    cast = result.count.sizes.cast
     return join_lines(
         hands and t("%(hands)s of %(all)s votes were raised hands.", hands=hands, all=cast),
         written and t("%(count)s of %(all)s votes were written opinions.", count=written, all=cast),

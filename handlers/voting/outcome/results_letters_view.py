@@ -165,7 +165,8 @@ def render_lot_group_letter(result: Result, bot: str, t: Translator) -> Screen:
 
 def render_lot_confirmation_letter(result: Result, mark: str, t: Translator) -> Screen:
     """Ask the deputy and the secretary to confirm the drawn number."""
-    lot, title = result.lot, results_words.format_result_title(result, t)
+    lot = result.lot
+    title = results_words.format_result_title(result, t)
     layout = Layout(
         t("Please confirm what was drawn: %(title)s", title=title),
         body=join_lines(

@@ -14,7 +14,8 @@ from models.voting.queries.results import session_results
 @on.show("results.share")
 def share_results(turn: Turn, session_id: int) -> Screen:
     """Hand out a session's results as a message of its own, which can be copied whole."""
-    results, t = session_results(turn.session, turn.me, session_id), turn.t
+    results = session_results(turn.session, turn.me, session_id)
+    t = turn.t
     if not results.ended:
         raise UnknownButton
     head = find_chain_head(turn.session, results.cluster_id, results.year)

@@ -287,7 +287,8 @@ def list_votes(result: Result, room: int, t: Translator) -> tuple[Entry, ...]:
 
 
 def _describe_option(result: Result, count: Count, key: str, room: int, t: Translator) -> Entry:
-    votes, size = count.votes.get(key, 0), results_words.get_base_size(result)
+    votes = count.votes.get(key, 0)
+    size = results_words.get_base_size(result)
     name = to_plain_text(results_words.name_choice(result, key, t, short=True), room)
     if result.method is Method.RANK:
         return Entry(

@@ -264,7 +264,8 @@ def explain_void(result: Result, t: Translator) -> Markup:
 
 
 def _describe_success(result: Result, t: Translator) -> Markup:
-    cluster, names = result.cluster_name, result.by_name(result.elected)
+    cluster = result.cluster_name
+    names = result.by_name(result.elected)
     if result.method is Method.RANK:
         return _describe_order(result, t)
     if result.kind in OFFICE_OF:

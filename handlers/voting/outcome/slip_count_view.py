@@ -23,7 +23,8 @@ _TITLES_ROOM = 1500
 
 def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator) -> Screen:
     """Ask for the next line of the count, or read all of them back."""
-    first, is_complete = counts[0], len(lines) > len(counts)
+    first = counts[0]
+    is_complete = len(lines) > len(counts)
     titles = [t("Ballots"), *shorten_names([count.title for count in counts], _TITLES_ROOM)]
     entries = tuple(
         Entry(title, note=_describe_line(count, line, t))
@@ -33,7 +34,9 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
         confirm = button(
             t("✅ Confirm my count"), "tellers.slip_put", first.motion_id, style="primary"
         )
-        question, hint, offers = t("Are all numbers right?"), Markup(), [confirm]
+        question = t("Are all numbers right?")
+        hint = Markup()
+        offers = [confirm]
     elif lines:
         question, hint, offers = _ask_votes(counts, lines, t)
     else:
@@ -77,7 +80,8 @@ def _describe_order(count: PaperCounts, names: Sequence[str], t: Translator) -> 
 
 
 def _ask_slips(counts: Sequence[PaperCounts], t: Translator) -> tuple[Markup, Markup, list[Button]]:
-    first, offers = counts[0], []
+    first = counts[0]
+    offers = []
     args = (first.motion_id, 0, first.expected)
     if first.expected:
         label = t("%(count)s issued, %(count)s collected", count=first.expected)
@@ -92,7 +96,8 @@ def _ask_slips(counts: Sequence[PaperCounts], t: Translator) -> tuple[Markup, Ma
 def _ask_votes(
     counts: Sequence[PaperCounts], lines: Lines, t: Translator
 ) -> tuple[Markup, Markup, list[Button]]:
-    count, collected = counts[len(lines) - 1], lines[0][COLLECTED]
+    count = counts[len(lines) - 1]
+    collected = lines[0][COLLECTED]
     label = t("All %(count)s ballots agree", count=collected)
     args = (counts[0].motion_id, len(lines), collected)
     offers = [button(label, "tellers.slip_say", *args, role="choice")]

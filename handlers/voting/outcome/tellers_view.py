@@ -76,7 +76,8 @@ def find_count_error(state: PaperCounts, counts: Sequence[int]) -> CountsDoNotAd
 
 def render_counts(state: PaperCounts, t: Translator) -> Screen:
     """Render who has counted, with the counts side by side once the reader may see them."""
-    is_open, motion_id = state.state is MotionState.OPEN, state.motion_id
+    is_open = state.state is MotionState.OPEN
+    motion_id = state.motion_id
     awaits_mine = is_open and state.may_count and state.mine is None and not state.agreed
     may_correct = is_open and state.mine is not None
     rules = join_lines(
@@ -114,7 +115,8 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
         *_list_links(state, t),
         list_agenda_and_home_links(state.session_id, t),
     )
-    route, asks = pack("tellers.show", motion_id), pack("tellers.typed", motion_id)
+    route = pack("tellers.show", motion_id)
+    asks = pack("tellers.typed", motion_id)
     return compose(
         layout,
         rows,
@@ -275,7 +277,8 @@ def _ask_confirmation(state: PaperCounts, numbers: Sequence[int], t: Translator)
 
 def _offer_numbers(state: PaperCounts, numbers: Sequence[int]) -> tuple[Button, ...]:
     """Offer the likely numbers for the next line as buttons."""
-    line, likely = len(numbers), list[int]()
+    line = len(numbers)
+    likely = list[int]()
     name = state.lines[line]
     if name == ISSUED:
         likely = [number for number in (state.expected, state.entitled) if number]

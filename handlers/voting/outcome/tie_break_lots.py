@@ -23,7 +23,9 @@ from models.voting.refusals import NoLot
 def show_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
     """Show the state of the lot that breaks a vote's tie."""
     result = _load_tied_result(turn, motion_id)
-    lot, mark, may_confirm = result.lot, "", False
+    lot = result.lot
+    mark = ""
+    may_confirm = False
     if lot is not None and lot.drawn:
         mark = act.hash_drawn_text(lot.drawn)
         may_confirm = act.may_confirm(turn.session, turn.me, result.cluster_id, lot.by, turn.now)
@@ -56,7 +58,8 @@ def read_lot_source(turn: Turn, motion_id: int) -> Screen:
 @on.show("lots.committing")
 def confirm_lot_source(turn: Turn, motion_id: int) -> Screen:
     """Read back the source that the screen keeps, unless the lot is already announced."""
-    result, source = _load_tied_result(turn, motion_id), turn.kept.get("source", "")
+    result = _load_tied_result(turn, motion_id)
+    source = turn.kept.get("source", "")
     if result.lot is not None or not source:
         return show_tiebreak_draw(turn, motion_id)
     return tie_break_lots_view.render_source_confirmation(result, source, turn.t)

@@ -60,12 +60,14 @@ def render_source_confirmation(result: Result, source: str, t: Translator) -> Sc
         (button(t("📣 Announce the lot"), "lots.commit", result.motion_id, style="primary"),),
         list_ways_back(button(t("◀️ Another source"), "lots.show", result.motion_id), t),
     )
-    route, asks = pack("lots.committing", result.motion_id), pack("lots.source", result.motion_id)
+    route = pack("lots.committing", result.motion_id)
+    asks = pack("lots.source", result.motion_id)
     return compose(layout, rows, route=route, asks=asks, kept={"source": source})
 
 
 def _describe_lot(result: Result, t: Translator) -> Layout:
-    lot, candidates = result.lot, result.count.candidates if result.count else ()
+    lot = result.lot
+    candidates = result.count.candidates if result.count else ()
     layout = Layout(
         t("Lot: %(title)s", title=results_words.format_result_title(result, t)),
         context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),

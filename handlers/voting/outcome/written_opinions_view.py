@@ -203,7 +203,8 @@ def _list_choices(
     """Return a page of the answers to tick or to rank, and the buttons below it."""
     if state.method is Method.COMMENT:
         return (), ()
-    names, ranks = label_choices(state, t), state.method is Method.RANK
+    names = label_choices(state, t)
+    ranks = state.method is Method.RANK
     keys = [key for key in names if not (ranks and key in entry.marks)]
     args = (state.motion_id, entry.unit_id)
     current_page = select_page(keys, page, PER_PAGE, "tellers.fill", *args)

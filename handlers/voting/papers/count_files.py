@@ -73,7 +73,8 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
 
 def _issue_edition(turn: Turn, state: CountMinutes) -> Edition:
     subject = f"count:{state.paper.paper_id}"
-    stored, current = list_editions(turn.session, subject), _take_fingerprint(turn, state)
+    stored = list_editions(turn.session, subject)
+    current = _take_fingerprint(turn, state)
     last = _Fingerprint.parse(stored[-1].fingerprint if stored else "")
     is_outdated = last.gaps is not None and (
         last.secretary != current.secretary or _lacks_correction(last, current, state)
@@ -87,7 +88,8 @@ def _issue_edition(turn: Turn, state: CountMinutes) -> Edition:
         or _was_sent(turn, state)
     ):
         state = replace(state, corrected_on=turn.today)
-    files, at = _draft_files(turn, state), state.paper.at
+    files = _draft_files(turn, state)
+    at = state.paper.at
     gaps = count_dotted_blanks(files[0])
     if last.gaps and gaps >= last.gaps and not is_outdated:
         return stored[-1]
@@ -164,7 +166,8 @@ def _was_sent(turn: Turn, state: CountMinutes) -> bool:
 
 
 def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:
-    paper, at = build_count_minutes_paper(state, turn.t), state.paper.at
+    paper = build_count_minutes_paper(state, turn.t)
+    at = state.paper.at
     number = f"{local_date(at).year}-{state.paper.number:02}"
     names = (
         build_file_name("bien-ban-kiem-phieu", state.issuing.issuer, number, suffix)

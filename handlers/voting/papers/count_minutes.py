@@ -71,7 +71,8 @@ def add_question_counts(
 
 def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: Translator) -> None:
     """Add a vote's figures, rules and conclusion; what all units agreed to needs no table."""
-    count, unanimous = result.count, is_unanimous(result)
+    count = result.count
+    unanimous = is_unanimous(result)
     if count is not None:
         form = name_voting_form_in_sentence(result, t)
         paper.say(t("Form of voting: %(form)s.", form=form), italic=True)
@@ -195,7 +196,8 @@ def _add_terms(paper: Official, result: Result, t: Translator) -> None:
 
 def _list_majorities(result: Result, t: Translator) -> list[str]:
     """Describe how many votes each threshold required."""
-    phrases, needs = [], result.count.needs if result.count else ()
+    phrases = []
+    needs = result.count.needs if result.count else ()
     for threshold, need in zip(result.terms.thresholds, needs, strict=False):
         base = results_words.name_threshold_base(need.base, t)
         if result.is_remote and need.base is Base.PRESENT:
@@ -340,7 +342,8 @@ def _name_head(state: CountMinutes, t: Translator) -> str:
 
 
 def _format_duration(state: CountMinutes, t: Translator) -> str:
-    begun, ended = t.moment(state.begun_at), t.moment(state.ended_at)
+    begun = t.moment(state.begun_at)
+    ended = t.moment(state.ended_at)
     if begun == ended:
         return ended
     if local_date(state.begun_at) == local_date(state.ended_at):

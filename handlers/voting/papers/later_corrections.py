@@ -53,7 +53,8 @@ def explain_corrected_table(
     state: Minutes, table: ScoreTable, t: Translator, *, is_as_closed: bool = False
 ) -> str:
     """Say what has changed in the minutes' table since the meeting; nothing if nothing has."""
-    closed_at, sentences = state.roll.closed_at, []
+    closed_at = state.roll.closed_at
+    sentences = []
     if is_as_closed:
         sentences.append(
             t("These are the points at the meeting's end. For later changes, see the last note.")

@@ -131,7 +131,8 @@ def _find_correction_dates(turn: Turn, state: Roll) -> tuple[date | None, date |
     if not dossiers_sent(turn.session, state.cluster_id, [state.year]):
         return None, None
     dossier = dossier_state(turn.session, turn.me, state.cluster_id, state.year, turn.now)
-    sent_on, editions = find_minutes_sent_on(dossier), dossier.sent_editions
+    sent_on = find_minutes_sent_on(dossier)
+    editions = dossier.sent_editions
     if sent_on is None or state.meeting_id not in dossier.paper(PaperKind.MINUTES).refs:
         return None, None
     if list_differences(turn.session, state.cluster_id, state.year):

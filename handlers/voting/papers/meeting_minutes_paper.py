@@ -176,7 +176,8 @@ def _list_steps(state: Minutes) -> tuple[HeldStep, ...]:
 
 
 def _name_step(step: HeldStep, state: Minutes, t: Translator) -> str:
-    held, kind = state.proceedings, state.issuing.kind
+    held = state.proceedings
+    kind = state.issuing.kind
     offices = ", ".join(
         to_paper_text(office_name(office, kind, t)) for office in held.voted_offices
     )
@@ -192,7 +193,8 @@ def _name_step(step: HeldStep, state: Minutes, t: Translator) -> str:
 
 def _list_timeline(state: Minutes, t: Translator) -> list[str]:
     """List each step with its time, in the order held."""
-    timeline, locked_at = [], state.proceedings.locked_at
+    timeline = []
+    locked_at = state.proceedings.locked_at
     for step in _list_steps(state):
         name = _name_step(step, state, t)
         if step.kind is StepKind.TABLE and locked_at:
@@ -215,7 +217,8 @@ def _add_conclusions(paper: Official, state: Minutes, part: str, t: Translator) 
 
 def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     """List what came of the agreement, an election left half done, and the chair's own words."""
-    held, conclusions = state.proceedings, []
+    held = state.proceedings
+    conclusions = []
     kinds = {step.kind for step in held.steps}
     if StepKind.AGREEMENT in kinds:
         conclusions.append(_describe_signing(held, t))
@@ -355,7 +358,8 @@ def _add_signatures(paper: Official, state: Minutes, t: Translator) -> None:
     """Add the signers and the recipients, who stand beside the chair if she signs alone."""
     secretary = make_secretary_signer(get_real_name(state.secretary), t)
     chair = make_signer(t("CHAIR"), state.chair)
-    title, recipients = t("Recipients:"), list_recipients(state.issuing, t)
+    title = t("Recipients:")
+    recipients = list_recipients(state.issuing, t)
     if secretary["name"]:
         paper.signatures([secretary, chair])
         paper.recipients(title, recipients)

@@ -38,7 +38,8 @@ def print_ballots(
 
 
 def _describe_ballot(motion: MotionItem, t: Translator) -> Data:
-    labels, is_choice = [option.label for option in motion.options], motion.method is Method.CHOOSE
+    labels = [option.label for option in motion.options]
+    is_choice = motion.method is Method.CHOOSE
     return {
         "question": format_title(motion.title, motion.round, t).unescape(),
         "is_choice": is_choice,

@@ -60,7 +60,8 @@ def drop_table_versions(results: Sequence[Result], current: int, t: Translator) 
     versions = {result.motion_id: result.table_version for result in results}
     plain = []
     for result in results:
-        title, version = result.title, result.table_version
+        title = result.title
+        version = result.table_version
         if 0 < version < max(current, *versions.values()):
             named = t("%(title)s (table No. %(n)s, changed)", title=title.rstrip("."), n=version)
             title = to_paper_text(named)
@@ -183,7 +184,8 @@ def describe_votes(
             outcome=outcome.removesuffix("."),
             **_measure_votes(result, YES, t),
         )
-        outcome, keys = f"{to_paper_text(sentence)}{form}.", []
+        outcome = f"{to_paper_text(sentence)}{form}."
+        keys = []
     elif result.method is Method.APPROVE:
         keys = [YES]
     elif result.terms.is_poll:

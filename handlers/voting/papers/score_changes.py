@@ -55,7 +55,8 @@ def add_score_changes(
 
 
 def _describe_event(event: TableEvent, t: Translator) -> Markup:
-    unit, ground = event.unit_name, event.ground
+    unit = event.unit_name
+    ground = event.ground
     name = f"{ground.code} ({t.pick(ground.vi, ground.en)})" if ground else ""
     match event.verb:
         case audit_verbs.GROUND_RECORDED:

@@ -15,7 +15,12 @@ TALLEST = 1750
 """Pixels, about: Telegram scales a taller picture down until a phone shows it too small."""
 IN_FULL = 12
 """Up to this many results are drawn with their votes; more get two lines each."""
-_HEAD, _AROUND, _TITLE, _OUTCOME, _VOTE, _BASIS = 190, 70, 36, 34, 36, 28
+_HEAD = 190
+_AROUND = 70
+_TITLE = 36
+_OUTCOME = 34
+_VOTE = 36
+_BASIS = 28
 _TITLE_FITS, _OUTCOME_FITS, _BASIS_FITS = 58, 66, 76
 """Pixels of a line of each sort, and the characters that it takes."""
 
@@ -70,7 +75,8 @@ def build_vote_picture_data(
     results: SessionResults, t: Translator, now: datetime, leaf: int = 0
 ) -> Data:
     """Return the picture's content for its template: all text, except the bars' lengths."""
-    pages, brief = _split_into_pages(results, t), len(results.ended) > IN_FULL
+    pages = _split_into_pages(results, t)
+    brief = len(results.ended) > IN_FULL
     if not 0 <= leaf < len(pages):
         raise IndexError(leaf)
     return {

@@ -239,7 +239,8 @@ def _find_route(motion: MotionItem) -> str:
 
 
 def _list_main_rows(agenda: Agenda, t: Translator, *, runs: bool, votes: bool) -> Rows:
-    session_id, steps = agenda.session_id, []
+    session_id = agenda.session_id
+    steps = []
     if not agenda.motions:
         steps.append(button(t("📋 Take the usual items"), "agenda.fill", session_id))
     elif agenda.is_open and votes:
@@ -349,7 +350,8 @@ def ask_session_title(agenda: Agenda, t: Translator) -> Screen:
         question=t("Please type the new title of the session."),
         placeholder=t("New title"),
     )
-    route, asks = pack("agenda.name", session_id), pack("agenda.named", session_id)
+    route = pack("agenda.name", session_id)
+    asks = pack("agenda.named", session_id)
     return compose_agenda_screen(session_id, layout, (), t, route=route, asks=asks)
 
 

@@ -24,7 +24,8 @@ from models.year.rules.steps import review_year
 @on.act("criteria.vote", light=True)
 def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int = 0) -> Screen:
     """Add the vote on a year's newest table to an agenda; without one, preview its opening now."""
-    session, me = turn.session, turn.me
+    session = turn.session
+    me = turn.me
     require(me, cluster_id, Right.RUN)
     if year not in list_editable_years(turn):
         raise UnknownButton

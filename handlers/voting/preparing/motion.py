@@ -210,7 +210,8 @@ def ask_proposed_unit(turn: Turn, motion_id: int, page: int) -> Screen:
 @on.show("agenda.honours")
 def ask_proposed_honour(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Ask for which honour the unit is proposed."""
-    item, motion = _load_draft(turn, motion_id), _load_motion(turn, motion_id)
+    item = _load_draft(turn, motion_id)
+    motion = _load_motion(turn, motion_id)
     members = member_units(turn.session, motion.cluster_id, turn.today)
     name = next((unit.name for unit in members if unit.unit_id == unit_id), None)
     if name is None:

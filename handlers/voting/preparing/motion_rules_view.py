@@ -192,7 +192,8 @@ def ask_majority_denominator(item: MotionItem, units: int, _today: date, t: Tran
 def ask_second_majority(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
     """Ask for a second majority that must be reached as well."""
     others = item.terms.thresholds[1:]
-    labels, current = {}, None if others else NONE
+    labels = {}
+    current = None if others else NONE
     for value in SECONDS:
         code, _, base = value.partition("-")
         threshold = replace(PRESETS[code].threshold, base=Base(base))
@@ -255,7 +256,8 @@ def ask_participation(item: MotionItem, _units: int, _today: date, t: Translator
 
 def ask_tie_breaks(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
     """Ask for the steps that break a tie; they are tried in the order in which they are pressed."""
-    taken, is_election = item.terms.ties, item.kind in OFFICE_OF
+    taken = item.terms.ties
+    is_election = item.kind in OFFICE_OF
     layout = Layout(
         t("Equal votes at the last place"),
         body=describe_tie_steps(item.terms, t),

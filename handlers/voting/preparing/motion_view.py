@@ -60,7 +60,8 @@ def ask_motion_kind(
     agenda: Agenda, t: Translator, *, may_elect: bool = True, criteria_years: Sequence[int] = ()
 ) -> Screen:
     """Ask which kind of motion is to be added."""
-    session_id, cluster = agenda.session_id, agenda.cluster_kind
+    session_id = agenda.session_id
+    cluster = agenda.cluster_kind
     last_place = max((motion.place for motion in agenda.motions), default=0)
     entries = tuple(
         Entry(
@@ -230,7 +231,8 @@ def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
 
 
 def _list_order_buttons(item: MotionItem, last: int, t: Translator) -> tuple[Button, ...]:
-    motion_id, version = item.motion_id, item.version
+    motion_id = item.motion_id
+    version = item.version
     row = []
     if item.place > 1:
         row.append(button(t("⬆️ Up"), "agenda.move", motion_id, version, item.place - 1))
@@ -268,7 +270,8 @@ def render_options(
     """List the units to mark as options, page by page; other options are typed, one a line."""
     chosen = {option.unit_id for option in item.options if option.unit_id}
     current_page = select_page(members, page, PER_PAGE, "agenda.options", item.motion_id)
-    member_ids, args = {member.unit_id for member in members}, (item.motion_id, item.version)
+    member_ids = {member.unit_id for member in members}
+    args = (item.motion_id, item.version)
     typed = [option for option in item.options if option.unit_id not in member_ids]
     layout = Layout(
         t("Options"),

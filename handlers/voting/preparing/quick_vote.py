@@ -48,7 +48,8 @@ from models.year.rules.steps import review_year
 @on.slash_command(*advertised.VOTE.names)
 def begin_quick_vote(turn: Turn) -> Screen:
     """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
-    cluster_id, turn = turn.seat.cluster_id, replace(turn, kept={})
+    cluster_id = turn.seat.cluster_id
+    turn = replace(turn, kept={})
     may_open = access.may(turn.me, cluster_id, Right.RUN, review_year(turn.today))
     if not turn.text and (motion_id := _find_own_ballot(turn, also_cast=not may_open)):
         return show_ballot(turn, motion_id)
@@ -160,7 +161,8 @@ def preview_question(
     if duration:
         minutes = duration
     elif until:
-        question, minutes = question._replace(until=encode_moment(until)), 0
+        question = question._replace(until=encode_moment(until))
+        minutes = 0
     return _render_preview(turn, question, minutes)
 
 
@@ -197,7 +199,8 @@ def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
 def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:
     if minutes > view.DURATIONS[-1]:
         until = end_of_day(turn.today + timedelta(minutes=minutes))
-        question, minutes = question._replace(until=encode_moment(until)), 0
+        question = question._replace(until=encode_moment(until))
+        minutes = 0
     content = _read_content(turn, question, VotingForm.OPEN)
     if has_unclear_options(question.text):
         return view.ask_for_options(question, minutes, turn.t)

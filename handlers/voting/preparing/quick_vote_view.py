@@ -70,7 +70,8 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
         section=t("Quick vote"),
         placeholder=t("Type the question"),
     )
-    route, asks = pack("quick.new", cluster_id), pack("quick.typed", cluster_id)
+    route = pack("quick.new", cluster_id)
+    asks = pack("quick.typed", cluster_id)
     return compose(layout, (make_home_row(t),), route=route, asks=asks, expects="text")
 
 
@@ -106,7 +107,8 @@ def render_question_preview(
     now: datetime | None = None,
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
-    cluster_id, terms = question.cluster_id, content.terms
+    cluster_id = question.cluster_id
+    terms = content.terms
     if 0 < minutes < DURATIONS[0]:
         too_short = t("A vote stays open for at least %(count)s minutes.", count=DURATIONS[0])
         warnings = (Entry(too_short, warns=True), *warnings)
@@ -140,8 +142,10 @@ def render_question_preview(
     if _ON_SCORE_TABLE.search(fold_text(content.title)):
         warning = Entry(t("A quick vote does not approve the score table."), warns=True)
         real = button(t("Approve the score table"), "agenda.list", cluster_id)
-        layout, rows = replace(layout, entries=(warning, *warnings)), ((real,), *rows)
-    route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
+        layout = replace(layout, entries=(warning, *warnings))
+        rows = ((real,), *rows)
+    route = pack("quick.new", cluster_id, minutes)
+    asks = pack("quick.typed", cluster_id, minutes)
     kept = {"quick": list(question), "quick_minutes": minutes}
     unbound = [
         words
@@ -258,7 +262,8 @@ def ask_quorum(
     question: QuickQuestion, content: MotionContent, minutes: int, t: Translator
 ) -> Screen:
     """Offer the usual quorums; each leads back to the question."""
-    args, present = (question.cluster_id, minutes), format_share(*content.terms.quorum)
+    args = (question.cluster_id, minutes)
+    present = format_share(*content.terms.quorum)
     shares = {quorum: quorum.replace("-", "/") for quorum in QUORUMS}
     entries = tuple(
         Entry(

@@ -24,12 +24,15 @@ def receive_dossier(
     Another number for the same edition corrects the number and keeps the day; the same number
     changes nothing. Raises DossierChanged.
     """
-    by, row = lock_administration(session), _lock_shown(session, cluster_id, year, edition)
+    by = lock_administration(session)
+    row = _lock_shown(session, cluster_id, year, edition)
     if (row.received_edition, row.receipt_no) == (edition, number):
         return
     if row.received_edition != edition:
         row.received_on = local_date(now)
-    row.receipt_no, row.received_edition, row.returned_why = number, edition, ""
+    row.receipt_no = number
+    row.received_edition = edition
+    row.returned_why = ""
     facts = {"number": number, "on": str(row.received_on)}
     _announce(session, row, "dossier received", now, person_id=by, new=facts)
 
@@ -42,10 +45,14 @@ def return_dossier(
     Cancels any receipt. The dossier stays stored, and is waiting again once a correction is sent.
     Repeating it changes nothing. Raises DossierChanged.
     """
-    by, row = lock_administration(session), _lock_shown(session, cluster_id, year, edition)
+    by = lock_administration(session)
+    row = _lock_shown(session, cluster_id, year, edition)
     if row.returned_why == why:
         return
-    row.receipt_no, row.received_on, row.received_edition, row.returned_why = "", None, None, why
+    row.receipt_no = ""
+    row.received_on = None
+    row.received_edition = None
+    row.returned_why = why
     _announce(session, row, "dossier returned", now, person_id=by, why=why, part=str(edition))
 
 

@@ -24,7 +24,8 @@ def make_link(session: Session, role: AdminRole, now: datetime) -> str:
     """
     session.execute(delete(AdminKey).where(col(AdminKey.expires_at) <= now))
     secret = secrets.token_hex(16)
-    hashed, until = hash_of_token(secret), now + LINK_LASTS[role]
+    hashed = hash_of_token(secret)
+    until = now + LINK_LASTS[role]
     session.add(AdminKey(token_hash=hashed, role=role, is_link=True, made_at=now, expires_at=until))
     return secret
 
@@ -38,7 +39,8 @@ def make_spare_link(session: Session, now: datetime) -> str:
     secret = make_link(session, AdminRole.ADMIN, now)
     session.flush()  # the row is changed below
     key = session.get_one(AdminKey, hash_of_token(secret))
-    key.is_spare, key.expires_at = True, now + SPARE_LASTS
+    key.is_spare = True
+    key.expires_at = now + SPARE_LASTS
     return secret
 
 

@@ -70,7 +70,8 @@ def list_years(session: Session, today: date) -> tuple[list[int], int]:
 
 def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
     """Load a row for every cluster, in the order of their names."""
-    today, clusters = local_date(now), session.exec(select(Cluster)).all()
+    today = local_date(now)
+    clusters = session.exec(select(Cluster)).all()
     heads = select(OfficeTerm.cluster_id).where(
         OfficeTerm.office == Office.HEAD, holds_office_on(today)
     )
@@ -83,8 +84,10 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
     adopted = select(CriteriaSet.cluster_id).where(
         CriteriaSet.year <= year, col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))
     )
-    with_head, with_criteria = set(session.exec(joined)), set(session.exec(adopted))
-    periods, dossiers = _load_periods(session, year, now), load_dossiers(session, year)
+    with_head = set(session.exec(joined))
+    with_criteria = set(session.exec(adopted))
+    periods = _load_periods(session, year, now)
+    dossiers = load_dossiers(session, year)
     schedules = load_schedules(session, [cluster.id for cluster in clusters], [year])
     return [
         DeskRow(
@@ -107,7 +110,8 @@ def _load_periods(session: Session, year: int, now: datetime) -> dict[int, Perio
     query = select(Period).where(Period.year == year, NOT_CANCELLED)
     in_order = query.order_by(col(Period.code) == PeriodCode.YEAR_END, col(Period.id))
     periods = {period.cluster_id: period for period in session.exec(in_order)}
-    ids, sheets = [period.id for period in periods.values()], defaultdict[int, list[Sheet]](list)
+    ids = [period.id for period in periods.values()]
+    sheets = defaultdict[int, list[Sheet]](list)
     for sheet in session.exec(select(Sheet).where(col(Sheet.period_id).in_(ids), NOT_EXCUSED)):
         sheets[sheet.period_id].append(sheet)
     return {key: _count(period, sheets[period.id], now) for key, period in periods.items()}

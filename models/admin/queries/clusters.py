@@ -103,10 +103,8 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
     """Load a cluster's checklist."""
     today = local_date(now)
     year = find_year(session, cluster_id, today)
-    people, invited = (
-        list_representatives(session, cluster_id, today),
-        map_unused_code_expiries(session, cluster_id, now),
-    )
+    people = list_representatives(session, cluster_id, today)
+    invited = map_unused_code_expiries(session, cluster_id, now)
     units = []
     for unit in member_units(session, cluster_id, today):
         own = tuple(speaker for speaker in people if speaker.unit_id == unit.unit_id)

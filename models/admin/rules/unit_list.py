@@ -273,7 +273,8 @@ def _merge_offices(
     plain = {make_spelling_key(units[at].name): at for at in taken if not units[at].office}
     repeated = set()
     for at in taken:
-        unit, before = units[at], " ".join(rows[at]).partition(units[at].name)[0]
+        unit = units[at]
+        before = " ".join(rows[at]).partition(units[at].name)[0]
         if find_office(before) and not unit.person and make_spelling_key(unit.name) in plain:
             own = plain[make_spelling_key(unit.name)]
             units[own] = replace(units[own], office=unit.office)
@@ -344,7 +345,8 @@ def _drop_numbering(cell: str) -> str:
 def _read_row(row: Cells, name_cell: str, person_cell: str) -> ListedUnit:
     name, person = split_line(_drop_numbering(name_cell))
     if not name:  # a unit may be called after a person, as wards and schools are
-        name, person = person, ""
+        name = person
+        person = ""
     person = split_line(person_cell)[1] or person_cell or person
     return ListedUnit(name, person=person, office=find_office(" ".join(row)))
 

@@ -79,10 +79,12 @@ def start_consultation(
     drafts = list_draft_rows(session, row.id)
     if not drafts or drafts[0].at is not None:
         if drafts:
-            number, text = drafts[0].number + 1, drafts[0].articles
+            number = drafts[0].number + 1
+            text = drafts[0].articles
         else:
             earlier = load_previous_year_articles(session, cluster_id, year, kind)
-            number, text = 1, serialize_articles(earlier)
+            number = 1
+            text = serialize_articles(earlier)
         session.add(
             ConsultedDraft(consultation_id=row.id, number=number, articles=text, by=me.person_id)
         )
@@ -110,7 +112,8 @@ def _edit(
         raise TextFollowsTable
     rows = serialize_articles(edit(as_articles(draft.articles), known))
     if rows != draft.articles:
-        draft.articles, draft.version = rows, draft.version + 1
+        draft.articles = rows
+        draft.version = draft.version + 1
         invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
 
 
@@ -209,7 +212,9 @@ def publish_draft(
     if comment_by <= now:
         raise DateInPast(comment_by)
     _publish(session, row, draft, now)
-    draft.comment_by, draft.unit_id, row.ended_at = comment_by, seat.unit_id, None
+    draft.comment_by = comment_by
+    draft.unit_id = seat.unit_id
+    row.ended_at = None
     facts = {"consultation": consultation_id, "draft": draft.number}
     tell_others(session, me, row.cluster_id, "consultation", draft_id, now, **facts)
     log_consultation_change(session, me, row, "draft put up", now, new=facts)
@@ -253,7 +258,8 @@ def extend_consultation(
         raise DateInPast(comment_by)
     if comment_by < newest.comment_by:
         raise OnlyLater(newest.comment_by)
-    old, newest.comment_by = newest.comment_by, comment_by
+    old = newest.comment_by
+    newest.comment_by = comment_by
     outdate_letters(session, "consultation", newest.id)
     facts = {"old": old.isoformat(), "new": comment_by.isoformat()}
     log_consultation_change(session, me, row, "more time for comments", now, **facts)
@@ -277,8 +283,11 @@ def answer_comment(
     words = checked_reason(why) if verdict in REASONED else many_lines(why) if why.strip() else ""
     if (comment.verdict, comment.why) == (verdict, words):
         return
-    old, comment.verdict, comment.why = comment.verdict, verdict, words
-    comment.answered_at, comment.motion_id = now, None
+    old = comment.verdict
+    comment.verdict = verdict
+    comment.why = words
+    comment.answered_at = now
+    comment.motion_id = None
     log_consultation_change(
         session, me, row, "comment answered", now, old=old, new=[comment_id, verdict, words]
     )
@@ -295,7 +304,9 @@ def withdraw_answer(session: Session, me: Actor, comment_id: int, now: datetime)
         raise ConsultationEnded
     if comment.verdict is None:
         return
-    old, comment.verdict, comment.why = comment.verdict, None, ""
+    old = comment.verdict
+    comment.verdict = None
+    comment.why = ""
     comment.answered_at = comment.motion_id = None
     log_consultation_change(session, me, row, "answer taken back", now, old=[comment_id, old])
 

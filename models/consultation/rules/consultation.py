@@ -139,7 +139,8 @@ def _divided(rows: Sequence[str], mark: re.Pattern[str] | None) -> Iterator[Arti
         for number, row in enumerate(rows, start=1):
             yield Article(0, f"{PARAGRAPH} {number}", row)
         return
-    label, part = "", ""
+    label = ""
+    part = ""
     above: list[str] = []
     text: list[str] = []
     for row in rows:
@@ -149,7 +150,9 @@ def _divided(rows: Sequence[str], mark: re.Pattern[str] | None) -> Iterator[Arti
             continue
         if text or label:
             yield Article(0, label or part, "\n".join(text), "\n".join(above))
-            label, above, text = "", [], []
+            label = ""
+            above = []
+            text = []
         if begins is None:
             heading, *text = _split_heading(row)
             above.append(heading)
@@ -237,7 +240,8 @@ def replace_article_text(
     removes the article. Raises what `read_articles` raises.
     """
     place = next(place for place, article in enumerate(articles) if article.key == key)
-    old, parts = articles[place], list[Article]()
+    old = articles[place]
+    parts = list[Article]()
     if typed:
         parts = list(_divided(_rows_of(typed), _mark_of(old)))
         parts[0] = replace(parts[0], key=key, label=old.label, above=old.above)
@@ -342,7 +346,8 @@ def renumber_articles(
         if parts is None:
             new_articles.append(article)
             continue
-        word, number = parts[1], int(parts[2])
+        word = parts[1]
+        number = int(parts[2])
         last[word] = last.get(word, number - 1) + 1
         new_articles.append(replace(article, label=f"{word}{last[word]}"))
     return tuple(new_articles)

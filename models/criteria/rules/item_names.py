@@ -28,7 +28,9 @@ _USUAL_RUN = 3
 """Words that any answer may have point to an item only if so many follow each other."""
 _HEAD_WORDS = 5
 """Two words alone are a clear name only if they stand this early: “Tỷ lệ giải ngân …”."""
-_WORD_WEIGHT, _DETAIL_WEIGHT, _HALF_GENERIC = 0.25, 0.7, 0.35
+_WORD_WEIGHT = 0.25
+_DETAIL_WEIGHT = 0.7
+_HALF_GENERIC = 0.35
 _GENERIC_AS_SPELT = (
     "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị trừ và "
     "các cho đơn vị cụm thế nào phải nộp mấy tôi em mình này đó về sao nếu bên với ở "
@@ -101,7 +103,8 @@ def _may_be_initials(word: str) -> bool:
 
 def rank_names(text: str, names: Names) -> list[tuple[float, int]]:
     """Score names against a text; return the best first, each with its index."""
-    terms, short = _list_terms(text), [*filter(_may_be_initials, _list_words(text))]
+    terms = _list_terms(text)
+    short = [*filter(_may_be_initials, _list_words(text))]
     scores = [
         sum(held.get(term, 0) for term in terms)
         + BY_INITIALS * any(word in _write_initials(name) for word in short)
@@ -150,7 +153,8 @@ def find_short_name(
     fitting = [x for x in zip(items, names, strict=True) if _has_word(x[1], first[0], spell)]
     if len(fitting) != 1:
         return None
-    (item, name), stop = fitting[0], first.end()
+    (item, name) = fitting[0]
+    stop = first.end()
     for token in takewhile(lambda x: _has_word(name, x[0], spell) and not _is_usual(x[0]), tokens):
         stop = token.end()
     return ItemName(first.start(), stop, (item,), is_clear=False)
@@ -258,7 +262,8 @@ def _is_clear(phrase: str, name: str) -> bool:
 
 def _list_known_phrases(text: str, names: Names) -> Iterator[tuple[int, int]]:
     """Yield the start and the end of each unbroken run of the names' pairs and initials."""
-    known, tokens = set[str]().union(*_index_names(names)), [*re.finditer(r"\w+", text)]
+    known = set[str]().union(*_index_names(names))
+    tokens = [*re.finditer(r"\w+", text)]
     initials = " ".join(_write_initials(name) for name, _ in names)
     spans = [
         (first.start(), second.end())

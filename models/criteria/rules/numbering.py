@@ -156,9 +156,11 @@ def _name(
         wished = own if whole else f"{group}.{_rest(own, number)}"
         if len(wished) > LONGEST:
             wished = f"{group}.{place}"
-        code, again = wished, 2
+        code = wished
+        again = 2
         while code in seen and seen[code] != (group, given):
-            code, again = f"{wished}-{again}", again + 1
+            code = f"{wished}-{again}"
+            again = again + 1
         seen[code] = (group, given)
         node["code"] = code
     for index, child in enumerate(_inside(node), 1):

@@ -32,7 +32,8 @@ def map_outside_bodies_to_codes(data: Mapping[str, Any]) -> dict[str, list[str]]
 
 def _scored(node: Mapping[str, Any], above: str) -> list[tuple[str, str]]:
     """List (body, code) for the highest rows that one body scores entirely."""
-    name, code = " ".join(as_text(node.get("scored_by")).split()) or above, as_text(node["code"])
+    name = " ".join(as_text(node.get("scored_by")).split()) or above
+    code = as_text(node["code"])
     children = [*as_list(node.get("children")), *as_list(node.get("items"))]
     below = [pair for child in children for pair in _scored(child, name)]
     return below if any(who != name for who, _ in below) else [(name, code)]

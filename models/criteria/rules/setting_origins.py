@@ -14,8 +14,11 @@ from models.shared.document_validation import as_mapping, as_text, expect_choice
 
 Data = Mapping[str, Any]
 
-GRADES, HONOURS, BALLOT = "grades", "honours", "ballot_defaults"
-GROUNDS, FINAL_SCORE = "ineligibility", "final_score"
+GRADES = "grades"
+HONOURS = "honours"
+BALLOT = "ballot_defaults"
+GROUNDS = "ineligibility"
+FINAL_SCORE = "final_score"
 RULE_KEYS = (GRADES, HONOURS, BALLOT, GROUNDS, FINAL_SCORE)
 
 DEFAULT_GRADES: Data = {
@@ -67,9 +70,11 @@ def complete_rules(from_file: Data, earlier: Data) -> dict[str, Any]:
     origins = dict.fromkeys(RULE_KEYS, RuleOrigin.DEFAULT.value)
     for key in RULE_KEYS:
         if from_file.get(key):
-            rules[key], origins[key] = from_file[key], RuleOrigin.FILE.value
+            rules[key] = from_file[key]
+            origins[key] = RuleOrigin.FILE.value
         elif find_origin(earlier, key) is not RuleOrigin.DEFAULT:
-            rules[key], origins[key] = earlier[key], RuleOrigin.EARLIER.value
+            rules[key] = earlier[key]
+            origins[key] = RuleOrigin.EARLIER.value
     if origins[HONOURS] == RuleOrigin.EARLIER:
         rules[HONOURS] = regrade_honours(earlier, rules[GRADES])
     return {**rules, "origins": origins}

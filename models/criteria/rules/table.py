@@ -303,7 +303,8 @@ def _group(data: Data) -> Group:
         _group(child) if child["kind"] == RuleKind.GROUP else _item(child)
         for child in data["children"]
     )
-    most, taken_max = read_number(data, "max") or ZERO, read_number(data, "taken_max")
+    most = read_number(data, "max") or ZERO
+    taken_max = read_number(data, "taken_max")
     return Group(data["code"], *_names(data), most, children, taken_max)
 
 

@@ -311,7 +311,8 @@ def _weights(final: Data) -> Iterator[Fault]:
 def _cross(cross: Data) -> Iterator[Fault]:
     """Check that `min_received` can be reached, and only `drop_extremes` has a threshold."""
     path = ("final_score", "cross")
-    reviewers, least = read_number(cross, "reviewers_per_unit"), read_number(cross, "min_received")
+    reviewers = read_number(cross, "reviewers_per_unit")
+    least = read_number(cross, "min_received")
     if reviewers and least and least > reviewers:
         yield make_fault(
             (*path, "min_received"), "out_of_range", value=least, low=1, high=reviewers
@@ -350,7 +351,8 @@ def check_table(data: object) -> list[Fault]:
 
 def _too_large(data: object) -> bool:
     """Tell whether a document has too many values, as with a loop of YAML references."""
-    waiting, seen = [data], 0
+    waiting = [data]
+    seen = 0
     while waiting and seen <= LARGEST_DOCUMENT:
         value = waiting.pop()
         seen += 1
@@ -363,7 +365,8 @@ def _too_large(data: object) -> bool:
 
 def _with_code(data: object, table_fault: Fault) -> Fault:
     """Add to a fault the code of the nearest enclosing entry that has one."""
-    nearest, here = as_text(as_mapping(data).get("code")), data
+    nearest = as_text(as_mapping(data).get("code"))
+    here = data
     for step in table_fault.path:
         here = as_list(here)[step] if isinstance(step, int) else as_mapping(here).get(step)
         nearest = as_text(as_mapping(here).get("code")) or nearest

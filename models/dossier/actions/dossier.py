@@ -83,7 +83,8 @@ def record_receipt(
         raise DateInFuture(on)
     if (row.receipt_no, row.received_on) == (number, on):
         return
-    row.receipt_no, row.received_on = number, on
+    row.receipt_no = number
+    row.received_on = on
     session.add(row)
     _noted(session, me, row, "dossier received", now, new={"number": number, "on": str(on)})
 

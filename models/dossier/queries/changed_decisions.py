@@ -46,7 +46,8 @@ def list_changed_honours(
     for difference in differences:
         if difference.kind is not FactKind.HONOUR:
             continue
-        row, is_withdrawn = session.get_one(HonourProposal, difference.ref), difference.now is None
+        row = session.get_one(HonourProposal, difference.ref)
+        is_withdrawn = difference.now is None
         name = unit_names(session, [row.unit_id], named_on)[row.unit_id][0]
         why, voted_at = _read_vote(session, row.motion_id)
         why = row.why if is_withdrawn else why

@@ -86,7 +86,8 @@ _FACTS = union_all(
     .join(Person, col(Person.id) == Mandate.person_id)
     .distinct(),
 )
-_NOW, _DECIDED = _FACTS.subquery("facts"), union_all(*_DECISIONS).subquery("decided")
+_NOW = _FACTS.subquery("facts")
+_DECIDED = union_all(*_DECISIONS).subquery("decided")
 
 
 def _is_same_fact(facts: Any) -> Any:

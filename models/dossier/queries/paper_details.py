@@ -144,7 +144,8 @@ def find_typed_secretary(session: Session, cluster_id: int, year: int | None) ->
 
 def suggest_details(session: Session, details: PaperDetails, today: date) -> dict[PaperDetail, str]:
     """Return likely answers for the head to confirm: the place, and the next free numbers."""
-    half, values = details.half, details.values
+    half = details.half
+    values = details.values
     cluster = session.get_one(Cluster, half.cluster_id)
     drafts = session.exec(select(DossierDraft).filter_by(cluster_id=half.cluster_id)).all()
     # Numbers begin anew each calendar year, and an annual report may be issued in either of two.

@@ -59,7 +59,8 @@ def record_elected_term(
     ResultProvisional.
     """
     motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
-    unit_id, office = find_elected_unit(motion), OFFICE_OF[motion.kind]
+    unit_id = find_elected_unit(motion)
+    office = OFFICE_OF[motion.kind]
     # One at a time for a cluster: two recordings must not both find the days free.
     session.get_one(Cluster, motion.cluster_id, with_for_update={"key_share": True})
     if find_term_of_vote(session, motion_id) is not None:
@@ -82,7 +83,8 @@ def record_due_term(session: Session, motion_id: int, now: datetime) -> bool:
     `find_elected_unit` refuses.
     """
     motion = session.get_one(Motion, motion_id, with_for_update=True, populate_existing=True)
-    unit_id, office = find_elected_unit(motion), OFFICE_OF[motion.kind]
+    unit_id = find_elected_unit(motion)
+    office = OFFICE_OF[motion.kind]
     session.get_one(Cluster, motion.cluster_id, with_for_update={"key_share": True})
     require_final_vote(session, motion)
     days = usual_term(session.get_one(ReviewSession, motion.session_id).year, local_date(now))
@@ -106,7 +108,9 @@ def _give_term(
     session: Session, me: Actor | None, motion: Motion, days: Days, now: datetime, *, shorten: bool
 ) -> None:
     """Add the winner's term and its secretary's, begin the handover, and tell everybody."""
-    unit_id, office, today = find_elected_unit(motion), OFFICE_OF[motion.kind], local_date(now)
+    unit_id = find_elected_unit(motion)
+    office = OFFICE_OF[motion.kind]
+    today = local_date(now)
     year = session.get_one(ReviewSession, motion.session_id).year
     secretary = (
         find_secretary_for_head(session, motion.cluster_id, unit_id, today)
@@ -164,7 +168,8 @@ def _tell(
     session: Session, me: Actor | None, motion: Motion, unit_id: int, days: Days, now: datetime
 ) -> None:
     """Record and log the election, tell the members, and invalidate the screens."""
-    cluster_id, office = motion.cluster_id, OFFICE_OF[motion.kind]
+    cluster_id = motion.cluster_id
+    office = OFFICE_OF[motion.kind]
     facts = {
         "office": office.value,
         "unit": map_unit_codes(session, [unit_id])[unit_id],

@@ -215,7 +215,8 @@ def confirm_given(
     if row.outgoing_at is not None:
         return
     check_settled(list_handover_lines(session, row))
-    row.outgoing_by, row.outgoing_at = signer, now
+    row.outgoing_by = signer
+    row.outgoing_at = now
     _note(session, me, row, "handed-over", now)
     today = local_date(now)
     incoming = joined_people(session, row.cluster_id, today, unit_id=row.incoming_id)
@@ -245,7 +246,8 @@ def confirm_taken(
         return
     if row.outgoing_at is None:
         raise HandoverOpen
-    row.incoming_by, row.incoming_at = signer, now
+    row.incoming_by = signer
+    row.incoming_at = now
     _note(session, me, row, "taken-over", now)
     _finish(session, me, row, now)
 

@@ -72,7 +72,8 @@ def name_successor(
     """
     access.require(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
-    outlook, today = load_outlook(session, cluster_id, year, now), local_date(now)
+    outlook = load_outlook(session, cluster_id, year, now)
+    today = local_date(now)
     succession = outlook.succession
     if succession and succession.incoming_id == unit_id:
         return
@@ -217,7 +218,8 @@ def _add_terms(
 
     Returns the ids of the new terms, and the former last days of those that it shortened.
     """
-    added, former_ends = [], {}
+    added = []
+    former_ends = {}
     deputy = find_office_holder(session, cluster_id, Office.DEPUTY, today)
     renewed = {
         Office.DEPUTY: deputy.unit_id if deputy and deputy.unit_id != unit_id else None,

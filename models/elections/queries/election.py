@@ -178,10 +178,12 @@ def load_election(
 ) -> Election:
     """Load an election for its screen; `days` overrides the usual dates of the term."""
     motion = motion_for(session, me, motion_id)
-    unit_id, office = find_elected_unit(motion), OFFICE_OF[motion.kind]
+    unit_id = find_elected_unit(motion)
+    office = OFFICE_OF[motion.kind]
     agenda = session.get_one(ReviewSession, motion.session_id)
     cluster = session.get_one(Cluster, motion.cluster_id)
-    today, cluster_id = local_date(now), motion.cluster_id
+    today = local_date(now)
+    cluster_id = motion.cluster_id
     days = days or usual_term(agenda.year, today)
     rows = list_conflicting_terms(session, cluster_id, office, unit_id, days)
     given = find_term_of_vote(session, motion_id)
@@ -218,7 +220,8 @@ def load_election(
 
 
 def _votes(motion: Motion, unit_id: int) -> int | None:
-    count, options = read_count(motion.result), read_options(motion.options)
+    count = read_count(motion.result)
+    options = read_options(motion.options)
     if motion.form is VotingForm.SECRET and count.valid < SHOWN_FROM:
         return None
     votes = count.votes

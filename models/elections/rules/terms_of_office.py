@@ -48,5 +48,6 @@ def check_term(from_on: date, to_on: date, today: date) -> None:
 
 def is_curtailed(days: tuple[date, date], usual: tuple[date, date]) -> bool:
     """Tell whether a term begins much later than the usual one, or is much shorter."""
-    (first, last), (usual_first, usual_last) = days, usual
+    (first, last) = days
+    (usual_first, usual_last) = usual
     return first > usual_first + LEEWAY or last - first < usual_last - usual_first - LEEWAY

@@ -61,7 +61,8 @@ def name_honour(
     Who: the head. Refuses: as `choose_honour`, NothingTyped, TextTooLong, HiddenCharacters.
     """
     access.require(me, cluster_id, Right.RUN, year)
-    plan, named = load_plan(session, cluster_id, year), make_honour(one_line(name, NAME_AT_MOST))
+    plan = load_plan(session, cluster_id, year)
+    named = make_honour(one_line(name, NAME_AT_MOST))
     if plan is None:
         raise NoAgreedTable
     if not any(map(str.isalpha, name)):

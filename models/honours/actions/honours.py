@@ -162,7 +162,8 @@ def _propose(
     contender = next(
         (contender for contender in ground.contenders if contender.unit_id == unit_id), None
     )
-    vote, row = ground.votes.get(pick), _find_or_make(session, cluster_id, year, pick)
+    vote = ground.votes.get(pick)
+    row = _find_or_make(session, cluster_id, year, pick)
     if row.state not in (None, HonourState.WITHDRAWN):
         return None
     if not (vote and vote.passed):
@@ -224,8 +225,14 @@ def _fill(
     row.code = honour.code
     row.vi = strip_honour_prefix(honour.vi)[:300]
     row.en = strip_honour_prefix(honour.en)[:300]
-    row.state, row.motion_id, row.by, row.at = HonourState.PROPOSED, motion_id, person_id, now
-    row.decision_no, row.decided_on, row.decided_by, row.why = "", None, "", ""
+    row.state = HonourState.PROPOSED
+    row.motion_id = motion_id
+    row.by = person_id
+    row.at = now
+    row.decision_no = ""
+    row.decided_on = None
+    row.decided_by = ""
+    row.why = ""
     session.add(row)
     return row
 
@@ -356,7 +363,8 @@ def record_award(
         raise DecisionNeeded
     if decision.on > local_date(now):
         raise DateInFuture(decision.on)
-    row.decision_no, row.decided_on = decision.number, decision.on
+    row.decision_no = decision.number
+    row.decided_on = decision.on
     row.decided_by = decision.issuer
     _decided(session, me, row, HonourState.AWARDED, now)
 
@@ -400,7 +408,8 @@ def end_replaced_proposal(
     session: Session, me: Actor | None, row: HonourProposal, why: str, now: datetime
 ) -> None:
     """Withdraw a proposal, sent or not, because a later vote has replaced its vote."""
-    row.why, row.decided_on = why, None
+    row.why = why
+    row.decided_on = None
     _decided(session, me, row, HonourState.WITHDRAWN, now)
 
 
@@ -425,7 +434,8 @@ def _end(
     if row.state is state:
         return None
     _require_live(row)
-    row.why, row.decided_on = checked_reason(why, missing=WhyNeeded), None
+    row.why = checked_reason(why, missing=WhyNeeded)
+    row.decided_on = None
     _decided(session, me, row, state, now)
     return row
 

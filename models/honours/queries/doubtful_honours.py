@@ -47,7 +47,8 @@ def list_doubtful_honours(
     honours = {honour.code: honour for honour in ground.table.honours}
     doubts = []
     for row in proposals:
-        unit, honour = contenders.get(row.unit_id), honours.get(row.code)
+        unit = contenders.get(row.unit_id)
+        honour = honours.get(row.code)
         if row.state in DECIDED or unit is None or honour is None:
             continue
         is_barred = ground.bars(honour, unit)

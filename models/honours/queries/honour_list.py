@@ -45,14 +45,18 @@ class HonourList:
 def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:
     """List the table's honours, else last year's, else its level's; then all others known."""
     scored, adopted = _read_tables(session, cluster_id, year)
-    stated, last_year = scored or adopted, _read_proposed(session, cluster_id, year - 1)
+    stated = scored or adopted
+    last_year = _read_proposed(session, cluster_id, year - 1)
     if stated:
-        source, honours = HonourSource.TABLE, stated
+        source = HonourSource.TABLE
+        honours = stated
     elif any(honour.count for honour in last_year):
-        source, honours = HonourSource.LAST_YEAR, merge_honours((), last_year)
+        source = HonourSource.LAST_YEAR
+        honours = merge_honours((), last_year)
     else:
         level = session.get_one(Cluster, cluster_id).honour_level
-        source, honours = HonourSource.USUAL, LEVELS[level or DEFAULT_LEVEL]
+        source = HonourSource.USUAL
+        honours = LEVELS[level or DEFAULT_LEVEL]
     named = session.exec(select(NamedHonour).filter_by(cluster_id=cluster_id, year=year)).all()
     motions = list_honour_motions(session, cluster_id, year)
     used = {motion.subject.get("honour") for motion in motions}
@@ -74,7 +78,8 @@ def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:
 
 def identify_honour(motion: Motion, honours: Sequence[Honour]) -> Honour:
     """Return the honour that a motion is about: the one chosen for it, else that of its title."""
-    code, titled = motion.subject.get("honour"), read_honour_from_title(motion.title)
+    code = motion.subject.get("honour")
+    titled = read_honour_from_title(motion.title)
     if code:
         return next(
             (honour for honour in honours if honour.code == code), replace(titled, code=code)

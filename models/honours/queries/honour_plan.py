@@ -147,7 +147,8 @@ class HonourPlan:
 
     def list_excesses(self) -> list[tuple[Honour, int, int]]:
         """List each honour that has more units than its quota, with both numbers."""
-        ground, meant = self.ground, self.select(Stand.PLANNED, Stand.VOTING, Stand.PROPOSED)
+        ground = self.ground
+        meant = self.select(Stand.PLANNED, Stand.VOTING, Stand.PROPOSED)
         return [
             (honour, count, ground.quota(honour))
             for honour in ground.table.honours
@@ -168,7 +169,8 @@ def load_plan(
     agreed = agreed_version(session, cluster_id, year)
     if agreed is None:
         return None
-    ground, version = load_proposal_basis(session, cluster_id, year), agreed[1]
+    ground = load_proposal_basis(session, cluster_id, year)
+    version = agreed[1]
     chosen_ground = _drop_default_level(session, cluster_id, ground)
     if asks_level:
         ground = chosen_ground
@@ -337,7 +339,9 @@ def _list_rows(
     names = unit_names(session, [*ranks], local_date(version.at))
     ids = {(row.unit_id, row.code): row.id for row in proposals}
     for unit_id in sorted(ranks, key=lambda unit_id: ranks[unit_id] or len(ranks) + 1):
-        contender, rank, final = contenders.get(unit_id), ranks[unit_id], finals.get(unit_id)
+        contender = contenders.get(unit_id)
+        rank = ranks[unit_id]
+        final = finals.get(unit_id)
         honours = tuple(
             UnitHonour(
                 unit_id,

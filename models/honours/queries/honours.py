@@ -125,7 +125,8 @@ def load_proposal_basis(
     if agreed_table is None:
         raise NoAgreedTable
     period, kept = agreed_table
-    content, listed = json.loads(kept.content), list_honours(session, cluster_id, year)
+    content = json.loads(kept.content)
+    listed = list_honours(session, cluster_id, year)
     criteria = session.get_one(CriteriaSet, content["criteria"])
     table = get_cached_table(session, criteria.id, criteria.content_hash).table
     return ProposalBasis(
@@ -187,7 +188,8 @@ def _find_code(session: Session, motion: Motion, year: int) -> str:
 
 def read_votes(motion: Motion) -> dict[int, Vote]:
     """Return a counted motion's vote by unit id; of a choice, each unit that could be chosen."""
-    count, options = read_count(motion.result), read_options(motion.options)
+    count = read_count(motion.result)
+    options = read_options(motion.options)
     shown = motion.form is not VotingForm.SECRET or count.valid >= SHOWN_FROM
     base = count.needs[0].size if count.needs else count.sizes.entitled
     if choose_method(motion.kind, options) is Method.APPROVE:
@@ -439,7 +441,8 @@ def _card(
     names: Mapping[int, str],
 ) -> HonourCard:
     mine = tuple(state for state in states if state.code == honour.code and state.state is not GONE)
-    quota, passed = ground.quota(honour), ground.passed(honour.code)
+    quota = ground.quota(honour)
+    passed = ground.passed(honour.code)
     proposed = frozenset(proposal.unit_id for proposal in mine)
     unit_verdicts = judge_units(ground.table, honour, quota, ground.contenders, passed, proposed)
     told = [_left_out(ground, honour, verdict, names) for verdict in unit_verdicts]

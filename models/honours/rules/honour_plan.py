@@ -119,7 +119,8 @@ def suggest_honours(
     ties, so that changing one row moves no other. With `shares_last`, a small group of tied units
     all get the last honour.
     """
-    codes, ties = dict(given), list[Tie]()
+    codes = dict(given)
+    ties = list[Tie]()
     awaited: dict[int, int] = {}  # by group: the units that a tie's ballot will leave over
     for honour in honours:
         places = honour.count - sum(code == honour.code for code in codes.values())
@@ -128,7 +129,8 @@ def suggest_honours(
                 break
             if number in awaited:
                 reserved = min(places, awaited[number])
-                places, awaited[number] = places - reserved, awaited[number] - reserved
+                places = places - reserved
+                awaited[number] = awaited[number] - reserved
                 continue
             equals = [x for x in group if x not in codes and (x, honour.code) not in barred]
             is_shared = shares_last and honour is honours[-1] and len(equals) <= 2 * honour.count

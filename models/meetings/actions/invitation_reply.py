@@ -69,7 +69,9 @@ def answer_invitation(
         return False
     for name, value in wanted.items():
         setattr(row, name, value)
-    row.replied_by, row.replied_at, row.seen_version = me.person_id, now, meeting.version
+    row.replied_by = me.person_id
+    row.replied_at = now
+    row.seen_version = meeting.version
     _tell_delegates(session, me, meeting, row, before["delegate"], now)
     change = {"old": _kept(before), "new": _kept(wanted)}
     log_meeting_change(session, me, meeting, "answered", now, unit_id=row.unit_id, **change)
@@ -84,7 +86,8 @@ def _tell_delegates(
     """Queue letters to the new substitute and to the replaced one, if they use the bot."""
     if row.delegate == before:
         return
-    key, about = f"{meeting.id}:{row.unit_id}:{now.isoformat()}", {"meeting": meeting.id}
+    key = f"{meeting.id}:{row.unit_id}:{now.isoformat()}"
+    about = {"meeting": meeting.id}
     about |= {"unit": row.unit_id}
     named, released = (
         _known(session, me, meeting, row, name, now) for name in (row.delegate, before)
@@ -131,7 +134,8 @@ def attach_authorisation(
         raise DelegateNeeded
     if row.authorisation == proof.sha256:
         return
-    row.authorisation, row.authorisation_name = proof.sha256, shown_name(proof.name)
+    row.authorisation = proof.sha256
+    row.authorisation_name = shown_name(proof.name)
     new = {"name": row.authorisation_name}
     log_meeting_change(session, me, meeting, "authorised", now, unit_id=row.unit_id, new=new)
     invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)

@@ -73,7 +73,8 @@ def set_invited_units(
     """
     meeting = lock_editable_meeting(session, me, meeting_id, now)
     members = {unit.unit_id for unit in member_units(session, meeting.cluster_id, local_date(now))}
-    before, wanted = set(invited_ids(session, meeting)), members & set(units)
+    before = set(invited_ids(session, meeting))
+    wanted = members & set(units)
     if meeting.called_at is None:
         for unit_id in before - wanted:
             session.delete(session.get_one(Invitee, (meeting_id, unit_id)))
@@ -124,7 +125,8 @@ def compute_answer_deadline(meeting: Meeting, now: datetime) -> datetime:
 def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datetime) -> None:
     soon = is_soon([meeting.starts_at], now)
     for unit_id, people in iterate_recipients(session, meeting, units, now):
-        key, about = f"{meeting.id}:{unit_id}", {"meeting": meeting.id, "unit": unit_id}
+        key = f"{meeting.id}:{unit_id}"
+        about = {"meeting": meeting.id, "unit": unit_id}
         if soon:  # waiting for the end of quiet hours may be too late
             enqueue_letters(session, now, "invitation-soon", key, people, **about)
         else:
@@ -132,7 +134,8 @@ def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datet
 
 
 def _tell_group(session: Session, meeting: Meeting, news: str, now: datetime) -> None:
-    key, about = f"{meeting.id}:{meeting.version}", {"meeting": meeting.id, "news": news}
+    key = f"{meeting.id}:{meeting.version}"
+    about = {"meeting": meeting.id, "news": news}
     enqueue_group_news(session, now, "meeting", key, meeting.cluster_id, **about)
 
 
@@ -220,11 +223,13 @@ def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: 
     if meeting.cancelled_at is not None:
         return False
     lock_editable_meeting(session, me, meeting_id, now)
-    meeting.cancelled_at, meeting.cancelled_why = now, clean_reason(why)
+    meeting.cancelled_at = now
+    meeting.cancelled_why = clean_reason(why)
     meeting.version += 1
     log_meeting_change(session, me, meeting, "cancelled", now, why=meeting.cancelled_why)
     for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
-        key, about = f"{meeting_id}:{unit_id}", {"meeting": meeting_id, "unit": unit_id}
+        key = f"{meeting_id}:{unit_id}"
+        about = {"meeting": meeting_id, "unit": unit_id}
         if is_soon([meeting.starts_at], now):
             enqueue_letters(session, now, "meeting-cancelled-soon", key, people, **about)
         else:
@@ -476,7 +481,8 @@ def _tell_paper(
     session: Session, meeting: Meeting, unit_id: int, people: Sequence[int], now: datetime
 ) -> None:
     """Queue today's letter about new papers; who already had it gets one tomorrow morning."""
-    today, about = local_date(now), {"meeting": meeting.id, "unit": unit_id}
+    today = local_date(now)
+    about = {"meeting": meeting.id, "unit": unit_id}
     tomorrow = today + timedelta(days=1)
     key, next_key = (f"{meeting.id}:{unit_id}:{day}" for day in (today, tomorrow))
     told = _had(session, "meeting-papers", key, people)

@@ -175,11 +175,14 @@ def _move_limits(
         due_at = deadlines.get(Milestone.SCORING, period.due_at)
         if due_at > now:
             move_deadline(session, me, period_id, due_at, now)
-        timer, until = Timer.SHEETS, deadlines.get(Milestone.LATE, due_at)
+        timer = Timer.SHEETS
+        until = deadlines.get(Milestone.LATE, due_at)
     elif period.stage is Stage.APPRAISAL:
-        timer, until = Timer.EXPLANATIONS, deadlines[Milestone.EXPLANATIONS]
+        timer = Timer.EXPLANATIONS
+        until = deadlines[Milestone.EXPLANATIONS]
     else:
-        timer, until = Timer.OBJECTIONS, deadlines[Milestone.OBJECTIONS]
+        timer = Timer.OBJECTIONS
+        until = deadlines[Milestone.OBJECTIONS]
     if until > now:
         set_timer(session, me, period_id, timer, until, now)
 
@@ -188,7 +191,8 @@ def _list_dates(
     calendar: YearCalendar, code: PeriodCode, proposal: ScheduleProposal
 ) -> dict[str, datetime]:
     """List the dates to store by their codes, with the steps that must move to stay in order."""
-    review, deadlines = REVIEW_OF[code], dict(proposal.deadlines)
+    review = REVIEW_OF[code]
+    deadlines = dict(proposal.deadlines)
     if Milestone.SCORING in deadlines:
         deadlines.setdefault(Milestone.LATE, deadlines[Milestone.SCORING])
     steps = {review.conference: proposal.conference_at}
@@ -216,7 +220,8 @@ def _store_dates(
     session: Session, me: Actor, calendar: YearCalendar, dates: dict[str, datetime], now: datetime
 ) -> bool:
     """Write and log the dates; return False if the calendar has them all already."""
-    cluster_id, year = calendar.cluster_id, calendar.year
+    cluster_id = calendar.cluster_id
+    year = calendar.year
     rows = (session.get(CalendarStep, (cluster_id, year, code)) for code in dates)
     before = {row.code: row.at for row in rows if row and row.source is DateSource.CALENDAR}
     if before == dates:

@@ -102,7 +102,8 @@ def find_check_in_window(meeting: Meeting) -> tuple[datetime, datetime]:
 
     Raises RollNotOpened if it was never opened, or the meeting has been postponed far since.
     """
-    opened_at, until = meeting.roll_opened_at, meeting.roll_until
+    opened_at = meeting.roll_opened_at
+    until = meeting.roll_until
     if opened_at is None or until is None or not is_roll_current(opened_at, meeting.starts_at):
         raise RollNotOpened
     return opened_at, until
@@ -531,7 +532,8 @@ def remove_discussion_note(
     meeting = _kept(session, me, meeting_id, lock_called_meeting)
     if number != len(meeting.discussion) or not number:
         return
-    old, meeting.discussion = meeting.discussion[-1], meeting.discussion[:-1]
+    old = meeting.discussion[-1]
+    meeting.discussion = meeting.discussion[:-1]
     log_meeting_change(session, me, meeting, "said no more", now, old=old)
     invalidate_meeting_screens(session, me, meeting)
 

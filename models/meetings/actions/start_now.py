@@ -35,7 +35,8 @@ def start_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -
     meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
     if not invited_ids(session, meeting):
         raise MeetingOfNobody
-    is_draft, meeting.called_at = meeting.called_at is None, meeting.called_at or now
+    is_draft = meeting.called_at is None
+    meeting.called_at = meeting.called_at or now
     lock_ongoing_meeting(session, me, meeting_id, Right.RUN)
     if load_roll_call(session, me, meeting_id, local_date(now)).opened_at is not None:
         return
@@ -44,7 +45,8 @@ def start_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -
         for stay in list_stays(session, meeting_id):  # of a roll call before it was postponed
             strike_stay(session, me, meeting, stay, now)
         meeting.ends_at = meeting.ends_at and now + (meeting.ends_at - meeting.starts_at)
-        meeting.starts_at, meeting.answer_by = now, min(meeting.answer_by, now)
+        meeting.starts_at = now
+        meeting.answer_by = min(meeting.answer_by, now)
         meeting.roll_opened_at = None
         meeting.version += 1
     open_roll(session, me, meeting_id, None, now)

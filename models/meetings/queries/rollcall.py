@@ -215,7 +215,8 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
     runs = access.may(me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.called_at is None and not runs:
         raise MeetingNotCalled
-    called, units = _is_called(meeting), list_roll_units(session, meeting, today)
+    called = _is_called(meeting)
+    units = list_roll_units(session, meeting, today)
     own = access.list_own_unit_ids(me, meeting.cluster_id)
     return Roll(
         **same_fields(Roll, meeting),
@@ -242,7 +243,8 @@ def _is_called(meeting: Meeting) -> bool:
 
 def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[RollUnit, ...]:
     """List the invited units with their stays, without checking who asks."""
-    held_on, called = local_date(meeting.starts_at), _is_called(meeting)
+    held_on = local_date(meeting.starts_at)
+    called = _is_called(meeting)
     # Who has left the cluster before the meeting does not count for its quorum.
     day = min(today, held_on)
     given = {"meeting": meeting.id, "day": day}

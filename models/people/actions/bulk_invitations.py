@@ -67,7 +67,8 @@ def invite_people(
 
     The operator does this. Earlier codes stay valid unless `end_others` is set.
     """
-    today, cluster_id = local_date(now), cluster.id
+    today = local_date(now)
+    cluster_id = cluster.id
     units = {unit.unit_id: unit for unit in member_units(session, cluster_id, today)}
     order = {unit_id: place for place, unit_id in enumerate(units)}
     out = map_unused_code_expiries(session, cluster_id, now)

@@ -97,7 +97,8 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     elif is_taking:
         told.add(change.asked_by)
     _log(session, request, "consent-asked", change.asked_by, now)
-    key, params = str(request.id), _point_to(request)
+    key = str(request.id)
+    params = _point_to(request)
     if change.kind is not ConsentKind.CORRECTION:  # which is announced to everybody
         enqueue_letters(session, now, "consent-asked", key, sorted(told), **params)
     _schedule_later_letters(session, request, told, now)
@@ -129,7 +130,8 @@ def settle_request(
 ) -> None:
     """End a request that was answered on its subject's own screen. The caller checks the right."""
     if request.state is ConsentState.WAITING:
-        request.state, request.decided_by = state, me.person_id if me else None
+        request.state = state
+        request.decided_by = me.person_id if me else None
         session.add(request)
         session.flush()  # one that was not stored yet needs its id
         _log(session, request, f"consent-{state}", request.decided_by, now)
@@ -294,7 +296,8 @@ def _require_approver(
 def _close(
     session: Session, me: Actor | None, request: ConsentRequest, state: ConsentState, now: datetime
 ) -> None:
-    request.state, request.decided_by = state, me.person_id if me else None
+    request.state = state
+    request.decided_by = me.person_id if me else None
     # The inviter learns that a seat was taken from the letter "joined".
     joined = state is ConsentState.GIVEN and request.kind is ConsentKind.TAKE
     if state is not ConsentState.WITHDRAWN and not joined and has_joined(session, request.asked_by):

@@ -53,7 +53,8 @@ def rename_person(session: Session, me: Actor, person_id: int, name: str, now: d
     person = session.get_one(Person, person_id)
     if person.name == name:
         return
-    old, person.name = person.name, name
+    old = person.name
+    person.name = name
     clusters = session.exec(
         select(Mandate.cluster_id).where(col(Mandate.person_id) == person_id).distinct()
     ).all()

@@ -66,7 +66,8 @@ def choose_quiet_hours(session: Session, me: Actor, quiet_from: int, quiet_to: i
     if not is_quiet_span(quiet_from, quiet_to):
         raise UnknownButton
     person = session.get_one(Person, me.person_id)
-    person.quiet_from, person.quiet_to = quiet_from, quiet_to
+    person.quiet_from = quiet_from
+    person.quiet_to = quiet_to
     _shown_elsewhere(session, me)
 
 

@@ -21,7 +21,8 @@ def ask_head(session: Session, me: Actor, cluster_id: int, text: str, now: datet
 
     Raises NobodyToAsk, TooManyInquiries, and what `many_lines` raises.
     """
-    seat, text = seat_in(me, cluster_id), many_lines(text)
+    seat = seat_in(me, cluster_id)
+    text = many_lines(text)
     heads = set(office_people(session, cluster_id, local_date(now), Office.HEAD)) - {me.person_id}
     if not heads:
         raise NobodyToAsk
@@ -44,12 +45,15 @@ def ask_head(session: Session, me: Actor, cluster_id: int, text: str, now: datet
 
 def reply_to(session: Session, me: Actor, inquiry_id: int, text: str, now: datetime) -> None:
     """Send the head's reply to the asker. Raises AlreadyReplied if another one was sent."""
-    row, text = row_for(session, me, Inquiry, inquiry_id, Right.RUN, lock=True), many_lines(text)
+    row = row_for(session, me, Inquiry, inquiry_id, Right.RUN, lock=True)
+    text = many_lines(text)
     if row.replied_at is not None:
         if row.reply != text:
             raise AlreadyReplied
         return
-    row.reply, row.replied_by, row.replied_at = text, me.person_id, now
+    row.reply = text
+    row.replied_by = me.person_id
+    row.replied_at = now
     enqueue_daytime_letters(
         session, now, "inquiry-reply", _name_letter(row), [row.person_id], inquiry=row.id
     )

@@ -60,7 +60,8 @@ def announce_admin_codes(
     Who: the action that seated the mandate's holder. Does: writes to the head's people; if the
     holder is the first of them, writes to her about all who came that way before.
     """
-    cluster_id, holder = mandate.cluster_id, mandate.person_id
+    cluster_id = mandate.cluster_id
+    holder = mandate.person_id
     today = local_date(cause.now)
     heads = office_people(session, cluster_id, today)
     if heads == [holder]:
@@ -95,7 +96,8 @@ def announce_end(session: Session, mandate: Mandate, cause: Cause, *, moved: boo
 
 def notify_holder_of_end(session: Session, mandate: Mandate, cause: Cause, day: date) -> None:
     """Write to a mandate's holder that it is theirs no more from `day` on."""
-    facts, key = _describe(mandate, cause, day), f"{mandate.id}:{cause.now:%y%m%d%H%M%S}"
+    facts = _describe(mandate, cause, day)
+    key = f"{mandate.id}:{cause.now:%y%m%d%H%M%S}"
     enqueue_letters(session, cause.now, "seat-ended", key, [mandate.person_id], **facts)
 
 

@@ -97,7 +97,8 @@ def _pass_offices(
     session: Session, me: Actor, cluster_id: int, request: UnitRequest, successor: int
 ) -> None:
     """Give the successor the offices of the merged units, and keep the acting head in her seat."""
-    day, terms = request.day, list_terms(session, cluster_id, request.day)
+    day = request.day
+    terms = list_terms(session, cluster_id, request.day)
     spans = {term.id: (max(term.from_on, day), max(term.to_on, day)) for term in terms}
     heads = [t for t in terms if t.office is Office.HEAD and t.unit_id in request.unit_ids]
     head_leaves = any(term.unit_id in request.leaving for term in heads)
@@ -168,7 +169,8 @@ def revert_edits(
         if present != edit["after"]:
             raise ChangeBuiltOn
     for edit in edits:
-        row, before = rows.get(edit["row"]), edit["before"]
+        row = rows.get(edit["row"])
+        before = edit["before"]
         if row is None:
             session.add(OfficeTerm.model_validate(before))  # a change deletes nothing else
         elif before:

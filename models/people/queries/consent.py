@@ -206,7 +206,9 @@ def _find_direct_approvers(
     newcomers = _list_admitted_by_hall(session, request.cluster_id, request.at)
     for person_id in newcomers:
         seats.pop(person_id, None)
-    awaited, answerable, hall = set(request.awaited), {}, list_hall_people(request, today)
+    awaited = set(request.awaited)
+    answerable = {}
+    hall = list_hall_people(request, today)
     if request.kind.is_about_vote:
         own = askers | awaited
         second = _find_confirming_units(session, request, own, newcomers, today)

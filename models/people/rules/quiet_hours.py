@@ -34,7 +34,8 @@ def _zones() -> Mapping[str, str]:
 
 QUIET_HOURS = ((20, 7), (21, 7), (22, 6), (0, 0))
 """What the settings offer; equal hours mean no quiet hours."""
-_EVENING, _MORNING = range(17, 24), range(4, 10)
+_EVENING = range(17, 24)
+_MORNING = range(4, 10)
 
 
 def is_quiet_span(quiet_from: int, quiet_to: int) -> bool:

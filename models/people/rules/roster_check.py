@@ -80,7 +80,8 @@ def _day(path: Path, value: object) -> Iterator[Fault]:
 
 
 def _matching(pattern: str, limit: int, code: str) -> Check:
-    one_line, shape = expect_text(limit), re.compile(pattern)
+    one_line = expect_text(limit)
+    shape = re.compile(pattern)
 
     def check(path: Path, value: object) -> Iterator[Fault]:
         faults = list(one_line(path, value))
@@ -236,7 +237,8 @@ def _date(entry: Entry, key: str) -> date | None:
 
 def _span(entry: Entry) -> DayRange | None:
     """Return an entry's range of days; None if it has no start or ends before it."""
-    start, to = _date(entry, "from"), _date(entry, "to")
+    start = _date(entry, "from")
+    to = _date(entry, "to")
     return DayRange(start, to) if start and (to is None or start <= to) else None
 
 
@@ -246,7 +248,8 @@ def _memberships(roster: Entry) -> dict[str, DayRange | None]:
 
 
 def _reversed(path: Path, entry: Entry) -> Iterator[Fault]:
-    start, to = _date(entry, "from"), _date(entry, "to")
+    start = _date(entry, "from")
+    to = _date(entry, "to")
     if start and to and to < start:
         yield Fault((*path, "to"), "dates_reversed", {"from": str(start), "to": str(to)})
 
@@ -298,7 +301,8 @@ def _repeated(roster: Entry, key: str, code: str) -> Iterator[Fault]:
     earlier: dict[str, dict[str, str]] = {}
     for index, unit in _entries(roster, "units"):
         value = as_text(unit.get(key))
-        name, alike = make_spelling_key(value), earlier.setdefault(fold_text(value), {})
+        name = make_spelling_key(value)
+        alike = earlier.setdefault(fold_text(value), {})
         same = next(iter(alike), name) if name.isascii() else name
         if name and (first := alike.get(same, alike.get(fold_text(value)))) is not None:
             yield Fault(
@@ -325,7 +329,8 @@ def _mergers(roster: Entry) -> Iterator[Fault]:
     }
     for index, unit in _entries(roster, "units"):
         path: Path = ("units", index, "merged_into")
-        code, taker = as_text(unit.get("code")), as_text(unit.get("merged_into"))
+        code = as_text(unit.get("code"))
+        taker = as_text(unit.get("merged_into"))
         yield from _unknown(path, taker, units)
         if taker and taker == code:
             yield Fault(path, "merged_into_self", {})
@@ -384,7 +389,8 @@ def _heads(roster: Entry) -> Iterator[Fault]:
         return
     heads = [term for _, term in _entries(roster, "offices") if term.get("office") == "head"]
     spans = sorted((span.start, span.to) for span in map(_span, heads) if span and span.to)
-    day, last = date(year, 1, 1), date(year, 12, 31)
+    day = date(year, 1, 1)
+    last = date(year, 12, 31)
     for start, to in spans:
         if day < start <= last:
             yield _headless(day, start - timedelta(days=1))
@@ -424,7 +430,8 @@ def _people(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fau
             yield Fault((*path, "role"), "appraiser_misplaced", {"unit": abbreviate_value(unit)})
         yield from _reversed(path, person)
         yield from _outside(path, person, units, "person_outside_membership")
-        name, role = as_text(person.get("name")), as_text(person.get("role"))
+        name = as_text(person.get("name"))
+        role = as_text(person.get("role"))
         mandate = (name.lower(), role, as_text(person.get("unit")), _date(person, "from"))
         if name and mandate in seen:
             yield Fault((*path, "name"), "duplicate_person", {"value": abbreviate_value(name)})
@@ -433,7 +440,8 @@ def _people(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fau
 
 def _of_a_unit(path: Path, person: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
     """Check that an observer has no unit, and that everybody else has a known one."""
-    role, unit = as_text(person.get("role")), person.get("unit")
+    role = as_text(person.get("role"))
+    unit = person.get("unit")
     if role == OBSERVER:
         if unit is not None:
             yield Fault(path, "observer_with_unit", {})
@@ -450,7 +458,8 @@ def _targets(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fa
         yield from _unknown((*path, "unit"), target.get("unit"), units)
         if (target.get("value") is not None) == (target.get("not_assigned") is True):
             yield Fault(path, "target_undecided", {})
-        unit, criterion = as_text(target.get("unit")), as_text(target.get("criterion"))
+        unit = as_text(target.get("unit"))
+        criterion = as_text(target.get("criterion"))
         if unit and criterion and (unit, criterion) in seen:
             params = {"unit": abbreviate_value(unit), "criterion": abbreviate_value(criterion)}
             yield Fault(path, "duplicate_target", params)

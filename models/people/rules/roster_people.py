@@ -78,7 +78,8 @@ def compare_people(
     """
     since = max(today, date(year, 1, 1))  # next year's roster waits for new year
     eve = max(today, since - DAY)
-    left, waiting = list(held), list(people)
+    left = list(held)
+    waiting = list(people)
 
     def pairs(
         fits: Callable[[PersonEntry, StoredMandate], bool],
@@ -133,7 +134,8 @@ def compare_people(
     left = [mandate for mandate in open_still if mandate not in unlisted]
     moves = pairs(lambda entry, mandate: moved(entry, mandate) and entry.unit == mandate.unit)
     moves += pairs(moved)
-    comes, ends = tuple(waiting), tuple(left)
+    comes = tuple(waiting)
+    ends = tuple(left)
     alike = pairs(lambda entry, mandate: renamed(entry, mandate, _alike))
     return PeopleChanges(
         since,

@@ -35,7 +35,8 @@ def respell_short_name(short_name: str, old_name: str, new_name: str) -> str:
     for kind, old_start, old_end, new_start, new_end in changes:
         if kind != "replace":
             continue
-        wrong, right = old_words[old_start:old_end], new_words[new_start:new_end]
+        wrong = old_words[old_start:old_end]
+        right = new_words[new_start:new_end]
         # A short name may hold only some of several corrected words.
         pairs = zip(wrong, right, strict=True) if len(wrong) == len(right) else ()
         for old, new in (*pairs,) or ((" ".join(wrong), " ".join(right)),):

@@ -9,7 +9,8 @@ from typing import NamedTuple
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.shared.dates import ZONE
 
-QUIET_FROM, QUIET_TO = 21, 7
+QUIET_FROM = 21
+QUIET_TO = 7
 
 
 class PostTopic(StrEnum):
@@ -47,7 +48,8 @@ class PostRule(NamedTuple):
     batch: Batch = Batch.NEWS
 
 
-_BRIEFLY, _A_WHILE = timedelta(seconds=20), timedelta(minutes=15)
+_BRIEFLY = timedelta(seconds=20)
+_A_WHILE = timedelta(minutes=15)
 POST_RULES = {
     "linked": PostRule(None, timedelta(seconds=3)),
     "answer": PostRule(None, timedelta(), Batch.ANSWERS),

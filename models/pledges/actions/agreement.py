@@ -168,7 +168,8 @@ def delete_paper_signature(
     word = session.get(AgreementWord, (agreement_id, unit_id), populate_existing=True)
     if word is not None and word.sha256:
         session.delete(word)
-        thing, facts = f"agreement:{agreement_id}", {"unit_id": unit_id, "old": word.sha256}
+        thing = f"agreement:{agreement_id}"
+        facts = {"unit_id": unit_id, "old": word.sha256}
         log_duty_change(session, me, agreement.cluster_id, thing, "paper taken back", now, **facts)
 
 
@@ -206,8 +207,12 @@ def _keep(
         person_id=me.person_id,
         at=now,
     )
-    word.signed, word.said, word.person_id, word.at = signed, text, me.person_id, now
-    word.sha256, word.file_name = sha256, file_name
+    word.signed = signed
+    word.said = text
+    word.person_id = me.person_id
+    word.at = now
+    word.sha256 = sha256
+    word.file_name = file_name
     session.add(word)
     session.flush()  # the query below must see this answer
     if agreement_state(session, row, local_date(now)).complete:
@@ -232,7 +237,8 @@ def _completed(
     session: Session, me: Actor, agreement: AgreementState, unit_id: int, now: datetime
 ) -> None:
     """Mark the calendar's signing step as done, and tell everybody that all units have signed."""
-    cluster_id, key = agreement.cluster_id, agreement.agreement_id
+    cluster_id = agreement.cluster_id
+    key = agreement.agreement_id
     step = (cluster_id, agreement.year, YearStep.SIGNING, unit_id)
     store_step_mark(session, me, step, done=True, now=now)
     tell_others(session, me, cluster_id, "agreement-signed", key, now, agreement=key)

@@ -76,7 +76,8 @@ def remind_units(session: Session, me: Actor, cluster_id: int, year: int, now: d
     NotYourCluster, NothingPending, RemindedToday.
     """
     access.require(me, cluster_id, Right.RUN)
-    goals, today = load_goals(session, me, cluster_id, year, now), local_date(now)
+    goals = load_goals(session, me, cluster_id, year, now)
+    today = local_date(now)
     silent = frozenset(unit.unit_id for unit in goals.units if unit.untold)
     if not silent:
         raise NothingPending

@@ -43,7 +43,9 @@ def link_item(
         session.delete(session.get_one(GoalItem, place))
     elif not insert_new(session, GoalItem, **row, by=me.person_id, at=now):
         kept = session.get_one(GoalItem, place, with_for_update=True, populate_existing=True)
-        kept.goal, kept.by, kept.at = key, me.person_id, now
+        kept.goal = key
+        kept.by = me.person_id
+        kept.at = now
     thing = f"goals:{cluster_id}:{year}"
     log_change(session, me, cluster_id, thing, "bound", now, part=code, old=before, new=key)
 

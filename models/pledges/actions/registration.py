@@ -216,7 +216,8 @@ def _count(session: Session, me: Actor, row: Registration, now: datetime) -> Non
     """Mark the version as confirmed, and the unit's registration step as done."""
     if row.confirmed_at is not None:
         return
-    row.confirmed_by, row.confirmed_at = me.person_id, now
+    row.confirmed_by = me.person_id
+    row.confirmed_at = now
     step = (row.cluster_id, row.year, YearStep.REGISTRATION, row.unit_id)
     store_step_mark(session, me, step, done=True, now=now)
     _noted(session, me, row, "registered", now)

@@ -125,7 +125,8 @@ def load_registrations(
     calendar = year_calendar(session, cluster_id, year, now)
     step = calendar.state(YearStep.REGISTRATION)
     is_suggested = step.is_suggested and calendar.planned_at is not None
-    texts, joined = _texts(session, cluster_id, year), joined_on(session, cluster_id)
+    texts = _texts(session, cluster_id, year)
+    joined = joined_on(session, cluster_id)
     return RegistrationState(
         cluster_id,
         calendar.cluster_name,

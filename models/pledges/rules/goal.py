@@ -80,7 +80,8 @@ def read_standing(content: AgreementItem, typed: str) -> GoalStanding:
     “96%” for a target that is not measured in per cent means that share of the plan. Raises
     NotANumber, NumberTooLarge, NothingTyped, TextTooLong.
     """
-    text, plan = many_lines(typed, SAID_AT_MOST), parse_planned_figure(content)
+    text = many_lines(typed, SAID_AT_MOST)
+    plan = parse_planned_figure(content)
     counted = plan is not None or content.measure
     number_and_rest = _number(text) if counted else None
     if number_and_rest is None:
@@ -97,7 +98,8 @@ def read_standing(content: AgreementItem, typed: str) -> GoalStanding:
     if number_and_rest[1].lstrip().startswith("%") and "%" not in content.measure + content.plan:
         if plan is None:
             raise NotANumber(strip_hidden_characters(text))
-        value, words = number_and_rest[0] * plan / 100, number_and_rest[1].lstrip()[1:]
+        value = number_and_rest[0] * plan / 100
+        words = number_and_rest[1].lstrip()[1:]
     else:
         value, words = _in_measure(*number_and_rest, content.measure)
     if value > LARGEST:
@@ -122,12 +124,15 @@ def _in_measure(value: Decimal, rest: str, measure: str) -> tuple[Decimal, str]:
 
     For example, “950 triệu” is 0.95 of “tỷ đồng”.
     """
-    units, words = fold_text(measure).split(), re.findall(r"\s*[^\s,;:.]+", rest)
+    units = fold_text(measure).split()
+    words = re.findall(r"\s*[^\s,;:.]+", rest)
     if not words or not rest.startswith(words[0]):
         return value, rest
-    taken, times = 0, _TIMES.get(fold_text(words[0]))
+    taken = 0
+    times = _TIMES.get(fold_text(words[0]))
     if times is not None:
-        value, taken = value * times / _TIMES.get(units[0] if units else "", 1), 1
+        value = value * times / _TIMES.get(units[0] if units else "", 1)
+        taken = 1
         units = [unit for unit in units if unit not in _TIMES] or ["dong"]
     for word, unit in zip(words[taken:], units, strict=False):
         if fold_text(word) != unit:

@@ -96,7 +96,8 @@ def result_answer(
     if item.is_given:
         return _share_of_points(item, Fraction(actual) / Fraction(plan)) if plan else None
     target = item.target if assigned is None else assigned
-    unit, measure = fold_text(item.unit), fold_text(content.measure)
+    unit = fold_text(item.unit)
+    measure = fold_text(content.measure)
     if unit and measure.split()[:1] == unit.split()[:1]:
         own = target is None or (unit == PERCENT and assigned is None)
         return (

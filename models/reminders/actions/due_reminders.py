@@ -101,7 +101,8 @@ def queue_due_reminders(
             enqueue_group_news(
                 session, post.at, post.kind, post.key, book.cluster_id, **post.params
             )
-        alarm.ran_until, alarm.at = now, find_next_check_time(book, now)
+        alarm.ran_until = now
+        alarm.at = find_next_check_time(book, now)
     letters = _merge_letters(_reminders(due, now), others)
     insert_all_new(session, Letter, sorted(letters, key=_rank_for_queue))
     _mark_done(session, cluster_books)

@@ -88,7 +88,10 @@ def _add_to_notification(
     )
     since = now + delay
     if ring.due_at is None or ring.since > since:
-        ring.since, ring.due_at, ring.attempts, ring.passed = since, since + GATHERED, 0, []
+        ring.since = since
+        ring.due_at = since + GATHERED
+        ring.attempts = 0
+        ring.passed = []
     if is_urgent:
         ring.due_at = min(ring.due_at, now + GATHERED_IN_HALL)
     ring.letters = [*ring.letters, *sorted(set(letter_ids) - set(ring.letters))]
@@ -102,7 +105,9 @@ def finish_notification(ring: PendingNotification, letters: Iterable[int], now: 
     """
     ring.letters = [letter_id for letter_id in ring.letters if letter_id not in set(letters)]
     ring.number += 1
-    ring.attempts, ring.passed, ring.since = 0, [], now
+    ring.attempts = 0
+    ring.passed = []
+    ring.since = now
     # An urgent letter that came during the sending has brought the time forward.
     ring.due_at = min(ring.due_at or now, now + GATHERED) if ring.letters else None
 

@@ -144,7 +144,9 @@ def cancel_reminder(session: Session, me: Actor, letter_id: int, now: datetime) 
     if letter is None or reminder is None or letter.held_until:
         raise ReminderNotPending
     # The key is freed, so that the same reminder can be asked for again.
-    letter.state, letter.key, letter.params = LetterState.DROPPED, f"cancelled:{letter_id}", {}
+    letter.state = LetterState.DROPPED
+    letter.key = f"cancelled:{letter_id}"
+    letter.params = {}
     session.flush()  # a replacement may take the freed key in this transaction
     return reminder
 
@@ -161,7 +163,9 @@ def carry_out_units_reminder(session: Session, letter: Letter, now: datetime) ->
         letter.params = {**letter.params, "things": things}
 
     me = access.load_actor(session, letter.person_id or 0, local_date(now))
-    addressees, text, units = read_addressees(letter), letter.params["text"], None
+    addressees = read_addressees(letter)
+    text = letter.params["text"]
+    units = None
     if access.may(me, addressees.cluster, get_needed_right(text)):
         units = remind_units(session, me, addressees, text, f"scheduled:{letter.id}", now)
     letter.params = {**letter.params, "reminded": units}

@@ -62,8 +62,11 @@ def change_reminder_schedule(
     if after == USUAL[kind]:
         session.delete(row)
     elif after != before:
-        row.rungs, row.after_days, row.daily = after.stored(), after.after_days, after.daily
-        row.by, row.at = me.person_id, now
+        row.rungs = after.stored()
+        row.after_days = after.after_days
+        row.daily = after.daily
+        row.by = me.person_id
+        row.at = now
     if after != before:
         change = _describe_change(kind, before, after)
         note_change(session, me, cluster_id, "ladder changed", now, **change)
@@ -181,7 +184,8 @@ def remind_now(
         raise NothingPending
     units = {duty.unit_id for duty in owing}
     asked = [person for person in book.people if person.unit_id in units]
-    things, key = [owing[0].thing], f"now:{cluster_id}:{thing_mark}:{local_date(now).isoformat()}"
+    things = [owing[0].thing]
+    key = f"now:{cluster_id}:{thing_mark}:{local_date(now).isoformat()}"
     told = [
         person
         for person in asked
@@ -244,16 +248,19 @@ def snooze_duties_until(session: Session, me: Actor, until: datetime, now: datet
 
     When: one of the actor's duties lasts until then. Refuses: SnoozeOver.
     """
-    duties, person_id = list_duties_to_snooze(session, me, until, now), me.person_id
+    duties = list_duties_to_snooze(session, me, until, now)
+    person_id = me.person_id
     if not duties:
         raise SnoozeOver
     asked = [[duty.cluster_id, duty.thing] for duty in duties]
     params = {**dict.fromkeys(("slot", "meant", "promised"), until.isoformat()), "asked": asked}
     waiting = find_waiting_snooze(session, person_id, now)
     if waiting is not None:
-        waiting.not_before, waiting.params = until, params
+        waiting.not_before = until
+        waiting.params = params
         return waiting.id
-    key, stored_key = f"put-off:{now.isoformat()}", f"{PUT_OFF}{now.isoformat()}:{person_id}"
+    key = f"put-off:{now.isoformat()}"
+    stored_key = f"{PUT_OFF}{now.isoformat()}:{person_id}"
     enqueue_letter_at(session, now, until, "remind", key, person_id, params)
     return session.exec(select(Letter.id).where(Letter.key == stored_key)).one()
 

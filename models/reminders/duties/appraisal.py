@@ -123,7 +123,8 @@ def list_duties(
 ) -> list[Duty]:
     """List the duties to appraise sheets, and to answer questions, explanations and objections."""
     survey = survey or Survey(session, cluster_ids, now)
-    has, today = survey.has, local_date(now)
+    has = survey.has
+    today = local_date(now)
     appraises = survey.concerns(Office.HEAD, Office.DEPUTY) or has.appointment or has.charge
     untold = (
         fetch_prepared(session, _UNTOLD, clusters=cluster_ids)
@@ -135,7 +136,8 @@ def list_duties(
     )
     if not untold and not waiting:
         return []
-    offices, bodies = _Offices(survey), _Bodies(survey, untold)
+    offices = _Offices(survey)
+    bodies = _Bodies(survey, untold)
     return [
         *_to_appraise(survey, untold, offices, bodies),
         *_to_answer(survey, waiting, offices, bodies),

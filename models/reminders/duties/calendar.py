@@ -100,7 +100,8 @@ def _has_subject(records: YearRecords, calendar: YearCalendar, state: StepState)
 
 
 def _duty(calendar: YearCalendar, state: StepState, unit_id: int, due_at: datetime) -> Duty:
-    year, code = calendar.year, state.step.value
+    year = calendar.year
+    code = state.step.value
     return Duty(
         kind=DutyKind.DOCUMENT,
         thing=f"step:{year}:{code}",

@@ -248,7 +248,8 @@ def _list_missing_periods(
 
 def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
     """Yield the head's duty to begin a period's next stage, once nothing blocks it."""
-    schedule, now = survey.schedules[row.cluster_id, row.year, row.code], survey.now
+    schedule = survey.schedules[row.cluster_id, row.year, row.code]
+    now = survey.now
     next_stage = _next_stage(row, schedule, now)
     if next_stage is None:
         return

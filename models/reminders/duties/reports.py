@@ -81,7 +81,9 @@ def _find_start(state: StepState) -> datetime:
 
 
 def _duty(calendar: YearCalendar, state: StepState, unit_id: int) -> Duty:
-    year, code, start = calendar.year, PERIOD_OF[state.step], _find_start(state)
+    year = calendar.year
+    code = PERIOD_OF[state.step]
+    start = _find_start(state)
     return Duty(
         kind=DutyKind.DOCUMENT,
         thing=make_duty_subject(year, code),

@@ -73,9 +73,13 @@ def list_running_rights(session: Session, cluster_ids: Sequence[int], now: datet
 
 
 def _make_right(row: Row[Any]) -> Duty:
-    what, ref, until = "explain", row.sheet_id, row.explain_until
+    what = "explain"
+    ref = row.sheet_id
+    until = row.explain_until
     if row.stage is Stage.REVIEW:
-        what, ref, until = "object", row.id, row.review_due_at
+        what = "object"
+        ref = row.id
+        until = row.review_due_at
     return Duty(
         kind=DutyKind.ANSWER,
         thing=f"{what}:{row.id}",

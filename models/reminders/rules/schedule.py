@@ -44,7 +44,8 @@ EVERYBODY = UNIT | {Audience.HEAD}
 LONGEST_AHEAD = 60
 """The most days before a deadline for a reminder; an earlier one would be forgotten."""
 MOST_STEPS = 8
-EARLIEST_HOUR, LATEST_HOUR = 7, 20
+EARLIEST_HOUR = 7
+LATEST_HOUR = 20
 MOST_AFTER = 20
 """The most working days of reminders after a deadline; after that, a phone call is better."""
 
@@ -153,7 +154,8 @@ TIME_TO_ACT = timedelta(hours=6)
 TIME_TO_VOTE = timedelta(minutes=30)
 """A vote's reminder must leave this much; a vote in the hall gets none."""
 _OFFICE_HOURS = range(8, 17)
-SNOOZE_HOURS, MORNING_HOUR = 3, 9
+SNOOZE_HOURS = 3
+MORNING_HOUR = 9
 
 
 @lru_cache(maxsize=50_000)
@@ -177,7 +179,8 @@ def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iter
             yield ReminderTime(at, step.days, step.tone, step.audience)
     if not schedule.steps:
         return
-    last, day = schedule.steps[-1], due_on
+    last = schedule.steps[-1]
+    day = due_on
     chosen = list_overdue_days(schedule.after_days, daily=schedule.daily)
     for count in range(1, schedule.after_days + 1):
         day = working_day_from(day + timedelta(days=1))
@@ -198,7 +201,8 @@ def fit_to_vote(
 
     It falls within office hours, unless that would be just after the opening.
     """
-    margin, there = min((closes_at - opened_at) / 4, TIME_TO_ACT), ZoneInfo(zone)
+    margin = min((closes_at - opened_at) / 4, TIME_TO_ACT)
+    there = ZoneInfo(zone)
     at = (closes_at - margin).replace(second=0, microsecond=0)
     if steps and steps[-1].days == 0 and steps[-1].at <= at:
         return tuple(steps)

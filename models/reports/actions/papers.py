@@ -18,7 +18,8 @@ def submit_with_report(session: Session, me: Actor, view: SheetView, now: dateti
     Rights and refusals are those of `submit_sheet`. A second time changes nothing, not even a
     report that was begun since.
     """
-    status, period = view.status, view.status.period
+    status = view.status
+    period = view.status.period
     submit_sheet(session, me, status.sheet_id, now)
     papers = list_papers(session, view) if status.editable else ()
     if any(paper.state is PaperState.WRITTEN for paper in papers):

@@ -116,7 +116,8 @@ def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **value
     if after["handed_in_at"] and not (after["results"] or after["sha256"]):
         raise ReportEmpty
     row.sqlmodel_update(values)
-    row.by, row.at = me.person_id, now
+    row.by = me.person_id
+    row.at = now
     session.add(row)
     thing = f"reports:{row.cluster_id}:{row.year}:{row.code.value}"
     facts: dict[str, object] = {"unit_id": row.unit_id}

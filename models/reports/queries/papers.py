@@ -97,7 +97,8 @@ def select_missing_papers(status: SheetStatus, papers: Sequence[SheetPaper]) -> 
 
 
 def _list_asked(view: SheetView, files: Sequence[SheetFile]) -> Iterator[SheetPaper]:
-    table, sent = view.loaded.table, {file.paper for file in files}
+    table = view.loaded.table
+    sent = {file.paper for file in files}
     for position, piece in enumerate(table.package, start=1):
         document = table.evidence_types[piece.evidence]
         if not document.auto:

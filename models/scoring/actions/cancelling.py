@@ -82,7 +82,8 @@ def undo_return(session: Session, me: Actor, sheet_id: int, now: datetime) -> No
     """
     access.hold_period(session, sheet_id, alone=True)
     open_sheet = access.load_sheet_for_head(session, me, sheet_id, local_date(now), lock=True)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     require_running(period)
     if sheet.state == SheetState.SUBMITTED:
         return
@@ -104,7 +105,8 @@ def undo_return(session: Session, me: Actor, sheet_id: int, now: datetime) -> No
 def _reinstate_submission(session: Session, sheet: Sheet) -> None:
     query = select(Submission).where(Submission.sheet_id == sheet.id)
     submission = session.exec(query.order_by(col(Submission.number).desc()).limit(1)).one()
-    sheet.state, sheet.points = SheetState.SUBMITTED, submission.points
+    sheet.state = SheetState.SUBMITTED
+    sheet.points = submission.points
     sheet.returned_why = sheet.time_asked_why = sheet.handed_back_why = ""
     sheet.handed_up_at = None
     # The return made later evidence a part of the sheet; the receipt does not cover it.

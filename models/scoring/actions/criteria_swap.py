@@ -99,16 +99,19 @@ def swap_table(
         if outcome is None:  # excused: there is nobody to tell
             continue
         if outcome.goes_back:
-            sheet.state, sheet.returned_why = SheetState.RETURNED, why
+            sheet.state = SheetState.RETURNED
+            sheet.returned_why = why
             sheet.due_at = max(due_at, sheet_due(sheet, period))
-            sheet.appraised_at, sheet.time_asked_why = None, ""
+            sheet.appraised_at = None
+            sheet.time_asked_why = ""
             include_late_evidence(session, sheet.id)
         people = list_recipients(session, me, period, [sheet.unit_id], now)
         counts = {"kept": outcome.kept, "lost": len(outcome.lost)}
         key = f"{sheet.id}:{plan.criteria.id}"
         enqueue_letters(session, now, "table-swapped", key, people, sheet=sheet.id, **counts)
     if any(sheet.state == SheetState.SUBMITTED for sheet in sheets) and not plan.criteria.frozen_at:
-        plan.criteria.state, plan.criteria.frozen_at = SetState.FROZEN, now
+        plan.criteria.state = SetState.FROZEN
+        plan.criteria.frozen_at = now
     _update_totals(session, period, sheets, now)
     refresh_period(session, me, period, now)
 
@@ -158,8 +161,10 @@ def _move_sheet(
         if piece.code in matches:
             piece.code = matches[piece.code]
         else:
-            piece.removed_at, piece.removed_by = now, me.person_id
-    sheet.computed, sheet.handed_up_at = {}, None
+            piece.removed_at = now
+            piece.removed_by = me.person_id
+    sheet.computed = {}
+    sheet.handed_up_at = None
     log_change(
         session, me, period, audit_verbs.CRITERIA_SWAPPED, now, sheet, old={"lost": sorted(lost)}
     )
@@ -170,7 +175,8 @@ def _move_entries(session: Session, sheet: Sheet, swap: Swap, targets: Targets) 
     entries = session.exec(select(Entry).where(Entry.sheet_id == sheet.id)).all()
     # A version that no card has shown: nothing from before the swap can be undone after it.
     version = max((row.version for row in entries), default=0) + 1
-    kept, lost = [], set()
+    kept = []
+    lost = set()
     for row in entries:
         answer = (
             None if row.answer is None else swap.carry(row.code, from_json(row.answer), targets)
@@ -215,7 +221,8 @@ def _update_totals(
     all_sheets = period_sheets(session, period)
     for sheet in sheets:
         totals = all_sheets.totals(sheet)
-        sheet.answered, sheet.countable = totals.answered, totals.countable
+        sheet.answered = totals.answered
+        sheet.countable = totals.countable
         sheet.points = totals.final
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)

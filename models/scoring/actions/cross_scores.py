@@ -176,8 +176,11 @@ def _write(
             at=desk.now,
         )
         desk.session.add(row)
-    row.points, row.comment, row.version = points, comment, row.version + 1
-    row.by, row.at = desk.me.person_id, desk.now
+    row.points = points
+    row.comment = comment
+    row.version = row.version + 1
+    row.by = desk.me.person_id
+    row.at = desk.now
     _audit(desk, audit_verbs.CROSS_SCORED, code, old=old, new=_kept(row), why=comment)
 
 
@@ -199,7 +202,8 @@ def submit_cross_scores(session: Session, me: Actor, task_id: int, now: datetime
         raise SheetNotHandedIn
     if missing := desk.view.missing:
         raise CrossMissing(tuple(item.code for item in missing))
-    desk.task.submitted_at, desk.task.submitted_by = now, me.person_id
+    desk.task.submitted_at = now
+    desk.task.submitted_by = me.person_id
     _note(desk, "cross-submitted", new={"items": len(desk.view.items)})
     recheck_reminders(session, desk.cluster_id, now)
 
@@ -225,7 +229,8 @@ def _note(desk: CrossDesk, verb: str, **facts: Any) -> None:
 
 
 def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
-    task, me = desk.task, desk.me.person_id
+    task = desk.task
+    me = desk.me.person_id
     who = {"person_id": me, "unit_id": task.rater_unit_id, "cluster_id": desk.cluster_id}
     write_audit_entry(desk.session, desk.now, verb, f"cross:{task.id}", part=code, **who, **facts)
 
@@ -266,7 +271,9 @@ def declare_conflict(
             period_id=period_id, unit_a=first, unit_b=second, why=reason, by=me.person_id, at=now
         )
         session.add(row)
-    row.why, row.by, row.at = reason, me.person_id, now
+    row.why = reason
+    row.by = me.person_id
+    row.at = now
     unit_of = {sheet_id: unit_id for unit_id, sheet_id in sheet_of.items()}
     tasks = lock_round_tasks(session, period)
     ended = [task for task in tasks if {task.rater_unit_id, unit_of[task.sheet_id]} == {one, other}]
@@ -289,7 +296,8 @@ def _end_task(
     now: datetime,
 ) -> None:
     """Delete a task and its scores, and notify the rater. The audit log keeps both."""
-    rater, task_id = task.rater_unit_id, task.id
+    rater = task.rater_unit_id
+    task_id = task.id
     old = {"rater": rater, "sheet": task.sheet_id, "submitted": task.submitted_at is not None}
     session.execute(delete(CrossScore).where(col(CrossScore.task_id) == task_id))
     session.delete(task)

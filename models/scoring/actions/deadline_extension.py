@@ -51,7 +51,8 @@ def ask_for_time(session: Session, me: Actor, sheet_id: int, why: str, now: date
     """
     access.hold_period(session, sheet_id)
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     require_extendable(open_sheet)
     if sheet.time_asked_why:
         return
@@ -75,13 +76,15 @@ def grant_time(
     `require_extendable`, `require_later` and `checked_reason` refuse.
     """
     open_sheet = _lock_sheet(session, me, sheet_id, now)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     if sheet.due_at == due_at and not sheet.time_asked_why:
         return
     require_later(open_sheet, due_at, now)
     why = checked_reason(why)
     old, new = sheet_due(sheet, period).isoformat(), due_at.isoformat()
-    sheet.due_at, sheet.time_asked_why = due_at, ""
+    sheet.due_at = due_at
+    sheet.time_asked_why = ""
     if sheet.answered:  # its running total may hold a deduction for days that are no longer late
         sheet.points = period_sheets(session, period).totals(sheet).final
     log_change(session, me, period, "granted-time", now, sheet, old=old, new=new, why=why)
@@ -98,13 +101,15 @@ def decline_time(session: Session, me: Actor, sheet_id: int, now: datetime) -> N
     Refuses: NotForYou, NotYourCluster, AnsweredAlready, what `require_extendable` refuses.
     """
     open_sheet = _lock_sheet(session, me, sheet_id, now)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     if not sheet.time_asked_why:
         raise AnsweredAlready
     sheet.time_asked_why = ""
     log_change(session, me, period, "declined-time", now, sheet)
     people = list_recipients(session, me, period, [sheet.unit_id], now)
-    key, due = f"{sheet_id}:{now.isoformat()}", sheet_due(sheet, period).isoformat()
+    key = f"{sheet_id}:{now.isoformat()}"
+    due = sheet_due(sheet, period).isoformat()
     enqueue_letters(session, now, "time-declined", key, people, sheet=sheet_id, due=due)
     refresh_period(session, me, period, now)
 

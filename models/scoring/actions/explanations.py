@@ -110,7 +110,8 @@ def _appraisers(desk: AppraisalDesk, unit_id: int) -> list[int]:
 
     The letter itself is dropped for whoever may not appraise that sheet.
     """
-    period, today = desk.found.period, local_date(desk.now)
+    period = desk.found.period
+    today = local_date(desk.now)
     people = joined_people(desk.session, period.cluster_id, today, unit_id=unit_id)
     heads = list_period_heads(desk.session, period, desk.now)
     deputies = office_people(desk.session, period.cluster_id, today, Office.DEPUTY)
@@ -186,7 +187,8 @@ def accept_explanation(
     """
     explanation = _exchange(session, exchange_id, ExchangeKind.EXPLANATION)
     desk = open_appraisal(session, me, explanation.sheet_id, now)
-    item, reason = desk.item(explanation.code), checked_reason(why)
+    item = desk.item(explanation.code)
+    reason = checked_reason(why)
     given = parse_recognition(item, typed)
     _answer(desk, explanation, reason, accepted=True)
     store_appraisal(desk, item, given, check_change_reason(item, given, reason), None)
@@ -267,5 +269,7 @@ def _answer(desk: AppraisalDesk, row: Exchange, text: str, *, accepted: bool | N
     desk.session.refresh(row)
     if row.answered_at is not None:
         raise AnsweredAlready
-    row.answer, row.accepted = text, accepted
-    row.answered_by, row.answered_at = desk.me.person_id, desk.now
+    row.answer = text
+    row.accepted = accepted
+    row.answered_by = desk.me.person_id
+    row.answered_at = desk.now

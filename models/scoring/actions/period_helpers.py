@@ -47,7 +47,8 @@ def list_recipients(
 
 def list_sheet_people(session: Session, open_sheet: OpenSheet, now: datetime) -> list[int]:
     """List the ids of the people who have joined for the sheet's unit."""
-    cluster_id, unit_id = open_sheet.period.cluster_id, open_sheet.sheet.unit_id
+    cluster_id = open_sheet.period.cluster_id
+    unit_id = open_sheet.sheet.unit_id
     return joined_people(session, cluster_id, local_date(now), unit_id=unit_id)
 
 

@@ -163,7 +163,8 @@ def close_scoring(session: Session, me: Actor, period_id: int, now: datetime) ->
     period = _period(session, me, period_id, Stage.SCORING)
     if awaited := list_limits(session, period, Timer.SHEETS, now):
         raise StillScoring(max(limit.until for limit in awaited))
-    period.stage, period.closed_at = Stage.APPRAISAL, now
+    period.stage = Stage.APPRAISAL
+    period.closed_at = now
     compute_leaders(session, period, now)
     _moved(session, me, period, "closed", now)
     notify_outside_bodies(session, period, now)
@@ -188,7 +189,8 @@ def open_table(session: Session, me: Actor, period_id: int, until: datetime, now
         raise ExplanationsWaiting(waiting)
     freeze_targets(session, period)
     compute_leaders(session, period, now)  # without what was returned and never came back
-    period.stage, period.review_due_at = Stage.REVIEW, until
+    period.stage = Stage.REVIEW
+    period.review_due_at = until
     begin_version(session, period, now)
     _moved(session, me, period, audit_verbs.TABLE_OPENED, now, until=until.isoformat())
 
@@ -257,7 +259,8 @@ def lock_present_points(session: Session, me: Actor, period: Period, now: dateti
     content = serialize_score_table(session, period, now)
     if lacking := sum(unit["submitted"] and unit["final"] is None for unit in content["units"]):
         raise PointsMissing(lacking)
-    period.stage, period.locked_at = Stage.LOCKED, now
+    period.stage = Stage.LOCKED
+    period.locked_at = now
     store_agreed_table(session, me, period, content, now)
 
 
@@ -284,7 +287,8 @@ def mark_published(
     delivery: Mapping[str, int] | None = None,
 ) -> None:
     """Publish a locked table and tell everybody. The caller has checked the right."""
-    period.stage, period.published_at = Stage.PUBLISHED, now
+    period.stage = Stage.PUBLISHED
+    period.published_at = now
     record_step(session, me, period, "table-published", now)
     _moved(session, me, period, audit_verbs.TABLE_PUBLISHED, now, delivery=delivery)
 
@@ -335,7 +339,8 @@ def record_second_office(
         raise OtherOfficeNeeded
     consent = find_consent_request(session, period, request)
     settle_request(session, me, consent, ConsentState.GIVEN, now)
-    request.confirmed_by, request.confirmed_at = consent.decided_by, now
+    request.confirmed_by = consent.decided_by
+    request.confirmed_at = now
 
 
 def drop_request(
@@ -350,7 +355,9 @@ def drop_request(
 
 def lock_corrected(session: Session, me: Actor, period: Period, why: str, now: datetime) -> None:
     """Store the version that a confirmed correction has begun as the agreed one."""
-    period.stage, period.locked_at, period.published_at = Stage.LOCKED, now, None
+    period.stage = Stage.LOCKED
+    period.locked_at = now
+    period.published_at = None
     store_agreed_table(session, me, period, serialize_score_table(session, period, now), now)
     _note(session, me, period, "corrected", now, why)
     _refresh(session, me, period, now)
@@ -384,7 +391,8 @@ def unlock_table(
     session: Session, me: Actor, period: Period, why: str, until: datetime, now: datetime
 ) -> None:
     """Put a locked table under review again, and tell all. The caller has checked the right."""
-    period.stage, period.review_due_at = Stage.REVIEW, until
+    period.stage = Stage.REVIEW
+    period.review_due_at = until
     period.locked_at = period.published_at = None
     record_step(session, me, period, "table-reopened", now, more={"why": why} if why else None)
     freeze_targets(session, period)

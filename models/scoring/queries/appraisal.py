@@ -294,13 +294,15 @@ def appraisal_view(
     session: Session, open_sheet: OpenSheet, reader: Reader, now: datetime
 ) -> AppraisalView:
     """Load a sheet's appraisal as this reader may see it."""
-    part, period = reader.part(open_sheet.sheet), open_sheet.period
+    part = reader.part(open_sheet.sheet)
+    period = open_sheet.period
     sheet = sheet_view(session, open_sheet, now, part=part)
     bodies = list_outside_bodies(
         session, period.cluster_id, period.year, sheet.loaded, local_date(now)
     )
     scorers = scored_by(bodies)
-    sheet_id, told = sheet.status.sheet_id, open_sheet.sheet.appraised_at
+    sheet_id = sheet.status.sheet_id
+    told = open_sheet.sheet.appraised_at
     sees = reader.sees(open_sheet.sheet, Layer.STANDING)
     rows = fetch_prepared(session, _JUDGEMENTS, sheet_id=sheet_id) if sees else ()
     judgements = {row.code: _judgement(row) for row in rows}

@@ -25,7 +25,8 @@ class AppraisedSums:
 
 def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
     """Add up a sheet's appraised points, counting items not yet appraised as declared."""
-    items, sheet = view.items, view.sheet
+    items = view.items
+    sheet = view.sheet
     blank = frozenset(part for part, most in sheet.totals.assigned_by_part.items() if not most)
     points = {code: item.declared or ZERO for code, item in items.items()}
     for item in view.differing:

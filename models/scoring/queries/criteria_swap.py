@@ -199,7 +199,8 @@ def plan_swap(
 def _plan_sheet(
     sheets: PeriodSheets, swap: Swap, sheet: Sheet, annotated: set[str]
 ) -> SheetOutcome:
-    answers, targets = sheets.answers_of(sheet), sheets.targets_of(sheet)
+    answers = sheets.answers_of(sheet)
+    targets = sheets.targets_of(sheet)
     carried = {code: swap.carry(code, answer, targets) for code, answer in answers.items()}
     kept = {swap.matches[code]: answer for code, answer in carried.items() if answer is not None}
     lost = {code for code, answer in carried.items() if answer is None}

@@ -62,7 +62,8 @@ class CrossItem:
     @property
     def stale(self) -> bool:
         """Whether the scored unit has changed its answer since the item was scored."""
-        given, at = self.given, self.state.at
+        given = self.given
+        at = self.state.at
         return given is not None and at is not None and at > given.at
 
     @property
@@ -179,11 +180,13 @@ def asked_codes(
 
 def task_view(session: Session, open_task: OpenTask, now: datetime, today: date) -> TaskView:
     """Load a cross-scoring task with the scores given so far."""
-    task, opened = open_task.task, open_task.found
+    task = open_task.task
+    opened = open_task.found
     sheet = sheet_view(session, opened, now)
     readable = opened.sheet.state == SheetState.SUBMITTED
     answered = [code for code, item in sheet.items.items() if item.answer is not None]
-    workings, given = sheet.totals.workings, _given(session, task.id)
+    workings = sheet.totals.workings
+    given = _given(session, task.id)
     codes = asked_codes(sheet.loaded, workings, answered, opened.period.code) if readable else ()
     names = unit_names(session, [task.rater_unit_id, opened.sheet.unit_id], today)
     by = session.get(Person, task.submitted_by) if task.submitted_by else None
@@ -295,7 +298,8 @@ def summarize_cross_scoring(
     if Feature.CROSS not in load_features(session, period.cluster_id):
         return None
     crossing = session.get(CrossRound, period.id)
-    opened, closed = crossing is not None, crossing is not None and crossing.closed_at is not None
+    opened = crossing is not None
+    closed = crossing is not None and crossing.closed_at is not None
     may_run = may(me, period.cluster_id, Right.RUN, period.year)
     return Crossing(
         period_state(period, name, now),

@@ -51,7 +51,8 @@ def load_source_periods(
     named = parts_by_period((period.code, period.from_periods) for period in periods)
     agreed: dict[PeriodCode, Mapping[int, Decimal]] = {}
     worth: dict[PeriodCode, Decimal] = {}
-    missing, left_out = [], []
+    missing = []
+    left_out = []
     for part in map(PeriodCode, named[code]):
         period = find_period(session, cluster_id, year, part)
         if period is not None and period.stage.is_fixed:

@@ -55,7 +55,8 @@ def load_glance(
     sheet_rows = session.execute(_SHEETS, {"cluster": cluster_id, "today": today}).all()
     if not sheet_rows:
         return None
-    period, rows = sheet_rows[0].Period, [row for row in sheet_rows if row.Sheet]
+    period = sheet_rows[0].Period
+    rows = [row for row in sheet_rows if row.Sheet]
     own = next((row for row in rows if row.Sheet.unit_id == unit_id), None)
     missing = [row for row in rows if row.Sheet.state != SheetState.SUBMITTED]
     return Glance(

@@ -152,7 +152,8 @@ def load_outside_bodies(
     charges = fetch_prepared(session, _CHARGES, cluster_id=cluster_id, year=year)
     charged = {row.unit_id: tuple(row.codes) for row in charges}
     ids = sorted({*charged, *seated_bodies(session, cluster_id, today)})
-    names, out = unit_names(session, ids, today), map_unused_code_expiries(session, cluster_id, now)
+    names = unit_names(session, ids, today)
+    out = map_unused_code_expiries(session, cluster_id, now)
     row = find_current(session, cluster_id, year)
     return Outside(
         cluster_id,

@@ -217,8 +217,10 @@ def _row(
     now: datetime,
     today: date,
 ) -> UnitRow:
-    period, handed_in = reader.period, sheet.state == SheetState.SUBMITTED
-    awaited, due_at = period.stage.is_running and not handed_in, sheet_due(sheet, period)
+    period = reader.period
+    handed_in = sheet.state == SheetState.SUBMITTED
+    awaited = period.stage.is_running and not handed_in
+    due_at = sheet_due(sheet, period)
     return UnitRow(
         sheet_id=sheet.id,
         unit_id=sheet.unit_id,

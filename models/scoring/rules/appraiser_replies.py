@@ -453,10 +453,12 @@ def strip_because(reason: str) -> str:
 
 def _split_clauses(reply: str) -> Iterator[tuple[str, bool]]:
     """Yield each clause, and whether a word such as “vì” begins it."""
-    start, is_reason = 0, False
+    start = 0
+    is_reason = False
     for match in _CLAUSE_BREAK.finditer(reply):
         yield reply[start : match.start()], is_reason
-        start, is_reason = match.end(), bool(match["because"])
+        start = match.end()
+        is_reason = bool(match["because"])
     yield reply[start:], is_reason
 
 
@@ -485,7 +487,8 @@ def _weigh(reply: str, match: re.Match[str], stance: Stance) -> bool | None:
     """Say whether a number is the new points: True, False if it may be, None if it is not."""
     before, after = reply[: match.start()], reply[match.end() :]
     *_, (lead, is_reason) = _split_clauses(before)
-    is_cued, is_last = _ENDS_IN_CUE.search(lead), _CLAUSE_END.match(after)
+    is_cued = _ENDS_IN_CUE.search(lead)
+    is_last = _CLAUSE_END.match(after)
     if not match["unit"]:
         is_plain = not _has_substance(lead if is_cued else before) and not is_reason
         return True if is_last and is_plain else None
@@ -504,7 +507,8 @@ def _has_substance(text: str) -> bool:
 
 def _format_amount(match: re.Match[str]) -> str:
     """Return the number in digits; empty if its words are no single number."""
-    typed, has_half = match["number"], bool(match["half"])
+    typed = match["number"]
+    has_half = bool(match["half"])
     if not has_half and not any(map(str.isalpha, typed)):
         return typed + "%" * bool(match["percent"])
     words = split_sentence(typed)

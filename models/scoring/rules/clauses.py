@@ -196,9 +196,12 @@ def read_clauses(
     is_too_long = len(text) > WORDS_AT_MOST
     mentions = [] if is_too_long else _list_mentions(text, table, shown, nearby, beside)
     first = next((mention for mention in mentions if not mention.is_short), None)
-    clauses, stop, may_share = list[Clause](), len(text), False
+    clauses = list[Clause]()
+    stop = len(text)
+    may_share = False
     for mention in reversed(mentions):
-        clause, before = _cut_clause(text, mention, stop), text[: mention.cut]
+        clause = _cut_clause(text, mention, stop)
+        before = text[: mention.cut]
         is_first = mention is first and not any(map(str.isdigit, before))
         is_in_reason = BECAUSE.search(text, 0, mention.name.start)
         is_listed = mention.code or (clauses and not clause.words)
@@ -236,7 +239,8 @@ def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     start, end, items, _ = mention.name
     lead = _JOINT.sub(" ", text[mention.cut : start]).lstrip()
     typed = (lead + text[start:stop]).strip(_EDGE)
-    lead, words = _LABEL.sub("", lead).strip(), _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
+    lead = _LABEL.sub("", lead).strip()
+    words = _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
     # “sửa giúp tôi” says nothing of the value, unlike “trừ”, “không có” or “có 2”.
     is_difference = split_off_difference(f"{lead} 1 điểm")[0] and words[:1].isdigit()
     if is_difference or any(map(str.isdigit, lead)) or has_negation(lead):
@@ -252,10 +256,12 @@ def _pair_values(clauses: list[Clause]) -> list[Clause]:
     """Give each item its own figure in “A và B lần lượt 18 và 17”."""
     paired = list[Clause]()
     for words, sharing in groupby(clauses, key=lambda clause: clause.words):
-        listed, match = [*sharing], _VALUES.search(BECAUSE.split(words)[0])
+        listed = [*sharing]
+        match = _VALUES.search(BECAUSE.split(words)[0])
         values = re.findall(FIGURE, match[0]) if match else []
         if match and len(values) == len(listed):
-            lead, rest = words[: match.start()].replace("lần lượt ", ""), words[match.end() :]
+            lead = words[: match.start()].replace("lần lượt ", "")
+            rest = words[match.end() :]
             listed = [
                 replace(x, words=lead + y + rest) for x, y in zip(listed, values, strict=True)
             ]
@@ -265,7 +271,8 @@ def _pair_values(clauses: list[Clause]) -> list[Clause]:
 
 def list_unused(clause: Clause, read: Callable[[Clause], Sequence[object]]) -> list[str]:
     """Return the words of a clause on which a reading does not depend, apart from its grounds."""
-    item, words = clause.item, clause.words
+    item = clause.item
+    words = clause.words
     own = re.findall(FIGURE, item.name_vi.partition(" (")[0]) if item else []  # “lớp 10”
     matches = [*_EXPLAINED.finditer(words), *(x for x in re.finditer(FIGURE, words) if x[0] in own)]
     # The first thing that is counted is what a counting item asks for.
@@ -430,7 +437,8 @@ def _list_rows(
     text: str, table: ItemIndex, nearby: Collection[str], beside: int
 ) -> list[re.Match[str]]:
     """Find the numbers of rows on screen. They rise, unlike the counts among them."""
-    rows, last = {row.end(): row for row in _ROW.finditer(text)}, 0
+    rows = {row.end(): row for row in _ROW.finditer(text)}
+    last = 0
     for row in _LISTED_ROW.finditer(text) if _FIRST_ROW.match(fold_text(text)) else ():
         is_listed = any(x.code in nearby or not nearby for x in table.list_meant(row[0], beside))
         if is_listed and int(row[0]) > last:
@@ -461,7 +469,8 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
     lead = _JOINT.sub(" ", text[cut : name.start])
     if _LABEL.search(lead):
         return True
-    words, named = fold_text(lead).split(), fold_text(text[name.start : name.stop]).split()
+    words = fold_text(lead).split()
+    named = fold_text(text[name.start : name.stop]).split()
     is_usual = USUAL_WORDS.issuperset(named)
     has_figure = any(map(str.isdigit, _JOINT.split(text[name.stop :])[0]))
     is_measure = text[: name.start].endswith("% ") and not has_figure  # “95% kế hoạch”

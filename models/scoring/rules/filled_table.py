@@ -124,7 +124,9 @@ def _read_fitting_columns(
     It is filled in if a self-score column has points, or without one, if another column scores most
     items and not all in full. A column without a name fits only in that way: it may be the maxima.
     """
-    columns, fitting, is_filled_in = list_columns(rows), [], False
+    columns = list_columns(rows)
+    fitting = []
+    is_filled_in = False
     has_own_column = any(column.is_self_score for column in columns)
     for column in columns:
         filled = _match_rows(rows, table, column.choice, corrections)
@@ -177,7 +179,8 @@ class _Matcher:
     """Follows a file's rows through the criteria, so that equal names are told apart by order."""
 
     def __init__(self, table: CriteriaTable, corrections: Mapping[str, str]) -> None:
-        self.table, self.found = table, FilledTable()
+        self.table = table
+        self.found = FilledTable()
         self.nodes = list(walk_tree(table.parts))
         self.extras_from = sum(1 for _ in walk_tree(table.sections))
         self.names = [_split_words(node.name_vi) for node in self.nodes]
@@ -206,7 +209,8 @@ class _Matcher:
         """Item code -> words and cell of the rows that explain it or name its violations."""
 
     def take_row(self, row: ScannedRow) -> None:
-        key, self.last = f"kind.{row.at}", ""
+        key = f"kind.{row.at}"
+        self.last = ""
         code = self.corrections.get(key, "")
         if row.is_extra:
             if code != SKIP and f"points.{row.at}" not in self.corrections:
@@ -214,7 +218,9 @@ class _Matcher:
                 self.found.rows[row.at].is_lost = True
             return
         if code in self.places and self.chosen[code] == key:
-            self.at, self.cells[code], self.last = self.places[code], row.cell, code
+            self.at = self.places[code]
+            self.cells[code] = row.cell
+            self.last = code
         elif code != SKIP:
             self._match(row.labels, row.cell, hidden=row.is_hidden)
         self.found.rows[row.at] = FilledRow(row, SKIP if code == SKIP else self.last)
@@ -262,10 +268,12 @@ class _Matcher:
         node = None
         for words in texts:
             if not isinstance(node, Item) and (at := self._find(words)) is not None:
-                self.at, node = at, self.nodes[at]
+                self.at = at
+                node = self.nodes[at]
                 self.cells[node.code] = ""
         if node:
-            self.cells[node.code], self.last = cell, node.code
+            self.cells[node.code] = cell
+            self.last = node.code
         return node is not None
 
     def _find(self, words: Words) -> int | None:
@@ -297,7 +305,8 @@ class _Matcher:
         codes = (self.nodes[at].code for at in places)
         code = next((code for code in codes if code not in self.cells), None)
         if code:
-            self.cells[code], self.last = cell, code
+            self.cells[code] = cell
+            self.last = code
         return code is not None
 
     def _take_total(self, texts: Sequence[Words], cell: str) -> bool:
@@ -332,7 +341,8 @@ class _Matcher:
         return self.found
 
     def _mark_lost_rows(self) -> None:
-        unmatched, refused = set(self.found.unmatched), {code for code, *_ in self.found.refused}
+        unmatched = set(self.found.unmatched)
+        refused = {code for code, *_ in self.found.refused}
         for row in self.found.rows.values():
             label = _shorten(row.scanned.labels)
             if row.code in self.places:

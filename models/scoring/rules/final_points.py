@@ -268,7 +268,8 @@ def _mean(
     weights: Mapping[Layer, Decimal], layers: Mapping[Layer, Points], code: str
 ) -> Decimal | None:
     """Return an item's weighted mean, or None if a layer lacks it. Weights need not sum to 1."""
-    together, whole = ZERO, ZERO
+    together = ZERO
+    whole = ZERO
     for layer, weight in weights.items():
         points = layers.get(layer, NO_POINTS).get(code)
         if points is None:

@@ -76,13 +76,18 @@ def find_table_starts(rows: Sequence[FileRow]) -> list[int]:
 
 
 def _split_tables(rows: Sequence[FileRow]) -> Iterator[_Table]:
-    starts, headings, copy, seen = find_table_starts(rows), tuple[str, ...](), 0, set[str]()
+    starts = find_table_starts(rows)
+    headings = tuple[str, ...]()
+    copy = 0
+    seen = set[str]()
     for start, end in pairwise([*dict.fromkeys(starts), len(rows)]):
         cells = [[_YEAR.sub("Năm ", cell.strip()) for cell in row.cells] for row in rows[start:end]]
         column = _find_wordiest_column(cells)
         names = {get_cell(row, column) for row in cells if any(map(cell_points, row[1:]))}
         if 2 * len(names & seen) > max(len(names), _FEWEST_REPEATED):
-            headings, copy, seen = (), copy + 1, set()
+            headings = ()
+            copy = copy + 1
+            seen = set()
         seen |= names
         own, first = _find_headings(cells)
         if own and (
@@ -144,7 +149,9 @@ def scan_rows(rows: Sequence[FileRow], corrections: Sequence[tuple[str, str]]) -
             own = roles[int(match[1])]
             own.pop(int(match[2]), None)  # the latest choice comes last
             own[int(match[2])] = role
-    tables, typed, scanned = list(_split_tables(rows)), dict(corrections), list[ScannedRow]()
+    tables = list(_split_tables(rows))
+    typed = dict(corrections)
+    scanned = list[ScannedRow]()
     for table in tables:
         if chosen := [at for at, role in roles[table.start].items() if role == SCORE]:
             heading = get_cell(table.headings, chosen[-1]) or chr(ord("A") + chosen[-1] % 26)

@@ -111,7 +111,8 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     A first text without points becomes the value, so that the parser of points quotes it. Raises
     PointsNeeded for a text that speaks of other points without naming them.
     """
-    typed, text = text, drop_same_reason(text) if ruling.reason else text
+    typed = text
+    text = drop_same_reason(text) if ruling.reason else text
     if ruling.value and (not text or is_confirmation(text)):
         return ruling
     reply = _read(ruling, text, judged)
@@ -144,15 +145,18 @@ def _is_reason_stale(ruling: Ruling, reply: TypedReply, judged: JudgedItem) -> b
 
 def infer_ruling(clause: Clause, judged: JudgedItem) -> Ruling | None:
     """Return the points that follow from a clause without any: “chỉ loại khá”, “không tính”."""
-    item, points = judged.item, None
+    item = judged.item
+    points = None
     reason = clause.reason or (clause.words if clause.code else clause.text)
     is_result = "%" in clause.value or _states_count(clause)
     if judged.is_computed or (names_points(clause.words) and not is_result):
         return None
     if restores_points(clause.text):
-        points, reason = judged.declared, ""
+        points = judged.declared
+        reason = ""
     elif (why := split_off_denial(clause.words)) is not None:
-        points, reason = Decimal(0), why
+        points = Decimal(0)
+        reason = why
     elif "%" in clause.value or not item.is_given:
         text = BECAUSE.split(clause.text)[0] if clause.name and item.counted else clause.value
         text = _SOURCE.sub(r"\1", text)

@@ -59,14 +59,16 @@ def put_to_vote(
     review_session = agenda.lock_agenda(session, me, session_id)
     ballot = load_voting_rules(session, review_session.cluster_id, review_session.year)
     kind = MotionKind.DOCUMENT
-    form, terms = get_default_voting_form(kind, ballot), usual_terms(kind, ballot, source)
+    form = get_default_voting_form(kind, ballot)
+    terms = usual_terms(kind, ballot, source)
     for place, asked in enumerate(wanted, find_last_agenda_position(session, session_id) + 1):
         draft = MotionDraft(kind, form, terms, subject={"comment": asked.comment_id})
         motion = agenda.build_motion_row(me, review_session, draft, place, titled(state, asked))
         session.add(motion)
         session.flush()  # its id
         comment = session.get_one(Comment, asked.comment_id, with_for_update=True)
-        comment.verdict, comment.answered_at = CommentVerdict.VOTE, now
+        comment.verdict = CommentVerdict.VOTE
+        comment.answered_at = now
         comment.motion_id = motion.id
     log_consultation_change(
         session, me, row, "comments put to the vote", now, new=[e.comment_id for e in wanted]

@@ -235,7 +235,8 @@ def queue_results(
     key = f"{motion.session_id}:{motion.opening}"
     params = {"agenda": motion.session_id, "opening": motion.opening}
     if alone:
-        key, params = f"{key}:{motion.id}", {**params, "motion": motion.id}
+        key = f"{key}:{motion.id}"
+        params = {**params, "motion": motion.id}
     readers = result_readers(session, motion, now)
     by_hand = [] if alone else _list_people_counted_by_hand(session, motion, now)
     others = [person for person in readers if person not in (*by_hand, but)]
@@ -284,7 +285,9 @@ def record_void(
 ) -> None:
     """Make a locked motion void and write that into the record, telling nobody."""
     reason = RESTORED if motion.void_why == RESTORED and me is None else why
-    motion.state, motion.void_why, motion.closed_at = MotionState.VOID, reason, now
+    motion.state = MotionState.VOID
+    motion.void_why = reason
+    motion.closed_at = now
     release_voted_item(session, motion)
     facts = {"ballot": motion.seal, "why": why}
     append_entry(session, motion.cluster_id, find_year(session, motion), "void", facts, now, me)
@@ -387,7 +390,8 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
     people = _owing(session, motion.session_id, motion.opening, now)
     if not people:
         raise EverybodyVoted
-    thing, part = f"session:{motion.session_id}", f"opening:{motion.opening}"
+    thing = f"session:{motion.session_id}"
+    part = f"opening:{motion.opening}"
     last = _last(session, thing, part)
     if last is not None and last <= now < last + PAUSE:
         raise RemindedLately(last + PAUSE)

@@ -38,7 +38,8 @@ def enqueue_opening_letters(
     says_more = has_voter_news(session, opened[0])  # a ballot names no changed voters
     if not says_more and agenda.id in list_followed_sessions(session, [agenda.cluster_id], now):
         waiting = _find_page_readers(session, voters)
-    key, quiet = f"{agenda.id}:{agenda.openings}", {*raising_hands}
+    key = f"{agenda.id}:{agenda.openings}"
+    quiet = {*raising_hands}
     for is_quiet, readers in ((False, {*voters} - quiet), (True, {*voters} & quiet)):
         thread = make_opening_params(session, opened, is_quiet=is_quiet)
         params = {"agenda": agenda.id, "opening": agenda.openings, **thread}

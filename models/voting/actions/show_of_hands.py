@@ -216,7 +216,8 @@ def _lock_motion(
 ) -> Motion:
     motion = motion_for(session, me, motion_id, Right.PREPARE, lock=True)
     check_open(motion, now)
-    options, seats = read_options(motion.options), read_terms(motion.terms).seats
+    options = read_options(motion.options)
+    seats = read_terms(motion.terms).seats
     method = choose_method(motion.kind, options)
     if not allows_hands(motion.form, method):
         raise NoHands
@@ -285,7 +286,8 @@ def _tell_of_removal(
     key = f"{motion.id}:{unit_id}:{now:%Y%m%dT%H%M%S%f}"
     thread = make_hands_params(session, motion, warns=True)
     params = {"motion": motion.id, "unit": unit_id, "marks": None, **thread}
-    units, today = frozenset({unit_id}), local_date(now)
+    units = frozenset({unit_id})
+    today = local_date(now)
     for person_id in list_reachable_people(
         session, motion.cluster_id, units, today, but=me.person_id
     ):
@@ -306,10 +308,12 @@ def leave_time_to_replace(
 def _announce(
     session: Session, me: Actor, motions: Sequence[Motion], unit_ids: set[int], now: datetime
 ) -> None:
-    cluster_id, session_id = motions[0].cluster_id, motions[0].session_id
+    cluster_id = motions[0].cluster_id
+    session_id = motions[0].session_id
     people = list_reachable_people(session, cluster_id, frozenset(unit_ids), local_date(now))
     key = f"{session_id}:{now:%Y%m%dT%H%M%S%f}"
-    readers, due = sorted({*people} - {me.person_id}), now + TELL_AFTER
+    readers = sorted({*people} - {me.person_id})
+    due = now + TELL_AFTER
     params = {"agenda": session_id, "at": now.isoformat()}
     thread = make_hands_params(session, motions[-1], warns=True)
     enqueue_letters(session, due, "hands-entered", key, readers, **params, **thread)

@@ -29,7 +29,8 @@ from models.voting.rules.paper_count_and_lots import draw_lot, hash_commitment, 
 from models.voting.rules.tally import Count, read_count
 from models.voting.tables import LotDraw, Motion, MotionState, is_set_aside
 
-SOURCE_AT_LEAST, SOURCE_AT_MOST = 10, 300
+SOURCE_AT_LEAST = 10
+SOURCE_AT_MOST = 300
 DRAWN_AT_MOST = 100
 CONFIRMERS = frozenset({Office.DEPUTY, Office.SECRETARY})
 """Kept for scripts; `list_second_offices` decides who confirms."""
@@ -102,7 +103,9 @@ def enter_drawn_number(
     drawn_number = many_lines(" ".join(text.split()), DRAWN_AT_MOST)
     if lot.drawn == drawn_number and lot.by == me.person_id:
         return
-    lot.drawn, lot.drawn_at, lot.by = drawn_number, now, me.person_id
+    lot.drawn = drawn_number
+    lot.drawn_at = now
+    lot.by = me.person_id
     people = _confirmers(session, motion, me, now)
     mark = hash_drawn_text(drawn_number)
     key = f"{motion_id}:{mark}"
@@ -134,7 +137,8 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
         raise NotForYou
     if hash_drawn_text(lot.drawn) != mark:
         raise StaleCard
-    lot.confirmed_by, lot.drawn_at = me.person_id, now
+    lot.confirmed_by = me.person_id
+    lot.drawn_at = now
     order = draw_lot(count.candidates, lot.commitment, lot.drawn)
     motion.result = apply_lot(count, order).stored()
     facts = {"ballot": motion.seal, "drawn": lot.drawn, "order": list(order)}

@@ -122,7 +122,8 @@ def freeze_witness_requests(
     """Stop rewriting the requests that may be these people's only notice of a hand entered then."""
     for letter in _list_sent(session, motion, people, "witness-asked"):
         if letter.made_at >= entered_at:
-            letter.message_id, letter.stale = None, False
+            letter.message_id = None
+            letter.stale = False
 
 
 def _list_sent(
@@ -157,7 +158,8 @@ def schedule_checkpoint(
             col(Account.person_id).in_(readers), Account.channel == "zalo"
         )
         params = {"meeting": meeting.id, "agenda": motion.session_id}
-        key, at = str(meeting.id), now + _LONGEST_MEETING
+        key = str(meeting.id)
+        at = now + _LONGEST_MEETING
         for person in sorted(set(session.exec(in_zalo))):
             enqueue_letter_at(session, now, at, "meeting-checkpoint", key, person, params)
         return {}

@@ -142,11 +142,14 @@ def _lock_results(session: Session, me: Actor, session_id: int, now: datetime) -
 def _ask_for_witness(
     session: Session, me: Actor | None, motions: Sequence[Motion], now: datetime
 ) -> None:
-    cluster_id, session_id = motions[0].cluster_id, motions[0].session_id
+    cluster_id = motions[0].cluster_id
+    session_id = motions[0].session_id
     asker = me.person_id if me else None
     for motion in motions:
         check = session.get(HandCheck, motion.id) or HandCheck(motion_id=motion.id)
-        check.asked_by, check.asked_at, check.is_notice_running = asker, now, True
+        check.asked_by = asker
+        check.asked_at = now
+        check.is_notice_running = True
         session.add(check)
         _log(session, me, motion, "witness-asked", now)
     session.flush()  # the lists are read with their requests
@@ -165,7 +168,8 @@ def _ask_for_witness(
     enqueue_letters(
         session, now, "witness-asked", key, sorted(readers - {asker}), agenda=session_id, **thread
     )
-    last, due = sorted(find_asked_last(lists) - {asker}), now + HEAD_START
+    last = sorted(find_asked_last(lists) - {asker})
+    due = now + HEAD_START
     params = {"agenda": session_id, "is_last": True}
     for person_id in last:
         enqueue_letter_at(session, now, due, "witness-asked", f"{key}:last", person_id, params)
@@ -190,7 +194,8 @@ def confirm_hands(
         _finalize(session, me, counted, unit_id, now)
     for hand_list in (x for x in lists if not x.is_counted):
         check = session.get_one(HandCheck, hand_list.motion_id)
-        check.witness_id, check.witness_unit_id = me.person_id, hand_list.find_witness_unit(me)
+        check.witness_id = me.person_id
+        check.witness_unit_id = hand_list.find_witness_unit(me)
         head = load_actor(session, check.asked_by or 0, local_date(now))
         _log(session, me, session.get_one(Motion, check.motion_id), "hands-witnessed", now)
         close_early(session, keys, head, hand_list.motion_id, now)
@@ -211,7 +216,8 @@ def _finalize(
     for motion in motions:
         check = session.get_one(HandCheck, motion.id)
         check.is_pending = check.is_notice_running = False
-        check.witness_id, check.witness_unit_id = me.person_id if me and witness else None, witness
+        check.witness_id = me.person_id if me and witness else None
+        check.witness_unit_id = witness
         adopt_passed_criteria(session, motion, now)
         _log(session, me, motion, "hands-witnessed" if witness else "hands-unwitnessed", now)
         notify_proposed_units(session, motion, now)
@@ -357,7 +363,8 @@ def dispute_hand(
     _log(session, me, motion, "hand-disputed", now)
     check = session.get(HandCheck, motion_id)
     readers = {vote.person_id, motion.made_by, (check and check.asked_by) or vote.person_id}
-    key, others = f"{motion_id}:{unit_id}", sorted(readers - {me.person_id})
+    key = f"{motion_id}:{unit_id}"
+    others = sorted(readers - {me.person_id})
     enqueue_letters(session, now, "hand-disputed", key, others, motion=motion_id)
     invalidate_motion_screens(session, [motion], by=me.chat)
 

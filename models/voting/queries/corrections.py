@@ -108,7 +108,8 @@ def list_remote_revotes(session: Session, motions: Sequence[Motion]) -> list[Mot
         .where(Motion.cluster_id == motions[0].cluster_id, col(Motion.closed_at).is_not(None))
         .where(col(ReviewSession.meeting_id).is_(None), col(ReviewSession.dropped_at).is_(None))
     )
-    known, revotes = [*motions], list[Motion]()
+    known = [*motions]
+    revotes = list[Motion]()
     for candidate in session.exec(query.order_by(col(Motion.closed_at), col(Motion.id))):
         if any(is_revote_of(candidate, earlier) for earlier in known):
             known.append(candidate)

@@ -51,7 +51,8 @@ def _compare_contents(
 
 def _read_version(set_id: int, version: int, content: str, year: int) -> Editable:
     data = move_to_year(correct_obsolete_settings(json.loads(content)), year)
-    table, lines = read_table(data), read_lines(data)
+    table = read_table(data)
+    lines = read_lines(data)
     return Editable(set_id, "", version, SetState.FROZEN, data, table, lines, can_undo=False)
 
 

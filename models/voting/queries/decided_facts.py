@@ -158,7 +158,8 @@ def _read_terms(
     last_word = {(vote.kind, year): vote.id for vote, year in by_weight}
     terms = {}
     for vote, year in elections:
-        office, winner = OFFICE_OF[vote.kind], min(list_winners(vote), default=0)
+        office = OFFICE_OF[vote.kind]
+        winner = min(list_winners(vote), default=0)
         held = [row for row in rows if row.office is office]
         days = next(((row.from_on, row.to_on) for row in held if row.motion_id == vote.id), None)
         if days is None and last_word[vote.kind, year] != vote.id:
@@ -186,7 +187,9 @@ def _read_honours(session: Session, cluster_id: int, years: Collection[int]) -> 
 def _read_scores(
     session: Session, me: Actor | None, period: Period, now: datetime, *, has_votes: bool
 ) -> Scores:
-    approval, table, today = TableApproval.NONE, None, local_date(now)
+    approval = TableApproval.NONE
+    table = None
+    today = local_date(now)
     if has_votes and period.stage.is_open:
         approval = find_approval(session, period)
     if period.stage is Stage.REVIEW:
@@ -224,7 +227,8 @@ def _compare_terms(
             is_cut &= new.days is None or new.days[1].year <= new.year or _is_short(new, today)
         else:
             is_cut = _is_short(new, today)
-        rivals, leaves = sorted(new.rivals - old.rivals), new.has_left and not old.has_left
+        rivals = sorted(new.rivals - old.rivals)
+        leaves = new.has_left and not old.has_left
         if (is_cut or rivals or leaves) and new.unit_id not in own:
             yield {
                 "kind": "term",
@@ -260,10 +264,13 @@ def _compare_criteria(
     for year, set_id in after.criteria.items():
         if before.criteria.get(year) == set_id:
             continue
-        new, lowering, changed = session.get_one(CriteriaSet, set_id), {}, []
+        new = session.get_one(CriteriaSet, set_id)
+        lowering = {}
+        changed = []
         if earlier := [known for known in before.criteria if known <= year]:
             old = session.get_one(CriteriaSet, before.criteria[max(earlier)])
-            terms, rule = read_voting_rule(session, new), read_voting_rule(session, old)
+            terms = read_voting_rule(session, new)
+            rule = read_voting_rule(session, old)
             entitled = len(member_units(session, before.cluster_id, today))
             if is_weaker(terms, rule, entitled):
                 lowering = describe_lowering(terms, rule, entitled)

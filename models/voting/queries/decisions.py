@@ -47,7 +47,8 @@ def list_matters(session: Session, motion: Motion) -> set[Matter]:
         units = list_unit_ids_on_ballot(motion)
         return {Matter(MotionKind.HONOUR, year, unit_id, code) for unit_id in units}
     if change := read_score_motion(motion.subject):
-        sheet, year = session.get_one(Sheet, change.sheet_id), find_year(session, motion)
+        sheet = session.get_one(Sheet, change.sheet_id)
+        year = find_year(session, motion)
         matter = Matter(
             motion.kind, year, sheet.unit_id, period_id=sheet.period_id, item_code=change.code
         )
@@ -63,7 +64,8 @@ def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter])
     if not matters:
         return []
     first = min(matters)
-    kind, year = first.kind, first.year
+    kind = first.kind
+    year = first.year
     counted = (
         select(Motion)
         .filter_by(cluster_id=cluster_id, state=MotionState.CLOSED)

@@ -56,7 +56,8 @@ def list_past_votes(
         PaperCount.unit_id == unit_id, PaperCount.person_id != person_id
     )
     voted = {*session.exec(named), *session.exec(secret)}
-    witnessed, counted = set(session.exec(witness)), set(session.exec(teller))
+    witnessed = set(session.exec(witness))
+    counted = set(session.exec(teller))
     motions = select(Motion).where(
         Motion.cluster_id == cluster_id,
         Motion.state == MotionState.CLOSED,

@@ -47,7 +47,8 @@ class Decisions:
 
 def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) -> Decisions:
     """Load what can be mended; `year` is the one under review. The caller checks the right."""
-    period, since = latest_period(session, cluster_id), now - RECENT
+    period = latest_period(session, cluster_id)
+    since = now - RECENT
     sheets = tuple(session.exec(select(Sheet).filter_by(period_id=period.id))) if period else ()
     changeable = [sheet.id for sheet in sheets if period and not period.stage.is_fixed]
     entered = select(ProxySheet).where(col(ProxySheet.sheet_id).in_(changeable))

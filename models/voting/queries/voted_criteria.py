@@ -161,7 +161,8 @@ def is_vote_about(session: Session, vote: Motion, draft: CriteriaSet) -> bool:
     """
     if set_id := vote.subject.get(VOTED_SET):
         return session.get_one(CriteriaSet, set_id).content_hash == draft.content_hash
-    cluster_id, year = draft.cluster_id, draft.year
+    cluster_id = draft.cluster_id
+    year = draft.year
     versions = session.exec(select(CriteriaSet.id).filter_by(cluster_id=cluster_id, year=year))
     # A draft was edited in place, so only the log knows what it held at the vote.
     drafted = session.exec(

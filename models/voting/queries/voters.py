@@ -30,7 +30,8 @@ def note_voters(
     session: Session, agenda: ReviewSession, units: Sequence[VotingUnit], now: datetime
 ) -> tuple[VoterNote, ...]:
     """List the units of a roll whose voter is anything but their long-standing leader."""
-    changed, notes = _find_changes(session, agenda, now), []
+    changed = _find_changes(session, agenda, now)
+    notes = []
     givers = _map_givers(session, agenda.id) if any(unit.substitute for unit in units) else {}
     for unit in units:
         same = [
@@ -38,7 +39,8 @@ def note_voters(
             for other_unit in units
             if unit.person_id and other_unit.person_id == unit.person_id
         ]
-        day, first = changed.get(unit.code, ""), same[0] if len(same) > 1 else ""
+        day = changed.get(unit.code, "")
+        first = same[0] if len(same) > 1 else ""
         if day or first or unit.substitute:
             note = VoterNote(unit.code, unit.short_name, day, unit.substitute, first)
             if unit.substitute:

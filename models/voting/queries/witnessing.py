@@ -128,7 +128,8 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
     entering_codes |= {opinion.entered_by for opinion in written.values()}
     entering_people = {vote.person_id for vote in votes if vote.hand or vote.written}
     present = _find_voters_in_room(session, motion, voters, now)
-    check, options = session.get(HandCheck, motion.id), read_options(motion.options)
+    check = session.get(HandCheck, motion.id)
+    options = read_options(motion.options)
     method = choose_method(motion.kind, options)
     listed = {codes[vote.unit_id]: [vote.marks, hand["unit"]] for vote, hand in hands}
     for unit_id, (marks, opinion, entered_by) in written.items():
@@ -177,7 +178,8 @@ def _find_voters_in_room(
     session: Session, motion: Motion, voters: Mapping[int, int], now: datetime
 ) -> frozenset[int]:
     """Find the units whose voter saw the hands: is there now, or was there at the count."""
-    agenda, at = session.get_one(ReviewSession, motion.session_id), motion.closed_at or now
+    agenda = session.get_one(ReviewSession, motion.session_id)
+    at = motion.closed_at or now
     present = list_units_present_at_close(session, agenda, motion.opened_at, at, now)
     if agenda.meeting_id is None or not present:
         return frozenset()

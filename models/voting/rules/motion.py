@@ -71,7 +71,9 @@ class Method(StrEnum):
     """Free text."""
 
 
-YES, NO, ABSTAIN = "yes", "no", "abstain"
+YES = "yes"
+NO = "no"
+ABSTAIN = "abstain"
 ANSWERS = (YES, NO, ABSTAIN)
 MOST_OPTIONS = 30
 """The number of units in the largest clusters."""
@@ -419,7 +421,8 @@ def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> Moti
 
     `source` names that table; it is cited only if it states the majority itself.
     """
-    threshold, quorum = _threshold(ballot), parse_share(ballot.quorum) or DEFAULT_SHARE
+    threshold = _threshold(ballot)
+    quorum = parse_share(ballot.quorum) or DEFAULT_SHARE
     own = OwnUnitRule.ALLOWED if ballot.own_unit_vote_allowed else OwnUnitRule.EXCLUDED
     preset = next(
         (
@@ -430,7 +433,9 @@ def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> Moti
         "",
     )
     if kind in (MotionKind.RANKING, MotionKind.QUESTION):
-        threshold, preset, source = None, "", ""
+        threshold = None
+        preset = ""
+        source = ""
     return MotionTerms(
         (threshold,) if threshold else (),
         quorum=as_written(quorum, ballot.quorum),
@@ -443,7 +448,8 @@ def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> Moti
 
 def _threshold(ballot: BallotRules) -> Threshold | None:
     """Build the table's threshold: 0.5 must be exceeded, any other share only reached."""
-    share, base = exact_share(ballot.min_share), _BASES[ballot.pass_basis]
+    share = exact_share(ballot.min_share)
+    base = _BASES[ballot.pass_basis]
     if share == _HALF:
         return Threshold(Op.MORE_THAN, 1, 2, base)
     for preset in PRESETS.values():

@@ -147,7 +147,8 @@ def read_share(text: str) -> tuple[Op, Fraction]:
             (beginning for beginning in beginnings if wording.startswith(beginning)), None
         )
         if prefix is not None:
-            wording, op = wording.removeprefix(prefix).strip(), meant
+            wording = wording.removeprefix(prefix).strip()
+            op = meant
             break
     share = parse_share(wording)
     if share is None or (op is Op.MORE_THAN and share >= 1):

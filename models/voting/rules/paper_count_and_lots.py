@@ -11,7 +11,10 @@ from models.voting.rules.motion import Absent, Method, MotionTerms, Option, Voti
 # -- paper ----------------------------------------------------------------------------------------
 
 
-ISSUED, COLLECTED, INVALID, WRITTEN = "issued", "collected", "invalid", "written"
+ISSUED = "issued"
+COLLECTED = "collected"
+INVALID = "invalid"
+WRITTEN = "written"
 BLANK = "blank"
 """Valid ballots that name nobody. With several seats the sums of votes do not tell their number."""
 OPTION = "option:"
@@ -61,7 +64,8 @@ def check_numbers(method: Method, seats: int, entitled: int, numbers: Mapping[st
     CHOOSE, no option has more votes than there are valid ballots, and the sum is at most the valid
     ballots times the seats.
     """
-    collected, invalid = numbers[COLLECTED], numbers[INVALID]
+    collected = numbers[COLLECTED]
+    invalid = numbers[INVALID]
     if any(not 0 <= number <= MOST for number in numbers.values()) or numbers[ISSUED] > entitled:
         raise CountsDoNotAddUp(ISSUED)
     if collected > numbers[ISSUED]:

@@ -284,7 +284,8 @@ def _second_round(terms: MotionTerms, counted: Count) -> Count:
     All that are tied at the cut are included. In a vote for one seat, options without votes are
     left out, unless none has any.
     """
-    votes, left = counted.votes, terms.seats - len(counted.elected)
+    votes = counted.votes
+    left = terms.seats - len(counted.elected)
     others = [key for key in votes if key not in counted.elected]
     if terms.seats == 1:
         others = [key for key in others if votes[key]] or others

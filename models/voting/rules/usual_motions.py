@@ -268,7 +268,8 @@ def _choices(
 
     Also returns the honours that must wait, because they go to the losers of an earlier choice.
     """
-    drafts, waiting = [], []
+    drafts = []
+    waiting = []
     asked: set[int] = set()
     for honour in agreed.table.honours:
         if honour.code not in agreed.undecided:

@@ -275,7 +275,8 @@ def _take_dossier_along(
     calendar: YearCalendar, changes: tuple[StepMove, ...]
 ) -> tuple[StepMove, ...]:
     """Keep a dossier that follows the conference behind it when the conference is put off."""
-    dossier, plan = calendar.state(YearStep.DOSSIER), moved_plan(calendar.plan, changes)
+    dossier = calendar.state(YearStep.DOSSIER)
+    plan = moved_plan(calendar.plan, changes)
     is_overtaken = find_unordered(calendar.plan) and not find_unordered(plan)
     if not is_overtaken or dossier.done or any(change.step is dossier.step for change in changes):
         return changes
@@ -388,7 +389,8 @@ def drop_preparatory_date(
 def _write(
     session: Session, me: Actor, calendar: YearCalendar, change: StepMove, now: datetime
 ) -> None:
-    key, link = (calendar.cluster_id, calendar.year), calendar.state(change.step).link
+    key = (calendar.cluster_id, calendar.year)
+    link = calendar.state(change.step).link
     if link is not None and link.kind is LinkKind.PERIOD:
         period_act.move_deadline(session, me, link.ref, change.new, now)
     elif link is not None:

@@ -218,7 +218,8 @@ class YearCalendar:
     @property
     def is_dossier_early(self) -> bool:
         """Whether the dossier is due before the only meeting that can decide what it holds."""
-        dossier, review = self.state(YearStep.DOSSIER), self.state(YearStep.YEAR_REVIEW)
+        dossier = self.state(YearStep.DOSSIER)
+        review = self.state(YearStep.YEAR_REVIEW)
         is_before = local_date(dossier.at) < local_date(review.at)
         return is_before and not (dossier.done or review.done or self.has_preparatory)
 
@@ -241,7 +242,8 @@ class YearCalendar:
         """
         if not changes and self.is_dossier_early and self.state(YearStep.DOSSIER).at > now:
             return YearStep.YEAR_REVIEW, YearStep.DOSSIER
-        plan, moved = moved_plan(self.plan, changes), {change.step for change in changes}
+        plan = moved_plan(self.plan, changes)
+        moved = {change.step for change in changes}
         ahead = (x for x in self.steps if x.at > now or x.is_held(now))
         coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
         ignored = {*YearStep} - coming - moved | find_unordered(plan)
@@ -390,7 +392,8 @@ def _build_stored_calendar(
     own = {sheet.period_id: sheet for sheet in sheets}
     for period in (row for row in records.periods if row.period in reviews):
         reviews[period.period] = apply_period(reviews[period.period], period, own.get(period.id))
-    cluster, row = records.clusters[0], next(iter(records.years), None)
+    cluster = records.clusters[0]
+    row = next(iter(records.years), None)
     opened = {period.period for period in records.periods}
     for code in REVIEW_OF:
         if code not in opened and not is_in_scope(cluster.scoring_scope, code):
@@ -455,14 +458,17 @@ def find_listed_date(state: StepState, steps: Iterable[StepState]) -> datetime:
 
 
 def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) -> list[StepState]:
-    year, planned = key[1], bool(records.planned)
+    year = key[1]
+    planned = bool(records.planned)
     units = frozenset(row.unit_id for row in records.members)
-    chosen, told = group_dates(records.dates).get(key, {}), group_done(records.done).get(key, {})
+    chosen = group_dates(records.dates).get(key, {})
+    told = group_done(records.done).get(key, {})
     periods = {row.period: row for row in records.periods}
     meetings = {row.kind: row for row in records.meetings}
     for row in records.reports:
         told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
-    finished, suggested = list_done_steps(records, year), list_suggested_steps(records, *key)
+    finished = list_done_steps(records, year)
+    suggested = list_suggested_steps(records, *key)
     inherited = {row.code for row in records.dates if row.source is DateSource.LAST_YEAR}
     typed = records.chosen
     states = []
@@ -475,9 +481,11 @@ def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) ->
         usual_at = usual_working_moment(step, year)
         # A calendar that an earlier version put in force keeps its days off.
         at = at or chosen.get(step) or (usual_moment(step, year) if planned else usual_at)
-        last, is_suggested = periods.get(PeriodCode.YEAR_END), link is None and step in suggested
+        last = periods.get(PeriodCode.YEAR_END)
+        is_suggested = link is None and step in suggested
         if step is YearStep.APPRAISAL and last and last.closed_at:
-            at, is_suggested = find_deadline(year_end, Milestone.APPRAISAL, last) or at, False
+            at = find_deadline(year_end, Milestone.APPRAISAL, last) or at
+            is_suggested = False
         is_skipped = done and step in _SKIPPABLE and link is None and step not in told
         done_by = frozenset(done_units) & units
         is_chosen = (*key, step.value) in typed
@@ -513,7 +521,8 @@ def _date_dossier(
 ) -> list[StepState]:
     """Date a draft calendar's dossier after its meeting; a date in force or chosen stays."""
     states = {state.step: state for state in steps}
-    plan, dossier = {state.step: state.at for state in steps}, states[YearStep.DOSSIER]
+    plan = {state.step: state.at for state in steps}
+    dossier = states[YearStep.DOSSIER]
     if planned or YearStep.DOSSIER in chosen:
         has_preparatory = not find_unordered(plan)
         usual_at = place_dossier(plan, year, has_preparatory=has_preparatory)
@@ -603,7 +612,8 @@ def find_review_year(session: Session, cluster_id: int, today: date) -> int:
 def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int:
     """Return `find_working_year` from records of this year and the last."""
     year = today.year - 1
-    last, this = records.narrow(cluster_id, year), records.narrow(cluster_id, today.year)
+    last = records.narrow(cluster_id, year)
+    this = records.narrow(cluster_id, today.year)
     if review_year(today) == year and any(
         row.period is PeriodCode.YEAR_END and not row.stage.is_fixed for row in last.periods
     ):
@@ -631,7 +641,8 @@ def _is_reviewed(records: YearRecords, year: int, today: date) -> bool:
 
 def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime) -> bool:
     """Say whether the year's closing conference has been held, or is not expected any more."""
-    today, own = local_date(now), records.narrow(cluster_id, year)
+    today = local_date(now)
+    own = records.narrow(cluster_id, year)
     review = build_calendar(own, cluster_id, year, now).state(YearStep.YEAR_REVIEW)
     if review.link is not None:
         return review.done
@@ -661,7 +672,8 @@ def _latest(chosen: Mapping[YearStep, datetime], year: int) -> date:
 
 def copy_dates(last: YearCalendar, calendar: YearCalendar) -> tuple[Copied, ...]:
     """Return last year's own dates as this year's, for the steps that nothing has fixed yet."""
-    plan, dossier = last.plan, last.state(YearStep.DOSSIER)
+    plan = last.plan
+    dossier = last.state(YearStep.DOSSIER)
     if dossier.at == dossier.usual_at or is_usual(dossier.step, last.year, dossier.at):
         del plan[dossier.step]  # nobody chose it, so it follows this year's review
     plan = fit_unused_steps(plan, last.year)

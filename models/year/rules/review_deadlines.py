@@ -143,7 +143,8 @@ class Schedule:
         review that has fallen behind, or whose `usual` deadline is too late, shares out the time
         until its next meeting. Objections get a full working day, if the meeting leaves one.
         """
-        meeting_at, planned = self.find_next_meeting(since), self.deadlines.get(milestone)
+        meeting_at = self.find_next_meeting(since)
+        planned = self.deadlines.get(milestone)
         if planned and planned > since + SHORTEST_STAGE:
             at = planned
         elif meeting_at is None or (not self.deadlines and usual < meeting_at):

@@ -237,14 +237,16 @@ def parse_in_year(text: str, now: datetime, year: int) -> datetime:
 
     Raises what `parse_moment` raises.
     """
-    moment, begins = parse_moment(text, now), end_of_day(date(year - 1, 12, 31))
+    moment = parse_moment(text, now)
+    begins = end_of_day(date(year - 1, 12, 31))
     if moment > begins:
         return moment
     try:
         later = parse_moment(text, begins)
     except Refusal:  # the text names its year
         return moment
-    day, same = local_date(moment), local_date(later)
+    day = local_date(moment)
+    same = local_date(later)
     return later if (day.month, day.day) == (same.month, same.day) else moment
 
 
@@ -365,7 +367,8 @@ def fit_unused_steps(plan: Plan, year: int) -> dict[YearStep, datetime]:
 
 def find_unordered(plan: Plan) -> frozenset[YearStep]:
     """Return the dossier if it follows the conference, whose minutes it then includes."""
-    dossier, review = plan.get(YearStep.DOSSIER), plan.get(YearStep.YEAR_REVIEW)
+    dossier = plan.get(YearStep.DOSSIER)
+    review = plan.get(YearStep.YEAR_REVIEW)
     follows = dossier and review and days_between(review, dossier) > 0
     return frozenset({YearStep.DOSSIER} if follows else ())
 
@@ -382,7 +385,8 @@ def place_dossier(plan: Plan, year: int, *, has_preparatory: bool) -> datetime:
     usual = usual_working_moment(YearStep.DOSSIER, year)
     if has_preparatory and plan[YearStep.PREPARATORY] <= usual:
         return usual
-    review, handover = plan[YearStep.YEAR_REVIEW], plan[YearStep.HANDOVER]
+    review = plan[YearStep.YEAR_REVIEW]
+    handover = plan[YearStep.HANDOVER]
     last = end_of_day(first_and_last_day(year, YearStep.DOSSIER)[1])
     at = min(end_of_working_day(review, DAYS_FOR_DOSSIER), last)
     return min(at, handover) if days_between(review, handover) > 0 else at
@@ -425,7 +429,8 @@ _DEADLINES = (
 
 def _keep_before_meetings(step: YearStep, plan: Plan, last: Plan) -> datetime:
     """Return a deadline, a working day earlier if it no longer precedes its meeting."""
-    at, day = plan[step], local_date(plan[step])
+    at = plan[step]
+    day = local_date(plan[step])
     meetings = (meeting for meeting in LATER[step] & _MEETINGS if meeting in last)
     if any(last[step] < last[meeting] and at >= plan[meeting] for meeting in meetings):
         return at - (day - working_day_by(day - timedelta(days=1)))

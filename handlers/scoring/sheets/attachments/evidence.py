@@ -89,7 +89,8 @@ def _render_list(
     turn: Turn, sheet_id: int, code: str, page: int = LAST_PAGE, other: int = 0
 ) -> Screen:
     opened, sheet = _load_own_sheet(turn, sheet_id)
-    pieces, uses = _list_pieces(turn, sheet, code), find_reused_evidence(turn.session, opened)
+    pieces = _list_pieces(turn, sheet, code)
+    uses = find_reused_evidence(turn.session, opened)
     sent = list_just_sent(turn.session, turn.me.person_id, sheet_id, turn.now) if pieces else []
     fresh = [piece for piece in sent if piece in pieces and sheet.may_change(piece)]
     folds = not turn.by_zalo
@@ -125,7 +126,8 @@ def attach_file(
     if turn.upload is None:
         raise UnknownButton
     _, sheet = _load_own_sheet(turn, sheet_id)
-    file, text = convert_upload(turn.upload), turn.upload.caption
+    file = convert_upload(turn.upload)
+    text = turn.upload.caption
     state = sheet.items[get_item_code(sheet, asked or number)]
     if sheet.status.editable and not result and (asked or state.answer is None):
         reading = list_readings(state.item, text, state.target, is_asked=True)[0]
@@ -133,7 +135,9 @@ def attach_file(
             version = seen if asked else state.version
             return _answer_with_file(turn, sheet_id, state, turn.upload, version)
         if amount := read_lone_amount(state.item, text, state.target):
-            number, text, result = state.number, "", amount
+            number = state.number
+            text = ""
+            result = amount
     attached = act.attach_file(
         turn.session, turn.me, sheet_id, get_item_code(sheet, number), file, text, turn.now
     )
@@ -148,7 +152,9 @@ def attach_file(
 def _answer_with_file(
     turn: Turn, sheet_id: int, state: ItemState, upload: Upload, expected_version: int
 ) -> Screen:
-    code, file, text = state.item.code, convert_upload(upload), upload.caption
+    code = state.item.code
+    file = convert_upload(upload)
+    text = upload.caption
     attached = act.attach_file(turn.session, turn.me, sheet_id, code, file, "", turn.now)
     try:
         saved = answer_if_clear(
@@ -406,7 +412,8 @@ def _find_other_uses(turn: Turn, opened: OpenSheet) -> dict[int, tuple[Use, ...]
 
 def _offer_back(turn: Turn, opened: OpenSheet, sheet: SheetView, code: str) -> Button:
     """Return a button to the item's appraisal, else to the open score table, else to the board."""
-    sheet_id, number = sheet.status.sheet_id, sheet.items[code].number
+    sheet_id = sheet.status.sheet_id
+    number = sheet.items[code].number
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     is_outside_body = reader.appraises_part(opened.sheet)
     if is_outside_body or (

@@ -140,11 +140,13 @@ def render_list(
     The `fresh` pieces were just sent. One press removes them, or moves them to item `other`.
     Who sent each piece, and when, is said only on a channel that `folds` details away.
     """
-    state, status = view.items[code], view.status
+    state = view.items[code]
+    status = view.status
     item_args = (status.sheet_id, state.number)
     current_page = select_page(pieces, page, PER_PAGE, "evidence.show", *item_args)
     shown = list(enumerate(current_page.rows, current_page.first))
-    is_open, other = view.takes_evidence(code), 0 if other == state.number else other
+    is_open = view.takes_evidence(code)
+    other = 0 if other == state.number else other
     layout = replace(
         lay_out_item(
             view,
@@ -294,7 +296,8 @@ def _offer_continuing(
     view: SheetView, state: ItemState, t: Translator, *, has_evidence: bool
 ) -> Rows:
     """Offer to go on: with what the item itself still lacks, or else with the next one."""
-    code, item_args = state.item.code, (view.status.sheet_id, state.number)
+    code = state.item.code
+    item_args = (view.status.sheet_id, state.number)
     if not view.status.editable:
         onward = button(t("Finished"), "sheet.show", view.status.sheet_id)
     elif not state.complete:
@@ -319,7 +322,8 @@ def render_evidence(
     view: SheetView, piece: Piece, number: int, uses: Sequence[Use], t: Translator
 ) -> Screen:
     """Show one of the unit's files or links, with buttons to see, describe, move or remove it."""
-    state, status = view.items[piece.code], view.status
+    state = view.items[piece.code]
+    status = view.status
     unnamed = view.may_change(piece) and not piece.number and t("The decision is not named yet.")
     layout = lay_out_item(
         view, state, t, describe_evidence(number, piece, uses, t), piece.url, unnamed
@@ -440,7 +444,8 @@ def render_reviewer_list(
     t: Translator,
 ) -> Screen:
     """List an item's evidence for a reviewer, with a button that sends each file."""
-    state, status = view.items[code], view.status
+    state = view.items[code]
+    status = view.status
     item_args = (status.sheet_id, state.number)
     current_page = select_page(pieces, page, SENT_AT_ONCE, "evidence.of", *item_args)
     shown = list(enumerate(current_page.rows, current_page.first))

@@ -82,7 +82,8 @@ def ask_for_paper(
     t: Translator,
 ) -> Screen:
     """Show the unit its files of one paper, and take more; each of the `others` gets a row."""
-    status, sheet_id = view.status, view.status.sheet_id
+    status = view.status
+    sheet_id = view.status.sheet_id
     is_signed_sheet = paper.kind is not PaperPlace.OTHER
     is_present = paper.state is PaperState.PRESENT
     position = [paper.position] if paper.position else []

@@ -62,7 +62,8 @@ def find_unit_sheet(turn: Turn, about: str) -> int | None:
 
 
 def _list_candidates(turn: Turn, about: str) -> list[int]:
-    seat, sheet_on_screen = turn.seat, read_topic_id(about, sheet_topic)
+    seat = turn.seat
+    sheet_on_screen = read_topic_id(about, sheet_topic)
     period = latest_period(turn.session, seat.cluster_id) if seat.unit_id else None
     newest = find_sheet_id(turn.session, period.id, seat.unit_id or 0) if period else None
     return [sheet_id for sheet_id in (sheet_on_screen, newest) if sheet_id is not None]
@@ -108,7 +109,8 @@ def _list_open_items(
 
 def _find_requested_items(sheet: SheetView) -> set[str]:
     """Return the codes of the items that are named in the reason for returning the sheet."""
-    reason, table = sheet.status.returned_why or sheet.status.handed_back_why, sheet.loaded
+    reason = sheet.status.returned_why or sheet.status.handed_back_why
+    table = sheet.loaded
     if not reason:
         return set()
     coded = (table.find(match[match.lastindex or 0]) for match in list_item_codes(reason))
@@ -149,7 +151,8 @@ def _render_question(
     origin: FileOrigin,
     page: int = 0,
 ) -> Screen:
-    sheet, open_items = load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id, origin)
+    sheet = load_sheet(turn, sheet_id)
+    open_items = _list_open_items(turn, sheet_id, origin)
     papers = [
         paper
         for paper in _list_wanted_papers(turn, sheet)
@@ -193,7 +196,8 @@ def recall_waiting_files(turn: Turn, receipt: Screen) -> Screen:
 @on.show("filing.parts")
 def list_parts(turn: Turn, sheet_id: int) -> Screen:
     """Offer the sheet's parts, through which any item is found for the waiting files."""
-    sheet, takers = load_sheet(turn, sheet_id), _list_open_items(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
+    takers = _list_open_items(turn, sheet_id)
     return unassigned_files_view.ask_part(ask_item(turn, sheet_id), sheet, takers, turn.t)
 
 
@@ -249,11 +253,13 @@ def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
 @on.act("filing.report", light=True)
 def hand_in_as_report(turn: Turn, sheet_id: int) -> Screen:
     """Hand in the one waiting file as the unit's report, and go back to the check or receipt."""
-    status, files = load_sheet(turn, sheet_id).status, get_held_files(turn.kept, sheet_id)
+    status = load_sheet(turn, sheet_id).status
+    files = get_held_files(turn.kept, sheet_id)
     period = status.period
     if len(files) != 1 or period.code not in REVIEWS:
         raise FileNotExpected
-    half, name = Half(period.cluster_id, period.year, period.code), files[0]["name"]
+    half = Half(period.cluster_id, period.year, period.code)
+    name = files[0]["name"]
     report.attach_report_file(
         turn.session, turn.me, half, status.unit_id, files[0]["sha256"], name, turn.now
     )

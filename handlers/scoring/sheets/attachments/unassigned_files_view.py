@@ -75,7 +75,8 @@ def ask_item(
     for part in view.loaded.table.parts[origin.part - 1 : origin.part]:
         near = [s for s in takers if s.part == part.code or s.number == origin.answered]
         listed = select_page(near, page, PART_ITEMS_OFFERED, "filing.where", *args)
-        offered, turning = listed.rows or offered, listed.turning
+        offered = listed.rows or offered
+        turning = listed.turning
         first = next((state.number for state in view.in_part(part.code)), 0)
     if len(offered) < len(takers):
         turning = (*turning, (button(t("Another item"), "filing.parts", sheet_id),))
@@ -126,7 +127,8 @@ def ask_part(
     question: Screen, view: SheetView, takers: Sequence[ItemState], t: Translator
 ) -> Screen:
     """List the parts in place of the `question` for an item, whose files go on waiting."""
-    sheet_id, codes = view.status.sheet_id, {state.part for state in takers}
+    sheet_id = view.status.sheet_id
+    codes = {state.part for state in takers}
     entries = tuple(
         Entry(
             to_plain_text(format_with_code(part, t), NAME_LENGTH),

@@ -79,12 +79,14 @@ def correct_file(
     turn: Turn, sheet_id: int, table: CriteriaTable, rival: int | None
 ) -> tuple[dict[str, Any], FilledTable]:
     """Add the grid's changes, or the choice of a rival column. Return what to keep and is read."""
-    before, changes = read_kept_file(turn.kept, sheet_id, table), list_changes(turn.filled)
+    before = read_kept_file(turn.kept, sheet_id, table)
+    changes = list_changes(turn.filled)
     if before is None or rival not in (None, *range(len(before.rivals))):
         raise StaleCard
     if any(len(value) > LONGEST_VALUE for _, value in changes):
         raise TextTooLong(LONGEST_VALUE)
-    file, chosen = turn.kept["file"], before if rival is None else before.rivals[rival]
+    file = turn.kept["file"]
+    chosen = before if rival is None else before.rivals[rival]
     kept = {"file": {**file, "corrections": [*chosen.guessed, *file["corrections"], *changes]}}
     return kept, read_kept_file(kept, sheet_id, table) or before
 
@@ -94,7 +96,8 @@ def add_file(turn: Turn, preview: Screen, sheet_id: int, table: CriteriaTable, w
 
     The `way`, “workbook” or “proxy”, has the routes `.column`, `.correct` and `.grid`.
     """
-    filled_table, t = read_kept_file(preview.kept, sheet_id, table), turn.t
+    filled_table = read_kept_file(preview.kept, sheet_id, table)
+    t = turn.t
     if filled_table and filled_table.rivals:
         labels = (
             f"{shorten_cell(rival.heading, HEADING_SHOWN)}: {t.points(sum_points(table, rival))}"
@@ -183,7 +186,8 @@ def _build_section(
     )
     taken = {row.code for row in filled_table.rows.values()}
     codes = [item.code for part in table.parts for item in part.items]
-    rows, near = [], 0
+    rows = []
+    near = 0
     for at in places:
         row = filled_table.rows.get(at)
         near = codes.index(row.code) if row and row.code in table.by_code else near
@@ -201,7 +205,8 @@ def _offer_items(
     labels = {SKIP: str(t("Not read"))}
     labels |= {code: to_plain_text(f"{code} {table.item(code).name_vi}") for code in codes}
     if row is None:
-        present, labels = t("Column headings"), {}
+        present = t("Column headings")
+        labels = {}
     elif row.code in table.by_code:
         present = t("Item %(code)s", code=row.code)
         del labels[row.code]

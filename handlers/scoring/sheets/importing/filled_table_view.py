@@ -13,7 +13,8 @@ from models.criteria.rules.table import CriteriaTable
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.totals_only import WHOLE, collapse_parts
 
-CELL_SHOWN, HEADING_SHOWN = 20, 50
+CELL_SHOWN = 20
+HEADING_SHOWN = 50
 
 
 def name_column(heading: str, t: Translator) -> Markup:

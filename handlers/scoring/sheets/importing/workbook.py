@@ -117,7 +117,8 @@ def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: 
 
 def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
     """Show what the file's self-score column would change; None if it has nothing to say."""
-    sheet, upload = load_sheet(turn, sheet_id), turn.upload
+    sheet = load_sheet(turn, sheet_id)
+    upload = turn.upload
     if upload is None or upload.kind == "image" or not sheet.status.editable:
         return None
     try:
@@ -236,7 +237,8 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
     )
     has_grid = turn.by_page and "file" in kept
     screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=has_grid)
-    sheet_id, table = sheet.status.sheet_id, sheet.loaded.table
+    sheet_id = sheet.status.sheet_id
+    table = sheet.loaded.table
     return add_file(turn, replace(screen, kept=kept), sheet_id, table, "workbook")
 
 

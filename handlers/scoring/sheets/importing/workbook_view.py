@@ -119,7 +119,8 @@ def render_preview(
     entries += _list_conflicts(view, preview, t)
     entries += _list_unchanged(view, preview, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
-    pages, invalid = current_page.last + 1, _count_invalid_cells(preview)
+    pages = current_page.last + 1
+    invalid = _count_invalid_cells(preview)
     layout = Layout(
         t.n("%(count)s item would change", "%(count)s items would change", len(preview.changes)),
         context=name_sheet(status, t),
@@ -205,7 +206,8 @@ def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Transla
         if change.old != change.new:
             old, new = (_shorten_answer(item, answer, t) for answer in (change.old, change.new))
             name = to_plain_text(t.pick(item.name_vi, item.name_en), MAX_TEXT_LENGTH)
-            target, days = view.items[item.code].target, view.status.late_days
+            target = view.items[item.code].target
+            days = view.status.late_days
             points = (
                 format_resulting_points(item, change.new, target, t, days) if change.new else ""
             )
@@ -224,7 +226,8 @@ def _shorten_answer(item: Item, answer: Answer | None, t: Translator) -> str:
 
 
 def _offer_applying(view: SheetView, preview: Preview, t: Translator) -> Rows:
-    count, total = len(preview.changes), len(preview.changes) + len(preview.both)
+    count = len(preview.changes)
+    total = len(preview.changes) + len(preview.both)
     args = (view.status.sheet_id, preview.checksum)
     rows: list[tuple[Button, ...]] = []
     if count:

@@ -78,7 +78,8 @@ def _start_draft(turn: Turn, opened: OpenSheet) -> ProxyDraft:
         received_on=turn.today,
     )
     if entry := opened.entry:
-        draft.received_on, draft.notes = entry.proxy.received_on, dict(entry.notes)
+        draft.received_on = entry.proxy.received_on
+        draft.notes = dict(entry.notes)
         files = list_files(turn.session, opened.sheet.id)
         draft.files = {file.sha256: file.name for file in files if file.by_proxy}
         for code, answer in entry.answers.items():
@@ -108,7 +109,8 @@ def preview_draft(turn: Turn, open_sheet: OpenSheet, draft: ProxyDraft) -> Sheet
 
 
 def _render_draft(turn: Turn, opened: OpenSheet, draft: ProxyDraft, page: int = 0) -> Screen:
-    table, preview = _load_table(turn, opened), preview_draft(turn, opened, draft)
+    table = _load_table(turn, opened)
+    preview = preview_draft(turn, opened, draft)
     saved = is_saved(turn, opened, draft)
     return view.render_draft(
         preview, table, draft, page, turn.t, by_page=turn.by_page, is_saved=saved

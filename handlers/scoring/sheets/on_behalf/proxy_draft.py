@@ -67,7 +67,11 @@ class ProxyDraft(BaseModel):
 
     def clear_points(self) -> None:
         """Forget all points; the files and the day stay."""
-        self.answers, self.totals, self.notes, self.warnings, self.heading = {}, {}, {}, {}, ""
+        self.answers = {}
+        self.totals = {}
+        self.notes = {}
+        self.warnings = {}
+        self.heading = ""
 
     def put(self, table: CriteriaTable, code: str, answer: Answer) -> None:
         """Set an item's answer, or the total of a part or of the whole sheet."""
@@ -80,7 +84,9 @@ class ProxyDraft(BaseModel):
     def take_table(self, table: FilledTable, t: Translator) -> None:
         """Replace all points by those of a filled table."""
         self.clear_points()
-        self.answers, self.totals, self.heading = {**table.answers}, {**table.totals}, table.heading
+        self.answers = {**table.answers}
+        self.totals = {**table.totals}
+        self.heading = table.heading
         self._warn(table, t)
 
     def take_pairs(
@@ -91,7 +97,8 @@ class ProxyDraft(BaseModel):
         t: Translator,
     ) -> None:
         """Add typed (code, points) pairs; each that cannot be read leaves a warning."""
-        items, failed = list_scorable(table), FilledTable()
+        items = list_scorable(table)
+        failed = FilledTable()
         folded = {fold_text(code): item for code, item in items.items()}
         for key, text in pairs:
             item = items.get(key) or folded.get(fold_text(key))

@@ -31,7 +31,8 @@ def _load_entered_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
 @on.show("proxy.whose")
 def ask_right_unit(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
     """Ask which unit the entered sheet came from."""
-    opened, t = _load_entered_sheet(turn, sheet_id), turn.t
+    opened = _load_entered_sheet(turn, sheet_id)
+    t = turn.t
     rows = load_board(turn.session, opened.period, turn.me, turn.now, turn.today).rows
     others = [row for row in rows if row.may_enter and row.sheet_id != sheet_id]
     others.sort(key=lambda row: bool(row.proxy))
@@ -65,9 +66,11 @@ def ask_right_unit(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
 @on.show("proxy.moving")
 def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
     """Show what moving the entry to another unit's sheet entails."""
-    source, t = _load_entered_sheet(turn, sheet_id), turn.t
+    source = _load_entered_sheet(turn, sheet_id)
+    t = turn.t
     target = access.proxy_sheet(turn.session, turn.me, target_id, turn.today)
-    stage, nothing = source.period.stage, t("Not submitted")
+    stage = source.period.stage
+    nothing = t("Not submitted")
     moved = t.points(source.sheet.points)
     other = t.points(target.sheet.points) if target.entry else nothing
     correction = Correction(

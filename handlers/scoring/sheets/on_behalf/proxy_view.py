@@ -47,7 +47,9 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.topic_names import board_topic
 
-UNITS_SHOWN, LINES_SHOWN, DAYS_OFFERED = 12, 10, 3
+UNITS_SHOWN = 12
+LINES_SHOWN = 10
+DAYS_OFFERED = 3
 
 
 def list_units(
@@ -125,7 +127,8 @@ def render_draft(
     is_saved: bool = False,
 ) -> Screen:
     """Show what saving the draft would submit: warnings first, then parts, then items."""
-    status, has_points = view.status, bool(draft.answers or draft.totals)
+    status = view.status
+    has_points = bool(draft.answers or draft.totals)
     warnings = list(_list_warnings(view, table, draft, t))
     entries = [*warnings, *(_list_points(view, draft, t) if has_points else ())]
     current_page = select_page(entries, page, LINES_SHOWN, "proxy.show", status.sheet_id)

@@ -32,7 +32,8 @@ def render_approval_request(
     view: SheetView, now: datetime, t: Translator, papers: Sequence[SheetPaper] = ()
 ) -> Screen:
     """Render the letter that asks the leader to approve the sheet, with its totals."""
-    status, sheet_id = view.status, view.status.sheet_id
+    status = view.status
+    sheet_id = view.status.sheet_id
     layout = Layout(
         t("A sheet waits for your approval"),
         context=name_sheet(status, t),

@@ -31,7 +31,8 @@ PAPERS_OFFERED = 4
 
 def lay_out_receipt(view: SheetView, papers: Sequence[SheetPaper], t: Translator) -> Layout:
     """Return the receipt: state, total and number, what counts 0, and which papers are missing."""
-    status, receipt = view.status, view.receipt
+    status = view.status
+    receipt = view.receipt
     is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
     warnings = (*_warn_of_zeros(view, t), *warn_of_papers(view, papers, t))
     outlook = t("Nothing more is needed. You will get a message once the sheet is appraised.")
@@ -77,7 +78,8 @@ def _name_lateness(status: SheetStatus, t: Translator) -> Status | None:
 
 def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     """Say in one row how many items count 0. It leads to evidence that can still be sent."""
-    sheet_id, missing = view.status.sheet_id, set(view.totals.missing)
+    sheet_id = view.status.sheet_id
+    missing = set(view.totals.missing)
     unproven = [state for state in view.unproven() if state.item.code not in missing]
     if not (missing or unproven):
         return ()

@@ -51,7 +51,8 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
 
 def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
     """List a page of the items below their maximum; each row opens its item."""
-    sheet_id, states = view.status.sheet_id, list_shortfalls(view)
+    sheet_id = view.status.sheet_id
+    states = list_shortfalls(view)
     listed = select_page(states, page, ITEMS_PER_PAGE, "sheet.short", sheet_id)
     entries = (
         Entry(

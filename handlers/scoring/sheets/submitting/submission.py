@@ -41,7 +41,8 @@ def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
     """Render the check before handing in."""
     opened = access.own_sheet(turn.session, turn.me, sheet.status.sheet_id, turn.today)
     leader = find_approver(turn.session, turn.me, opened, turn.now)
-    uses, name = find_reused_evidence(turn.session, opened), leader.name if leader else ""
+    uses = find_reused_evidence(turn.session, opened)
+    name = leader.name if leader else ""
     papers = list_papers(turn.session, sheet)
     screen = submission_view.render_checklist(sheet, turn.now, turn.t, uses, name, papers)
     if not (claims := _list_full_marks(sheet)) or turn.by_zalo:  # Zalo goes part by part

@@ -119,7 +119,8 @@ def describe_lateness(status: SheetStatus, t: Translator) -> Markup:
 
 def can_ask_for_time(view: SheetView) -> bool:
     """Return whether the unit still has to submit, and may ask the head for more time."""
-    status, period = view.status, view.status.period
+    status = view.status
+    period = view.status.period
     is_pending = status.state != SheetState.SUBMITTED and period.stage.is_running
     return is_pending and not view.is_heads_own and not period.of_periods
 
@@ -266,7 +267,8 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
         row = warn(warn_missing(view, t), t("View"), part, _join_codes(missing, t))
         yield replace(row, short=t("Items without an answer"))
     if implausible := _describe_implausible(view, t):
-        code, answers = next(iter(implausible)), [*implausible.values()]
+        code = next(iter(implausible))
+        answers = [*implausible.values()]
         label = t(
             "Unusual, please check: %(answers)s", answers=_join_first(answers, MAX_ITEM_BUTTONS)
         )
@@ -280,7 +282,8 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
 
 def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
     """Yield the row for bonuses and penalties that are not stated."""
-    table, sheet_id = view.loaded.table, view.status.sheet_id
+    table = view.loaded.table
+    sheet_id = view.status.sheet_id
     if blank := list_blank_extra_parts(view):
         is_bonus = table.parts[blank[0]] is table.bonus
         label = t("Bonuses") if is_bonus else t("Penalties")
@@ -322,7 +325,8 @@ def offer_signed_copy(view: SheetView, t: Translator) -> Button:
 
 
 def _offer_submission(view: SheetView, t: Translator) -> Rows:
-    sheet_id, missing = view.status.sheet_id, view.missing()
+    sheet_id = view.status.sheet_id
+    missing = view.missing()
     shown = to_hundredths(view.points)  # only the total that was shown may be submitted
     if missing:
         label = t("▶️ Complete %(code)s", code=missing[0].item.code)

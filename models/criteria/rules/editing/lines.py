@@ -189,7 +189,8 @@ def _take_code(parent: str, own: str, place: int, taken: set[str]) -> str:
 def _add_up(nodes: Sequence[Node]) -> Decimal:
     for node in nodes:
         if "children" in node:
-            added, ceiling = _add_up(node["children"]), read_number(node, "max")
+            added = _add_up(node["children"])
+            ceiling = read_number(node, "max")
             if node.get("ceiling"):
                 added = min(added, read_number(node, "stated_max") or ceiling or added)
             node["max"] = write_number(added)

@@ -113,8 +113,10 @@ class Cursor:
 
 def list_edits(at: Cursor) -> frozenset[RowEdit]:
     """Return the edits that apply to a line."""
-    line, inside = at.line, at.list_inside()
-    in_base, is_item = line.area == SECTIONS, bool(line.area) and not line.is_heading
+    line = at.line
+    inside = at.list_inside()
+    in_base = line.area == SECTIONS
+    is_item = bool(line.area) and not line.is_heading
     is_note = not line.area and line.unused is UnusedKind.NOTE
     above = at.find_above(SECTIONS, line.depth)
     possible = {
@@ -171,7 +173,8 @@ def edit_cells(at: Cursor, wording: str | None, points: str | None) -> None:
 
     A refused line stays as it was. `write_lines` and `require_valid` follow the last one.
     """
-    line, before = at.line, dict(at.line.node)
+    line = at.line
+    before = dict(at.line.node)
     try:
         if points is not None:
             _set_points(Cursor(at.lines, at.index, points))
@@ -208,7 +211,8 @@ def _key(line: EditorLine) -> tuple[str, str, str]:
 
 def _make_part(at: Cursor) -> None:
     """Begin a part here; it takes the rest of the part that the line stood in."""
-    line, inside = at.line, at.list_inside()
+    line = at.line
+    inside = at.list_inside()
     rest = at.list_following(SECTIONS, 0)
     _detach_note(at)
     if line.area == SECTIONS:
@@ -222,7 +226,8 @@ def _make_part(at: Cursor) -> None:
         for inner_line in inside:
             inner_line.node["max"] = inner_line.node.get("max") or line.node.get("max")
             if inner_line.is_heading:
-                inner_line.area, inner_line.depth = SECTIONS, inner_line.depth - line.depth
+                inner_line.area = SECTIONS
+                inner_line.depth = inner_line.depth - line.depth
                 inner_line.node["ceiling"] = True
             else:
                 _move_item(inner_line, SECTIONS, inner_line.depth - line.depth)
@@ -235,7 +240,8 @@ def _make_part(at: Cursor) -> None:
     for later_line in rest[len(inside) :]:
         shallowest = min(shallowest, later_line.depth)
         later_line.depth -= shallowest - 1
-    line.area, line.depth = SECTIONS, 0
+    line.area = SECTIONS
+    line.depth = 0
 
 
 def _make_item(at: Cursor) -> None:
@@ -259,7 +265,8 @@ def _make_item(at: Cursor) -> None:
 
 def _make_added(area: str, at: Cursor) -> None:
     """Move a row to bonus or deductions; a whole part becomes that part if there is none yet."""
-    line, inside = at.line, at.list_inside()
+    line = at.line
+    inside = at.list_inside()
     becomes_part = (
         inside and not line.depth and all(other_line.area != area for other_line in at.lines)
     )
@@ -278,13 +285,13 @@ def _make_added(area: str, at: Cursor) -> None:
 def _move_item(line: EditorLine, area: str, depth: int) -> None:
     """Put an item into another area. Levels and a price go with it; other rules do not fit."""
     values = line.values
-    points, kind, rule = abs(line.points or ZERO), RuleKind.POINTS, {}
+    points = abs(line.points or ZERO)
+    kind = RuleKind.POINTS
+    rule = {}
     if tiers := values.get("tiers"):
-        points, kind, rule = (
-            read_number(tiers[0], "points") or ZERO,
-            RuleKind.TIERED,
-            {"tiers": tiers},
-        )
+        points = read_number(tiers[0], "points") or ZERO
+        kind = RuleKind.TIERED
+        rule = {"tiers": tiers}
     elif values.get("per_unit"):
         kind = RuleKind.COUNT
         rule = {key: values[key] for key in ("per_unit", "every", "unit") if key in values}
@@ -298,7 +305,8 @@ def _move_item(line: EditorLine, area: str, depth: int) -> None:
     line.node.pop("na_allowed", None)
     if area == DEDUCTIONS:
         line.node.pop("evidence_required", None)
-    line.area, line.depth = area, depth
+    line.area = area
+    line.depth = depth
 
 
 def _make_note(at: Cursor) -> None:
@@ -309,12 +317,14 @@ def _make_note(at: Cursor) -> None:
     if not at.list_following(SECTIONS, above.depth):
         _restore_item(above)
     above.node["name_vi"] = f"{above.name} ({at.line.name})"
-    at.line.area, at.line.unused = "", UnusedKind.NOTE
+    at.line.area = ""
+    at.line.unused = UnusedKind.NOTE
 
 
 def _detach_note(at: Cursor) -> None:
     """Take a note's words out of the name of the row above."""
-    line, above = at.line, at.find_above()
+    line = at.line
+    above = at.find_above()
     if line.area or line.unused is not UnusedKind.NOTE:
         return
     line.unused = UnusedKind.ROW
@@ -387,7 +397,8 @@ def _read_points_for(at: Cursor, typed: str) -> Decimal:
 
 
 def _set_points(at: Cursor) -> None:
-    node, points = at.line.node, _read_points_for(at, at.typed)
+    node = at.line.node
+    points = _read_points_for(at, at.typed)
     if tiers := node.get("tiers"):
         if points <= (read_number(tiers[1], "points") or ZERO):
             raise refusals.RuleDoesNotFit
@@ -413,7 +424,9 @@ def _uncap(at: Cursor) -> None:
 
 
 def _set_wording(at: Cursor) -> None:
-    line, above, name = at.line, at.find_above(), read_name(at.typed, LONG_NAME)
+    line = at.line
+    above = at.find_above()
+    name = read_name(at.typed, LONG_NAME)
     if name == line.name:
         return
     if above and line.name and not line.area and line.unused is UnusedKind.NOTE:
@@ -433,7 +446,8 @@ def _set_code(at: Cursor) -> None:
 
 
 def _add_items(at: Cursor) -> None:
-    area, depth = at.line.area, at.line.depth + at.line.is_heading
+    area = at.line.area
+    depth = at.line.depth + at.line.is_heading
     entries = read_entries(at.typed, LONG_NAME)
     for place, (name, points) in enumerate(entries, at.index + 1 + len(at.list_unused_below())):
         line = EditorLine({"name_vi": name, "max": write_number(_read_points_for(at, points))})
@@ -460,7 +474,8 @@ def _set_price(at: Cursor) -> None:
 
 def _set_shortfall(at: Cursor) -> None:
     """Price each per cent below the target; a proportional item keeps its target and unit."""
-    price, line = write_number(_read_points_for(at, at.typed.lstrip(MINUS))), at.line
+    price = write_number(_read_points_for(at, at.typed.lstrip(MINUS)))
+    line = at.line
     if line.node["kind"] != RuleKind.PROPORTIONAL:
         _EDITS[RowEdit.TARGET](at)
     line.node.pop("per_percent", None)

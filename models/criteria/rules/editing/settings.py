@@ -49,7 +49,8 @@ def set_title(data: Data, typed: str) -> Node:
 
 def move_to_year(data: Data, year: int) -> Node:
     """Return the table for another year, without the old one's source file and decision."""
-    years, lines = year - data["year"], [line for line in read_lines(data) if line.area]
+    years = year - data["year"]
+    lines = [line for line in read_lines(data) if line.area]
     if not years:
         return dict(data)
     for line in lines:

@@ -15,7 +15,8 @@ from models.shared.points import parse_points, strip_hidden_characters
 from models.shared.refusals import NothingTyped, OutOfRange, TextTooLong
 from models.shared.text import fold_text, one_line
 
-SHORT_NAME, LONG_NAME = 300, 1000
+SHORT_NAME = 300
+LONG_NAME = 1000
 MOST_ENTRIES = 20
 _ENTRY = re.compile(r"(.*)[=:]([^=:]+)")
 _CAPPED = re.compile(r"(.*?)[ ,;(]+(?:tối đa|toi da|không quá|at most) ?([^)]+)\)?", re.IGNORECASE)

@@ -34,7 +34,8 @@ def check_price_within_maximum(path: Path, node: Mapping[Any, Any]) -> Iterator[
     """Check that one event is worth no more than the item's maximum."""
     inside = read_number(as_mapping(node.get("params")), "per_unit")
     beside = read_number(node, "per_unit")
-    per_unit, most = inside if beside is None else beside, read_number(node, "max")
+    per_unit = inside if beside is None else beside
+    most = read_number(node, "max")
     if per_unit is not None and most and per_unit > most:
         where = (*path, "per_unit") if inside is None else (*path, "params", "per_unit")
         yield make_fault(where, "per_unit_above_max", per_unit=per_unit, max=most)

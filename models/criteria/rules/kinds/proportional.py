@@ -70,7 +70,8 @@ class Proportional(Measured):
         """Cap the points, subtract the deductions, apply the lower limit, then round once."""
         rate = compute_rate(item, answer, assigned) or Fraction(0)
         below = rate < Fraction(item.floor_rate or ZERO)
-        most, gone = Fraction(item.highest), list_violation_costs(item, answer, automatic)
+        most = Fraction(item.highest)
+        gone = list_violation_costs(item, answer, automatic)
         points = Fraction(0) if below else _score_rate(item, rate)
         left = min(points, most)
         if gone:

@@ -29,7 +29,9 @@ Target = Decimal | None
 Times = Mapping[str, int]
 """Source -> how often the system itself has counted something: {"submission_log": 3} days late."""
 
-SECTIONS, BONUS, DEDUCTIONS = "sections", "bonus", "deductions"
+SECTIONS = "sections"
+BONUS = "bonus"
+DEDUCTIONS = "deductions"
 
 NONE = Decimal(0)
 POINTS = expect_amount(NONE, Decimal(100_000))
@@ -136,7 +138,8 @@ def sum_violation_costs(item: Terms, taken: Taken) -> Decimal:
 
 def check_highest_points(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that an item's highest points are not below its standard points."""
-    inside, most = as_mapping(node.get("params")), read_number(node, "max")
+    inside = as_mapping(node.get("params"))
+    most = read_number(node, "max")
     for place, held in ((("highest",), node), (("params", "highest"), inside)):
         highest = read_number(held, "highest")
         if highest is not None and most is not None and highest < most:

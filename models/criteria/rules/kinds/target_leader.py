@@ -12,7 +12,8 @@ from models.shared.document_validation import expect_amount, expect_choice
 from models.shared.points import LARGEST, ZERO, half_up
 
 NO_TARGETS: Mapping[int, Decimal] = {}
-PLAN, BEYOND = Decimal(100), Decimal(110)
+PLAN = Decimal(100)
+BEYOND = Decimal(110)
 
 
 class TargetLeader(Measured, Compared):
@@ -72,7 +73,8 @@ def leader_points(
 
 
 def _against_target(item: Terms, rate: Fraction, best: Fraction) -> Fraction:
-    most, share = Fraction(item.max), Fraction(item.share_at_target or ZERO)
+    most = Fraction(item.max)
+    share = Fraction(item.share_at_target or ZERO)
     if rate <= 1:
         return share * most * rate
     return share * most + (rate - 1) / (best - 1) * (1 - share) * most

@@ -46,9 +46,12 @@ def check_levels_descend(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]
     tiers = list(iterate_mappings(node, "tiers"))
     inside = read_number(as_mapping(node.get("params")), "highest")
     highest = read_number(node, "highest") if inside is None else inside
-    most, names, above = highest or read_number(node, "max") or None, set(), None
+    most = highest or read_number(node, "max") or None
+    names = set()
+    above = None
     for place, tier in tiers:
-        points, name = read_number(tier, "points"), fold_text(as_text(tier.get("vi")))
+        points = read_number(tier, "points")
+        name = fold_text(as_text(tier.get("vi")))
         where = (*path, *place, "points")
         if points is not None and above is None and most not in (None, points):
             yield make_fault(where, "tier_max_differs", tier=points, max=most)

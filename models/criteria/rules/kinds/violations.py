@@ -49,7 +49,8 @@ def check_prices_within_caps(path: Path, node: Mapping[Any, Any]) -> Iterator[Fa
         for repetition in check_repeated_codes(entries):
             yield make_fault((*path, *repetition.path), repetition.code, **repetition.params)
         for place, violation in entries:
-            points, cap = read_number(violation, "points"), read_number(violation, "cap")
+            points = read_number(violation, "points")
+            cap = read_number(violation, "cap")
             if points is not None and cap is not None and cap < points:
                 yield make_fault((*path, *place, "cap"), "cap_below_points", cap=cap, points=points)
             if points is not None and most is not None and points > most:

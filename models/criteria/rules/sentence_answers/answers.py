@@ -228,7 +228,8 @@ def list_choices(item: Item, text: str) -> list[str]:
 
     A sum that nobody has said comes last, and only if its parts are joined as a list.
     """
-    reading, stated = read_worded_answer(item, text), list_figures(item, text)
+    reading = read_worded_answer(item, text)
+    stated = list_figures(item, text)
     is_count = not (item.is_given or item.tiers or isinstance(item.rule, Measured))
     # The other kinds read several figures as one answer, such as a result and its target.
     is_open = reading is None or (is_count and not reading.is_sure)

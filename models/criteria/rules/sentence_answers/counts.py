@@ -275,10 +275,12 @@ def _read_none(names: Sequence[str], line: str, denied: int) -> Reading | None:
 def _count_by_clause(names: Sequence[str], line: str) -> dict[int, Decimal] | None:
     """Return the count of each violation named, by its place; None if one is unclear."""
     counts: dict[int, Decimal] = {}
-    implied, last = set(), None
+    implied = set()
+    last = None
     line = re.sub(r"(?<!do )\bcon\b(?! thieu)", ",", line)
     for clause in (part for words in split_clauses(line) for part in _split_counts(names, words)):
-        place, amounts = _find_violation(names, clause)[0], list_amounts(clause)
+        place = _find_violation(names, clause)[0]
+        amounts = list_amounts(clause)
         if amounts and amounts[0].value:
             place = last if place is None and not re.search(r"\btong\b", clause) else place
             if place is None or "trong do" in clause:

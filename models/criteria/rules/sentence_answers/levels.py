@@ -69,7 +69,8 @@ def _choose(levels: Sequence[int], *, is_sure: bool) -> Reading | None:
 
 def _read_grade(tiers: Sequence[Tier], line: str) -> Reading | None:
     """Find the level whose label has the number that a line affirms: “mức 1, không phải mức 2”."""
-    said, levels = _list_affirmed_grades(line), enumerate(tiers, 1)
+    said = _list_affirmed_grades(line)
+    levels = enumerate(tiers, 1)
     fitting = [level for level, tier in levels if said and said == _list_affirmed_grades(tier.vi)]
     return _choose(fitting, is_sure=not (list_amounts(line)[1:] or _DENIAL.search(line)))
 
@@ -83,7 +84,8 @@ def _list_affirmed_grades(words: str) -> set[str]:
 def _read_numbers(
     item: Item, amounts: list[Amount], line: str, *, has_bands: bool
 ) -> Reading | None:
-    levels, first = list(enumerate(item.tiers, 1)), amounts[0]
+    levels = list(enumerate(item.tiers, 1))
+    first = amounts[0]
     if not amounts[1:] and not first.is_percent:
         is_denied = NEGATION.search(first.before)
         if first.after.startswith("diem"):
@@ -181,7 +183,8 @@ def _lies_in_band(tier: Tier, value: Decimal) -> bool:
 
 def _read_position(tiers: Sequence[Tier], line: str) -> Reading | None:
     text = " , ".join(_DENIAL.split(clause)[0] for clause in split_clauses(line))
-    last, lowest = len(tiers), fold_text(tiers[-1].vi)
+    last = len(tiers)
+    lowest = fold_text(tiers[-1].vi)
     places = {
         1: _TOP.search(text)
         or ("%" in lowest and re.search(r"\b(tat ca|toan bo|ai cung|tuyet doi)\b", text)),

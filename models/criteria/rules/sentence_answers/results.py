@@ -359,7 +359,8 @@ def _read_one_amount(item: Item, amount: Amount, shares: list[Amount], line: str
     if _is_no_result(amount) or _find_direction(item, amount):
         return None
     if is_target and len(shares) == 1 and not _is_no_result(shares[0]):
-        direction, share = _find_direction(item, shares[0]), shares[0].value
+        direction = _find_direction(item, shares[0])
+        share = shares[0].value
         rate = _ALL + direction * share if direction else share
         return _propose_pair(round(amount.value * rate / _ALL, 2), amount.value)
     is_each = re.search(r"\b(ca|du|het)$", amount.before) and re.search(_PLAN, amount.after)

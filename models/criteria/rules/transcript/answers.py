@@ -18,14 +18,18 @@ _KINDS: Mapping[Say, RowKind] = {
 
 def convert_answers(table: Transcript, answers: Sequence[DoubtAnswer]) -> list[tuple[str, str]]:
     """Return a correction for each answer about one of a table's lines."""
-    keys, corrections = list_kind_keys(table.lines), []
+    keys = list_kind_keys(table.lines)
+    corrections = []
     for answer in (answer for answer in answers if answer.line != WHOLE):
-        key, line = keys[answer.line], table.lines[answer.line]
+        key = keys[answer.line]
+        line = table.lines[answer.line]
         if answer.what is Say.POINTS:
-            key, value = "start" if line.assumed else f"points.{line.row}", str(answer.value)
+            key = "start" if line.assumed else f"points.{line.row}"
+            value = str(answer.value)
         elif answer.what in _KINDS:
             value = _KINDS[answer.what]
         else:
-            key, value = key.replace("kind", "price"), answer.what
+            key = key.replace("kind", "price")
+            value = answer.what
         corrections.append((key, value))
     return corrections

@@ -9,7 +9,8 @@ from models.criteria.rules.transcript.mentions import PointAmount
 from models.criteria.rules.transcript.model import Direction
 from models.criteria.rules.transcript.wording import is_bonus_or_deduction
 
-MINUS, PLUS = Direction.MINUS, Direction.PLUS
+MINUS = Direction.MINUS
+PLUS = Direction.PLUS
 Numbers = set[tuple[str, Decimal | None]]
 """Points with their direction, which is empty for standard points."""
 

@@ -113,7 +113,8 @@ def mark_as_losses(node: Node) -> Node:
 
 def _sort_aside(node: Node, bonus: list[Node], minus: list[Node]) -> None:
     """Put a heading with the bonuses or the deductions; its lines may belong to the other."""
-    adds, takes = is_bonus(node.line.name), is_minus(node.line.name)
+    adds = is_bonus(node.line.name)
+    takes = is_minus(node.line.name)
     own: list[Node] = []
     for child in node.children:
         name = child.line.name
@@ -366,7 +367,8 @@ def has_rule(node: Node) -> bool:
 
 def find_limit(node: Node, *, is_gain: bool = False) -> Decimal | None:
     """Return the most that a line counts: its own cap, unless that is only a price that repeats."""
-    own, line = own_cap(node), node.line
+    own = own_cap(node)
+    line = node.line
     if line.is_typed and line.points and not line.each and list_point_mentions(line.text):
         return abs(line.points)  # the words have the price, so the typed number is the limit
     if own and not node.whole and find_open_proviso(node):
@@ -387,7 +389,8 @@ def _find_stated_limit(node: Node, *, is_gain: bool) -> Decimal | None:
 
 def own_cap(node: Node) -> Decimal | None:
     """Return the most that all occasions of a line come to, where that is said."""
-    cell, once = _get_cell_points(node), find_price(node)
+    cell = _get_cell_points(node)
+    once = find_price(node)
     if node.whole or node.levels:
         return cell
     rules = _list_rules(node)

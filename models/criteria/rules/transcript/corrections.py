@@ -74,7 +74,8 @@ from models.shared.refusals import OutOfRange, UnknownButton
 Corrections = Sequence[tuple[str, str]]
 
 ALL_TABLES = "all"
-ACCEPT, DECLINE = "yes", "no"
+ACCEPT = "yes"
+DECLINE = "no"
 CHOSEN_KINDS = (*STANDARD, RowKind.NOTE, *ASIDE, RowKind.TOTAL, RowKind.SKIP)
 GROUP_KINDS = (RowKind.PART, RowKind.GROUP, RowKind.WHOLE, *SUMMING, *ASIDE)
 """What a cell can be that heads the items beside it; its key is `kind.<row>.<column>`."""
@@ -164,7 +165,8 @@ def check_correction(key: str, value: str) -> tuple[str, str]:
     if re.fullmatch(r"terms\.[0-9]{1,5}", key):
         return key, read_name(value.replace("\n", ";"), _LONGEST_TERMS)
     if key.startswith("price.") and value.startswith(TIMES_PREFIX):
-        key, value = key.replace("price", "times"), value.removeprefix(TIMES_PREFIX)
+        key = key.replace("price", "times")
+        value = value.removeprefix(TIMES_PREFIX)
     for single in _split_key(key):
         if not any(re.fullmatch(k, single) and re.fullmatch(v, value) for k, v in _VALUES.items()):
             raise UnknownButton
@@ -195,9 +197,7 @@ def read_corrected(
     corrections = [(single, x) for key, x in corrections[start:] for single in _split_key(key)]
     marks = {key: value for key, value in corrections if value not in (OUT, IN, *SUMMING)}
     tables = find_tables(rows) or [_take_fullest_grid(rows)]
-    longest = max(range(len(tables)), key=lambda at: len(tables[at][0].entries))
-    named = marks.get("table", str(longest if chosen is None else chosen))
-    named = named if named == ALL_TABLES else str(min(int(named), len(tables) - 1))
+    named = _choose_table([block for block, _ in tables], marks, chosen)
     block, body = tables[0 if named == ALL_TABLES else int(named)]
     others = [other for other, _ in tables if other is not block]
     known = {grid.end: grid for other, _ in tables for grid in other.grids}
@@ -206,7 +206,8 @@ def read_corrected(
         grids = [grid for grid in grids if grid.columns.texts or not _holds_prose(grid, block)]
     first = {grid.columns: grid.start for grid in reversed(grids)}
     leaders = {grid.start: first[grid.columns] for grid in grids}
-    roles, joined = {}, [grid for other in others for grid in other.grids if named == ALL_TABLES]
+    roles = {}
+    joined = [grid for other in others for grid in other.grids if named == ALL_TABLES]
     for at, grid in enumerate(grids):
         roles[grid.start] = list_roles(grid, rows)
         changes = _list_role_changes(corrections, leaders[grid.start], len(roles[grid.start]))
@@ -237,12 +238,20 @@ def read_corrected(
         transcript = replace(transcript, replaced_total=file_total)
     left_out = {row.text for row in rows if marks.get(f"kind.{row.at}") == RowKind.SKIP}
     transcript = _apply_choices(transcript, _collect_choices(corrections), left_out)
-    inside, elsewhere = range(block.start, block.end), [range(x.start, x.end) for x in others]
+    inside = range(block.start, block.end)
+    elsewhere = [range(x.start, x.end) for x in others]
     names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
     sums = dict(body.sums)
     return FileTable(
         rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks, names, named, last
     )
+
+
+def _choose_table(blocks: Sequence[Block], marks: Mapping[str, str], chosen: int | None) -> str:
+    """Return ALL_TABLES, or the index of the marked, the chosen or else the longest table."""
+    longest = max(range(len(blocks)), key=lambda at: len(blocks[at].entries))
+    named = marks.get("table", str(longest if chosen is None else chosen))
+    return named if named == ALL_TABLES else str(min(int(named), len(blocks) - 1))
 
 
 def _retype_total(body: TableBody, row: int, total: Decimal) -> TableBody:
@@ -281,7 +290,8 @@ def _apply_choices(
     def get_limit(key: str) -> Decimal | None:
         return Decimal(chosen[key]) if key in chosen else None
 
-    lines, keys = [], list_kind_keys(transcript.lines)
+    lines = []
+    keys = list_kind_keys(transcript.lines)
     # A row may be an item and its bonus; “each time” is then meant for one of them.
     ranks: dict[str, tuple[bool, bool]] = {}
     for line, key in zip(transcript.lines, keys, strict=True):
@@ -299,7 +309,8 @@ def _apply_choices(
             terms = chosen.get(f"terms.{line.row}", "")
             settled = replace(settled, direction=Direction.FREE, rule=direction, terms=terms)
         settled = replace(settled, bonus_place=chosen.get(key.replace("kind", "bonus"), ""))
-        takes, gives = get_limit(f"takes.{line.row}"), get_limit(f"gives.{line.row}")
+        takes = get_limit(f"takes.{line.row}")
+        gives = get_limit(f"gives.{line.row}")
         settled = replace(settled, loss_limit=takes, gain_limit=gives)
         is_waived = key.replace("kind", "proviso") in chosen
         lines.append(replace(settled, unused=settle(line.unused), is_waived=is_waived))
@@ -485,7 +496,8 @@ def _read_alone(row: FileRow, grids: Sequence[TableRun]) -> Iterator[UnplacedLin
 
 
 def _mark_line(line: Line, marks: Mapping[str, str]) -> Line:
-    kind, typed = marks.get(f"kind.{line.row}", ""), marks.get(f"points.{line.row}")
+    kind = marks.get(f"kind.{line.row}", "")
+    typed = marks.get(f"points.{line.row}")
     if (
         typed is not None
         and line.points is None

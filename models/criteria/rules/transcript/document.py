@@ -201,7 +201,8 @@ class _Writer:
     """Writes entries and ticks off the lines that they use; every other line is reported."""
 
     def __init__(self, source: Transcript, bonus_limits: Mapping[int, Decimal]) -> None:
-        self.source, self.bonus_limits = source, bonus_limits
+        self.source = source
+        self.bonus_limits = bonus_limits
         self.proofs: dict[str, str] = {}
         self.used: set[int] = set()
         self.unused: dict[int, list[Unused]] = defaultdict(list)
@@ -252,7 +253,8 @@ class _Writer:
             total = to_document_number(sum((node.worth or ZERO for node in base[:count]), ZERO))
             part = {"name_vi": "Nội dung chung", "kind": RuleKind.GROUP.value}
             part |= {"code": "I" if base[count].line.number == "II" else "A", "max": total}
-            parts[:count], base = [{**part, "children": parts[:count]}], base[count - 1 :]
+            parts[:count] = [{**part, "children": parts[:count]}]
+            base = base[count - 1 :]
         for at, section in enumerate(parts):
             if section["kind"] != RuleKind.GROUP:
                 name = shorten_text(base[at].line.name, NAME_AT_MOST)
@@ -330,7 +332,8 @@ class _Writer:
 
     def _replace_rule(self, node: Node, entry: Entry) -> Entry:
         """Give an entry the rule that was chosen for it; without one, its points are typed."""
-        line, free = node.line, remove_rule(entry)
+        line = node.line
+        free = remove_rule(entry)
         if not line.rule:
             return free
         shortfall = find_shortfall(node) if line.rule == RowEdit.SHORTFALL else None
@@ -360,7 +363,8 @@ class _Writer:
 
     def _write_losses(self, node: Node, depth: int) -> Entry:
         """Write a deduction or a block of them as rows of the heading that they take from."""
-        rows, cap = list_leaves([node]), find_stated_cap([node])
+        rows = list_leaves([node])
+        cap = find_stated_cap([node])
         entries = self._write_beside_rows(rows, RuleKind.DEDUCTION, cap, depth + 1)
         if rows[0].at == node.at:
             return convert_deduction(entries[0])
@@ -594,7 +598,8 @@ def _fold(group: Node) -> Node:
 
 def _report_rules(node: Node, scoring: Scoring, counted: Decimal | None) -> Iterator[Unused]:
     """Yield the notes of an entry, and each number of its lines that no score depends on."""
-    line, kept = node.line, set(scoring.kept)
+    line = node.line
+    kept = set(scoring.kept)
     is_added = scoring.kind in ADDED
     applied = {ZERO, *_list_numbers(scoring.values), counted if is_added else node.worth}
 

@@ -291,7 +291,8 @@ def _take_marked(node: Node, block: str = "") -> Iterator[Node]:
 
     A row stays in a `block` of its own kind, and a price below an item is that item's deduction.
     """
-    children, node.children = node.children, []
+    children = node.children
+    node.children = []
     others = (child for child in children if child.line.marked not in ASIDE)
     is_item = bool(node.stated and not block) and not any(child.worth for child in others)
     for child in children:
@@ -310,7 +311,8 @@ def _find_block_kind(node: Node) -> str:
     """Return whether a line heads bonuses or deductions; nothing if neither, or both."""
     if node.line.marked in ASIDE:
         return node.line.marked
-    adds, takes = is_bonus(node.line.name), is_minus(node.line.name)
+    adds = is_bonus(node.line.name)
+    takes = is_minus(node.line.name)
     if adds == takes or not node.is_aside:
         return ""
     return RowKind.BONUS if adds else RowKind.DEDUCTION
@@ -339,14 +341,16 @@ def _uncount_bonus(root: Node, total: Decimal | None, grades: Sequence[Grade]) -
     has_deductions = any(is_minus(x.line.name) and x.line.points is None for x in root.children)
     scored = [node for node in root.children if node.worth and not is_minus(node.line.name)]
     for node in root.children:
-        line, is_beside_base = node.line, has_deductions or node.added != node.worth
+        line = node.line
+        is_beside_base = has_deductions or node.added != node.worth
         rest = (total or ZERO) - (line.points or ZERO)
         is_beside_base |= rest in USUAL_SCALES and total not in USUAL_SCALES
         is_last = bool(scored[1:]) and node is scored[-1]
         is_beside_base |= is_last and all(grade.least <= rest for grade in grades)
         is_cap = line.counted and is_bonus(line.name) and node.children and is_beside_base
         if is_cap and not line.marked and total and line.points and line.points < total:
-            node.line, total = replace(line, counted=False), total - line.points
+            node.line = replace(line, counted=False)
+            total = total - line.points
     return total
 
 
@@ -391,7 +395,8 @@ def _settle(node: Node) -> Iterator[NumberDoubt]:
             Open.NO_POINTS, node.at, offers=(DoubtAnswer(Say.POINTS, node.at, node.worth),)
         )
     scored = [child for child in node.children if child.worth]
-    stated, flat = node.stated, not any(child.added for child in scored)
+    stated = node.stated
+    flat = not any(child.added for child in scored)
     is_group = node.ceiling or (node.holds_prices and bool(scored)) or _is_marked_group(node)
     if flat and not node.whole and not is_group and (node.levels or _has_levels(node)):
         node.make_item(levels=True)
@@ -453,7 +458,8 @@ def _ask_points(node: Node, rest: Decimal | None) -> NumberDoubt:
 
 def _ask_sum(node: Node) -> NumberDoubt:
     """Ask why a group differs from the sum inside: a wrong number, levels, or a cap."""
-    given, actual_sum = node.stated or ZERO, node.added
+    given = node.stated or ZERO
+    actual_sum = node.added
     scored = [child for child in node.children if child.worth]
     items = [child for child in scored if not child.added]
     offers = []

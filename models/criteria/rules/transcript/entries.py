@@ -31,7 +31,8 @@ def list_siblings(data: Entry) -> Iterator[list[Entry]]:
 def assign_codes(data: Entry) -> Entry:
     """Make codes of the file's own numbers; where these grow too long, count the rows instead."""
     for entries in list_siblings(data):
-        taken, seen = {entry["code"] for entry in entries}, Counter[str]()
+        taken = {entry["code"] for entry in entries}
+        seen = Counter[str]()
         free = (number for number in map(str, count(1)) if number not in taken)
         for entry in entries:
             number = entry["code"] if re.search(r"[A-Za-z0-9đĐăâê]", entry["code"]) else next(free)
@@ -49,7 +50,8 @@ def assign_codes(data: Entry) -> Entry:
 
 def write_ceiling(points: Decimal, entry: Entry) -> Entry:
     """Cap a group. Its name says so, because every screen and paper shows the name."""
-    name, most = entry["name_vi"], to_document_number(points)
+    name = entry["name_vi"]
+    most = to_document_number(points)
     suffix = "" if most_in(name) else f" (tối đa {most:g} điểm)".replace(".", ",")
     return {
         "max": most,

@@ -186,7 +186,8 @@ def _share_remedies(issues: Sequence[Issue]) -> list[Issue]:
 
 class _Finder:
     def __init__(self, review: Review) -> None:
-        self.review, self.marks = review, review.table.marks
+        self.review = review
+        self.marks = review.table.marks
         self.lines = review.table.transcript.lines
         self.keys = list_kind_keys(self.lines)
         parts = [review.draft.frame] if review.draft.frame else review.draft.base
@@ -266,7 +267,8 @@ class _Finder:
         if written is None:
             return
         for at in (at for at, times in written.times.items() if times == Times.ONCE):
-            line, owner = self.lines[at], self.lines[written.owners.get(at, at)]
+            line = self.lines[at]
+            owner = self.lines[written.owners.get(at, at)]
             row = self.rows.get(owner.row)
             rules = row.rules if row and not (line.times or owner.times) else ()
             if any(self._may_repeat(rule.item, line) for rule in rules):
@@ -289,7 +291,8 @@ class _Finder:
 
     def add_remedies(self, issue: Issue) -> Issue:
         """Let an open item give the bonus that it names on top, and a paragraph be left out."""
-        skip, row = Remedy(f"kind.{issue.row}", RowKind.SKIP), self.review.table.rows[issue.row]
+        skip = Remedy(f"kind.{issue.row}", RowKind.SKIP)
+        row = self.review.table.rows[issue.row]
         own_lines = self.row_lines.get(issue.row, [])
         if row.loose and own_lines and issue.cause in (IssueCause.PROVISO, IssueCause.WORDS):
             return replace(issue, remedies=(*issue.remedies, skip))
@@ -342,7 +345,8 @@ class _Finder:
         """Yield the rows with points that count nowhere; those below an item, as that item."""
         owners = set()
         for row in self.review.rows:
-            key, owner = f"kind.{row.row.at}", self.nodes.get(row.explains)
+            key = f"kind.{row.row.at}"
+            owner = self.nodes.get(row.explains)
             is_left = row.kind in (RowKind.SKIP, RowKind.UNUSED) and not row.row.hidden
             if is_left and key not in self.marks and find_loss(row.row.text):
                 kinds = (RowKind.DEDUCTION, RowKind.SKIP)
@@ -366,7 +370,8 @@ class _Finder:
     def check_provisos(self) -> Iterator[Issue]:
         """Yield the rows with words that no rule can count."""
         for at, proviso in self.review.written.provisos.items() if self.review.written else ():
-            place, node = self.keys[at].removeprefix("kind"), self.nodes.get(at)
+            place = self.keys[at].removeprefix("kind")
+            node = self.nodes.get(at)
             remedies = [Remedy(f"times{place}", times) for times in Times if proviso.is_step]
             remedies += [Remedy(f"price{place}", Direction.FREE)] * proviso.is_item
             remedies += [Remedy(f"proviso{place}", WAIVE)] * proviso.may_waive
@@ -384,7 +389,9 @@ class _Finder:
             return
         ruled = {row.row.at for row in self.review.rows if row.rules}
         for at in sorted(written.unsettled):
-            price, node, row = written.prices[at], self.nodes.get(at), self.lines[at].row
+            price = written.prices[at]
+            node = self.nodes.get(at)
+            row = self.lines[at].row
             is_item = row not in ruled and not (node and node.children)
             choices = (*price.directions, Direction.FREE if is_item else Direction.READ)
             key = self.keys[at].replace("kind", "price")
@@ -406,7 +413,8 @@ class _Finder:
         """Yield the parts that are said to be a maximum, and have bonuses that would pass it."""
         draft = self.review.draft
         for at, place in draft.bonus_places.items():
-            node, line = self.nodes.get(at), self.lines[at]
+            node = self.nodes.get(at)
+            line = self.lines[at]
             # Bonuses that only follow the last part are those of the whole table.
             is_own = node not in (draft.base[-1], draft.frame) or len(draft.bonus_places) > 1
             is_open = place is BonusPlace.OUTSIDE and not line.bonus_place and line.row != NO_ROW
@@ -417,7 +425,8 @@ class _Finder:
 
     def check_unpriced_rows(self) -> Iterator[Issue]:
         """Yield the numbered rows in a list of bonuses or deductions that name no points."""
-        draft, written = self.review.draft, self.review.written
+        draft = self.review.draft
+        written = self.review.written
         counted = {at for at, _ in written.codes} if written else set()
         for block in (*draft.bonus, *draft.minus):
             is_list = is_bonus_or_deduction(block.line.name) and any(
@@ -438,7 +447,8 @@ class _Finder:
 
         The explanations of a row that is `asked` about wait for its answer.
         """
-        written, rows = self.review.written, {row.row.at: row for row in self.review.rows}
+        written = self.review.written
+        rows = {row.row.at: row for row in self.review.rows}
         if written is None:
             return
         coded = {at for at, _ in written.codes}
@@ -446,14 +456,16 @@ class _Finder:
         plain = [self.lines[at].row for at, times in written.times.items() if times != Times.EACH]
         for row, leftover in self.review.leftovers.items():
             at = written.owners.get(lines.get(row, NO_ROW), lines.get(row, NO_ROW))
-            owner, node = rows.get(self.lines[at].row) if at in coded else None, self.nodes.get(at)
+            owner = rows.get(self.lines[at].row) if at in coded else None
+            node = self.nodes.get(at)
             if owner and owner.row.at in asked:
                 continue
             below = (x for child in node.children for x in child.walk()) if node else ()
             inside = set(self._list_rows(list(below))) - {row} if leftover.limits else ()
             if not with_deferred and any(x in asked for x in inside):
                 continue  # whether a heading's limit applies depends on the answers below it
-            remedies, keep = list(self._offer_limits(leftover)), Remedy(f"keep.{row}", ACCEPT)
+            remedies = list(self._offer_limits(leftover))
+            keep = Remedy(f"keep.{row}", ACCEPT)
             is_block = owner and owner.is_block and not (owner.rules or owner.free)
             if owner and not is_block and not (node and node.children and not node.levels):
                 remedies += [Remedy(f"times.{row}", Times.EACH)] * (row in plain)
@@ -469,7 +481,8 @@ class _Finder:
 
     def _offer_limits(self, leftover: Leftover) -> Iterator[Remedy]:
         """Offer each limit that a sentence names to its heading, or else to the whole table."""
-        draft, written = self.review.draft, self.review.written
+        draft = self.review.draft
+        written = self.review.written
         lines = {code: at for at, code in written.codes} if written else {}
         heading = next(iter(leftover.headings), None)
         at = lines.get(heading.code, NO_ROW) if heading else NO_ROW
@@ -500,14 +513,17 @@ class _Finder:
         for at, points in self.review.open_figures.items():
             if at in worded and at in self.nodes and self.nodes[at].children:
                 continue  # the sentence itself is asked about, and its limit is offered there
-            key, node, row = self.keys[at], self.nodes.get(at), self.lines[at].row
+            key = self.keys[at]
+            node = self.nodes.get(at)
+            row = self.lines[at].row
             is_item = row not in ruled and not (node and node.children)
             keep = Remedy(
                 key.replace("kind", "price"), Direction.FREE if is_item else Direction.READ
             )
             may_count = self.review.written and self.review.written.times.get(at) == ""
             count = [Remedy(key.replace("kind", "times"), Times.EACH)] if may_count else []
-            line, is_heading = self.lines[at], node and node.children and not node.levels
+            line = self.lines[at]
+            is_heading = node and node.children and not node.levels
             cells = {"gives": line.plus, "takes": line.minus} if is_heading else {}
             limits = [Remedy(f"{name}.{row}", str(x)) for name, x in cells.items() if x == points]
             yield Issue(IssueCause.FIGURE, row, (*limits, *count, keep), given=points)
@@ -529,8 +545,11 @@ class _Finder:
 
     def _compare(self, node: Node, rows: Sequence[Node], given: Decimal | None = None) -> Issue:
         """Offer the ways in which a heading's points and those of its rows can both be right."""
-        given, points = given or node.worth or ZERO, [row.worth for row in rows if row.worth]
-        key, actual_sum, at = self.keys[node.at], sum(points, ZERO), self.lines[node.at].row
+        given = given or node.worth or ZERO
+        points = [row.worth for row in rows if row.worth]
+        key = self.keys[node.at]
+        actual_sum = sum(points, ZERO)
+        at = self.lines[node.at].row
         kinds = [RowKind.CEILING] if actual_sum > given else []
         if points[1:] and max(points) == given and key == f"kind.{at}":
             kinds.append(RowKind.LEVELS)

@@ -57,9 +57,12 @@ def list_words(node: Node) -> tuple[str, ...]:
 def read_scoring(node: Node, direction: str) -> Scoring:
     """Read an item's rule, in which a price without a sign has this direction."""
     free = Scoring(RuleKind.POINTS, {}, kept=list_words(node))
-    losses, texts, remarks = [], [node.line.more], []
+    losses = []
+    texts = [node.line.more]
+    remarks = []
     for detail in list_details(node):
-        line, loss = detail.line, get_loss(detail.line)
+        line = detail.line
+        loss = get_loss(detail.line)
         is_nested = any(inner.children and inner.line.number for inner in detail.children)
         if loss and detail.children and is_minus(line.name) and not is_nested:
             texts += [f"{line.name}: tối đa {loss:f} điểm".replace(".", ","), line.more]
@@ -74,7 +77,8 @@ def read_scoring(node: Node, direction: str) -> Scoring:
             texts.append(describe_line(line))
     if limit := node.line.loss_limit:
         texts.append(f"Tổng điểm trừ không quá {limit:f} điểm".replace(".", ","))
-    worth, text = node.worth or ZERO, "\n".join(texts)
+    worth = node.worth or ZERO
+    text = "\n".join(texts)
     times = list_settled(node)
     scoring = read_stated_scoring(node.line.name, text, worth, losses, direction, times)
     if scoring.kind is RuleKind.POINTS and direction == Direction.MINUS and node.line.minus:

@@ -39,7 +39,8 @@ from models.criteria.rules.transcript.wording import (
     states_rate,
 )
 
-MINUS, PLUS = Direction.MINUS, Direction.PLUS
+MINUS = Direction.MINUS
+PLUS = Direction.PLUS
 Entry = Group | Item
 
 _DIRECTIONS = {ColumnRole.PLUS: PLUS, ColumnRole.MINUS: MINUS}
@@ -117,7 +118,8 @@ def find_leftovers(
     file: FileTable, draft: TableDraft, written: Written, table: CriteriaTable
 ) -> dict[int, Leftover]:
     """Map each row to the first of its sentences that the table does not carry."""
-    audit, leftovers = _Audit(file, draft, written, table), {}
+    audit = _Audit(file, draft, written, table)
+    leftovers = {}
     for row in file.rows:
         if audit.is_asked(row) and (unused := list(audit.check_row(row))):
             limits = tuple(limit for leftover in unused for limit in leftover.limits)
@@ -130,7 +132,9 @@ class _Audit:
     def __init__(
         self, file: FileTable, draft: TableDraft, written: Written, table: CriteriaTable
     ) -> None:
-        self.file, self.draft, self.table = file, draft, table
+        self.file = file
+        self.draft = draft
+        self.table = table
         self.lines = file.transcript.lines
         self.grids = {at: grid for grid in file.grids for at in range(grid.start, grid.end)}
         entries = {entry.code: entry for entry in walk_tree(table.parts)}
@@ -164,7 +168,8 @@ class _Audit:
 
     def is_asked(self, row: FileRow) -> bool:
         """Tell whether a row belongs to this table, and its owner has not settled it."""
-        file, places = self.file, (row.at, self.owners.get(row.at))
+        file = self.file
+        places = (row.at, self.owners.get(row.at))
         is_settled = f"keep.{row.at}" in file.marks or any(
             self.answers.get(f"price.{at}") in (Direction.FREE, Direction.READ)
             or at in self.ruled
@@ -245,7 +250,8 @@ class _Audit:
         """Return the parts whose points a sentence says their bonuses do not pass."""
         if not _WITH_BONUSES.search(sentence.text):
             return {}
-        named, points = find_reference(sentence.text), {x.points for x in sentence.amounts}
+        named = find_reference(sentence.text)
+        points = {x.points for x in sentence.amounts}
         is_each = _EACH_PART.search(sentence.text)
         return {
             at: place
@@ -295,8 +301,10 @@ class _Audit:
 
     def _collect_totals(self) -> AppliedNumbers:
         """Return what a row outside all entries may name: the table's totals and its caps."""
-        table, uses = self.table, AppliedNumbers()
-        total, bonus = table.scale.base_max, table.bonus.max if table.bonus else Decimal(0)
+        table = self.table
+        uses = AppliedNumbers()
+        total = table.scale.base_max
+        bonus = table.bonus.max if table.bonus else Decimal(0)
         totals = (total, total + bonus, self.draft.stated, self.file.transcript.total)
         for points in (*totals, *(part.max for part in table.sections)):
             uses.amounts.add(("", points))
@@ -328,7 +336,8 @@ class _Audit:
         item = entries[0] if entries else None
         if not isinstance(item, Item) or item.kind in ADDED or rows:
             return ()
-        parent, text = self.parents[item.code], sentence.text.lower()
+        parent = self.parents[item.code]
+        text = sentence.text.lower()
         # A note below a heading's last item may just as well be about the whole heading.
         is_last = row.at not in self.own and parent.children[-1] is item
         is_note = is_last and "tiêu chí" not in text and bool(parent.deducting[1:])
@@ -339,7 +348,8 @@ class _Audit:
         self, amount: PointAmount, sentence: Sentence, uses: AppliedNumbers, scope: AppliedNumbers
     ) -> bool:
         if amount.is_limit:
-            table, is_shared = self.table, _SHARED.search(sentence.text)
+            table = self.table
+            is_shared = _SHARED.search(sentence.text)
             if amount.points == table.scale.base_max and _AT_MOST.search(sentence.text):
                 return not table.scale.may_exceed_base
             is_moot = bool(
@@ -386,7 +396,8 @@ class _Audit:
         is_name: bool,
     ) -> bool:
         """Tell whether a sentence says more about scoring than its amounts do."""
-        words, is_block = sentence.rest, row.at in self.blocks
+        words = sentence.rest
+        is_block = row.at in self.blocks
         items = [
             x for entry in entries for x in (entry.items if isinstance(entry, Group) else [entry])
         ]

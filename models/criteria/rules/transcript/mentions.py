@@ -111,18 +111,24 @@ def split_sentences(text: str, direction: str = "") -> Iterator[Sentence]:
 
 def _parse_sentence(text: str, direction: str) -> Sentence:
     words = _OTHER_SENSE.sub("§", _NO_SCORE.sub("§", text))
-    amounts, quantities, rest, end = [], [], "", 0
+    amounts = []
+    quantities = []
+    rest = ""
+    end = 0
     for number in _NUMBER.finditer(words):
-        lead, after = words[end : number.start()], words[number.end() :]
+        lead = words[end : number.start()]
+        after = words[number.end() :]
         unit = _UNIT.match(after)
         if _RANGE.match(after):  # a range counts by its top
-            rest, end = rest + lead, number.end() + (unit.end() if unit else 0)
+            rest = rest + lead
+            end = number.end() + (unit.end() if unit else 0)
         elif unit or (_NO_UNIT.match(after) and _PRICING.search(words[: number.start()])):
             is_limit = bool(_LIMITING.search(lead)) or after.startswith(" điểm (tối đa)")
             is_rate = bool(find_occasion_limit(text)) if is_limit else is_each(words)
             sign = _find_direction(words[: number.start()]) or direction
             amounts.append(PointAmount(parse_amount(number[0]), sign, is_limit, is_rate))
-            rest, end = f"{rest}{lead}#", number.end() + (unit.end() if unit else 0)
+            rest = f"{rest}{lead}#"
+            end = number.end() + (unit.end() if unit else 0)
         else:
             quantities.append(parse_amount(number[0]))
     return Sentence(text, tuple(amounts), tuple(quantities), rest + words[end:])

@@ -68,9 +68,11 @@ def split_bonuses(heading: Node) -> Iterator[Node]:
             moved = {x.at for x in notes if set(split_clauses(describe_line(x.line))) <= set(rules)}
             item.children = [row for row in item.children if row.at not in moved]
             bonuses[-1].sources = tuple(moved)
-            name, more = line.name, line.more
+            name = line.name
+            more = line.more
             for rule in rules:
-                name, more = _remove_sentence(name, rule), _remove_sentence(more, rule)
+                name = _remove_sentence(name, rule)
+                more = _remove_sentence(more, rule)
             item.line = replace(line, name=name, more=more, plus=None)
         yield from split_bonuses(item)
     limit = most_in(heading.line.text) if states_gain(heading.line.text) else None
@@ -136,7 +138,8 @@ def return_bonuses(
         if place == BonusPlace.INSIDE:
             bonuses[:] = [node for node in bonuses if node.at not in spans[heading.at]]
             rows = [*heading.children, *(_wrap(node, limit) for node in _unpack(own, heading))]
-            heading.children, heading.holds_prices = sorted(rows, key=lambda row: row.at), True
+            heading.children = sorted(rows, key=lambda row: row.at)
+            heading.holds_prices = True
         if place == BonusPlace.INSIDE or limit > heading.added or not heading.line.level:
             places[heading.at] = BonusPlace(place)
     return places

@@ -75,7 +75,8 @@ def _attach_losses(heading: Node) -> None:
         return
     rows: list[Node] = []
     for row in heading.children:
-        line, item = row.line, rows[-1] if rows else row
+        line = row.line
+        item = rows[-1] if rows else row
         is_loss = 0 < -(line.points or ZERO) <= (item.stated or ZERO) and not row.children
         is_bare = not (line.number or item.line.number or line.marked)
         is_item = not (item.added or item.is_aside or row.is_aside)
@@ -226,7 +227,8 @@ def _place_gain(row: Node, sign: Direction | None, limit: Decimal, *, is_capped:
         most = min(most_in(line.text) or limit, limit)
         unit = line.written.partition("/")[2] or "lần"
         rate = "" if price_each(line.text) else f"{price:f} điểm/{unit}".replace(".", ",", 1)
-        more, direction = f"{line.more}\n{rate}".strip(), line.direction or sign or ""
+        more = f"{line.more}\n{rate}".strip()
+        direction = line.direction or sign or ""
         line = replace(line, points=most, each=False, plus=None, more=more, direction=direction)
     elif line.plus:
         line = replace(line, points=line.plus, plus=None)

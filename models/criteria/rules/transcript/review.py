@@ -107,7 +107,8 @@ class Review:
     @property
     def open_figures(self) -> dict[int, Decimal]:
         """The numbers that no score depends on, by their lines, until the owner has seen to it."""
-        lines, figures = self.table.transcript.lines, self.written.figures if self.written else {}
+        lines = self.table.transcript.lines
+        figures = self.written.figures if self.written else {}
         owners = self.written.owners if self.written else {}
         kept = {
             owners.get(at, at) for at, x in enumerate(lines) if f"keep.{x.row}" in self.table.marks
@@ -154,11 +155,13 @@ def review_file(
     _read_kinds(reviews, table, draft)
     for at in _list_split_off(draft):
         reviews[table.transcript.lines[at].row].kind = RowKind.BONUS
-    shown, ignored = [], 0
+    shown = []
+    ignored = 0
     open_columns: dict[str, str] = {}
     grids = {at: grid for grid in table.grids for at in range(grid.start, grid.end)}
     for review in reviews:
-        at, grid = review.row.at, grids.get(review.row.at)
+        at = review.row.at
+        grid = grids.get(review.row.at)
         if grid and at < grid.first and review.kind is RowKind.SKIP:
             review.kind = RowKind.HEADING
         elif at not in table.transcript.grade_rows:
@@ -180,7 +183,8 @@ def review_file(
 
 def _add_rules(read: Review, rows: Sequence[RowReview], declined: set[str], year: int) -> Review:
     """Write the draft, and give each row the rules of the items that it has become."""
-    written, lines = write_document(read.draft, "", year, {}), read.table.transcript.lines
+    written = write_document(read.draft, "", year, {})
+    lines = read.table.transcript.lines
     if faults := check_table(written.data):
         return replace(read, written=written, faults=faults)
     keys = [key.replace("kind", "price") for key in list_kind_keys(lines)]
@@ -196,7 +200,8 @@ def _add_rules(read: Review, rows: Sequence[RowReview], declined: set[str], year
             rows[lines[at].row].loss_limit = limits[code]
         if code not in items or lines[at].row < 0:
             continue
-        row, item = rows[lines[at].row], items[code]
+        row = rows[lines[at].row]
+        item = items[code]
         row.item = row.item or item
         if code in rules:
             row.rules.append(rules[code])
@@ -226,7 +231,8 @@ def _find_open_cells(
 ) -> Iterator[tuple[int, str]]:
     """Yield the columns, with their keys, in which a row may have a price that nothing reads."""
     for at, (cell, role) in enumerate(zip(row.cells, roles, strict=False)):
-        key, reading = f"role.{table.leaders[grid]}.{at}", cell_points(cell)
+        key = f"role.{table.leaders[grid]}.{at}"
+        reading = cell_points(cell)
         is_number = role is ColumnRole.IGNORE and bool(reading and reading.points)
         is_rule = role in _UNREAD and _RULE.search(cell) and (not reading or reading.each)
         if (is_number or is_rule) and key not in table.marks:
@@ -254,14 +260,17 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: TableDraf
         if is_outer and line.cell >= 0:
             review.groups.setdefault(line.cell, RowKind.WHOLE if kind is RowKind.ITEM else kind)
         if not is_outer and not (review.kind in (*STANDARD, RowKind.CEILING) and kind in ASIDE):
-            review.kind, review.depth, review.cell = kind, depth, line.cell
+            review.kind = kind
+            review.depth = depth
+            review.cell = line.cell
             review.is_block = kind in ASIDE and bool(node.children)
             own = None if line.summing == RowKind.SUM else line.points
             points = own or line.plus or line.minus or node.worth
             review.points = find_heading_cap(node) if review.is_block else points
             review.is_explained = is_explained
     for at, points in table.sums.items():
-        reviews[at].kind, reviews[at].points = RowKind.TOTAL, points or None
+        reviews[at].kind = RowKind.TOTAL
+        reviews[at].points = points or None
         if points and points == table.transcript.total:
             reviews[at].sums[0] = draft.stated or points, draft.total
 
@@ -317,7 +326,8 @@ def _walk_aside(node: Node, kind: RowKind, depth: int) -> Iterator[tuple[Node, R
 
 def _sort_numbers(review: RowReview, roles: Sequence[ColumnRole], table: FileTable) -> None:
     """Sort a row's numbers into used and unused, and flag the row if its points count nowhere."""
-    row, marked = review.row, table.marks.get(f"kind.{review.row.at}")
+    row = review.row
+    marked = table.marks.get(f"kind.{review.row.at}")
     if marked in (RowKind.WHOLE, RowKind.NOTE, RowKind.DEDUCTION) or (
         marked in STANDARD and review.points is None
     ):

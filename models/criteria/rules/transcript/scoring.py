@@ -155,7 +155,9 @@ def _read_losses(
     direction: str,
     times: Mapping[str, str],
 ) -> Scoring | None:
-    losses, caps, rest = list(given), [], []
+    losses = list(given)
+    caps = []
+    rest = []
     for rule in rules:
         if loss := taken_off(rule) or (direction == Direction.MINUS and unsigned_each(rule)):
             losses.append(loss)

@@ -44,7 +44,8 @@ def find_shortfall(item: Node) -> Shortfall | None:
     if not (is_each(loss.words) or find_step(loss.words)) or not _list_percentages(loss.words):
         return None
     step = min(_list_percentages(loss.words))
-    targets, price = _list_percentages(" ".join(clauses)) - {step}, loss.points / step
+    targets = _list_percentages(" ".join(clauses)) - {step}
+    price = loss.points / step
     if len(targets) > 1 or price % HUNDREDTH:
         return None
     name = sentences[0].split(", ")  # a comma in it begins no further condition

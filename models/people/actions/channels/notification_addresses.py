@@ -85,15 +85,20 @@ def ask_mail(session: Session, me: Actor, typed: str, now: datetime) -> None:
     address = read_address(typed)
     row = _lock_address(session, me.person_id, AddressKind.MAIL)
     _count_code(row, now)
-    row.asked, row.code_hash, row.code_until, row.wrong = address, "", None, 0
-    row.due_at, row.attempts = now, 0
+    row.asked = address
+    row.code_hash = ""
+    row.code_until = None
+    row.wrong = 0
+    row.due_at = now
+    row.attempts = 0
 
 
 def _count_code(row: NotificationAddress, now: datetime) -> None:
     """Count a requested code against the daily limit. Raises TooManyCodes."""
     since = row.codes_since
     if since is None or not since <= now < since + CODES_WITHIN:
-        row.codes_since, row.codes = now, 0
+        row.codes_since = now
+        row.codes = 0
     elif row.codes >= MOST_CODES:
         raise TooManyCodes(since + CODES_WITHIN)
     row.codes += 1
@@ -117,7 +122,8 @@ def ask_way_back(session: Session, typed: str, now: datetime) -> None:
         with suppress(TooManyCodes):
             _count_code(row, now)
             _works(row)
-            row.wants_in, row.due_at = True, now
+            row.wants_in = True
+            row.due_at = now
 
 
 def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) -> None:
@@ -132,7 +138,8 @@ def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) 
     row.signs_in = allowed
     if not allowed:
         if row.wants_in:
-            row.wants_in, row.due_at = False, None
+            row.wants_in = False
+            row.due_at = None
         mine = select(Account.user_id).where(Account.person_id == me.person_id)
         session.execute(
             delete(Device).where(col(Device.user_id).in_(mine), col(Device.until).is_not(None))
@@ -143,7 +150,9 @@ def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) 
 def new_mail_code(row: NotificationAddress, now: datetime, rng: Random) -> str:
     """Make the confirmation code that is about to be mailed; its hash replaces an earlier one."""
     code = "".join(rng.choice("0123456789") for _ in range(MAIL_CODE_LENGTH))
-    row.code_hash, row.code_until, row.wrong = hash_code(code), now + MAIL_CODE_LASTS, 0
+    row.code_hash = hash_code(code)
+    row.code_until = now + MAIL_CODE_LASTS
+    row.wrong = 0
     return code
 
 
@@ -169,10 +178,17 @@ def confirm_mail(session: Session, me: Actor, typed: str, now: datetime) -> bool
 
 
 def _works(row: NotificationAddress) -> None:
-    row.asked, row.code_hash, row.code_until, row.wrong = "", "", None, 0
-    row.trouble, row.again_at, row.due_at, row.attempts = None, None, None, 0
+    row.asked = ""
+    row.code_hash = ""
+    row.code_until = None
+    row.wrong = 0
+    row.trouble = None
+    row.again_at = None
+    row.due_at = None
+    row.attempts = 0
     row.wants_in = False
-    row.fault, row.fault_at = "", None
+    row.fault = ""
+    row.fault_at = None
 
 
 # -- Zalo -----------------------------------------------------------------------------------------
@@ -187,7 +203,8 @@ def code_for_zalo(
     """
     code = "".join(rng.choice(CODE_LETTERS) for _ in range(ZALO_CODE_LENGTH))
     row = _lock_address(session, me.person_id, kind)
-    row.code_hash, row.code_until = hash_code(code), now + ZALO_CODE_LASTS
+    row.code_hash = hash_code(code)
+    row.code_until = now + ZALO_CODE_LASTS
     return f"{code[:4]}-{code[4:]}"
 
 
@@ -266,7 +283,8 @@ def queue_test_message(session: Session, me: Actor, kind: AddressKind, now: date
     lately = row.rang_at is not None and row.rang_at <= now < row.rang_at + TRIED_EVERY
     if lately or row.due_at is not None:
         return False
-    row.due_at, row.attempts = now, 0
+    row.due_at = now
+    row.attempts = 0
     return True
 
 
@@ -275,7 +293,9 @@ def remove_address(session: Session, me: Actor, kind: AddressKind, now: datetime
     row = session.get(NotificationAddress, (me.person_id, kind), with_for_update=True)
     if row is not None:
         end_chat(session, me.person_id, kind, now)
-        row.address, row.rang_at, row.signs_in = "", None, False
+        row.address = ""
+        row.rang_at = None
+        row.signs_in = False
         _works(row)
         invalidate_address_screens(session, me.person_id, now, me.chat)
 
@@ -297,7 +317,8 @@ def note_fault(session: Session, row: NotificationAddress, fault: str, now: date
     """
     if not row.fault:
         invalidate_address_screens(session, row.person_id, now)
-    row.fault, row.fault_at = fault[:FAULT_LENGTH], now
+    row.fault = fault[:FAULT_LENGTH]
+    row.fault_at = now
 
 
 def suspend_address(
@@ -311,7 +332,10 @@ def suspend_address(
 
     The reason is kept for its owner and the heads to see.
     """
-    row.trouble, row.again_at, row.due_at, row.wants_in = trouble, again_at, None, False
+    row.trouble = trouble
+    row.again_at = again_at
+    row.due_at = None
+    row.wants_in = False
     invalidate_address_screens(session, row.person_id, now)
 
 
@@ -326,7 +350,10 @@ def resume_spent(session: Session, kind: AddressKind) -> None:
 
 def cancel_undelivered_code(session: Session, row: NotificationAddress) -> None:
     """Cancel a code that could not be sent; its owner sees that, with the address typed."""
-    row.code_hash, row.code_until, row.due_at, row.attempts = "", None, None, 0
+    row.code_hash = ""
+    row.code_until = None
+    row.due_at = None
+    row.attempts = 0
     row.wants_in = False
     invalidate_screens(session, addresses_topic(row.person_id))
 

@@ -54,9 +54,14 @@ def store_subscription(
     row = session.get_one(PushSubscription, device, with_for_update=True, populate_existing=True)
     is_new = row.endpoint != endpoint
     if is_new or not row.since <= now < row.since + TRIED_EVERY:
-        row.endpoint, (row.p256dh, row.auth) = endpoint, keys
-        row.since, row.due_at, row.attempts = now, now, 0
-        row.confirmed, row.fault, row.fault_at = False, "", None
+        row.endpoint = endpoint
+        (row.p256dh, row.auth) = keys
+        row.since = now
+        row.due_at = now
+        row.attempts = 0
+        row.confirmed = False
+        row.fault = ""
+        row.fault_at = None
     invalidate_address_screens(session, me.person_id, now)
 
 
@@ -79,7 +84,8 @@ def confirm_shown(session: Session, me: Actor, device_id: str, now: datetime) ->
         raise NoSuchAddress
     if not row.confirmed:
         invalidate_address_screens(session, me.person_id, now)
-    row.confirmed, row.confirm_by = True, None
+    row.confirmed = True
+    row.confirm_by = None
     record_traffic(session, "push", "heard_at", now)
 
 
@@ -101,6 +107,8 @@ def enqueue_pushes(
         .execution_options(populate_existing=True)
     ).all()
     for row, person_id in rows:
-        row.letters, row.since = sorted({*row.letters, *letters[person_id]}), now
+        row.letters = sorted({*row.letters, *letters[person_id]})
+        row.since = now
         if row.due_at is None:
-            row.due_at, row.attempts = due_at, 0
+            row.due_at = due_at
+            row.attempts = 0

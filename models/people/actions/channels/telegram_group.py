@@ -33,7 +33,8 @@ def link_group(session: Session, me: Actor, cluster_id: int, chat_id: int, now: 
         raise GroupTaken
     if cluster.group_chat_id == chat_id:
         return
-    thing, old = f"cluster:{cluster_id}", cluster.group_chat_id
+    thing = f"cluster:{cluster_id}"
+    old = cluster.group_chat_id
     log_action(session, me, cluster_id, thing, "linked", now, old=old, new=chat_id)
     cluster.group_chat_id = chat_id
     invalidate_screens(session, group_topic(cluster_id))  # redraws the card in a former group
@@ -126,7 +127,8 @@ def retry_group_messages(session: Session, chat_id: int, now: datetime) -> bool:
     if card is None or not (card.shown < card.wanted or find_group_restriction(session, chat_id)):
         return False
     record_group_restriction(session, chat_id, "", now)
-    card.dead, card.not_before = False, None
+    card.dead = False
+    card.not_before = None
     of_group = select(Cluster.id).where(Cluster.group_chat_id == chat_id)
     session.execute(
         update(Letter)

@@ -23,7 +23,8 @@ def allow_chat(session: Session, person_id: int, kind: AddressKind, now: datetim
     row = session.get(NotificationAddress, (person_id, kind), with_for_update=True)
     if kind not in ZALO_KINDS or row is None or not row.address:
         raise NoSuchAddress
-    chat, way = number_chat(kind, row.address), {"channel": "zalo"}
+    chat = number_chat(kind, row.address)
+    way = {"channel": "zalo"}
     if insert_new(session, Account, person_id=person_id, user_id=chat, made_at=now, **way):
         write_audit_entry(
             session, now, "way-added", f"person:{person_id}", person_id=person_id, new=way

@@ -48,7 +48,8 @@ def make_link_code(session: Session, me: Actor, cluster_id: int, now: datetime, 
     """
     group = _lock_group(session, me, cluster_id)
     code = "".join(rng.choice(CODE_LETTERS) for _ in range(CODE_LENGTH))
-    group.code_hash, group.code_until = hash_code(code), now + CODE_LASTS
+    group.code_hash = hash_code(code)
+    group.code_until = now + CODE_LASTS
     log_action(session, me, cluster_id, f"cluster:{cluster_id}", "zalo-code-made", now)
     return f"{code[:4]}-{code[4:]}"
 
@@ -64,10 +65,12 @@ def link_group(session: Session, address: str, text: str, now: datetime) -> bool
     if group is None:
         return False
     cluster_id = group.cluster_id
-    group.code_hash, group.code_until = "", None  # the whole group has read it
+    group.code_hash = ""  # the whole group has read it
+    group.code_until = None
     if find_group_cluster(session, address) not in (None, cluster_id):
         raise GroupTaken
-    group.address, group.trouble = address, None
+    group.address = address
+    group.trouble = None
     log_action(session, None, cluster_id, f"cluster:{cluster_id}", "zalo-linked", now)
     for kind in ("linked", "due"):
         enqueue_group_post(session, now, kind, f"linked:{hashes[0][:20]}", cluster_id)
@@ -115,7 +118,8 @@ def record_posting(
         group.posted_at = now
     elif group.trouble is None:
         today = local_date(now)
-        key, params = f"{cluster_id}:group:{today}", {"cluster": cluster_id, "people": []}
+        key = f"{cluster_id}:group:{today}"
+        params = {"cluster": cluster_id, "people": []}
         for head in office_people(session, cluster_id, today):
             enqueue_letter_at(session, now, now, "pass-on", key, head, params)
     if problem is not group.trouble:

@@ -20,7 +20,8 @@ from models.shared.tables import insert_new
 
 WARN_FROM = PLAN_PEOPLE - 5
 _REPORTED_EVERY = {REPLY_REFUSED: timedelta(days=1), NEARLY_FULL: timedelta(days=30)}
-_BOT, _CALL = AddressKind.ZALO_BOT, "plan"
+_BOT = AddressKind.ZALO_BOT
+_CALL = "plan"
 
 
 def count_writer(session: Session, address: str, now: datetime) -> None:

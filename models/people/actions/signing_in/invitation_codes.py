@@ -85,6 +85,7 @@ def count_wrong_code(session: Session, user_id: int, now: datetime) -> None:
     if tries is None:
         session.add(WrongCode(user_id=user_id, since=now, tries=1))
     elif not _is_current(tries, now):
-        tries.since, tries.tries = now, 1
+        tries.since = now
+        tries.tries = 1
     else:
         tries.tries += 1

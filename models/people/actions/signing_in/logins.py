@@ -91,7 +91,8 @@ def link_account(
     account = access.find_account(session, user_id)
     if account is None:
         account = Account(person_id=0, channel=identify_channel(user_id), user_id=user_id)
-    account.person_id, account.unreachable_at = offer.person_id, None
+    account.person_id = offer.person_id
+    account.unreachable_at = None
     account.made_at = now
     session.add(account)
     # However old its browsers are, they are new to this person and have not seen their PIN.

@@ -104,7 +104,8 @@ def make_approved_change(
 
     The caller holds the period's lock. Raises what `change_points` does, before any write.
     """
-    period, asker = opened.period, load_actor(session, request.by, local_date(now))
+    period = opened.period
+    asker = load_actor(session, request.by, local_date(now))
     version = period.version
     if period.stage.is_fixed:
         _correct_locked_table(session, me, asker, opened, request, now)
@@ -127,7 +128,9 @@ def make_approved_change(
 def _correct_locked_table(
     session: Session, me: Actor, asker: Actor, opened: OpenSheet, request: Reopening, now: datetime
 ) -> None:
-    period, version, today = opened.period, opened.period.version, local_date(now)
+    period = opened.period
+    version = opened.period.version
+    today = local_date(now)
     moved = review.change_points(
         session, asker, opened, request.code, request.typed, request.why, None, now
     )
@@ -168,7 +171,8 @@ def undo_change(
 
     The caller holds the period's lock. A table that was locked since is under review again.
     """
-    period, key = opened.period, (change.sheet_id, change.code)
+    period = opened.period
+    key = (change.sheet_id, change.code)
     if period.stage.is_fixed:
         stage_changes.unlock_table(session, me, period, "", end_of_day(local_date(now)), now)
     else:
@@ -180,7 +184,8 @@ def undo_change(
         .order_by(col(ScoreChange.version))
     ).first()
     if later is not None:
-        later.old_points, later.replaced = change.old_points, change.replaced
+        later.old_points = change.old_points
+        later.replaced = change.replaced
         return
     is_computed = isinstance(review.get_table_item(session, opened, change.code).rule, Compared)
     row = session.get(Appraisal, key) if is_computed else session.get(Agreed, key)
@@ -189,9 +194,11 @@ def undo_change(
     if change.replaced is None:
         session.delete(row)
     elif isinstance(row, Agreed):
-        row.points, row.reason = Decimal(change.replaced["points"]), change.replaced["reason"]
+        row.points = Decimal(change.replaced["points"])
+        row.reason = change.replaced["reason"]
     else:
-        row.answer, row.reason = change.replaced["answer"], change.replaced["reason"]
+        row.answer = change.replaced["answer"]
+        row.reason = change.replaced["reason"]
     old, new = (
         {"points": None if points is None else str(points)}
         for points in (change.new_points, change.old_points)

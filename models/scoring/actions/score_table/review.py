@@ -110,7 +110,8 @@ def preview_change(
 ) -> tuple[ScoreTable, ScoreTable]:
     """Return the table without and with a change. Raises what `change_points` raises."""
     change = read_change(session, opened, get_table_item(session, opened, code), typed)
-    args, key = (session, opened.period, reader, now, local_date(now)), (opened.sheet.id, code)
+    args = (session, opened.period, reader, now, local_date(now))
+    key = (opened.sheet.id, code)
     if change.points is not None:
         return score_table(*args), score_table(*args, {key: change.points})
     result = Recognised(None, change.result, "…")  # with a reason, a result needs no evidence
@@ -268,8 +269,12 @@ def _agree_points(
             at=now,
         )
         session.add(row)
-    row.points, row.reason, row.exchange_id = points, reason, exchange_id
-    row.by, row.at, row.version = me.person_id, now, row.version + 1
+    row.points = points
+    row.reason = reason
+    row.exchange_id = exchange_id
+    row.by = me.person_id
+    row.at = now
+    row.version = row.version + 1
     return _new_version(session, me, open_sheet, item.code, (before, points), replaced, reason, now)
 
 
@@ -284,7 +289,8 @@ def _recognise(
     now: datetime,
 ) -> Moved:
     """Store a computed item's recognised result, from which all units are compared again."""
-    sheet_id, answer = open_sheet.sheet.id, to_json(result)
+    sheet_id = open_sheet.sheet.id
+    answer = to_json(result)
     row = session.get(Appraisal, (sheet_id, item.code))
     if row is not None and row.answer == answer and row.reason == reason:
         return None
@@ -300,7 +306,10 @@ def _recognise(
             at=now,
         )
         session.add(row)
-    row.answer, row.reason, row.by, row.at = answer, reason, me.person_id, now
+    row.answer = answer
+    row.reason = reason
+    row.by = me.person_id
+    row.at = now
     row.version += 1
     after = find_item_points(session, open_sheet, item.code)
     return _new_version(session, me, open_sheet, item.code, (before, after), replaced, reason, now)
@@ -473,7 +482,8 @@ def object_to(
 
 def _list_stand_ins(session: Session, opened: OpenSheet, now: datetime) -> list[int]:
     """List the people of the appointed units, if the sheet is the head's own."""
-    period, today = opened.period, local_date(now)
+    period = opened.period
+    today = local_date(now)
     units = member_units(session, period.cluster_id, today)
     if not any(x.unit_id == opened.sheet.unit_id and Office.HEAD in x.offices for x in units):
         return []
@@ -552,8 +562,10 @@ def answer_objection(
     accepted: bool,
 ) -> None:
     """Store an objection's answer and tell its unit. The caller has checked the right."""
-    objection.answer, objection.accepted = reason, accepted
-    objection.answered_by, objection.answered_at = me.person_id, now
+    objection.answer = reason
+    objection.accepted = accepted
+    objection.answered_by = me.person_id
+    objection.answered_at = now
     verb = audit_verbs.OBJECTION_ACCEPTED if accepted else audit_verbs.OBJECTION_DECLINED
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
     where = open_sheet.period.cluster_id, local_date(now)
@@ -624,7 +636,8 @@ def lift_ineligibility(
     row = find_active_ineligibility(session, period_id, unit_id, ground)
     if row is None:
         raise NoSuchGround
-    row.lifted_at, row.lifted_by = now, me.person_id
+    row.lifted_at = now
+    row.lifted_by = me.person_id
     _note_ground(
         session, me, period, unit_id, audit_verbs.GROUND_LIFTED, ground, checked_reason(why), now
     )

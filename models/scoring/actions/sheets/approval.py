@@ -43,7 +43,8 @@ def find_approver(
     A leader needs no approval. Nor does a unit whose leaders cannot be reached, so that it does not
     miss a deadline.
     """
-    cluster_id, unit_id = open_sheet.period.cluster_id, open_sheet.sheet.unit_id
+    cluster_id = open_sheet.period.cluster_id
+    unit_id = open_sheet.sheet.unit_id
     if not session.get_one(Cluster, cluster_id).leaders_approve:
         return None
     people = list_representatives(session, cluster_id, local_date(now), unit_id=unit_id)
@@ -74,7 +75,8 @@ def request_leader_approval(session: Session, me: Actor, sheet_id: int, now: dat
     if sum_up(desk).answered == 0:
         raise SheetEmpty
     if desk.sheet.handed_up_at is None:
-        desk.sheet.handed_up_at, desk.sheet.handed_back_why = now, ""
+        desk.sheet.handed_up_at = now
+        desk.sheet.handed_back_why = ""
         key = f"{sheet_id}:{now.isoformat()}"
         enqueue_letters(
             session, now, "approval", key, [leader.person_id], sheet=sheet_id, at=now.isoformat()
@@ -101,7 +103,8 @@ def return_sheet_to_officers(
     if desk.sheet.handed_up_at is None:
         raise NotAwaitingApproval
     reason = checked_reason(why)
-    desk.sheet.handed_up_at, desk.sheet.handed_back_why = None, reason
+    desk.sheet.handed_up_at = None
+    desk.sheet.handed_back_why = reason
     others = {speaker.person_id for speaker in people if speaker.reachable} - {me.person_id}
     enqueue_letters(
         session, now, "handed-back", f"{sheet_id}:{now.isoformat()}", sorted(others), sheet=sheet_id

@@ -99,9 +99,11 @@ def _open_sheet(
     """Lock the sheet, and return it with its desk; with None if it only takes late evidence."""
     access.hold_period(session, sheet_id)
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     item = load_sheet_table(session, open_sheet, draft=True).items.get(code)
-    handed_in, told = sheet.state == SheetState.SUBMITTED, sheet.appraised_at is not None
+    handed_in = sheet.state == SheetState.SUBMITTED
+    told = sheet.appraised_at is not None
     handed_in = handed_in and not open_sheet.is_being_replaced
     if item is not None and accepts_late_evidence(
         item, period.stage, handed_in=handed_in, told=told
@@ -139,7 +141,8 @@ def add_evidence(
     The caller has checked the right and the stage. `later` marks evidence added after submission,
     which does not count for the submitted points. Raises UnknownItem, ItemOver, EvidenceFull.
     """
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     item = load_sheet_table(session, open_sheet, draft=not later).items.get(code)
     if item is None:
         raise UnknownItem(code)
@@ -240,7 +243,8 @@ def remove_evidence(session: Session, me: Actor, evidence_id: int, now: datetime
     counting it; its row stays. Refuses: EvidenceGone, NotYourUnit, SheetHandedIn, PeriodOver.
     """
     open_sheet, desk, row = _open(session, me, evidence_id, now)
-    row.removed_at, row.removed_by = now, me.person_id
+    row.removed_at = now
+    row.removed_by = me.person_id
     _note(session, me, open_sheet, row, audit_verbs.EVIDENCE_REMOVED, now, old=_kept(row))
     _to_be_seen_again(session, open_sheet, row.code, now)
     if desk is not None:
@@ -324,7 +328,9 @@ def _prove(desk: LockedSheet, code: str) -> None:
 
 
 def _name(row: Evidence, decision: Decision) -> None:
-    row.doc_number, row.doc_on, row.issuer = decision.number, decision.on, decision.issuer
+    row.doc_number = decision.number
+    row.doc_on = decision.on
+    row.issuer = decision.issuer
     row.doc_key = decision_key(decision.number, decision.on)
 
 
@@ -347,6 +353,7 @@ def _note(
     now: datetime,
     **change: Any,
 ) -> None:
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     log_change(session, me, period, verb, now, sheet, part=row.code, **change)
     invalidate_screens(session, sheet_topic(sheet.id), board_topic(period.id), but=me.chat)

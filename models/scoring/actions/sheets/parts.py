@@ -122,6 +122,7 @@ def require_item_by_item(
     cluster = cluster_for(session, me, cluster_id, Right.RUN)
     if cluster.item_by_item != required:
         cluster.item_by_item = required
-        verb, topic = "item-by-item" if required else "parts-allowed", cluster_topic(cluster_id)
+        verb = "item-by-item" if required else "parts-allowed"
+        topic = cluster_topic(cluster_id)
         write_audit_entry(session, now, verb, topic, cluster_id=cluster_id, person_id=me.person_id)
         invalidate_screens(session, topic, but=me.chat)

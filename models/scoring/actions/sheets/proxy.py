@@ -122,7 +122,8 @@ def enter_sheet(
     SheetEmpty, UnknownItem, SheetFilesFull.
     """
     open_sheet = _lock_sheet(session, me, sheet_id, expected_number, now)
-    sheet, view = open_sheet.sheet, preview_sheet(session, me, open_sheet, received, now)
+    sheet = open_sheet.sheet
+    view = preview_sheet(session, me, open_sheet, received, now)
     if not received.answers:
         raise SheetEmpty
     for code, answer in received.answers.items():
@@ -172,7 +173,8 @@ def enter_sheet(
 
 def _accept_as_entered(desk: LockedSheet, view: SheetView) -> None:
     """Accept an appraiser's own entry as appraised, since appraisal ended when the table opened."""
-    session, sheet = desk.session, desk.sheet
+    session = desk.session
+    sheet = desk.sheet
     if not build_reader(session, desk.me, desk.period, local_date(desk.now)).may_appraise(sheet):
         return
     for code, working in view.totals.workings.items():
@@ -248,7 +250,9 @@ def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datet
     retire_entry(session, me, open_sheet, {}, (), now)
     set_files(session, me, open_sheet, {}, now, by_proxy=True)
     sheet = open_sheet.sheet
-    sheet.state, sheet.late_days, sheet.computed = SheetState.DRAFT, 0, {}
+    sheet.state = SheetState.DRAFT
+    sheet.late_days = 0
+    sheet.computed = {}
     loaded = load_sheet_table(session, open_sheet, draft=True)
     sum_up(LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now))
     people = _list_concerned(session, me, open_sheet, now)
@@ -278,7 +282,8 @@ def confirm_entry(
         raise ProxyChanged
     require_approval(session, me, open_sheet, now)
     if row.confirmed_by is None:
-        row.confirmed_by, row.replacing = me.person_id, False
+        row.confirmed_by = me.person_id
+        row.replacing = False
         note_item(
             session, me, open_sheet, "proxy-confirmed", "", now, new={"number": expected_number}
         )
@@ -295,7 +300,8 @@ def begin_replacing(session: Session, me: Actor, sheet_id: int, now: datetime) -
     open_sheet, row = _lock_own_entry(session, me, sheet_id, now)
     if open_sheet.entry is None or not sheet_status(open_sheet, now).replaceable:
         raise WrongStage(open_sheet.period.stage)
-    row.replacing, row.confirmed_by = True, None
+    row.replacing = True
+    row.confirmed_by = None
     note_item(session, me, open_sheet, "proxy-replacing", "", now)
     _refresh(session, me, open_sheet)
     if any(state.version for state in my_sheet(session, me, sheet_id, now).items.values()):
@@ -316,7 +322,8 @@ def keep_entry(session: Session, me: Actor, sheet_id: int, now: datetime) -> Non
     ProxyChanged, WrongStage.
     """
     open_sheet, row = _lock_own_entry(session, me, sheet_id, now)
-    row.replacing, open_sheet.sheet.handed_up_at = False, None
+    row.replacing = False
+    open_sheet.sheet.handed_up_at = None
     _refresh(session, me, open_sheet)
 
 

@@ -112,7 +112,8 @@ def require_editable_sheet(
 
     Raises SheetHandedIn, EnteredByProxy, PeriodOver.
     """
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     if sheet.state == SheetState.SUBMITTED:
         if not open_sheet.is_being_replaced:
             raise EnteredByProxy if open_sheet.entry else SheetHandedIn
@@ -136,7 +137,8 @@ def sum_up(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:
         find_items_lacking_evidence(desk.loaded, rows.proofs),
     )
     if not (desk.found.entry and sheet.state == SheetState.SUBMITTED):  # else the proxy's stay
-        sheet.answered, sheet.countable = totals.answered, totals.countable
+        sheet.answered = totals.answered
+        sheet.countable = totals.countable
         sheet.points = totals.final
     return totals
 
@@ -170,10 +172,12 @@ def write_entry(
         desk.session.add(entry)
     if stored != entry.answer:
         entry.batch = batch
-    entry.answer, entry.note = stored, text
+    entry.answer = stored
+    entry.note = text
     desk.sheet.handed_up_at = None  # the leader approves what was shown
     entry.version += 1
-    entry.by, entry.at = desk.me.person_id, desk.now
+    entry.by = desk.me.person_id
+    entry.at = desk.now
     desk.log(verb, part=code, old=old, new=_kept(entry))
     return entry
 
@@ -238,7 +242,8 @@ def answer_if_clear(
     """
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     item = _find_item(desk, key)
-    target, is_asked = desk.targets.get(item.code), expected_version is not None
+    target = desk.targets.get(item.code)
+    is_asked = expected_version is not None
     reading, *others = list_readings(item, text, target, is_asked=is_asked)
     rivals = desk.loaded.list_meant(key, beside, may_be_running=True)[1:]
     if others or rivals or find_doubt(item, reading, target):
@@ -276,7 +281,8 @@ def answer_many(
     PeriodOver.
     """
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    entries, refused = _load_entries(desk), []
+    entries = _load_entries(desk)
+    refused = []
     for key, text in pairs:
         try:
             item = _find_item(desk, key)
@@ -303,7 +309,8 @@ def enter_answer(desk: LockedSheet, item: Item, text: str) -> bool:
 
     Call `finish_entering` after a change. Raises ItemOver, and what `parse_answer` raises.
     """
-    entry, stored = desk.session.scalar(_ENTRY, {"sheet": desk.sheet.id, "code": item.code}), None
+    entry = desk.session.scalar(_ENTRY, {"sheet": desk.sheet.id, "code": item.code})
+    stored = None
     if text:
         given = parse_answer(item, text, desk.targets.get(item.code))
         stored = to_json(_with_counts(entry, given))

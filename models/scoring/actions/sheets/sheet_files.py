@@ -44,7 +44,8 @@ def attach_files(
         if row:  # sent again, so the unit says that it shows today's total
             _hide_file(session, me, open_sheet, row, now)
         row = _add_file(session, me, open_sheet, sha256, name, now, by_proxy=False)
-        row.paper, row.points = paper, points
+        row.paper = paper
+        row.points = points
     invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)
 
 
@@ -86,7 +87,8 @@ def set_files(
     """
     if len(wanted) > FILES_AT_MOST:
         raise SheetFilesFull(FILES_AT_MOST)
-    sheet_id, new = open_sheet.sheet.id, dict(wanted)
+    sheet_id = open_sheet.sheet.id
+    new = dict(wanted)
     for row in list_files(session, sheet_id):
         if row.by_proxy == by_proxy and new.pop(row.sha256, None) is None:
             _hide_file(session, me, open_sheet, row, now)

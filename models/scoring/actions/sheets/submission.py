@@ -99,7 +99,8 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     # Exclusive lock: comparing all units must not see a sheet that is half submitted.
     access.hold_period(session, sheet_id, alone=True)
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     standing = _standing_submission(session, sheet)
     if standing is not None and open_sheet.entry is None:
         return standing.receipt
@@ -120,7 +121,8 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
         _to_be_told_again(session, sheet)
-    receipt, others = submission.receipt, _list_colleagues(session, me, open_sheet, now)
+    receipt = submission.receipt
+    others = _list_colleagues(session, me, open_sheet, now)
     facts = {"points": str(submission.points), "late_days": submission.late_days}
     desk.log("submitted", new={"receipt": receipt, **facts})
     enqueue_letters(session, now, "receipt", receipt, others, sheet=sheet_id, receipt=receipt)
@@ -158,7 +160,8 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
 
     Stores a copy of `entries`, and freezes the criteria table.
     """
-    sheet, period = desk.sheet, desk.period
+    sheet = desk.sheet
+    period = desk.period
     earlier = select(func.count(col(Submission.id))).where(Submission.sheet_id == sheet.id)
     number = desk.session.exec(earlier).one() + 1
     fine = late_points(days, period.late_per_day, period.late_cap)
@@ -178,10 +181,14 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
         late_points=fine,
         entries=json.dumps(entries, ensure_ascii=False, sort_keys=True),
     )
-    sheet.points, sheet.late_days = final, days
-    sheet.answered, sheet.countable = totals.answered, totals.countable
-    sheet.state, sheet.returned_why = SheetState.SUBMITTED, ""
-    sheet.handed_up_at, sheet.handed_back_why = None, ""
+    sheet.points = final
+    sheet.late_days = days
+    sheet.answered = totals.answered
+    sheet.countable = totals.countable
+    sheet.state = SheetState.SUBMITTED
+    sheet.returned_why = ""
+    sheet.handed_up_at = None
+    sheet.handed_back_why = ""
     _freeze(desk.session, period, desk.now)
     desk.session.add(submission)
     return submission
@@ -220,7 +227,8 @@ def _proof(piece: Piece) -> dict[str, Any]:
 def _freeze(session: Session, period: Period, now: datetime) -> None:
     criteria = session.get_one(CriteriaSet, period.criteria_set_id)
     if criteria.state == SetState.ADOPTED:
-        criteria.state, criteria.frozen_at = SetState.FROZEN, now
+        criteria.state = SetState.FROZEN
+        criteria.frozen_at = now
 
 
 def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
@@ -232,7 +240,8 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     """
     access.hold_period(session, sheet_id)
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     submission = _standing_submission(session, sheet)
     if submission is None:
         raise SheetNotHandedIn
@@ -247,7 +256,8 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     sheet.state = SheetState.DRAFT
     include_late_evidence(session, sheet_id)
     log_change(session, me, period, "withdrew", now, sheet, old={"receipt": submission.receipt})
-    receipt, others = submission.receipt, _list_colleagues(session, me, open_sheet, now)
+    receipt = submission.receipt
+    others = _list_colleagues(session, me, open_sheet, now)
     enqueue_letters(session, now, "withdrawn", receipt, others, sheet=sheet_id, receipt=receipt)
     invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)

@@ -151,7 +151,8 @@ def _shown(seen: Mapping[int, frozenset[Layer]], scores: PeriodScores) -> tuple[
 def _unit(
     scores: PeriodScores, sheet: Sheet, seen: frozenset[Layer], changed: Changed
 ) -> UnitScores:
-    declared, sheet_id = scores.declared, sheet.id
+    declared = scores.declared
+    sheet_id = sheet.id
     own = scores.layers.get(sheet_id, {})
     layers = {layer: points for layer, points in own.items() if layer in seen}
     imagined = {
@@ -161,7 +162,8 @@ def _unit(
     }
     if imagined:
         layers[Layer.AGREED] = {**layers.get(Layer.AGREED, {}), **imagined}
-    table, asked = declared.loaded_for(sheet).table, scores.asked
+    table = declared.loaded_for(sheet).table
+    asked = scores.asked
     if sheet_id in declared.entries:  # it may have been entered after the peers had their turn
         asked = asked.intersection(own.get(Layer.CROSS, ()), table.codes)
     return UnitScores(

@@ -35,7 +35,8 @@ def list_claims(view: SheetView, states: Iterable[ItemState]) -> list[Claim]:
 
 def find_claim(view: SheetView, state: ItemState) -> Claim | None:
     """Return an item's claim; None if it has an answer, or has to be asked by itself."""
-    code, status = state.item.code, view.status
+    code = state.item.code
+    status = view.status
     if not view.allows_parts or state.answer is not None or code in view.overdue:
         return None
     if code in view.postponed or (answer := _propose_answer(view, state)) is None:
@@ -59,7 +60,8 @@ def _propose_answer(view: SheetView, state: ItemState) -> Answer | None:
     # A fault of the first half is one of the whole year, and so is a task that was not given.
     if midyear and (any(midyear.answer.counts.values()) or midyear.answer.not_assigned):
         return None
-    known, key = view.loaded.table.full_marks, (item.code, state.target)
+    known = view.loaded.table.full_marks
+    key = (item.code, state.target)
     if key not in known:
         known[key] = propose_full_marks(item, state.target)
     return known[key]

@@ -52,7 +52,8 @@ def load_midyear(session: Session, opened: OpenSheet, loaded: Loaded) -> Mapping
 def _read_entries(
     session: Session, sheet_id: int, loaded: Loaded, targets: Mapping[str, Decimal | None]
 ) -> dict[str, MidyearEntry]:
-    pieces, entries = list_evidence_pieces(session, sheet_id), {}
+    pieces = list_evidence_pieces(session, sheet_id)
+    entries = {}
     for row in fetch_prepared(session, _ENTRIES, sheet_id=sheet_id):
         old = get_cached_table(session, row.criteria_set_id, row.content_hash).items.get(row.code)
         item = loaded.items.get(row.code)

@@ -197,7 +197,8 @@ class SheetView:
         """Return whether the unit can attach evidence to an item now."""
         status = self.status
         handed_in = status.state == SheetState.SUBMITTED
-        item, stage = self.loaded.items[code], status.period.stage
+        item = self.loaded.items[code]
+        stage = status.period.stage
         return status.editable or accepts_late_evidence(
             item, stage, handed_in=handed_in, told=status.told
         )
@@ -246,7 +247,8 @@ class SheetView:
 
 def sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
     """Return a sheet's status, without its items."""
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     due = sheet_due(sheet, period)
     handed_in = sheet.state == SheetState.SUBMITTED
     days = sheet.late_days if handed_in else days_late(sheet, period, now)
@@ -317,7 +319,8 @@ def sheet_view(
     unit, gets the draft that is to replace it. `part` limits the view and its sums to these item
     codes. `rows` are the sheet's rows, if this transaction has read them since their last change.
     """
-    sheet, period = open_sheet.sheet, open_sheet.period
+    sheet = open_sheet.sheet
+    period = open_sheet.period
     receipt = _receipt(session, sheet)
     status = sheet_status(open_sheet, now)
     files = (
@@ -332,7 +335,9 @@ def sheet_view(
     if part is not None:
         loaded = restrict_to_items(loaded, part)
     rows = rows or load_sheet_rows(session, status.sheet_id)
-    entries, answers, proofs = rows.entries, rows.answers, rows.proofs
+    entries = rows.entries
+    answers = rows.answers
+    proofs = rows.proofs
     totals = add_up_answers(
         loaded,
         answers,
@@ -363,7 +368,8 @@ def sheet_view(
         return SheetView(status, loaded, items, totals, receipt=None)
     if open_sheet.entry:
         draft = replace(status, state=SheetState.DRAFT, editable=True, replaces=status.proxy)
-        status, receipt = replace(_with_totals(draft, totals), proxy=None), None
+        status = replace(_with_totals(draft, totals), proxy=None)
+        receipt = None
     view = SheetView(status, loaded, items, totals, receipt, files=files)
     return _add_editing_aids(session, view, open_sheet, viewer, now) if status.editable else view
 
@@ -406,7 +412,8 @@ def preview_entry(
     session: Session, open_sheet: OpenSheet, entry: ProxyEntry, now: datetime
 ) -> SheetView:
     """Build a sheet's view with an unsaved proxy entry. Receipt on the due day is not late."""
-    status, period = sheet_status(open_sheet, now), open_sheet.period
+    status = sheet_status(open_sheet, now)
+    period = open_sheet.period
     days = max((entry.proxy.received_on - local_date(status.due_at)).days, 0)
     fine = late_points(days, period.late_per_day, period.late_cap)
     status = replace(status, late_days=days, late_points=fine, proxy=entry.proxy)
@@ -441,7 +448,8 @@ def _view_entry(
     )
     items = {}
     for code in loaded.items:
-        answer, proof = entry.answers.get(code), EvidenceCounts(later[code], 0, 0)
+        answer = entry.answers.get(code)
+        proof = EvidenceCounts(later[code], 0, 0)
         state = _item(loaded, code, None, answer, open_sheet.targets, totals, proof)
         items[code] = replace(state, note=entry.notes.get(code, ""), by=entry.proxy.by)
     return SheetView(status, loaded, items, totals, None, totals_only=totals_only)
@@ -474,7 +482,8 @@ def _item(
     totals: Totals,
     proof: EvidenceCounts,
 ) -> ItemState:
-    item, target = loaded.items[code], targets.get(code)
+    item = loaded.items[code]
+    target = targets.get(code)
     complete = answer is not None and is_complete(item, answer, target)
     working = totals.workings[code]
     return ItemState(

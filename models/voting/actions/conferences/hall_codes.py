@@ -17,7 +17,8 @@ from models.shared.topic_names import cluster_topic, hall_topic
 
 CODE_HOURS = 24
 """How long a code is valid; the hall is often set up on the evening before."""
-_GROUPS, _GROUP_LENGTH = 3, 4
+_GROUPS = 3
+_GROUP_LENGTH = 4
 
 
 def make_code(session: Session, me: Actor, meeting_id: int, now: datetime, rng: Random) -> str:

@@ -54,7 +54,8 @@ def apply_manner(
         ballot = load_voting_rules(session, motion.cluster_id, year)
         if manner not in list_manners(motion.kind, ballot):
             raise MannerNotAllowed
-        form, absent = choose_form(manner, motion.kind, ballot), read_terms(motion.terms).absent
+        form = choose_form(manner, motion.kind, ballot)
+        absent = read_terms(motion.terms).absent
         if form is motion.form or read_terms(motion.terms).is_poll:
             continue
         change_motion(session, me, motion_id, motion.version, MotionPart.FORM, form, now)

@@ -59,7 +59,8 @@ def keep_decisions(
                 return result
             savepoint.undo()
         # On PostgreSQL the difference may be somebody else's, committed between the two readings.
-        earlier, before = before, _read(session, me, cluster_ids, now)
+        earlier = before
+        before = _read(session, me, cluster_ids, now)
         if earlier == before:
             break
     raise refusal

@@ -32,7 +32,8 @@ def note_correction(
         "confirmed_by": codes.get(correction.confirmed_by, ""),
         "by_operator": correction.by_operator,
     }
-    cluster_id, year = motion.cluster_id, session.get_one(ReviewSession, motion.session_id).year
+    cluster_id = motion.cluster_id
+    year = session.get_one(ReviewSession, motion.session_id).year
     # The entry `void` says everything about a cancellation that needed no consent.
     is_confirmed = correction.confirmed_by or correction.by_operator
     if correction.kind is not CorrectionKind.CANCELLED or is_confirmed:

@@ -85,7 +85,8 @@ def name_replaced_vote(session: Session, motion: Motion, entitled: int, now: dat
         return
     if not is_weaker_vote(session, motion, entitled, local_date(now)):
         locale = session.get_one(Cluster, motion.cluster_id).locale
-        motion.replaces_id, motion.replaces_why = earlier.id, _DEFAULT_REASONS[locale]
+        motion.replaces_id = earlier.id
+        motion.replaces_why = _DEFAULT_REASONS[locale]
 
 
 def _refuse_parallel_votes(session: Session, drafts: Sequence[Motion]) -> None:
@@ -159,7 +160,8 @@ def _guard_proposed_rule(
     if proposed is None or current is None:
         return
     session.refresh(proposed, with_for_update=True)  # so that it is not edited before the opening
-    terms, rule = read_voting_rule(session, proposed), read_voting_rule(session, current)
+    terms = read_voting_rule(session, proposed)
+    rule = read_voting_rule(session, current)
     consents = _list_rule_consents(session, agenda, now, year)
     allowed = (rule, *(read_terms(consent.details["terms"]) for consent in consents))
     if all(is_weaker(terms, other, entitled) for other in allowed):

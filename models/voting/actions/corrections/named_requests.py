@@ -53,7 +53,8 @@ def make_named_change(
 
 
 def _change_ranking(session: Session, asker: Actor, request: ConsentRequest, now: datetime) -> None:
-    details, cluster_id = request.details, request.cluster_id
+    details = request.details
+    cluster_id = request.cluster_id
     is_leaving = details["step"] == RankingStep.UNRANK
     if is_leaving:
         lock_unit_changes(session, cluster_id)  # this lock comes before a period's

@@ -83,7 +83,8 @@ def could_overrule(
         return True
     if not is_about_honour(motion):
         return False
-    code, units = _get_honour(motion), list_unit_ids_on_ballot(motion)
+    code = _get_honour(motion)
+    units = list_unit_ids_on_ballot(motion)
     proposals = list_proposals(session, motion.cluster_id, find_year(session, motion))
     return any(row.unit_id in units and code in ("", row.code) for row in proposals)
 
@@ -122,14 +123,16 @@ def _is_about_same_table(session: Session, motion: Motion, earlier: Motion) -> b
 
 def _replace_term(session: Session, earlier: Motion, motion: Motion, now: datetime) -> None:
     """Tell the unit that was elected before, and give its recorded term to the new winner."""
-    today, cluster_id = local_date(now), motion.cluster_id
+    today = local_date(now)
+    cluster_id = motion.cluster_id
     losers = frozenset(list_winners(earlier)).difference(list_winners(motion))
     people = list_reachable_people(session, cluster_id, losers, today) if losers else []
     enqueue_letters(session, now, "election-replaced", str(earlier.id), people, motion=earlier.id)
     term = find_term_of_vote(session, earlier.id)
     if term is None:
         return
-    year, chair = find_year(session, earlier), load_actor(session, motion.made_by, today)
+    year = find_year(session, earlier)
+    chair = load_actor(session, motion.made_by, today)
     has_begun = term.from_on <= today
     days = (usual_term(year, today)[0] if has_begun else term.from_on, term.to_on)
     if not has_begun:  # a running term ends on the day before the new one

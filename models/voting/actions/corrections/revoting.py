@@ -74,7 +74,8 @@ def draft_revote(
         raise StillOpen
     for draft in (attempt for attempt in attempts if attempt.state is MotionState.DRAFT):
         delete_motion(session, me, draft.session_id, draft.id, draft.version, now)
-    form, terms = earlier.form, read_terms(earlier.terms)
+    form = earlier.form
+    terms = read_terms(earlier.terms)
     if meeting := find_revote_meeting(session, earlier, now):
         session_id = agenda.ensure_session(session, me, meeting, meeting.title, now)
     else:
@@ -116,7 +117,8 @@ def declare_revote(session: Session, me: Actor, motion_id: int, why: str, now: d
     is_awarded = any(is_award_decided(session, earlier) for earlier in challenged)
     if not challenged or is_awarded or CHANGE in draft.subject:
         raise NotRepeatable
-    draft.replaces_id, draft.replaces_why = challenged[-1].id, reason
+    draft.replaces_id = challenged[-1].id
+    draft.replaces_why = reason
     tighten_draft(session, draft, now)
     draft.version += 1
     note_motion(session, me, draft, "motion-changed", now, new=draft.title)
@@ -133,7 +135,8 @@ def tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
             content = edit_content(content, MotionPart.FORM, VotingForm.SECRET)
             if terms.absent is Absent.WRITTEN:  # a written opinion is not secret
                 content = edit_content(content, MotionPart.ABSENT, Absent.NONE)
-    draft.form, draft.terms = content.form, content.terms.stored()
+    draft.form = content.form
+    draft.terms = content.terms.stored()
 
 
 def _ensure_remote_session(

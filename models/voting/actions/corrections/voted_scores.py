@@ -63,7 +63,8 @@ def _make_empty_change(
 
 def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     """Make the change of a counted motion if it has passed, and answer its objection either way."""
-    proposed, opened = read_score_motion(motion.subject), lock_voted_sheet(session, motion, now)
+    proposed = read_score_motion(motion.subject)
+    opened = lock_voted_sheet(session, motion, now)
     if proposed is None or opened is None or not opened.period.stage.is_open:
         return
     release_voted_item(session, motion)
@@ -79,7 +80,8 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
         with suppress(Refusal), open_savepoint(session):
             request = _make_request(opened, proposed, chair, now)
             if made := make_approved_change(session, chair, opened, request, now):
-                change, made.motion_id = made, motion.id
+                change = made
+                made.motion_id = motion.id
             else:
                 points = review.find_item_points(session, opened, proposed.code)
                 change.old_points = change.new_points = points
@@ -107,7 +109,8 @@ def _make_request(
 
 def undo_score_motion(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
     """Take back what an annulled motion has changed; its objection waits again."""
-    proposed, opened = read_score_motion(motion.subject), lock_voted_sheet(session, motion, now)
+    proposed = read_score_motion(motion.subject)
+    opened = lock_voted_sheet(session, motion, now)
     if proposed is None or opened is None:
         return
     for change in session.exec(select(ScoreChange).filter_by(motion_id=motion.id)).all():
@@ -117,7 +120,8 @@ def undo_score_motion(session: Session, me: Actor, motion: Motion, now: datetime
         session.delete(change)
     if proposed.exchange_id and opened.period.stage is Stage.REVIEW:
         objection = session.get_one(Exchange, proposed.exchange_id)
-        objection.answer, objection.accepted = "", None
+        objection.answer = ""
+        objection.accepted = None
         objection.answered_by = objection.answered_at = None
         recheck_reminders(session, motion.cluster_id, now)
     review.invalidate_score_table_screens(session, opened, me)

@@ -48,7 +48,9 @@ def grant_request(
 
 
 def _carry_out(session: Session, me: Actor | None, request: ConsentRequest, now: datetime) -> None:
-    today, details, mandate_id = local_date(now), request.details, request.mandate_id or 0
+    today = local_date(now)
+    details = request.details
+    mandate_id = request.mandate_id or 0
     asker = access.load_actor(session, request.asked_by, today)
     match request.kind:
         case ConsentKind.TAKE:

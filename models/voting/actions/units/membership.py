@@ -106,7 +106,8 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
     change = access.row_for(session, me, UnitChange, change_id, Right.RUN, lock=True)
     if change.undone_at is not None:
         return change
-    cluster_id, today = change.cluster_id, local_date(now)
+    cluster_id = change.cluster_id
+    today = local_date(now)
     if lock_unit_changes(session, cluster_id) is not change or is_built_on(session, change):
         raise ChangeBuiltOn
     request = UnitRequest.from_json(change.request)
@@ -189,7 +190,8 @@ def record_name_change(
 def _announce(
     session: Session, me: Actor, change: UnitChange, people: Sequence[int], now: datetime
 ) -> None:
-    cluster_id, undone = change.cluster_id, change.undone_at is not None
+    cluster_id = change.cluster_id
+    undone = change.undone_at is not None
     verb = "unit-change-undone" if undone else "unit-changed"
     logged = {"unit_id": change.unit_id, "old": change.names, "new": change.request}
     log_action(session, me, cluster_id, f"unit:{change.unit_id}", verb, now, **logged)

@@ -47,7 +47,8 @@ INHERITED = ("mandate", "membership")
 consent know a seat by its id, and changes of the units know a membership by its id."""
 MOVED = ("unitchange", "zalogroup")
 _ABOUT_SET_UP = (ConsentKind.TAKE, ConsentKind.END, ConsentKind.MOVE, ConsentKind.UNITS)
-_CODE_LIMIT, _NAME_LIMIT = 60, 200
+_CODE_LIMIT = 60
+_NAME_LIMIT = 200
 
 
 def restart_cluster(
@@ -175,7 +176,8 @@ def _archive(session: Session, trial: Cluster, successor_id: int, now: datetime)
     """Close the trial under a name of its own, and have its screens redrawn wherever they stand."""
     suffix = f" ({'dùng thử' if trial.locale == 'vi' else 'trial'} {local_date(now):%d/%m/%Y})"
     trial.name = trial.name[: _NAME_LIMIT - len(suffix)] + suffix
-    trial.archived_at, trial.group_chat_id = now, None
+    trial.archived_at = now
+    trial.group_chat_id = None
     people = select(Mandate.person_id).where(Mandate.cluster_id == successor_id)
     cards = update(Card).where(col(Card.person_id).in_(people))
     session.execute(cards.values(topic=cluster_topic(trial.id)))

@@ -59,7 +59,8 @@ def _rewrite_names(session: Session, respelling: Respelling, today: date) -> lis
     query = select(UnitName).where(
         UnitName.unit_id == respelling.unit_id, col(UnitName.from_on) <= today
     )
-    right, wrong_names = (respelling.name, respelling.short_name), []
+    right = (respelling.name, respelling.short_name)
+    wrong_names = []
     for row in session.exec(query.order_by(col(UnitName.from_on))).all():
         is_same_name = fold_text(row.name) in (
             fold_text(respelling.old_name),
@@ -74,7 +75,8 @@ def _rewrite_names(session: Session, respelling: Respelling, today: date) -> lis
 def _rewrite_motions(
     session: Session, cluster_id: int, respelling: Respelling, wrong_names: Collection[str]
 ) -> None:
-    unit_id, name = respelling.unit_id, respelling.name
+    unit_id = respelling.unit_id
+    name = respelling.name
     labels = {respelling.old_short_name: respelling.short_name} | dict.fromkeys(wrong_names, name)
     members = select(Membership.unit_id).where(Membership.cluster_id == cluster_id)
     other_names = session.exec(
@@ -122,7 +124,8 @@ def _announce(
     wrong_name: str,
     now: datetime,
 ) -> None:
-    unit_id, today = respelling.unit_id, local_date(now)
+    unit_id = respelling.unit_id
+    today = local_date(now)
     old = {"name": wrong_name, "short_name": respelling.old_short_name}
     new = {"name": respelling.name, "short_name": respelling.short_name}
     names = {"old": old, "new": new}

@@ -65,8 +65,10 @@ def invite_missing_voters(
     joined still has to consent; adds a missing leader, named after the unit. Refuses: NotForYou,
     NotYourCluster, SessionDropped.
     """
-    agenda, today = lock_agenda(session, me, session_id, Right.INVITE), local_date(now)
-    cluster_id, roll = agenda.cluster_id, list_electorate(session, agenda, now)
+    agenda = lock_agenda(session, me, session_id, Right.INVITE)
+    today = local_date(now)
+    cluster_id = agenda.cluster_id
+    roll = list_electorate(session, agenda, now)
     missing = {
         elector.unit_id for elector in roll if elector.must_join and unit_id in (0, elector.unit_id)
     }
@@ -80,7 +82,9 @@ def invite_missing_voters(
     for unit in (unit for unit in units if unit.unit_id not in led):
         name = name_leader(unit.short_name)
         add_speaker(session, me, cluster_id, unit.unit_id, name, Role.LEADER, now, today)
-    cluster, leaders, made = session.get_one(Cluster, cluster_id), find_leaders(), []
+    cluster = session.get_one(Cluster, cluster_id)
+    leaders = find_leaders()
+    made = []
     for unit in units:
         code = create_invitation(session, me, leaders[unit.unit_id].mandate_id, now, rng)
         where = cluster.code, cluster.name, cluster.locale

@@ -16,7 +16,9 @@ def notify_of_past_votes(session: Session, mandate_id: int, now: datetime) -> No
     person. This is how a unit learns what somebody did who used its first invitation.
     """
     mandate = session.get_one(Mandate, mandate_id)
-    cluster_id, unit_id, person_id = mandate.cluster_id, mandate.unit_id, mandate.person_id
+    cluster_id = mandate.cluster_id
+    unit_id = mandate.unit_id
+    person_id = mandate.person_id
     if mandate.role != Role.LEADER or unit_id is None:
         return
     if list_past_votes(session, cluster_id, unit_id, person_id, now):

@@ -100,10 +100,12 @@ def keep_or_give_vote(
         raise NotForYou
     if row.reply is not Reply.SUBSTITUTE:
         raise DelegateNeeded
-    before, row.leader_votes = row.proxy_id, keeps
+    before = row.proxy_id
+    row.leader_votes = keeps
     _assign_vote(session, me, meeting, row, now)
     if row.proxy_id != before:
-        key, told = f"{meeting.id}:{unit_id}:{now.isoformat()}", [before or row.proxy_id or 0]
+        key = f"{meeting.id}:{unit_id}:{now.isoformat()}"
+        told = [before or row.proxy_id or 0]
         about = {"meeting": meeting.id, "unit": unit_id, "name": row.delegate}
         enqueue_letters(session, now, "delegate-named", f"{key}:{keeps:d}", told, **about)
     invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
@@ -120,7 +122,8 @@ def invite_delegate(
     as `invited.lock_invitation` (the leader) or `lock_editable_meeting` (anybody else).
     """
     meeting = meeting_for(session, me, meeting_id)
-    cluster_id, today = meeting.cluster_id, local_date(now)
+    cluster_id = meeting.cluster_id
+    today = local_date(now)
     if is_unit_leader(me, cluster_id, unit_id):
         meeting, _ = invitation_reply.lock_invitation(session, me, meeting_id, unit_id, now)
     else:
@@ -149,7 +152,8 @@ def _end_dropped_seat(
     session: Session, me: Actor, meeting: Meeting, row: Invitee, now: datetime
 ) -> None:
     """End the seat that was made for an earlier answer, with its codes and waiting requests."""
-    cluster_id, today = meeting.cluster_id, local_date(now)
+    cluster_id = meeting.cluster_id
+    today = local_date(now)
     seat = find_delegate_seat(session, meeting, row.unit_id, today)
     if seat is None or find_namesake([seat], row.delegate):
         return
@@ -181,7 +185,8 @@ def _assign_vote(
             col(Substitute.unit_id) == row.unit_id, col(Substitute.session_id).in_(sessions)
         )
     )
-    how, cause = "proxy" if proxy else "proxy-ended", Cause(now, me.person_id, None)
+    how = "proxy" if proxy else "proxy-ended"
+    cause = Cause(now, me.person_id, None)
     record_voter(session, cluster_id, row.unit_id, how, today, cause)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     if proxy and not is_unit_leader(me, cluster_id, row.unit_id):
@@ -201,7 +206,8 @@ def _choose_proxy(
 ) -> int | None:
     if row.leader_votes or not row.delegate:
         return None
-    cluster_id, unit_id = meeting.cluster_id, row.unit_id
+    cluster_id = meeting.cluster_id
+    unit_id = row.unit_id
     person_id = find_unit_person(session, meeting, unit_id, row.delegate, local_date(now))
     if person_id is None or person_id == find_voting_leader(session, cluster_id, unit_id, now):
         return None

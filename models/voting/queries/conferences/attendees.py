@@ -48,7 +48,8 @@ def find_units_with_stand_in(
     people = list_representatives(session, roll.cluster_id, local_date(roll.starts_at))
     electors = select(Elector.unit_id, Elector.person_id)
     voters = set(session.exec(electors.where(col(Elector.motion_id).in_(motion_ids))))
-    led, replaced = set(), set()
+    led = set()
+    replaced = set()
     for unit in roll.attended:
         names = "; ".join(stay.name for stay in unit.stays)
         for person in people:
@@ -63,7 +64,9 @@ def find_units_with_stand_in(
 
 def count_absent_units(session: Session, roll: Roll, result: Result) -> int:
     """Count the units in a vote's base that were away all through it and cast nothing."""
-    count, opened_at, closed_at = result.count, result.opened_at, result.closed_at
+    count = result.count
+    opened_at = result.opened_at
+    closed_at = result.closed_at
     if not (count and count.needs and opened_at and closed_at and roll.attended):
         return 0
     if result.is_after_meeting or result.form is VotingForm.PAPER:

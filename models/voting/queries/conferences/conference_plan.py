@@ -149,7 +149,8 @@ def _plan_election(session: Session, conference: Conference, step: Step, source:
     step = replace(step, motions=tuple(motion for motion in step.motions if motion.kind is kind))
     if begun := _continue_votes(step, at_once=1):
         return replace(begun, elected=elected)
-    terms, year = usual_terms(kind, conference.ballot, source), conference.meeting.year + 1
+    terms = usual_terms(kind, conference.ballot, source)
+    year = conference.meeting.year + 1
     draft = MotionDraft(kind, VotingForm.OPEN, terms, subject={"year": year})
     return NextVotes(new=(_keep_rules(draft, step),), elected=elected)
 
@@ -159,7 +160,8 @@ def fit_to_hall(draft: MotionDraft, conference: Conference) -> MotionDraft:
     manner = conference.manner
     if manner is Manner.HANDS and manner not in list_manners(draft.kind, conference.ballot):
         manner = Manner.PHONES if conference.has_phones else Manner.PAPER
-    form, terms = choose_form(manner, draft.kind, conference.ballot), draft.terms
+    form = choose_form(manner, draft.kind, conference.ballot)
+    terms = draft.terms
     form = fit_form(form, draft.kind, is_paper_only=conference.is_paper_only)
     if form is not VotingForm.OPEN and terms.own_unit is OwnUnitRule.SHOWN:
         terms = replace(terms, own_unit=OwnUnitRule.ALLOWED)

@@ -117,7 +117,8 @@ def _list_locks(session: Session, conference: Conference) -> list[datetime]:
 def _list_events(
     session: Session, conference: Conference, locks: list[datetime], until: datetime
 ) -> Iterator[HeldStep]:
-    meeting, agreement = conference.meeting, conference.agreement
+    meeting = conference.meeting
+    agreement = conference.agreement
     for kind, ended_at in meeting.held_steps.items():
         yield HeldStep(StepKind(kind), datetime.fromisoformat(ended_at))
     yield from _list_votes(conference, until)

@@ -58,7 +58,8 @@ def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bo
 
 def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChange, ...]:
     """List the changes of scores between a meeting's roll call and its end, without slips."""
-    period, since = find_reviewed_period(session, meeting), meeting.roll_opened_at
+    period = find_reviewed_period(session, meeting)
+    since = meeting.roll_opened_at
     if period is None or since is None or period.version <= 1:
         return ()
     changes = (

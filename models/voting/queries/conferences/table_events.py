@@ -38,10 +38,12 @@ class TableEvent:
 
 def list_table_events(session: Session, meeting: Meeting) -> tuple[TableEvent, ...]:
     """List the events between a meeting's roll call and its end, oldest first."""
-    period, since = find_reviewed_period(session, meeting), meeting.roll_opened_at
+    period = find_reviewed_period(session, meeting)
+    since = meeting.roll_opened_at
     if period is None or since is None:
         return ()
-    log, end = _read_log(session, period), compute_meeting_end(meeting)
+    log = _read_log(session, period)
+    end = compute_meeting_end(meeting)
     opening = next((entry.id for entry in log if entry.verb == verbs.TABLE_OPENED), None)
     entries = [
         entry

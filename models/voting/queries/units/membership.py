@@ -73,7 +73,8 @@ def check_change(
 ) -> MembershipEffects:
     """Refuse a request that cannot be carried out; otherwise say what it would do."""
     access.require(me, cluster_id, Right.RUN)
-    today, day = local_date(now), request.day
+    today = local_date(now)
+    day = request.day
     earliest = find_earliest_day(session, cluster_id, request, today)
     if not earliest <= day <= today + _FARTHEST:
         raise DayOutOfRange(earliest, today + _FARTHEST)
@@ -93,7 +94,8 @@ def check_change(
         elsewhere = list_other_clusters(session, cluster_id, request.unit_id, day)
         if not all(access.may(me, other_cluster_id, Right.RUN) for other_cluster_id in elsewhere):
             raise UnitIsShared
-    leaving, terms = request.leaving, list_terms(session, cluster_id, day)
+    leaving = request.leaving
+    terms = list_terms(session, cluster_id, day)
     offices = frozenset(term.office for term in terms if term.unit_id in leaving)
     if request.kind is ChangeKind.END and Office.HEAD in offices:
         raise HeadCannotLeave
@@ -169,7 +171,8 @@ def _list_active_days(
 
 def is_built_on(session: Session, change: UnitChange) -> bool:
     """Return whether the cluster has voted, met or ranked since, or the new unit has acted."""
-    request, unit_id = UnitRequest.from_json(change.request), change.unit_id
+    request = UnitRequest.from_json(change.request)
+    unit_id = change.unit_id
     if request.unranked and has_agreed_table_with_unranked_unit(
         session, change.cluster_id, request.leaving
     ):

@@ -128,7 +128,8 @@ def list_grids(rows: Sequence[FileRow]) -> Iterator[TableRun]:
 
 def change_columns(block: Block, rows: Sequence[FileRow], grid: TableRun) -> Block:
     """Return the table with the rows of one grid read by that grid's columns."""
-    inside, columns = range(grid.start, grid.end), grid.columns
+    inside = range(grid.start, grid.end)
+    columns = grid.columns
     entries, unused = read_entries(convert_weights(rows[grid.first : grid.end], columns), columns)
     headings = {entry.row.at for entry in block.entries if entry.column < 0}
     for entry in entries:
@@ -161,7 +162,8 @@ def _split_grids(rows: Sequence[FileRow]) -> Iterator[tuple[int, int, int, Colum
     start = first = at = 0
     columns = None
     while at < len(rows):
-        row, ahead = rows[at], rows[at : at + _HEADING_ROWS]
+        row = rows[at]
+        ahead = rows[at : at + _HEADING_ROWS]
         heading_columns = (
             None
             if row.loose or row.hidden
@@ -272,7 +274,9 @@ def _join(block: Block, following: Block, rows: Sequence[FileRow]) -> bool:
     block.entries += following.entries
     block.unused += following.unused
     block.grids += following.grids
-    block.end, block.total, block.beside = following.end, following.total, following.beside
+    block.end = following.end
+    block.total = following.total
+    block.beside = following.beside
     return True
 
 
@@ -298,7 +302,8 @@ def _take_heading(block: Block, rows: Sequence[FileRow], limit: int) -> None:
     for at in reversed(range(max(limit, block.start - _HEADING_ROWS), block.start)):
         entry = _read_paragraph(rows[at])
         if entry and are_linked(entry.number, second.number):
-            entry.column, entry.unused = -1, list(map(report_row, rows[at + 1 : block.start]))
+            entry.column = -1
+            entry.unused = list(map(report_row, rows[at + 1 : block.start]))
             block.entries.insert(0, entry)
             block.start = at
             return
@@ -317,7 +322,8 @@ def _take_following(block: Block, rows: Sequence[FileRow], limit: int) -> None:
         elif is_remark(entry):
             return
         elif is_bonus_or_deduction(line.name) or (line.number.isupper() and line.points):
-            entry.column, inside = -1, True
+            entry.column = -1
+            inside = True
         elif not (inside and entry.number.style and list_point_mentions(row.text)):
             return
         block.entries.append(entry)

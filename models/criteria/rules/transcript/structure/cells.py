@@ -128,8 +128,10 @@ def _move_running_numbers(entries: Sequence[UnplacedLine]) -> None:
     )
     for group, first in pairwise(entries) if runs_on else ():
         if group.row is first.row and group.column < first.column and not first.number.style:
-            first.number, first.line = group.number, replace(first.line, number=group.line.number)
-            group.number, group.line = RowNumber(), replace(group.line, number="")
+            first.number = group.number
+            first.line = replace(first.line, number=group.line.number)
+            group.number = RowNumber()
+            group.line = replace(group.line, number="")
 
 
 def _nest_codes(entries: Sequence[UnplacedLine]) -> None:
@@ -199,14 +201,16 @@ def _read_words(cells: Cells, columns: Columns, row: FileRow) -> list[UnplacedLi
     texts[0] = " ".join([*merged, texts[0]]).strip()
     how = "\n".join(filter(has_words, (get_cell(cells, at) for at in columns.how)))
     if not any(map(has_words, texts)):
-        texts, how = [*texts, how], ""
+        texts = [*texts, how]
+        how = ""
     entries: list[UnplacedLine] = []
     # A column of numbers between groups and items numbers the items.
     numbered = next((n for n, at in enumerate(columns.texts) if at > (columns.number or 0)), 0)
     # So does one before a group that has a number of its own.
     if texts[numbered + 1 :] and all(texts[numbered : numbered + 2]) and not merged:
         numbered += split_leading_number(texts[numbered])[0].style == NUMBERED
-    waiting, number = number, RowNumber()
+    waiting = number
+    number = RowNumber()
     for column, text in enumerate(texts):
         number = waiting if column == numbered else number
         if has_words(text):

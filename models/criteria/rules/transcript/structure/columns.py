@@ -17,9 +17,18 @@ from models.shared.text import fold_text
 
 Cells = Sequence[str]
 
-NUMBER, TEXT, POINTS, HOW, PROOF, OTHER = "number", "text", "points", "how", "proof", "other"
+NUMBER = "number"
+TEXT = "text"
+POINTS = "points"
+HOW = "how"
+PROOF = "proof"
+OTHER = "other"
 SCORER = "scorer"
-PLUS, MINUS, NAMES, WEIGHT, LIMIT = "plus", "minus", "names", "weight", "limit"
+PLUS = "plus"
+MINUS = "minus"
+NAMES = "names"
+WEIGHT = "weight"
+LIMIT = "limit"
 
 _NUMBER = re.compile(r"(stt|tt|so tt|so thu tu|thu tu|muc|khoan|ma|so|tc|#)\.?")
 _TEXT = re.compile(
@@ -172,7 +181,8 @@ def _goes_on(above: Cells, row: Cells) -> bool:
 
 def _joined(above: Cells, below: Cells) -> list[str]:
     """Join two rows of headings; a merged cell's text is in the first column that it spans."""
-    made, over = [], ""
+    made = []
+    over = ""
     for at in range(max(len(above), len(below))):
         top = above[at] if at < len(above) else ""
         under = below[at] if at < len(below) else ""
@@ -287,7 +297,8 @@ def _complete_names_and_points(named: Columns, rows: Sequence[Cells]) -> Columns
     numbering = [at for at in numbers if at < min(texts) and at not in points]
     is_maximum = _MAXIMUM.search(fold_text(get_cell(named.labels, first)))
     if named.labels and not is_maximum and _holds_scores(rows, max(texts), first):
-        first, points = None, []
+        first = None
+        points = []
     return replace(
         named,
         number=max(numbering, key=lambda at: len(set(held[at])), default=named.number),

@@ -33,7 +33,9 @@ _REST = re.compile(
 _PIECES = re.compile(r"[:()|,;.=→]| [-–] ")
 _WRAPPED = re.compile(r"\n(?=[a-zđ]\w)|(?:(?<=đến)|(?<=ưới)|(?<=ừ))\n")
 _EDGES = re.compile(r"^\W+|(?!(?<=\b[A-E])\+)\W+$")
-_LONGEST_NAME, _LONGEST_TEXT, _GAP = 60, 600, 6
+_LONGEST_NAME = 60
+_LONGEST_TEXT = 600
+_GAP = 6
 
 
 class _Band(NamedTuple):

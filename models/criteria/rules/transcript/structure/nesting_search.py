@@ -29,10 +29,15 @@ from models.criteria.rules.validation import MOST_ROWS
 
 ZERO = Decimal(0)
 ROOT = -1
-BEAM, DEPTH = 24, 8
+BEAM = 24
+DEPTH = 8
 # Prices. One sum outweighs wording and layout; it takes three to outweigh consistent numbering,
 # because a single mistyped subtotal already breaks two.
-WORDING, LAYOUT, MISMATCH, NUMBERING, UNPROVEN = 2, 3, 10, 25, 100
+WORDING = 2
+LAYOUT = 3
+MISMATCH = 10
+NUMBERING = 25
+UNPROVEN = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +109,8 @@ def _read_depths(entries: Sequence[UnplacedLine]) -> list[int]:
 
 def _group_by_points(entries: Sequence[UnplacedLine]) -> list[int]:
     """Propose levels from the points alone, if each part is followed by items that fill it."""
-    levels, missing = [], ZERO
+    levels = []
+    missing = ZERO
     for entry in entries:
         points = entry.line.points if entry.line.is_scored else None
         levels.append(1 if missing or not points else 0)
@@ -146,7 +152,8 @@ class _Search:
     def __init__(
         self, entries: Sequence[UnplacedLine], levels: Sequence[int], total: Decimal | None
     ) -> None:
-        self.entries, self.lines = entries, [entry.line for entry in entries]
+        self.entries = entries
+        self.lines = [entry.line for entry in entries]
         self.hinted = find_parents(levels)
         limits = _find_price_headings(entries, self.hinted)
         for at, parent in enumerate(self.hinted):
@@ -178,7 +185,8 @@ class _Search:
 
         It does if it opens a heading and is worth all of it, or opens a table that has no total.
         """
-        parent, points = self.parents[at], self.stated.get(at)
+        parent = self.parents[at]
+        points = self.stated.get(at)
         if not points or self.children[parent][0] != at:
             return False
         is_alone = self.beside.issuperset(self.children[parent])
@@ -222,7 +230,8 @@ class _Search:
 
     def _estimate(self, state: _State) -> int:
         """Return the cost so far, plus that of the open headings that are already overfull."""
-        cost, inner = state.cost, ZERO
+        cost = state.cost
+        inner = ZERO
         for node in reversed(state.path):
             stated = None if node.aside else self.stated.get(node.at)
             if stated and node.added + inner > stated != max(node.highest, inner):
@@ -270,7 +279,8 @@ class _Search:
         stands_out = parent.at != ROOT and self.entries[parent.at].bold
         if parent.at > self.parents[at] and stands_out and not self.entries[at].bold:
             return WORDING
-        before, own = self.entries[parent.last].number, self.entries[at].number
+        before = self.entries[parent.last].number
+        own = self.entries[at].number
         fits_here = parent.last != ROOT and are_linked(before, own)
         return NUMBERING if at in self.linked and not fits_here else LAYOUT
 
@@ -340,15 +350,19 @@ class _Search:
 
     def _apply(self, state: _State) -> list[Line]:
         """Return the lines at their chosen levels; the others stay with their hinted parents."""
-        choices, choice = {}, state.choices
+        choices = {}
+        choice = state.choices
         while choice:
-            choices[choice.at], choice = choice, choice.before
+            choices[choice.at] = choice
+            choice = choice.before
         # A line without points must not close a heading that the next line with points needs.
-        needed, following = [], ROOT
+        needed = []
+        following = ROOT
         for at in reversed(range(len(self.lines))):
             following = choices[at].parent if at in choices else following
             needed.append(following)
-        lines, path = [], [ROOT]
+        lines = []
+        path = [ROOT]
         for at, line in enumerate(self.lines):
             choice = choices.get(at)
             parent = choice.parent if choice else max(self.hinted[at], needed[-1 - at])

@@ -16,7 +16,8 @@ class LineLevels:
     """The levels of a table's lines, changed as in a word processor's outline view."""
 
     def __init__(self, lines: Sequence[Line]) -> None:
-        self.lines, self.levels = lines, [line.level for line in lines]
+        self.lines = lines
+        self.levels = [line.level for line in lines]
 
     def apply(self, at: int, mark: str) -> None:
         """Move a line, and those around it, as a kind or OUT or IN requires."""
@@ -60,7 +61,8 @@ class LineLevels:
 
     def _take_following(self, at: int) -> None:
         """Put inside a line those that add up to its points, or else all up to the next heading."""
-        beside, following = [], self._list_inside(at).stop
+        beside = []
+        following = self._list_inside(at).stop
         while following < len(self.levels) and self.levels[following] == self.levels[at]:
             if self.lines[following].marked in (RowKind.PART, *ASIDE) or self._is_aside(following):
                 break

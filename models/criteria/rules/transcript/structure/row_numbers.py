@@ -183,7 +183,8 @@ def _is_part(number: RowNumber) -> bool:
 
 def _holds(outer: str, inner: str) -> bool:
     """Tell whether `inner` extends `outer`, as 2.1 extends 2."""
-    group, own = _split(outer.casefold()), _split(inner.casefold())
+    group = _split(outer.casefold())
+    own = _split(inner.casefold())
     return len(own) > len(group) and own[: len(group)] == group
 
 
@@ -201,7 +202,8 @@ def are_linked(before: RowNumber, number: RowNumber) -> bool:
 
 def find_parents(levels: Sequence[int]) -> list[int]:
     """Return for each row the nearest row above it with a lower level, or -1."""
-    parents, path = [], [-1]
+    parents = []
+    path = [-1]
     for at, level in enumerate(levels):
         while len(path) > 1 and levels[path[-1]] >= level:
             path.pop()
@@ -217,7 +219,8 @@ def _is_next(before: RowNumber, number: RowNumber, most: int) -> bool:
     if [part.casefold() for part in group] != [part.casefold() for part in own]:
         return False
     for value in (_arabic, _letter, _roman):
-        old, fresh = value(last), value(new)
+        old = value(last)
+        fresh = value(new)
         if old and fresh and last.isupper() == new.isupper():
             step = fresh - old
             if step == 1 or (value is _letter and 0 < step <= NEAR):

@@ -79,7 +79,8 @@ def join_side_columns(rows: Sequence[FileRow]) -> list[FileRow]:
 
 def join_grid(rows: Sequence[FileRow], grid: TableRun) -> list[FileRow]:
     """Return the rows below a grid's headings, with their prices joined."""
-    inside, columns = rows[grid.first : grid.end], grid.columns
+    inside = rows[grid.first : grid.end]
+    columns = grid.columns
     if not columns.texts:
         return list(inside)
     joined: list[FileRow] = []
@@ -97,7 +98,8 @@ def join_grid(rows: Sequence[FileRow], grid: TableRun) -> list[FileRow]:
 
 def _mark_blocks(rows: Sequence[FileRow], columns: Columns) -> Iterator[bool]:
     """Tell for each row whether it stands below a heading of bonuses or deductions."""
-    levels, block = Levels(), None
+    levels = Levels()
+    block = None
     for row in rows:
         own, name = split_leading_number(get_cell(row.cells, columns.texts[-1]))
         number = number_in(get_cell(row.cells, columns.number))
@@ -124,7 +126,9 @@ class _RowJoiner:
     """Rewrites the cells of one row in place."""
 
     def __init__(self, cells: list[str], columns: Columns, *, is_in_block: bool) -> None:
-        self.cells, self.columns, self.is_in_block = cells, columns, is_in_block
+        self.cells = cells
+        self.columns = columns
+        self.is_in_block = is_in_block
         self.name = columns.texts[-1]
         self.verbs = {columns.plus: "cộng", columns.minus: "trừ"}
         self.scales = [at for at in (columns.points, *columns.spare) if at is not None]
@@ -148,10 +152,12 @@ class _RowJoiner:
 
     def _spell_rule(self, at: int) -> None:
         """Give the amounts in a column of rules their unit, and their column's verb."""
-        cell, verb = self.cells[at], self.verbs.get(at, "")
+        cell = self.cells[at]
+        verb = self.verbs.get(at, "")
         condition = self._find_condition(at)
         if condition is not None and not verb and re.match(r"[-−–+]?[0-9]", cell):
-            cell, self.cells[condition] = f"{self.cells[condition]}: {cell}", ""
+            cell = f"{self.cells[condition]}: {cell}"
+            self.cells[condition] = ""
         if verb and (cell_points(cell) or re.match(rf"[-−–+]?{NUMBER} ?/", cell)):
             return
         cell = expand_short_forms(_BARE_RATE.sub(r"\1 điểm", cell))
@@ -169,7 +175,8 @@ class _RowJoiner:
 
     def _find_condition(self, price: int) -> int | None:
         """Return the filled column just before a price that says what it is for."""
-        at, label = price - 1, fold_text(get_cell(self.columns.labels, price - 1))
+        at = price - 1
+        label = fold_text(get_cell(self.columns.labels, price - 1))
         is_own = at > self.name and at not in (*self.scales, *self.verbs)
         return at if is_own and self.get(at) and _CONDITION.search(label) else None
 
@@ -179,14 +186,16 @@ class _RowJoiner:
         return self.verbs[before[-1]] if before and self.columns.limits[1:] else ""
 
     def _join_price(self, at: int, price: Decimal, *, is_alone: bool) -> None:
-        cell, words = self.cells[at], self.get(self.name)
+        cell = self.cells[at]
+        words = self.get(self.name)
         side, remark = self._find_remark(at, is_alone=is_alone)
         unit = (remark and remark["unit"]) or self._find_unit()
         limit = (remark and remark["limit"]) or ""
         limit += " điểm" if re.fullmatch(NUMBER, limit) else ""
         if (condition := self._find_condition(at)) is not None and at in self.verbs:
             cell = f"{self.cells[condition]}: {self.verbs[at]} {_write_points(price)}"
-            self.cells[at], self.cells[condition] = "", ""
+            self.cells[at] = ""
+            self.cells[condition] = ""
             self.cells[at if words else self.name] = f"{cell}, tối đa {limit}" if limit else cell
         else:
             single = _SINGLE.search(words) if self.is_in_block else None

@@ -22,7 +22,8 @@ def add_starting_points(body: TableBody, above: Sequence[FileRow]) -> TableBody 
     faults = [at for at, line in enumerate(lines) if line.minus or (line.points or 0) < 0]
     scored = [at for at, line in enumerate(lines) if line.is_scored]
     if not body.reading.worth and lines and is_minus(lines[0].name):
-        faults, scored = faults + scored, []
+        faults = faults + scored
+        scored = []
     unsigned = [at for at in scored if not lines[at].written.startswith("+")]
     if len(faults) < _FEWEST_FAULTS * max(len(unsigned), 1) or body.reading.confirmed:
         return None

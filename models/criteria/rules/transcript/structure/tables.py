@@ -65,7 +65,8 @@ TITLE_AT_MOST = 300
 MOST_TABLES = 12
 """Tables of one file that are offered; shorter ones beyond these are reported as unused."""
 _ROWS_ABOVE = 14
-_MOST_LAYOUTS, _MOST_VARIANTS = 3, 4
+_MOST_LAYOUTS = 3
+_MOST_VARIANTS = 4
 _TITLE = re.compile(r"(?<!cao )\bbang\b|phieu|tieu chi|thang diem|cham diem|danh gia|chi so")
 _MOTTO = re.compile(r"cong hoa (?:xa hoi|xhcn)|doc lap\W+tu do|^dang cong san viet nam$")
 _LETTERHEAD = re.compile(
@@ -120,7 +121,8 @@ def _tidy(cell: str) -> str:
 
 def find_tables(rows: Sequence[FileRow]) -> list[tuple[Block, TableBody]]:
     """Return the grids of criteria, or else criteria in prose, or else lists of faults."""
-    tables, faults = [], []
+    tables = []
+    faults = []
     for block, body in (choose_columns(block, rows) for block in find_blocks(rows)):
         above = rows[max(block.start - _ROWS_ABOVE, 0) : block.start]
         is_announced = block.headed or any(

@@ -80,7 +80,8 @@ class TableBody:
 
 def read_total(entry: UnplacedLine) -> Decimal | None:
     """Return the points of a row that is called a sum: 0 if it has none, None for other rows."""
-    line, name = entry.line, fold_text(entry.line.name)
+    line = entry.line
+    name = fold_text(entry.line.name)
     if line.marked:
         return abs(line.points or ZERO) if line.marked == RowKind.TOTAL else None
     is_called = _LIKELY_TOTAL.match(name) or _FORMULA.fullmatch(name)
@@ -106,7 +107,8 @@ def is_remark(entry: UnplacedLine) -> bool:
 
 def read_body(entries: Sequence[UnplacedLine]) -> TableBody:
     """Take the sums out of a table's entries, and nest the rest so that the sums hold."""
-    called, block = [read_total(entry) for entry in entries], ""
+    called = [read_total(entry) for entry in entries]
+    block = ""
     for at, line in enumerate(entry.line for entry in entries):
         block = line.name if is_bonus_or_deduction(line.name) else block
         if block and not is_bonus(block) and states_gain(line.name) and most_in(line.name):
@@ -129,7 +131,8 @@ def _find_closing_rows(
 ) -> dict[int, Decimal]:
     """Find rows that may be subtotals whatever their words: unnumbered, at the end of a list."""
     closing = {}
-    last, points = RowNumber(), ZERO
+    last = RowNumber()
+    points = ZERO
     final = max((at for at, x in enumerate(entries) if x.line.number or x.line.points), default=0)
     for at, entry in enumerate(entries):
         is_end = at >= final or called[at + 1] is not None
@@ -157,7 +160,10 @@ def _find_running_totals(
     parents = find_parents([entry.line.level for entry in items])
     added, _ = _estimate_sums(items, parents)
     parts = {places[at]: (items[at], added[at]) for at, x in enumerate(parents) if x == ROOT}
-    totals, count, standard, bonus = [], 0, ZERO, ZERO
+    totals = []
+    count = 0
+    standard = ZERO
+    bonus = ZERO
     for at in sorted({*parts, *closing}):
         if at in closing:
             totals += [at] if count > 1 and closing[at] in (standard, standard + bonus) else []
@@ -167,7 +173,8 @@ def _find_running_totals(
         if is_bonus(entry.line.name):
             bonus += points
         elif not is_bonus_or_deduction(entry.line.name):
-            count, standard = count + (entry.number.style == NUMBERED), standard + points
+            count = count + (entry.number.style == NUMBERED)
+            standard = standard + points
     return totals
 
 
@@ -212,7 +219,8 @@ def _hint_levels(items: Sequence[UnplacedLine], after_sums: set[int]) -> None:
     closes_table = not any(entry.line.number for entry in items[first_beside:])
     has_blocks = any(x.line.number in ("II", "B") for x in items[first_beside:]) and first_beside
     for at, entry in enumerate(items):
-        number, beside = entry.number, is_bonus_or_deduction(entry.line.name)
+        number = entry.number
+        beside = is_bonus_or_deduction(entry.line.name)
         following = items[at + 1] if at + 1 < len(items) else entry
         heads_list = following.line.number in ("1", "a") and following.column <= entry.column
         above = columns.get(entry.column, Levels()).open
@@ -242,7 +250,8 @@ def _assign_sums(
     taken = []
     parents = find_parents([entry.line.level for entry in items])
     added, below = _estimate_sums(items, parents)
-    total, end = None, len(items)
+    total = None
+    end = len(items)
     first = next((at for at, entry in enumerate(items) if entry.line.is_scored), 0)
     largest = max((points for _, points, _ in sums), default=ZERO)
     bonus = sum(
@@ -272,7 +281,8 @@ def _assign_sums(
         above = items[max(place - 1, 0)]
         taken.append((entry.row.at, points))
         if points and total in (None, points) and (points == added[ROOT] or is_total):
-            total, end = points, place if place > first and (is_last or ends_here) else end
+            total = points
+            end = place if place > first and (is_last or ends_here) else end
         elif points and (fitting or blank) and (total is None or points < total):
             heading = items[(fitting or blank)[0]]
             is_cap = (
@@ -311,7 +321,8 @@ def _estimate_sums(
 def _list_closed(parents: Sequence[int], place: int) -> list[int]:
     """List the headings that end just above a place, from the outermost."""
     still_open = parents[place] if place < len(parents) else ROOT
-    path, at = [], parents[place - 1] if place else ROOT
+    path = []
+    at = parents[place - 1] if place else ROOT
     while at != ROOT:
         path.append(at)
         at = parents[at]
@@ -357,7 +368,8 @@ def _try_last_as_total(items: Sequence[UnplacedLine], tail: list[UnplacedLine]) 
     if not scored:
         return None
     at = max(scored, key=lambda place: items[place].line.points or ZERO)
-    entry, total = items[at], items[at].line.points
+    entry = items[at]
+    total = items[at].line.points
     stands_out = not entry.number.style and items[scored[0]].number.style == NUMBERED
     if (
         entry.line.marked
