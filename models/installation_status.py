@@ -123,6 +123,15 @@ def _clusters(session: Session, now: datetime) -> tuple[ClusterState, ...]:
         here = people_of[row.id]
         joined = [person.unit_id for person in here if person.joined]
         invited = sum(not person.joined and person.id in coded for person in here)
-        counts = (len(units), len(units & set(joined)), len(here), len(joined), invited)
-        states.append(ClusterState(row.code, row.name, *counts))
+        states.append(
+            ClusterState(
+                row.code,
+                row.name,
+                len(units),
+                len(units & set(joined)),
+                len(here),
+                len(joined),
+                invited,
+            )
+        )
     return tuple(states)

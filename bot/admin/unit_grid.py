@@ -220,9 +220,15 @@ class UnitForm:
             doubt = t.n("%(count)s name may be several", "%(count)s names may be several", joined)
             status = Status(doubt.unescape(), "waiting")
         if self.stated not in (None, len(self.units)):
-            counts = {"found": len(self.units), "given": self.stated}
             status = Status(
-                str(t("%(found)s units were read; the list says %(given)s", **counts)), "bad"
+                str(
+                    t(
+                        "%(found)s units were read; the list says %(given)s",
+                        found=len(self.units),
+                        given=self.stated,
+                    )
+                ),
+                "bad",
             )
         return FileGrid(
             status,

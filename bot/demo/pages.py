@@ -57,8 +57,16 @@ class Pages:
 
     def create_app(self) -> ASGIApp:
         """Create the page's application, which the demo may show in a frame."""
-        parts = self._database, self.channel, self._accept, self._keys, self._world.clock
-        return Site(*parts, frame=FRAMED_BY, mails=True, store=self._store).app()
+        return Site(
+            self._database,
+            self.channel,
+            self._accept,
+            self._keys,
+            self._world.clock,
+            frame=FRAMED_BY,
+            mails=True,
+            store=self._store,
+        ).app()
 
     async def open_for_links(self) -> str:
         """Return the address for the links in messages, at which nobody is signed in.

@@ -81,8 +81,17 @@ def route_message(session: Session, event: Event, bot_name: str, now: datetime) 
     writer = access.find_actor(session, event.user_id, local_date(now)) if may_forward else None
     is_private = pass_to_private_chat(session, question, writer, cluster.id)
     key = f"{question}:{is_private}:{is_asked}:{event.thread}:{now:%F %R}"
-    params = {"question": question.value, "forwarded": is_private, "asked": is_asked}
-    enqueue_telegram_news(session, now, "answer", key, cluster.id, thread=event.thread, **params)
+    enqueue_telegram_news(
+        session,
+        now,
+        "answer",
+        key,
+        cluster.id,
+        thread=event.thread,
+        question=question.value,
+        forwarded=is_private,
+        asked=is_asked,
+    )
     if not is_private:
         return None
     return replace(

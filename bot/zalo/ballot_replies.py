@@ -236,5 +236,6 @@ class BallotReply:
         if ballot.letter:
             place = render_card_route(self._turn, self._card)
             return replace(place.with_notice(notice), is_redrawn=True)
-        vote = (ballot.state.motion_id, ballot.line.unit_id)
-        return resume_ballot(replace(self._turn, kept={}), *vote).with_notice(notice)
+        return resume_ballot(
+            replace(self._turn, kept={}), ballot.state.motion_id, ballot.line.unit_id
+        ).with_notice(notice)

@@ -71,6 +71,14 @@ def _answer_question(
     # Every post costs one of the month's messages, and a new vote is soon posted itself.
     if not (is_private and question is GroupQuestion.NEW_VOTE):
         key = f"{question}:{is_private}:{int(now.timestamp()) // ANSWERED_FOR}"
-        params = {"question": question.value, "forwarded": is_private, "asked": message.is_mention}
-        enqueue_group_post(session, now, "answer", key, cluster_id, **params)
+        enqueue_group_post(
+            session,
+            now,
+            "answer",
+            key,
+            cluster_id,
+            question=question.value,
+            forwarded=is_private,
+            asked=message.is_mention,
+        )
     return is_private

@@ -238,8 +238,9 @@ def _make_id(chat: int, key: str) -> int:
 
 def _is_first(session: Session, update_id: int, now: datetime) -> bool:
     """Note an id in the inbox as done; say whether it is new to all processes."""
-    done = {"lane": 0, "body": "", "received_at": now, "done_at": now}
-    return insert_new(session, Inbox, update_id=update_id, **done)
+    return insert_new(
+        session, Inbox, update_id=update_id, lane=0, body="", received_at=now, done_at=now
+    )
 
 
 def _to_update(

@@ -56,11 +56,12 @@ def list_head_actions(
             to = pack("consult.wording", consultation_id, comment.article, comment_id)
             accept = replace(accept, to=to)
         why = ("consult.why", comment_id)
-        vote = ("consult.vote", consultation_id, comment_id)
         others = (
             button(t("Take over a part"), *why, CommentVerdict.PARTLY.value, role="choice"),
             button(t("Do not take it over"), *why, CommentVerdict.DECLINED.value, role="choice"),
-            button(t("Let the units vote"), *vote, role="choice"),
+            button(
+                t("Let the units vote"), "consult.vote", consultation_id, comment_id, role="choice"
+            ),
         )
         return make_rows(accept, others)
     change = _offer_change(consultation, comment, outcome, t)
@@ -101,8 +102,14 @@ def _list_repairs(state: ConsultationState) -> list[CommentState]:
 
 def _offer_wording(state: ConsultationState, comment: CommentState, t: Translator) -> Button:
     label = t("✏️ Change %(article)s", article=name_commented_article(comment, state, t))
-    args = state.consultation_id, comment.article, comment.comment_id
-    return button(label, "consult.wording", *args, style="primary")
+    return button(
+        label,
+        "consult.wording",
+        state.consultation_id,
+        comment.article,
+        comment.comment_id,
+        style="primary",
+    )
 
 
 def ask_verdict_reason(

@@ -178,8 +178,17 @@ def send_comment(
         unsent = turn.kept.get("comment")
         if not unsent or Typed(*unsent).stamp != unsent_id:
             raise UnknownButton
-        args = (consultation_id, draft_number, key, unsent_id, Typed(*unsent).said, turn.now)
-        comment_id = act.add_comment(turn.session, turn.me, *args, proposes=proposes)
+        comment_id = act.add_comment(
+            turn.session,
+            turn.me,
+            consultation_id,
+            draft_number,
+            key,
+            unsent_id,
+            Typed(*unsent).said,
+            turn.now,
+            proposes=proposes,
+        )
     state = load_consultation_of_comment(turn.session, turn.me, comment_id, turn.today)
     notice = turn.t("✅ The comment has been sent. The head's answer will stand beside it.")
     return show_article(turn, state.consultation_id, key).with_notice(notice)

@@ -49,8 +49,14 @@ def render_comments(
     """List the comments on an article (0: on the draft as a whole), or all if `key` is None."""
     consultation_id = consultation.consultation_id
     comments = consultation.in_order if key is None else consultation.about(key)
-    args = (consultation_id, "all" if key is None else key)
-    pager = select_page(comments, page, COMMENTS_PER_PAGE, "consult.comments", *args)
+    pager = select_page(
+        comments,
+        page,
+        COMMENTS_PER_PAGE,
+        "consult.comments",
+        consultation_id,
+        "all" if key is None else key,
+    )
     title = t("All comments") if key is None else name_article(consultation.article(key)[0], t)
     layout = replace(
         lay_out_part(consultation, consultation.draft.number, title, t),

@@ -309,11 +309,17 @@ def confirm_sending(
         "%(count)s comments on the last draft have no answer yet. They stay.",
         waiting,
     )
-    answer = (t("Answer them"), pack("consult.waiting", consultation_id))
     layout = replace(
         layout,
         due=format_deadline(comment_by, now, t),
-        entries=(*layout.entries, *list_warnings([unanswered] if waiting else [], *answer)),
+        entries=(
+            *layout.entries,
+            *list_warnings(
+                [unanswered] if waiting else [],
+                t("Answer them"),
+                pack("consult.waiting", consultation_id),
+            ),
+        ),
         question=t.n(
             "%(count)s unit is asked for comments.",
             "%(count)s units are asked for comments.",

@@ -17,8 +17,9 @@ def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows
     """
     session = turn.session
     t = turn.t
-    table_key = version.cluster_id, version.year, ConsultedKind.CRITERIA
-    state = find_consultation(session, *table_key, turn.today)
+    state = find_consultation(
+        session, version.cluster_id, version.year, ConsultedKind.CRITERIA, turn.today
+    )
     if state is None or not state.drafts:
         return Markup(), ()
     state = with_table(with_votes(session, state), version)

@@ -188,8 +188,11 @@ def _list_faults(review: Review, t: Translator) -> Iterator[Markup]:
     if count := len(review.lost):
         yield t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", count)
     if draft.stated not in (None, draft.total):
-        sums = {"found": t.points(draft.total), "given": t.points(draft.stated or draft.total)}
-        yield t("Adds up to %(found)s; the file says %(given)s", **sums)
+        yield t(
+            "Adds up to %(found)s; the file says %(given)s",
+            found=t.points(draft.total),
+            given=t.points(draft.stated or draft.total),
+        )
     if count := len(review.differences):
         yield t.n("%(count)s subtotal differs", "%(count)s subtotals differ", count)
     if count := review.nameless:

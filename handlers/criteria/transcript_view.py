@@ -200,8 +200,10 @@ def render_question(transcript: OpenTranscript, t: Translator) -> Screen:
     if doubt is None:
         raise ValueError("there is nothing to ask")
     labels = enumerate(label_answer(transcript, doubt, answer, t) for answer in doubt.offers)
-    args = transcript.id, transcript.version
-    rows = [(button(label, "transcript.say", *args, at, role="choice"),) for at, label in labels]
+    rows = [
+        (button(label, "transcript.say", transcript.id, transcript.version, at, role="choice"),)
+        for at, label in labels
+    ]
     layout = Layout(
         format_question(transcript, doubt, t),
         transcript.file_name,

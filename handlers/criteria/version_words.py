@@ -32,9 +32,14 @@ def summarize_criteria_changes(
 def list_criteria_changes(changes: CriteriaChanges, t: Translator) -> list[Markup]:
     """Return a sentence that names the version and its base, and then one for each change."""
     new, old = changes.new, changes.old
-    params = {"number": new.version, "points": t.points(new.total)}
     if new.set_id == old.set_id:
-        return [t("Version %(number)s, with %(points)s standard points.", **params)]
+        return [
+            t(
+                "Version %(number)s, with %(points)s standard points.",
+                number=new.version,
+                points=t.points(new.total),
+            )
+        ]
     base = _name_base(changes, t)
     if changes.comparison.nothing:
         return [t("Version %(number)s keeps %(base)s unchanged.", number=new.version, base=base)]
@@ -72,7 +77,10 @@ def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
             worded.add(key)
             yield word_change(t(NAMES[key]), before.note, after.note, t)
     if old.total != new.total:
-        totals = {"old": t.points(old.total), "new": t.points(new.total)}
-        yield t("The standard total: from %(old)s to %(new)s points.", **totals)
+        yield t(
+            "The standard total: from %(old)s to %(new)s points.",
+            old=t.points(old.total),
+            new=t.points(new.total),
+        )
     if changed - worded:
         yield t("General information, grades or other lists are different.")

@@ -176,11 +176,12 @@ def _write_situation(
     if report.theme:
         sentences.append(t("The theme of the year is “%(theme)s”.", theme=report.theme.rstrip(".")))
     if signed := report.figures.signed:
-        figures = {"signed": signed, "all": report.figures.units, "year": year}
         sentences.append(
             t(
                 "%(signed)s/%(all)s units have signed the emulation agreement of %(year)s.",
-                **figures,
+                signed=signed,
+                all=report.figures.units,
+                year=year,
             )
         )
     if sentences:
@@ -284,11 +285,11 @@ def _write_movements(
 def _describe_movement(
     report: ClusterReport, movement: MovementState, units: Sequence[UnitProgress], t: Translator
 ) -> Iterator[str]:
-    days = {"first": t.date(movement.starts_on), "last": t.date(movement.ends_on)}
     yield t(
         "The movement “%(name)s” was launched for %(first)s to %(last)s.",
         name=movement.name,
-        **days,
+        first=t.date(movement.starts_on),
+        last=t.date(movement.ends_on),
     )
     if movement.goal:
         yield t("Its aim: %(goal)s", goal=_end_sentence(movement.goal))

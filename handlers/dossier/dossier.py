@@ -149,8 +149,9 @@ def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: Pape
     dossier = load_dossier(turn, cluster_id, year)
     upload = turn.require_upload()
     t = turn.t
-    args = (turn.session, turn.me, cluster_id, year, name)
-    act.finish_paper(*args, upload.sha256, upload.name, turn.now)
+    act.finish_paper(
+        turn.session, turn.me, cluster_id, year, name, upload.sha256, upload.name, turn.now
+    )
     return show_editable_papers(turn, cluster_id, year).with_notice(
         t("✅ The file is in the draft of the correction.")
         if dossier.sent_on

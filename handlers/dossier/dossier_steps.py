@@ -70,7 +70,6 @@ def offer_unfinished_work_for_paper(
 ) -> Button | None:
     """Return the button to the work that a paper reports, while that work is not done."""
     check = progress.check(kind)
-    key = (progress.dossier.cluster_id, progress.dossier.year)
     blocks_sending = kind is PaperKind.SCORES and progress.needs_new_vote  # even with an own file
     if (check.is_final or check.paper.sha256) and not blocks_sending:
         return None
@@ -82,7 +81,12 @@ def offer_unfinished_work_for_paper(
         case PaperKind.COUNT if check.paper.missing:
             return _offer_count(progress, t)
         case PaperKind.SUBMISSION if not progress.proposals:
-            return button(t("🏅 Propose honours"), "honours.show", *key)
+            return button(
+                t("🏅 Propose honours"),
+                "honours.show",
+                progress.dossier.cluster_id,
+                progress.dossier.year,
+            )
         case _:
             return None
 

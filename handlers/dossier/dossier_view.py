@@ -142,8 +142,14 @@ def render_draft(progress: DossierProgress, today: date, t: Translator) -> Scree
 def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Button | None:
     if main == steps.offer_details(progress, t):
         return None
-    key = (progress.dossier.cluster_id, progress.dossier.year)
-    return button(t("✏️ Place, numbers, conclusion"), "dossier.details", *key, YEAR_END, 1)
+    return button(
+        t("✏️ Place, numbers, conclusion"),
+        "dossier.details",
+        progress.dossier.cluster_id,
+        progress.dossier.year,
+        YEAR_END,
+        1,
+    )
 
 
 def _count_ready(progress: DossierProgress, t: Translator) -> Markup:

@@ -110,13 +110,20 @@ def _list_term_buttons(election: Election, tomorrow: date, t: Translator) -> Row
         return ()
     first, last = encode_day(election.from_on), encode_day(election.to_on)
     shorten = int(bool(election.shortened))
-    args = (election.motion_id, first, last, shorten)
     label = t("✅ Record the term from %(day)s", day=t.date(election.from_on))
-    days = (encode_day(tomorrow), last)
-    at_once = button(t("⏩ Take office at once"), "election.days", election.motion_id, *days)
+    at_once = button(
+        t("⏩ Take office at once"), "election.days", election.motion_id, encode_day(tomorrow), last
+    )
     other = button(t("🗓 Type other days"), "election.other", election.motion_id)
     links = as_links(at_once if election.from_on != tomorrow else None, other)
-    return ((button(label, "election.record", *args, style="primary"),), *links)
+    return (
+        (
+            button(
+                label, "election.record", election.motion_id, first, last, shorten, style="primary"
+            ),
+        ),
+        *links,
+    )
 
 
 def _list_exits(election: Election, t: Translator) -> Rows:

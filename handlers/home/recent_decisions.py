@@ -112,11 +112,11 @@ def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:
     t = turn.t
     cluster_id = seat.cluster_id
     units = member_units(turn.session, cluster_id, turn.today)
-    head = {
-        "office": office_name(Office.HEAD, seat.cluster_kind, t),
-        "unit": t.joined([unit.name for unit in units if Office.HEAD in unit.offices]),
-    }
-    body = t("Your term has ended. Please ask the present %(office)s: %(unit)s.", **head)
+    body = t(
+        "Your term has ended. Please ask the present %(office)s: %(unit)s.",
+        office=office_name(Office.HEAD, seat.cluster_kind, t),
+        unit=t.joined([unit.name for unit in units if Office.HEAD in unit.offices]),
+    )
     layout = Layout(t("Mend a mistake"), body=body)
     route = pack("repairs.list", cluster_id)
     return compose(layout, (make_home_row(t),), route=route, topic=cluster_topic(cluster_id))

@@ -150,8 +150,9 @@ def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Bu
     links = []
     for code, unit_ids in plan.group_tied().items():
         label = t("Propose all %(count)s tied units", count=len(unit_ids))
-        args = (*key, abbreviate_code(code), meeting_id)
-        links.append(button(label, "honours.share", *args, role="link"))
+        links.append(
+            button(label, "honours.share", *key, abbreviate_code(code), meeting_id, role="link")
+        )
     if plan.ground.source is HonourSource.USUAL and not plan.is_settled:
         links.append(replace(offer_level(plan, meeting_id, t), role="link"))
     if hidden := len(plan.rows) - len(choose_top_rows(plan)):
@@ -168,11 +169,16 @@ def offer_level(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:
 
 def list_levels(plan: HonourPlan, meeting_id: int, t: Translator) -> Rows:
     """Offer each authority by the name of its flag."""
-    key = (plan.cluster_id, plan.year)
     return tuple(
         (
             button(
-                format_honour_name(flag, t), "honours.level", *key, level, meeting_id, role="option"
+                format_honour_name(flag, t),
+                "honours.level",
+                plan.cluster_id,
+                plan.year,
+                level,
+                meeting_id,
+                role="option",
             ),
         )
         for level, (flag, _) in LEVELS.items()

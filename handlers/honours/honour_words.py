@@ -58,8 +58,12 @@ def describe_state(proposal: ProposedHonour, t: Translator) -> Markup:
     if proposal.state is HonourState.WITHDRAWN and not proposal.why:
         return t("proposal withdrawn: a new vote did not pass")
     if proposal.state is HonourState.AWARDED:
-        params = {"number": proposal.decision_no, "day": day, "issuer": proposal.decided_by}
-        return t("awarded by Decision %(number)s of %(day)s, %(issuer)s", **params)
+        return t(
+            "awarded by Decision %(number)s of %(day)s, %(issuer)s",
+            number=proposal.decision_no,
+            day=day,
+            issuer=proposal.decided_by,
+        )
     return {
         HonourState.PROPOSED: t("proposed"),
         HonourState.FORWARDED: t("proposed; dossier sent on %(day)s", day=day),
@@ -107,5 +111,6 @@ def name_proposed_unit(proposal: ProposedHonour, t: Translator) -> str:
     """Name a proposed unit on paper, with the name under which it was voted on if that differs."""
     if not proposal.voted_name:
         return proposal.unit_name
-    names = {"unit": proposal.unit_name, "former": proposal.voted_name}
-    return t("%(unit)s, voted on as %(former)s", **names).unescape()
+    return t(
+        "%(unit)s, voted on as %(former)s", unit=proposal.unit_name, former=proposal.voted_name
+    ).unescape()

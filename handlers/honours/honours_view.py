@@ -207,7 +207,6 @@ def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Transla
 def _describe_news(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Markup:
     name = name_proposed_honour(proposal, t)
     day = t.date(proposal.decided_on) if proposal.decided_on else ""
-    params = {"cluster": cluster_name, "honour": name}
     if proposal.state is HonourState.AWARDED:
         return t(
             "The unit has been awarded %(honour)s by Decision %(number)s of %(day)s, %(issuer)s.",
@@ -217,7 +216,11 @@ def _describe_news(proposal: ProposedHonour, cluster_name: str, t: Translator) -
             issuer=proposal.decided_by,
         )
     if proposal.state is HonourState.PROPOSED:
-        return t("%(cluster)s proposes the unit for: <b>%(honour)s</b>.", **params)
+        return t(
+            "%(cluster)s proposes the unit for: <b>%(honour)s</b>.",
+            cluster=cluster_name,
+            honour=name,
+        )
     if proposal.state is HonourState.FORWARDED:
         return t(
             "The dossier that proposes the unit for %(honour)s was sent on %(day)s.",

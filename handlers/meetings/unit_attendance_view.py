@@ -104,12 +104,19 @@ def _format_stay(stay: Stay, state: Roll, t: Translator) -> Markup:
 def _make_name_rows(
     state: Roll, row: RollUnit, stay: Stay, people: tuple[Speaker, ...], *, more: bool = False
 ) -> Rows:
-    args = (state.meeting_id, row.unit_id, stay.presence_id)
     mandate_ids = {person.name: person.mandate_id for person in people[:MAX_NAMES]}
     if row.reply is Reply.SUBSTITUTE:
         mandate_ids = {row.delegate: DELEGATE, **mandate_ids}
     buttons = [
-        button(name, "rollcall.who", *args, mandate_id, *([1] if more else []))
+        button(
+            name,
+            "rollcall.who",
+            state.meeting_id,
+            row.unit_id,
+            stay.presence_id,
+            mandate_id,
+            *([1] if more else []),
+        )
         for name, mandate_id in mandate_ids.items()
         if name not in (split_guest_names(stay.name) if more else (stay.name,))
     ]

@@ -34,8 +34,16 @@ class MovementDraft:
         """Return the plan to launch. Raises UnknownButton while a date is missing."""
         if not (self.starts and self.ends and self.register):
             raise UnknownButton
-        days = (self.starts, self.ends, self.register, self.reports)
-        return MovementPlan(self.draft_id, self.name, self.goal, self.theme, *days)
+        return MovementPlan(
+            self.draft_id,
+            self.name,
+            self.goal,
+            self.theme,
+            self.starts,
+            self.ends,
+            self.register,
+            self.reports,
+        )
 
 
 # -- offered dates ---------------------------------------------------------------------------------

@@ -253,9 +253,17 @@ def render_former_unit(cluster_id: int, unit: MemberUnit, left_on: date, t: Tran
     layout = Layout(
         unit.name, status=Status(describe_departure(left_on, t)), section=t("Units and people")
     )
-    renaming = ("units.ask", cluster_id, ChangeKind.RENAME.value, unit.unit_id)
     rows = (
-        (button(t("Correct the unit's name"), *renaming, role="menu"),),
+        (
+            button(
+                t("Correct the unit's name"),
+                "units.ask",
+                cluster_id,
+                ChangeKind.RENAME.value,
+                unit.unit_id,
+                role="menu",
+            ),
+        ),
         (button(t("Changes of the units"), "units.show", cluster_id, role="menu"),),
         make_units_row(cluster_id, t),
     )

@@ -193,8 +193,16 @@ def render_preview(
         confirm = button(t("Record, still ranked"), *args)
         others.append(button(t("Record, not ranked"), *args, 1))
     if request.kind is ChangeKind.MERGE and not request.founds_unit:
-        merger = (cluster_id, request.kind.value, *request.unit_ids)
-        others.append(button(t("The two form a new unit"), "units.ask", *merger, role="link"))
+        others.append(
+            button(
+                t("The two form a new unit"),
+                "units.ask",
+                cluster_id,
+                request.kind.value,
+                *request.unit_ids,
+                role="link",
+            )
+        )
     return preview_correction(
         correction,
         confirm,

@@ -197,8 +197,16 @@ def sign_or_decline_agreement(
         return show_agreement(turn, agreement_id)
     if _load_agreement(turn, agreement_id).replaced:
         return redraw_reservation_or_refusal(turn, agreement_id, unit_id, signed)
-    args = (turn.session, turn.me, agreement_id, unit_id, text_hash, turn.now)
-    act.sign_or_decline(*args, signed=signed, text=remark)
+    act.sign_or_decline(
+        turn.session,
+        turn.me,
+        agreement_id,
+        unit_id,
+        text_hash,
+        turn.now,
+        signed=signed,
+        text=remark,
+    )
     store_signed_agreement_edition(turn, agreement_id)
     notice = (
         turn.t("✅ The unit has signed the agreement.")
@@ -405,8 +413,16 @@ def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> S
         draft = draft_view.read_draft(turn.kept, cluster_id, year)
         if draft is None or draft.draft_id != draft_id or draft.sign_by is None:
             raise UnknownButton
-        args = (turn.session, turn.me, cluster_id, year, draft_id)
-        agreement_id = act.publish_agreement(*args, draft.contents, draft.sign_by, turn.now)
+        agreement_id = act.publish_agreement(
+            turn.session,
+            turn.me,
+            cluster_id,
+            year,
+            draft_id,
+            draft.contents,
+            draft.sign_by,
+            turn.now,
+        )
     notice = turn.t("✅ The units are being asked to sign.")
     return show_agreement(turn, agreement_id).with_notice(notice)
 

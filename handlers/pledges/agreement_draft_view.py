@@ -186,7 +186,6 @@ def confirm_sending(
 
     `signed` is the number of signatures under the present text, which the new one voids.
     """
-    args = (draft.cluster_id, draft.year)
     voided = t.n(
         "%(count)s unit has signed the present text and will have to sign anew.",
         "%(count)s units have signed the present text and will have to sign anew.",
@@ -200,7 +199,14 @@ def confirm_sending(
             "%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units
         ),
     )
-    send = button(t("📤 Have it signed"), "agreement.put", *args, draft.draft_id, style="primary")
+    send = button(
+        t("📤 Have it signed"),
+        "agreement.put",
+        draft.cluster_id,
+        draft.year,
+        draft.draft_id,
+        style="primary",
+    )
     return _compose_sending(draft, layout, send, t)
 
 

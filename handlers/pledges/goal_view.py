@@ -120,8 +120,9 @@ def _make_goal_entry(number: int, goal: Goal, to: str, t: Translator) -> Entry:
 def _make_next_button(state: GoalsState, unit: UnitGoals, t: Translator) -> Button:
     goal = unit.untold[0]
     label = t("▶️ Tell: %(name)s", name=to_plain_text(goal.content.text, NEXT_LABEL_LENGTH))
-    args = (state.cluster_id, state.year, unit.unit_id, goal.key)
-    return button(label, "goal.one", *args, style="primary")
+    return button(
+        label, "goal.one", state.cluster_id, state.year, unit.unit_id, goal.key, style="primary"
+    )
 
 
 def render_goal(

@@ -344,9 +344,16 @@ def submit_registration(
         draft = draft_view.read_draft(turn.kept, (cluster_id, year, unit_id))
         if draft is None or draft.draft_id != draft_id:
             raise UnknownButton
-        args = (*draft.at, draft_id, draft.titles, draft.targets, turn.now)
         registration_id = act.register_unit(
-            turn.session, turn.me, *args, why=draft.why, expected_version=draft.expected_version
+            turn.session,
+            turn.me,
+            *draft.at,
+            draft_id,
+            draft.titles,
+            draft.targets,
+            turn.now,
+            why=draft.why,
+            expected_version=draft.expected_version,
         )
     return _show_outcome(turn, registration_id)
 

@@ -65,9 +65,15 @@ def read_draft(kept: Mapping[str, Any], at: tuple[int, int, int]) -> Registratio
     values = kept.get("registration")
     if not values or tuple(values["at"][:3]) != at:
         return None
-    contents = (tuple(values["titles"]), as_contents(values["targets"]), values["why"])
     draft_id, expected_version = values["at"][3:]
-    return RegistrationDraft(*at, draft_id, *contents, expected_version)
+    return RegistrationDraft(
+        *at,
+        draft_id,
+        tuple(values["titles"]),
+        as_contents(values["targets"]),
+        values["why"],
+        expected_version,
+    )
 
 
 def hash_title(name: str) -> str:

@@ -72,10 +72,15 @@ def render_registration(
     t: Translator,
 ) -> Screen:
     """Show what a unit has registered, with the buttons that the reader may use."""
-    args = (registration.cluster_id, registration.year, unit.unit_id)
     last = unit.last
     pager = select_page(
-        last.targets if last else (), page, TARGETS_PER_PAGE, "registration.show", *args
+        last.targets if last else (),
+        page,
+        TARGETS_PER_PAGE,
+        "registration.show",
+        registration.cluster_id,
+        registration.year,
+        unit.unit_id,
     )
     is_due = registration.planned and not last and not unit.told
     layout = replace(
@@ -342,8 +347,14 @@ def render_confirmation_letter(
         who=address_as_comrade(text.by, t),
         what=_count_contents(text, t),
     )
-    args = (registration.cluster_id, registration.year, unit.unit_id)
-    open_button = button(t("📝 Read and confirm"), "registration.show", *args, style="primary")
+    open_button = button(
+        t("📝 Read and confirm"),
+        "registration.show",
+        registration.cluster_id,
+        registration.year,
+        unit.unit_id,
+        style="primary",
+    )
     return compose(
         replace(lay_out_heading(registration.year, unit.name, t), body=body),
         ((open_button,),),

@@ -24,8 +24,16 @@ class PracticeDraft:
 
     def to_tell(self) -> ToTell:
         """Convert the draft into the input of the action that publishes it."""
-        texts = (self.draft_id, self.name, self.said, self.results)
-        return ToTell(*texts, self.sha256, self.file_name, self.file_kind, self.file_size)
+        return ToTell(
+            self.draft_id,
+            self.name,
+            self.said,
+            self.results,
+            self.sha256,
+            self.file_name,
+            self.file_kind,
+            self.file_size,
+        )
 
 
 PRACTICE = Form[PracticeDraft](

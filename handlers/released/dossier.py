@@ -32,11 +32,12 @@ def _describe_paper(paper: DossierPaperState, t: Translator) -> Entry:
 
 
 def _list_papers(dossier: DossierState, t: Translator, *, linked: bool) -> tuple[Entry, ...]:
-    key = (dossier.cluster_id, dossier.year)
     return tuple(
         replace(
             _describe_paper(paper, t),
-            to=pack("dossier.paper", *key, paper.kind.value) if linked else "",
+            to=pack("dossier.paper", dossier.cluster_id, dossier.year, paper.kind.value)
+            if linked
+            else "",
         )
         for paper in dossier.papers
     )

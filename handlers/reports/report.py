@@ -121,9 +121,16 @@ def _render_report(
         )
         has_results = report.empty and bool(_load_goal_results(turn, report))
     step = _load_step(turn, half)
-    args = (overview, report, step.at, turn.now, turn.t)
     return view.render_report(
-        *args, last=last_part, untold=unreported, told=has_results, is_suggested=step.is_suggested
+        overview,
+        report,
+        step.at,
+        turn.now,
+        turn.t,
+        last=last_part,
+        untold=unreported,
+        told=has_results,
+        is_suggested=step.is_suggested,
     )
 
 

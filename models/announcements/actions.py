@@ -104,8 +104,15 @@ def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now:
         session.add(AnnouncementUnit(announcement_id=sent_id, unit_id=unit_id))
     _read(session, me, sent_id, units & list_own_unit_ids(me, cluster_id), now)
     people = list_reachable_people(session, cluster_id, units, local_date(now), me.person_id)
-    facts = {"announcement": sent_id, "topic": announcement_topic(sent_id)}
-    enqueue_daytime_letters(session, now, "announcement", str(sent_id), people, **facts)
+    enqueue_daytime_letters(
+        session,
+        now,
+        "announcement",
+        str(sent_id),
+        people,
+        announcement=sent_id,
+        topic=announcement_topic(sent_id),
+    )
     _note(session, me, cluster_id, sent_id, "announced", now, new={"units": sorted(units)})
     _mark(session, me, cluster_id, sent_id, now)
 
@@ -292,6 +299,7 @@ def _mark(
     session: Session, me: Actor, cluster_id: int, announcement_id: int, now: datetime
 ) -> None:
     """Invalidate the screens that show the announcement, and recheck the cluster's reminders."""
-    topics = announcement_topic(announcement_id), cluster_topic(cluster_id)
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(
+        session, announcement_topic(announcement_id), cluster_topic(cluster_id), but=me.chat
+    )
     recheck_reminders(session, cluster_id, now)

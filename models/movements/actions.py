@@ -114,17 +114,27 @@ def propose_movement(
         raise NotAMember
     check_days(plan, today)
     people = office_people(session, cluster_id, today)
-    about = {
-        "cluster": cluster_id,
-        "unit": unit_id,
-        "by": me.person_id,
-        "plan": serialize_plan(plan),
-    }
     key = draft_key(me, plan.stamp)
-    if enqueue_daytime_letters(session, now, "movement-proposed", key, people, **about):
-        facts = {"cluster_id": cluster_id, "person_id": me.person_id, "unit_id": unit_id}
+    if enqueue_daytime_letters(
+        session,
+        now,
+        "movement-proposed",
+        key,
+        people,
+        cluster=cluster_id,
+        unit=unit_id,
+        by=me.person_id,
+        plan=serialize_plan(plan),
+    ):
         write_audit_entry(
-            session, now, "movement proposed", f"cluster:{cluster_id}", new=plan.name, **facts
+            session,
+            now,
+            "movement proposed",
+            f"cluster:{cluster_id}",
+            new=plan.name,
+            cluster_id=cluster_id,
+            person_id=me.person_id,
+            unit_id=unit_id,
         )
 
 
@@ -196,9 +206,18 @@ def report_progress(
             at=now,
         )
     )
-    facts = {"unit_id": unit_id, "part": due_on.isoformat(), "new": percent}
     thing = f"movement:{movement_id}"
-    log_duty_change(session, me, movement.cluster_id, thing, "reported", now, **facts)
+    log_duty_change(
+        session,
+        me,
+        movement.cluster_id,
+        thing,
+        "reported",
+        now,
+        unit_id=unit_id,
+        part=due_on.isoformat(),
+        new=percent,
+    )
 
 
 def _registered(session: Session, movement_id: int, unit_id: int) -> MovementUnit | None:

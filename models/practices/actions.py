@@ -134,8 +134,15 @@ def follow_practice(
     if (before is not None) is wanted:
         return
     if before is None:
-        facts = {"practice_id": practice_id, "unit_id": unit_id, "by": me.person_id}
-        insert_new(session, PracticeFollower, said="", at=now, **facts)
+        insert_new(
+            session,
+            PracticeFollower,
+            said="",
+            at=now,
+            practice_id=practice_id,
+            unit_id=unit_id,
+            by=me.person_id,
+        )
     else:
         session.delete(before)
     verb = "practice followed" if wanted else "practice no longer followed"
@@ -165,8 +172,7 @@ def report_results(session: Session, me: Actor, practice_id: int, text: str, now
     if follower.said != words:
         old = follower.said
         follower.said = words
-        facts = {"unit_id": unit_id, "old": old, "new": words}
-        _noted(session, me, row, "practice reported on", now, **facts)
+        _noted(session, me, row, "practice reported on", now, unit_id=unit_id, old=old, new=words)
 
 
 def commend_practice(

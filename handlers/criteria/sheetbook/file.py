@@ -122,9 +122,16 @@ def _read_workbook(content: bytes) -> OpenedWorkbook:
         book.close()
     if marks.get("format") != FORMAT or not rows:
         raise NotOurWorkbook
-    ids = _parse_id(marks["sheet"]), _parse_id(marks["unit"])
     criteria = marks.get("criteria", "")
-    return OpenedWorkbook(*ids, marks["stamp"], rows, criteria, before, "numbers" not in marks)
+    return OpenedWorkbook(
+        _parse_id(marks["sheet"]),
+        _parse_id(marks["unit"]),
+        marks["stamp"],
+        rows,
+        criteria,
+        before,
+        "numbers" not in marks,
+    )
 
 
 def _parse_id(text: str) -> int:

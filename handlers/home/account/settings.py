@@ -23,8 +23,14 @@ from models.shared.dates import ZONE as HOME_ZONE
 def show_settings(turn: Turn) -> Screen:
     """Show the person's settings."""
     quiet = load_quiet_hours(turn.session, turn.me.person_id)
-    options = {"by_page": turn.by_page, "offers_notifications": bool(turn.notifier_contacts)}
-    return view.render_settings(turn.me, quiet, name_own_seats(turn), turn.t, **options)
+    return view.render_settings(
+        turn.me,
+        quiet,
+        name_own_seats(turn),
+        turn.t,
+        by_page=turn.by_page,
+        offers_notifications=bool(turn.notifier_contacts),
+    )
 
 
 def _reload_person(turn: Turn) -> Turn:

@@ -166,8 +166,13 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
         if sheets.source is not DateSource.USUAL:
             schedule = replace(schedule, conference_at=conference.starts_at)
         else:
-            args = (cluster_id, code.value, conference.starts_at)
-            dating = button(t("Look at the deadlines"), "schedule.propose", *args)
+            dating = button(
+                t("Look at the deadlines"),
+                "schedule.propose",
+                cluster_id,
+                code.value,
+                conference.starts_at,
+            )
     typed_due = (
         sheets.at if sheets.source is not DateSource.USUAL and sheets.at > turn.now else None
     )

@@ -195,13 +195,16 @@ def _say_no_scoring(facts: Facts) -> Answer:
 def _describe_sheet(status: SheetStatus, t: Translator) -> Markup:
     if status.state == SheetState.SUBMITTED:
         return t("The unit has handed in its sheet.")
-    counts = {"done": status.answered, "all": status.countable}
     if status.state == SheetState.RETURNED:
         return join_lines(
             t("The sheet was returned to be corrected, and is not handed in again yet."),
             status.returned_why and t("Reason: %(reason)s", reason=status.returned_why),
         )
-    return t("The unit has scored %(done)s/%(all)s items and has not handed in.", **counts)
+    return t(
+        "The unit has scored %(done)s/%(all)s items and has not handed in.",
+        done=status.answered,
+        all=status.countable,
+    )
 
 
 def _make_sheet_button(status: SheetStatus, t: Translator) -> Button:

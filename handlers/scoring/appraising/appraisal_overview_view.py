@@ -221,8 +221,13 @@ def render_appraisers(
         details=Details(t("Who appraises whom"), rules),
         section=t("Appraising"),
     )
-    args = state.period.cluster_id, state.period.year
-    outside = button(t("🏛 Bodies from outside"), "outside.show", *args, role="menu")
+    outside = button(
+        t("🏛 Bodies from outside"),
+        "outside.show",
+        state.period.cluster_id,
+        state.period.year,
+        role="menu",
+    )
     rows = ((outside,), make_back_row(t, "appraisal.show", period_id))
     route = pack("appraisal.team", period_id)
     return compose(layout, rows, route=route)

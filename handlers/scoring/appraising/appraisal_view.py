@@ -303,8 +303,15 @@ def _offer_next_step(
             if others
             else t("✅ Accept this sheet")
         )
-        args = (sheet_id, waiting, to_hundredths(view.sheet.points))
-        return button(label, "appraisal.accept", *args, style="primary", number=number)
+        return button(
+            label,
+            "appraisal.accept",
+            sheet_id,
+            waiting,
+            to_hundredths(view.sheet.points),
+            style="primary",
+            number=number,
+        )
     if not view.awaited and view.told_at is None and not view.from_outside:
         return button(t("📨 Send the result"), "appraisal.tell", sheet_id, style="primary")
     if not view.awaited and view.changed_since_told:

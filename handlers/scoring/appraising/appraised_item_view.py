@@ -173,9 +173,18 @@ def _list_decisions(
     ]
     if item.mark is not AppraisalMark.AGREED:
         label = t("✅ Agree: %(value)s", value=format_declared_points(item, t))
-        args = (*make_item_route_args(view, item), item.version)
         style = "" if rows or item.mark is AppraisalMark.CHANGED else "primary"
-        rows.append((button(label, "appraisal.agree", *args, style=style),))
+        rows.append(
+            (
+                button(
+                    label,
+                    "appraisal.agree",
+                    *make_item_route_args(view, item),
+                    item.version,
+                    style=style,
+                ),
+            )
+        )
     return rows
 
 

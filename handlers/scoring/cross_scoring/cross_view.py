@@ -317,13 +317,18 @@ def _list_score(item: CrossItem, t: Translator) -> tuple[Entry, ...]:
 
 
 def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
-    args = (task.task_id, item.state.number)
     rows: list[tuple[Button, ...]] = []
     is_as_declared = item.done and item.given is not None and item.given.points == item.declared
     if task.editable and not is_as_declared:
         label = t("✅ As the unit declared: %(points)s", points=t.points(item.declared))
         style = "" if item.done else "primary"
-        rows.append((button(label, "cross.agree", *args, item.version, style=style),))
+        rows.append(
+            (
+                button(
+                    label, "cross.agree", task.task_id, item.state.number, item.version, style=style
+                ),
+            )
+        )
     return (
         *rows,
         *offer_evidence(task.sheet_id, item.state, t),

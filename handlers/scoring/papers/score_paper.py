@@ -413,8 +413,9 @@ def _list_notes(table: ScoreTable, t: Translator) -> list[str]:
         ]
         if row.held_back and row.grade:
             reason = explain_lower_grade(row.held_back, t)
-            params = {"unit": row.name, "grade": row.grade, "why": reason}
-            notes.append(t("%(unit)s: %(grade)s, %(why)s.", **params))
+            notes.append(
+                t("%(unit)s: %(grade)s, %(why)s.", unit=row.name, grade=row.grade, why=reason)
+            )
         if not row.submitted:
             notes.append(t("%(unit)s has not submitted its sheet.", unit=row.name))
     return [

@@ -72,8 +72,17 @@ def preview_planned_swap(
     names = unit_names(turn.session, [sheet.unit_id for sheet in plan.sheets.values()], turn.today)
     short_names = {unit_id: short for unit_id, (_, short) in names.items()}
     doubts = _list_doubts(turn, draft) if draft else []
-    shown = (state, plan, short_names, _find_deadline(turn, period), page, turn.t)
-    return view.preview_criteria_table_swap(*shown, draft_id=set_id, same=same, doubts=doubts)
+    return view.preview_criteria_table_swap(
+        state,
+        plan,
+        short_names,
+        _find_deadline(turn, period),
+        page,
+        turn.t,
+        draft_id=set_id,
+        same=same,
+        doubts=doubts,
+    )
 
 
 @on.show("swap.one")

@@ -77,9 +77,16 @@ def read_positions(packed: str) -> set[int]:
 def ask_for_table(period: PeriodState, t: Translator) -> Screen:
     """Say that there is no other table to swap to, and offer to adopt one."""
     body = t("The period uses the table in force. Send and adopt the right table first, then swap.")
-    args = (period.cluster_id, period.year)
     rows = (
-        (button(t("📑 Criteria table"), "criteria.show", *args, style="primary"),),
+        (
+            button(
+                t("📑 Criteria table"),
+                "criteria.show",
+                period.cluster_id,
+                period.year,
+                style="primary",
+            ),
+        ),
         make_back_row(t, "board.show", period.period_id),
     )
     layout = lay_out_period(t("Swap the criteria table"), period, t, body=body)

@@ -72,9 +72,8 @@ def ask_period(
     rows = []
     for code, year in listed.rows:
         label = period_name(code, year, t)
-        args = (cluster_id, year, code.value)
         style = "primary" if (code, year) == proposed else ""
-        rows.append((button(label, "period.due", *args, style=style),))
+        rows.append((button(label, "period.due", cluster_id, year, code.value, style=style),))
     layout = Layout(
         t("Open a self-scoring period"),
         question=t("Which review is it for?") if rows else "",

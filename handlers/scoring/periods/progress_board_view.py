@@ -268,8 +268,9 @@ def _list_unit_actions(state: Board, row: UnitRow, t: Translator, *, undoable: b
     if row.standing == BoardStatus.NEVER_JOINED:
         if state.may_invite:
             label = t("🎟 Invite a representative")
-            args = (period.cluster_id, row.unit_id)
-            buttons.append(button(label, "people.unit", *args, style="primary"))
+            buttons.append(
+                button(label, "people.unit", period.cluster_id, row.unit_id, style="primary")
+            )
     elif state.may_remind and owes and not row.reminded_today:
         buttons.append(button(t("🔔 Remind this unit"), "board.remind", period.period_id, sheet_id))
     if row.may_enter:

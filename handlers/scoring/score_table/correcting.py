@@ -251,8 +251,16 @@ def send_correction_request(
     if waiting := _show_waiting_request(turn, opened.period):
         return waiting
     ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
-    change = (sheet_id, judged.item.code, ruling.value, ruling.reason)
-    ask_correction(turn.session, turn.me, *change, turn.now, exchange_id or None)
+    ask_correction(
+        turn.session,
+        turn.me,
+        sheet_id,
+        judged.item.code,
+        ruling.value,
+        ruling.reason,
+        turn.now,
+        exchange_id or None,
+    )
     period = opened.period
     t = turn.t
     request = waiting_reopening(turn.session, period.id)

@@ -92,8 +92,12 @@ def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translat
     """Say in one line how an item's points change."""
     if old == new:
         return t("%(code)s: another result, the same points", code=code)
-    points = {"old": format_points(old, t), "new": format_points(new, t)}
-    return t("%(code)s: %(old)s → %(new)s points", code=code, **points)
+    return t(
+        "%(code)s: %(old)s → %(new)s points",
+        code=code,
+        old=format_points(old, t),
+        new=format_points(new, t),
+    )
 
 
 def offer_retraction(change: ListedChange, number: int, t: Translator) -> Button:

@@ -47,7 +47,8 @@ def toggle_ineligibility_ground(turn: Turn, sheet_id: int, number: int) -> Scree
     """Record the ground with the typed reason, or lift it if it is recorded."""
     state, row = _load_unit(turn, sheet_id)
     ground = _get_ground(state, number)
-    args = (state.period.period_id, row.unit_id, ground.code, turn.text, turn.now)
     toggle = lift_ineligibility if ground.code in row.grounds else record_ineligibility
-    toggle(turn.session, turn.me, *args)
+    toggle(
+        turn.session, turn.me, state.period.period_id, row.unit_id, ground.code, turn.text, turn.now
+    )
     return list_ineligibility_grounds(turn, sheet_id).with_notice(turn.t("✅ Recorded."))

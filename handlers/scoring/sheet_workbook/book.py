@@ -312,8 +312,9 @@ class _SheetWriter:
         name = self.t.pick(item.name_vi, item.name_en)
         terms = self._describe_scoring(block)
         if terms:
-            parts = (style.plain, name, style.aside, f"\n{terms}")
-            self.page.write_rich_string(f"{NAME}{row}", *parts, style.words)
+            self.page.write_rich_string(
+                f"{NAME}{row}", style.plain, name, style.aside, f"\n{terms}", style.words
+            )
         else:
             self.page.write_string(f"{NAME}{row}", name, style.words)
         self.page.write_string(f"{UNIT}{row}", item.unit, style.centred)

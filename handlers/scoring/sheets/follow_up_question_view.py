@@ -77,8 +77,9 @@ def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -
     stored = state.answer.counts.get(violation.code) if state.answer else None
 
     def offer(label: str, times: int) -> Button:
-        payload = (*args, times, state.version, position)
-        return button(label, "sheet.set", *payload, selected=times == stored)
+        return button(
+            label, "sheet.set", *args, times, state.version, position, selected=times == stored
+        )
 
     counts = [offer(t.n("%(count)s time", "%(count)s times", n), n) for n in QUICK_COUNTS]
     price = describe_violation(item, item.violations.index(violation), t)

@@ -101,18 +101,21 @@ def ask_item(
     )
     known = find_known_target(view, state, goal, t) if status.editable else None
     fields = list_item_fields(state, known, t) if by_page and status.editable else ()
-    stored = (
-        describe_present_answer(view, state, t),
-        describe_midyear(view, state, t),
-        _name_target(state, known, t, has_fields=bool(fields)),
-        *list_note_lines(state, t),
-        warn_no_evidence(state, t),
-        t("Self-scoring is closed, and the sheets are being appraised.")
-        if status.period.stage is Stage.APPRAISAL
-        else Markup(),
-    )
     layout = replace(
-        lay_out_item(view, state, t, *stored, explain_late_evidence(view, code, t)),
+        lay_out_item(
+            view,
+            state,
+            t,
+            describe_present_answer(view, state, t),
+            describe_midyear(view, state, t),
+            _name_target(state, known, t, has_fields=bool(fields)),
+            *list_note_lines(state, t),
+            warn_no_evidence(state, t),
+            t("Self-scoring is closed, and the sheets are being appraised.")
+            if status.period.stage is Stage.APPRAISAL
+            else Markup(),
+            explain_late_evidence(view, code, t),
+        ),
         kind="question",
         details=Details(t("Rules"), rules) if rules else None,
         file_hint=_explain_file_target(state, previous, t) if view.takes_evidence(code) else "",
@@ -236,8 +239,18 @@ def _offer_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Tr
     if goal.typed is None and goal.practices:
         return ((button(t("💡 Tell of one"), "practice.new", status.period.cluster_id),),)
     if goal.typed is None:
-        goal_args = (status.period.cluster_id, status.period.year, status.unit_id, goal.untold)
-        return ((button(t("🎯 Tell the target first"), "goal.one", *goal_args),),)
+        return (
+            (
+                button(
+                    t("🎯 Tell the target first"),
+                    "goal.one",
+                    status.period.cluster_id,
+                    status.period.year,
+                    status.unit_id,
+                    goal.untold,
+                ),
+            ),
+        )
     result = "/".join(t.points(Decimal(figure)) for figure in goal.typed.split("/"))
     if goal.practices:
         label = t("💡 Take from the good practices: %(count)s", count=result)
@@ -246,9 +259,20 @@ def _offer_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Tr
         shown = points if state.item.is_given else f"{result}{format_unit_suffix(state.item)}"
         label = t("🎯 Take from the target: %(result)s", result=shown)
     is_chosen = _get_stated_number(state.answer) == Decimal(goal.typed.partition("/")[0])
-    args = (status.sheet_id, state.number, goal.typed, state.version)
     sign = Markup("● ") if is_chosen else NO_WORDS
-    return ((button(sign + label, "sheet.goal", *args, selected=is_chosen),),)
+    return (
+        (
+            button(
+                sign + label,
+                "sheet.goal",
+                status.sheet_id,
+                state.number,
+                goal.typed,
+                state.version,
+                selected=is_chosen,
+            ),
+        ),
+    )
 
 
 def _get_stated_number(answer: Answer | None) -> Decimal | int | None:

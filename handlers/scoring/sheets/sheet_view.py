@@ -238,9 +238,14 @@ def _offer_proxy_steps(view: SheetView, t: Translator) -> Rows:
     if status.replaces:
         buttons.append(button(t("Back to the entered sheet"), "proxy.keep", status.sheet_id))
     if proxy and not proxy.confirmed_by and not status.period.stage.is_fixed:
-        args = (status.sheet_id, proxy.number)
         buttons.append(
-            button(t("✅ Confirm these points"), "proxy.confirm", *args, style="primary")
+            button(
+                t("✅ Confirm these points"),
+                "proxy.confirm",
+                status.sheet_id,
+                proxy.number,
+                style="primary",
+            )
         )
     if proxy and status.replaceable:
         buttons.append(button(t("✏️ Replace it with our own"), "proxy.replace", status.sheet_id))
@@ -266,8 +271,7 @@ def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
         return ()
     period = view.status.period
     label = t("🎯 Targets (%(count)s to tell)", count=unreported)
-    to = ("goal.list", period.cluster_id, period.year, view.status.unit_id)
-    return ((button(label, *to),),)
+    return ((button(label, "goal.list", period.cluster_id, period.year, view.status.unit_id),),)
 
 
 def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Translator) -> Rows:
@@ -330,8 +334,12 @@ def confirm_doubtful_answers(
         reading = explain_how_answer_was_read(view.items[code], doubt, t)
         warnings.append(Entry(code, t("read as %(answer)s", answer=reading)))
     for loss in lost:
-        points = {"before": t.points(loss.before), "after": t.points(loss.after)}
-        warnings.append(Entry(loss.code, t("%(before)s → %(after)s points", **points)))
+        change = t(
+            "%(before)s → %(after)s points",
+            before=t.points(loss.before),
+            after=t.points(loss.after),
+        )
+        warnings.append(Entry(loss.code, change))
     more = len(warnings) - LOSSES_SHOWN
     layout = Layout(
         t("Please check these answers") if doubts else t("This lowers the points"),

@@ -206,8 +206,11 @@ class BallotPaper:
         if self._votes[1:]:
             number = [x.motion_id for x, _ in self._votes].index(self.state.motion_id) + 1
             t = self.turn.t
-            place = {"number": number, "all": len(self._votes)}
-            notice = t("Item %(number)s of %(all)s. You confirm once, at the end.", **place)
+            notice = t(
+                "Item %(number)s of %(all)s. You confirm once, at the end.",
+                number=number,
+                all=len(self._votes),
+            )
             screen = screen.with_notice(notice)
         return self._finish_screen(screen, uncast, "ballot.vote", chosen or self._earlier_choices)
 

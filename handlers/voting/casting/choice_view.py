@@ -334,8 +334,13 @@ def confirm_choices(
     )
     title = t("Choice of honours")
     unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
-    args = state.motion_id, line.unit_id, word
-    rows = ((button(t("✅ Confirm"), "ballot.cast", *args, style="primary"),),)
+    rows = (
+        (
+            button(
+                t("✅ Confirm"), "ballot.cast", state.motion_id, line.unit_id, word, style="primary"
+            ),
+        ),
+    )
     return _compose_ballot(state, line, "", rows, t, title=title, body=unsent, entries=entries)
 
 

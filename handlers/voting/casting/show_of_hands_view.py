@@ -103,11 +103,14 @@ def render_hands(
     motion_id = progress.motion_id
     remaining = state.board.remaining_hands
     has_units = bool(state.units)
-    counts = {"hands": len(state.hands), "own": progress.voted - len(state.hands)}
     chosen = to_plain_text(answers[answer], _ANSWER_SHOWN if has_taps else LABEL_LIMIT)
     layout = Layout(
         format_title(progress.title, progress.round, t),
-        context=t("%(hands)s by hand · %(own)s voted themselves", **counts),
+        context=t(
+            "%(hands)s by hand · %(own)s voted themselves",
+            hands=len(state.hands),
+            own=progress.voted - len(state.hands),
+        ),
         question=t("Which units raise a hand for “%(answer)s”?", answer=chosen)
         if has_units
         else t("No unit in the roll call is left to enter."),
@@ -207,16 +210,31 @@ def _render_unit(
         return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")
     if hand and unit.unit_id not in state.there:  # its hand can only be removed
         label = t("%(unit)s has left: remove its hand", unit=label)
-        args = (state.board.progress.motion_id, (*hand.marks, NO_OPTION)[0], unit.unit_id, 0)
-        return button(label, "hands.set", *args, role="option")
+        return button(
+            label,
+            "hands.set",
+            state.board.progress.motion_id,
+            (*hand.marks, NO_OPTION)[0],
+            unit.unit_id,
+            0,
+            role="option",
+        )
     if unit.unit_id in state.board.marking:
         label = t("%(unit)s: is voting itself", unit=label)
     is_up = is_raised(state, unit, answer)
     if hand and not is_up:  # a label that grew with the tap would move the rows below it
         choice = describe_raised_hand_choice(hand.marks, answers)
         label = f"{label}: {to_plain_text(choice, _ANSWER_SHOWN)}"
-    args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_up))
-    return button("✅ " * is_up + label, "hands.set", *args, role="option", selected=is_up)
+    return button(
+        "✅ " * is_up + label,
+        "hands.set",
+        state.board.progress.motion_id,
+        answer,
+        unit.unit_id,
+        int(not is_up),
+        role="option",
+        selected=is_up,
+    )
 
 
 def render_hand_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:

@@ -134,14 +134,20 @@ def list_secondary_ballot_buttons(
 
 def list_subject_links(state: BallotState, t: Translator, line: RollLine | None) -> Rows:
     """Return the links to what is voted on, and to what secrecy means."""
-    args = (state.motion_id, *((line.unit_id,) if line else ()))
     links = []
     if state.comment_id:
         links.append(button(t("💬 Read the comment"), "consult.comment", state.comment_id))
     if state.criteria:
         links.append(button(t("See the criteria"), "criteria.changes", state.motion_id))
     if state.sha256:
-        links.append(button(t("📎 See the paper"), "ballot.paper", *args))
+        links.append(
+            button(
+                t("📎 See the paper"),
+                "ballot.paper",
+                state.motion_id,
+                *((line.unit_id,) if line else ()),
+            )
+        )
     if state.secret and line is not None:
         label = t("ℹ️ What a secret ballot means")
         links.append(button(label, "ballot.about", state.motion_id, line.unit_id))
@@ -202,8 +208,17 @@ def render_receipt(
     if following := find_next_vote(state, line, votes):
         number = sum(own.voted for _, own in votes) + 1
         label = t("▶️ Next motion (%(number)s/%(all)s)", number=number, all=len(votes))
-        args = following[0].motion_id, following[1].unit_id
-        rows.append((button(label, "ballot.show", *args, style="primary"),))
+        rows.append(
+            (
+                button(
+                    label,
+                    "ballot.show",
+                    following[0].motion_id,
+                    following[1].unit_id,
+                    style="primary",
+                ),
+            )
+        )
     if state.takes(now):
         label = t("↩️ Vote again")
         rows.append((button(label, "ballot.vote", state.motion_id, line.unit_id, role="link"),))

@@ -141,9 +141,16 @@ def list_objections(
     lists: Sequence[HandList], checksum: str, reader: WitnessReader, t: Translator
 ) -> Rows:
     """Return a button for each list that says that this one is wrong."""
-    args = (reader.session_id, checksum)
     return tuple(
-        (button(t("Not right: %(title)s", title=title), "hands.object", *args, motion_id),)
+        (
+            button(
+                t("Not right: %(title)s", title=title),
+                "hands.object",
+                reader.session_id,
+                checksum,
+                motion_id,
+            ),
+        )
         for motion_id, title in _map_titles(lists, t).items()
     )
 
@@ -172,9 +179,17 @@ def confirm_denial(
     layout = replace(
         _lay_out_lists([hand_list], reader, t), question=_explain_denial(dependents, t)
     )
-    args = (reader.session_id, checksum, hand_list.motion_id)
     rows = (
-        (button(t("Wrong: vote again"), "hands.deny", *args, style="danger"),),
+        (
+            button(
+                t("Wrong: vote again"),
+                "hands.deny",
+                reader.session_id,
+                checksum,
+                hand_list.motion_id,
+                style="danger",
+            ),
+        ),
         (button(t("◀️ Back"), "hands.check", reader.session_id, role="link"),),
     )
     return replace(_compose_screen(layout, rows, "hands.check", reader, t), is_dialog=True)

@@ -340,8 +340,18 @@ def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows
         badge = _describe_state(context, step)
         if badge and not context.turn.by_page:
             label = Markup("{} · {}").format(label, badge.label)
-        args = (context.conference.meeting_id, step.kind)
-        rows.append((button(label, "chair.show", *args, role=role, badge=badge),))
+        rows.append(
+            (
+                button(
+                    label,
+                    "chair.show",
+                    context.conference.meeting_id,
+                    step.kind,
+                    role=role,
+                    badge=badge,
+                ),
+            )
+        )
     return tuple(rows)
 
 

@@ -104,10 +104,18 @@ def _list_units(context: StepContext, kind: MotionKind, nominees: set[int]) -> R
         stands = member.unit_id in nominees
         if stands or not nominees or context.lists_all_units:
             label = short_names.get(member.unit_id, member.name)
-            args = (context.conference.meeting_id, kind, member.unit_id, int(not stands))
             stays = int(context.lists_all_units)
             choices.append(
-                make_choice_button(label, "chair.nominate", *args, stays, selected=stands)
+                make_choice_button(
+                    label,
+                    "chair.nominate",
+                    context.conference.meeting_id,
+                    kind,
+                    member.unit_id,
+                    int(not stands),
+                    stays,
+                    selected=stands,
+                )
             )
     return split_into_rows(choices, 2)
 

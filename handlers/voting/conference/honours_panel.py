@@ -62,8 +62,11 @@ def render_honours_panel(context: StepContext) -> Panel:
     meeting_id = 0 if is_done else meeting.id
 
     def route_of(row: PlanRow) -> str:
-        args = (plan.cluster_id, plan.year, row.unit_id, meeting_id)
-        return pack("honours.row", *args) if may_edit else ""
+        return (
+            pack("honours.row", plan.cluster_id, plan.year, row.unit_id, meeting_id)
+            if may_edit
+            else ""
+        )
 
     ranking = lay_out_ranking(choose_top_rows(plan), route_of, t)
     quorum = context.conference.quorum

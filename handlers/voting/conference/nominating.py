@@ -50,8 +50,9 @@ def nominate_unit(
         raise UnknownButton
     (draft,) = draft_next_votes(turn, context)
     for member in members:
-        args = (draft.id, draft.version, member.unit_id, turn.now)
-        choose_unit(turn.session, turn.me, *args, wanted=stands)
+        choose_unit(
+            turn.session, turn.me, draft.id, draft.version, member.unit_id, turn.now, wanted=stands
+        )
     screen = render_conference_step(
         replace(load_meeting_step(turn, meeting_id), lists_all_units=lists_all)
     )

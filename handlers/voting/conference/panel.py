@@ -95,8 +95,13 @@ class StepContext:
         meeting = self.conference.meeting
         t = translator(cluster.locale)
         if year := draft.subject.get("criteria"):
-            key = cluster.id, meeting.year + 1, ConsultedKind.REGULATION
-            regulation = find_consultation(self.turn.session, *key, self.turn.today)
+            regulation = find_consultation(
+                self.turn.session,
+                cluster.id,
+                meeting.year + 1,
+                ConsultedKind.REGULATION,
+                self.turn.today,
+            )
             if regulation and regulation.drafts:
                 return t(
                     "Adoption of the criteria and regulation of %(year)s", year=year
@@ -129,8 +134,9 @@ class StepContext:
         conference = self.conference
         if conference.meeting.closed_at is not None:
             return None
-        args = (conference.meeting_id, self.step.kind, conference.fingerprint)
-        return self.offer(label, route, *args, right=right)
+        return self.offer(
+            label, route, conference.meeting_id, self.step.kind, conference.fingerprint, right=right
+        )
 
 
 def add_unit_list_to_panel(layout: Layout, names: str) -> Layout:

@@ -26,8 +26,11 @@ def describe_unfinished_step(
     """Say that a step was skipped, goes on after the meeting, or is still to do."""
     agreement = conference.agreement
     if kind is StepKind.AGREEMENT and agreement and kind in conference.meeting.skipped_steps:
-        figures = {"signed": agreement.signed, "all": len(agreement.units)}
-        return t("Agreement: %(signed)s/%(all)s have signed, the others sign later", **figures)
+        return t(
+            "Agreement: %(signed)s/%(all)s have signed, the others sign later",
+            signed=agreement.signed,
+            all=len(agreement.units),
+        )
     name = name_rest_of_step(session, conference, kind, t)
     if kind in conference.meeting.skipped_steps:
         return t("Left out: %(step)s", step=name)

@@ -40,10 +40,15 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
         for motion in planned
     }
     chosen = {find_manner(form, conference.manner) for form in forms}
-    args = (conference.meeting_id, context.step.kind, conference.fingerprint)
     choices = tuple(
         make_choice_button(
-            labels[manner], "chair.manner", *args, manner, selected={manner} == chosen
+            labels[manner],
+            "chair.manner",
+            conference.meeting_id,
+            context.step.kind,
+            conference.fingerprint,
+            manner,
+            selected={manner} == chosen,
         )
         for manner in allowed
     )

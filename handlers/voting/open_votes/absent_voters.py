@@ -108,6 +108,13 @@ def note_voter_as_present(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Add a unit's voter to those who attend for it."""
     absent = _find_absent_voter(turn, meeting_id, unit_id)
     if absent is not None and absent.voter_name:
-        args = (meeting_id, absent.stay_id, absent.voter_name, turn.now)
-        name_guest(turn.session, turn.me, *args, more=True)
+        name_guest(
+            turn.session,
+            turn.me,
+            meeting_id,
+            absent.stay_id,
+            absent.voter_name,
+            turn.now,
+            more=True,
+        )
     return _go_back(turn, meeting_id)

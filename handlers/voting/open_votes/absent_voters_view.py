@@ -73,9 +73,14 @@ def make_absent_units_row(meeting_id: int, names: Sequence[str], t: Translator) 
 
 def list_handover_buttons(absent: AbsentVoter, t: Translator) -> list[Button]:
     """Return a button for each of the unit's people in the room who could vote."""
-    args = (absent.meeting_id, absent.unit_id)
     return [
-        button(t("Let %(name)s vote", name=name), "absent.give", *args, person_id)
+        button(
+            t("Let %(name)s vote", name=name),
+            "absent.give",
+            absent.meeting_id,
+            absent.unit_id,
+            person_id,
+        )
         for person_id, name in absent.attendees.items()
         if not absent.is_kept
     ]

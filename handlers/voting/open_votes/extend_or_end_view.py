@@ -104,8 +104,13 @@ def confirm_ending_vote(state: VoteBoard, t: Translator) -> Screen:
         )
     question = t("End the vote now and count?") if state.has_quorum else ""
     label = t("⏹ End and count") if state.has_quorum else t("End without a result")
-    args = (progress.motion_id, int(not state.can_end))
-    end = button(label, "voting.end", *args, style="primary" if state.can_end else "danger")
+    end = button(
+        label,
+        "voting.end",
+        progress.motion_id,
+        int(not state.can_end),
+        style="primary" if state.can_end else "danger",
+    )
     return compose(
         replace(lay_out_turnout(state, t), body=body, entries=entries, question=question),
         ((end,), _list_back_links(progress, t)),

@@ -170,8 +170,9 @@ def _list_remedies(
         remedies.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
     if state.may_invite and any(unit.must_join for unit in state.units):
         remedies.append(button(t("Invite the rest by QR code"), "voting.missing", session_id))
-    args = (session_id, state.openings, plan.checksum, 1)
-    anyway = button(t("Open anyway"), "voting.opened", *args, role="link")
+    anyway = button(
+        t("Open anyway"), "voting.opened", session_id, state.openings, plan.checksum, 1, role="link"
+    )
     return split_into_rows(
         [*(replace(remedy, style="primary") for remedy in remedies[:1]), *remedies[1:], anyway], 1
     )
@@ -212,8 +213,18 @@ def _offer_opening(
     if not chosen:
         return ()
     label = t.n("🗳 Open voting: %(count)s motion", "🗳 Open voting: %(count)s motions", len(chosen))
-    args = (state.session_id, state.openings, plan.checksum)
-    return ((button(label, "voting.opened", *args, style="primary"),),)
+    return (
+        (
+            button(
+                label,
+                "voting.opened",
+                state.session_id,
+                state.openings,
+                plan.checksum,
+                style="primary",
+            ),
+        ),
+    )
 
 
 def _offer_closing_times(

@@ -92,8 +92,9 @@ def invite_typed_stand_in(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
 
 def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
     """Note the person on the roll call, and show a code unless they have joined."""
-    args = (meeting_id, unit_id, name, turn.now, turn.rng)
-    mandate_id, code = invite_stand_in(turn.session, turn.me, *args)
+    mandate_id, code = invite_stand_in(
+        turn.session, turn.me, meeting_id, unit_id, name, turn.now, turn.rng
+    )
     if not code:
         return follow_code(turn, meeting_id, unit_id, mandate_id)
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)

@@ -75,8 +75,15 @@ def issue_voter_invitation_codes(
     turn: Turn, session_id: int, page: int = 0, unit_id: int = 0
 ) -> Screen:
     """Show one unit's code, so that nobody scans another's; without a unit, print them all."""
-    args = (session_id, unit_id, partial(make_placeholder_name, t=turn.t))
-    invitations = invite_missing_voters(turn.session, turn.me, *args, turn.now, turn.rng)
+    invitations = invite_missing_voters(
+        turn.session,
+        turn.me,
+        session_id,
+        unit_id,
+        partial(make_placeholder_name, t=turn.t),
+        turn.now,
+        turn.rng,
+    )
     screen = list_missing_units(turn, session_id, page)
     entrances = find_ways_in(turn)
     if not invitations:

@@ -390,8 +390,13 @@ def _make_follow_up_button(result: Result, t: Translator) -> Button | None:
         label = t("See the election") if result.has_term else t("🏛 Record the term of office")
         return button(label, "election.show", result.motion_id, style="primary")
     if result.honour is not None:
-        where = (result.cluster_id, result.year)
-        return button(t("🏅 To the proposals"), "honours.show", *where, style="primary")
+        return button(
+            t("🏅 To the proposals"),
+            "honours.show",
+            result.cluster_id,
+            result.year,
+            style="primary",
+        )
     return None
 
 

@@ -479,8 +479,12 @@ def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:
     verdict = _name_verdict(result, t)
     if result.few:
         return verdict
-    figures = {"votes": count.votes.get(YES, 0), "size": get_base_size(result)}
-    verdict = t("%(verdict)s, %(votes)s/%(size)s votes", verdict=verdict, **figures)
+    verdict = t(
+        "%(verdict)s, %(votes)s/%(size)s votes",
+        verdict=verdict,
+        votes=count.votes.get(YES, 0),
+        size=get_base_size(result),
+    )
     return Markup(", ").join(filter(None, (verdict, name_missed_majority(result, t))))
 
 

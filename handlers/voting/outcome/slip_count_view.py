@@ -82,10 +82,11 @@ def _describe_order(count: PaperCounts, names: Sequence[str], t: Translator) -> 
 def _ask_slips(counts: Sequence[PaperCounts], t: Translator) -> tuple[Markup, Markup, list[Button]]:
     first = counts[0]
     offers = []
-    args = (first.motion_id, 0, first.expected)
     if first.expected:
         label = t("%(count)s issued, %(count)s collected", count=first.expected)
-        offers.append(button(label, "tellers.slip_say", *args, role="choice"))
+        offers.append(
+            button(label, "tellers.slip_say", first.motion_id, 0, first.expected, role="choice")
+        )
     if first.expected and all(count.method is Method.APPROVE for count in counts):
         label = t("All %(count)s ballots agree to everything", count=first.expected)
         offers.append(button(label, "tellers.slip_all", first.motion_id, first.expected))
@@ -99,8 +100,9 @@ def _ask_votes(
     count = counts[len(lines) - 1]
     collected = lines[0][COLLECTED]
     label = t("All %(count)s ballots agree", count=collected)
-    args = (counts[0].motion_id, len(lines), collected)
-    offers = [button(label, "tellers.slip_say", *args, role="choice")]
+    offers = [
+        button(label, "tellers.slip_say", counts[0].motion_id, len(lines), collected, role="choice")
+    ]
     question = Markup("{}/{}. {}").format(len(lines), len(counts), count.title)
     hint = _describe_order(count, split_count(count.lines)[1], t)
     return question, hint, offers if count.method is Method.APPROVE else []

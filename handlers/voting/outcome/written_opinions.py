@@ -136,7 +136,8 @@ def save_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
         raise PaperNeeded
     sha256, name, kind, size = entry.file
     paper = NewEvidence(EvidenceKind(kind), sha256, name, size)
-    args = (state.motion_id, unit_id, entry.marks, entry.said, paper, turn.now)
-    act.enter_written_opinion(turn.session, turn.me, *args)
+    act.enter_written_opinion(
+        turn.session, turn.me, state.motion_id, unit_id, entry.marks, entry.said, paper, turn.now
+    )
     notice = turn.t("✅ The written opinion has been entered.")
     return list_written_opinions(turn, motion_id).with_notice(notice)

@@ -293,8 +293,13 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     paper.facts(_list_details(state, t))
     paper.heading(t("II. RESULTS"))
     for earlier in state.earlier:
-        params = {"number": earlier.full, "day": t.date(earlier.at)}
-        paper.say(t("These minutes supplement minutes No. %(number)s of %(day)s.", **params))
+        paper.say(
+            t(
+                "These minutes supplement minutes No. %(number)s of %(day)s.",
+                number=earlier.full,
+                day=t.date(earlier.at),
+            )
+        )
     if state.supplement and not state.earlier:
         paper.say(t("Results that earlier minutes hold are not repeated here."))
     for number, votes in number_questions(drop_table_versions(state.results, 0, t)):

@@ -84,8 +84,11 @@ def _name_confirmer(name: str, t: Translator) -> Markup:
 def _describe_approval(change: ListedChange, votes: Sequence[Result], t: Translator) -> str:
     for vote in votes:
         if vote.motion_id == change.motion_id and vote.count and not vote.few:
-            figures = {"votes": vote.count.votes.get(YES, 0), "size": get_base_size(vote)}
-            passed = t("Passed by a vote, with %(votes)s/%(size)s in favour", **figures)
+            passed = t(
+                "Passed by a vote, with %(votes)s/%(size)s in favour",
+                votes=vote.count.votes.get(YES, 0),
+                size=get_base_size(vote),
+            )
             return to_paper_text(passed + describe_entered_vote_count(vote, t) + ".")
     if change.motion_id:
         return to_paper_text(t("The units have voted for this change."))

@@ -243,8 +243,14 @@ def _list_order_buttons(item: MotionItem, last: int, t: Translator) -> tuple[But
 
 def confirm_delete(item: MotionItem, t: Translator) -> Screen:
     """Ask before a draft is deleted from the agenda."""
-    args = (item.session_id, item.motion_id, item.version)
-    yes = button(t("🗑 Delete"), "agenda.deleted", *args, style="danger")
+    yes = button(
+        t("🗑 Delete"),
+        "agenda.deleted",
+        item.session_id,
+        item.motion_id,
+        item.version,
+        style="danger",
+    )
     layout = Layout(t("Delete item %(place)s?", place=format_vote_number(item)))
     return compose_motion_screen(
         item, layout, ((yes,),), t, route=pack("agenda.delete", item.motion_id)

@@ -97,8 +97,16 @@ def offer_conference(
         return OfferOutcome.APPLIED
     heads = office_people(session, cluster_id, local_date(now))
     key = f"{cluster_id}:{at:%y%m%d%H%M}"
-    facts = {"cluster": cluster_id, "code": code.value, "at": at.isoformat()}
-    enqueue_daytime_letters(session, now, "conference-offered", key, heads, **facts)
+    enqueue_daytime_letters(
+        session,
+        now,
+        "conference-offered",
+        key,
+        heads,
+        cluster=cluster_id,
+        code=code.value,
+        at=at.isoformat(),
+    )
     return _describe_delivery(session, heads, now)
 
 

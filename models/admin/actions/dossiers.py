@@ -73,8 +73,16 @@ def _announce(session: Session, row: Dossier, verb: str, now: datetime, **facts:
     write_audit_entry(session, now, verb, thing, cluster_id=row.cluster_id, **facts)
     # In January its sender may be the outgoing head, who still finishes that year.
     people = sorted({row.by, *office_people(session, row.cluster_id, local_date(now))})
-    answer = {"why": row.returned_why, "number": row.receipt_no}
     key = f"{row.cluster_id}:{row.year}:{now.timestamp()}:{bool(row.returned_why):d}"
-    where = {"cluster": row.cluster_id, "year": row.year}
-    enqueue_daytime_letters(session, now, "dossier-answered", key, people, **where, **answer)
+    enqueue_daytime_letters(
+        session,
+        now,
+        "dossier-answered",
+        key,
+        people,
+        cluster=row.cluster_id,
+        year=row.year,
+        why=row.returned_why,
+        number=row.receipt_no,
+    )
     invalidate_screens(session, cluster_topic(row.cluster_id))

@@ -64,8 +64,16 @@ def use_link(session: Session, secret: str, form_id: str, browser: str, now: dat
         if used is None or now - used.made_at > timedelta(minutes=1):
             raise LinkOver
         return token
-    key = {"token_hash": hash_of_token(token), "role": role, "is_link": False, "browser": browser}
-    session.add(AdminKey(**key, made_at=now, expires_at=now + SIGN_IN_LASTS))
+    session.add(
+        AdminKey(
+            token_hash=hash_of_token(token),
+            role=role,
+            is_link=False,
+            browser=browser,
+            made_at=now,
+            expires_at=now + SIGN_IN_LASTS,
+        )
+    )
     write_audit_entry(session, now, "signed in", "administration", new=role.value)
     return token
 

@@ -96,8 +96,15 @@ def add_comment(
 def _spoke(
     session: Session, me: Actor, consultation: ConsultationState, unit_id: int, now: datetime
 ) -> None:
-    facts = {"draft_id": consultation.draft.draft_id, "unit_id": unit_id, "person_id": me.person_id}
-    insert_new(session, DraftWord, agreed=False, at=now, **facts)
+    insert_new(
+        session,
+        DraftWord,
+        agreed=False,
+        at=now,
+        draft_id=consultation.draft.draft_id,
+        unit_id=unit_id,
+        person_id=me.person_id,
+    )
 
 
 def withdraw_comment(session: Session, me: Actor, comment_id: int, now: datetime) -> None:

@@ -261,8 +261,15 @@ def extend_consultation(
     old = newest.comment_by
     newest.comment_by = comment_by
     outdate_letters(session, "consultation", newest.id)
-    facts = {"old": old.isoformat(), "new": comment_by.isoformat()}
-    log_consultation_change(session, me, row, "more time for comments", now, **facts)
+    log_consultation_change(
+        session,
+        me,
+        row,
+        "more time for comments",
+        now,
+        old=old.isoformat(),
+        new=comment_by.isoformat(),
+    )
 
 
 # -- answering --------------------------------------------------------------------------------

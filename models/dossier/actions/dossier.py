@@ -139,9 +139,15 @@ def note_unfinished(
     Called by whoever stores the edition, which later work does not complete.
     """
     if missing:
-        facts = {"part": str(edition.number), "new": dict(missing)}
         log_action(
-            session, None, cluster_id, edition.subject, audit_verbs.PAPERS_UNFINISHED, now, **facts
+            session,
+            None,
+            cluster_id,
+            edition.subject,
+            audit_verbs.PAPERS_UNFINISHED,
+            now,
+            part=str(edition.number),
+            new=dict(missing),
         )
 
 

@@ -82,8 +82,16 @@ def set_detail(
             draft.renumbered = sorted({*draft.renumbered, detail.value})
         case _:
             draft.report_texts = {**draft.report_texts, details.name(detail): value}
-    facts = {"part": detail.value, "old": details.values[detail], "new": value}
-    note_change(session, me, (cluster_id, year), "detail set", now, **facts)
+    note_change(
+        session,
+        me,
+        (cluster_id, year),
+        "detail set",
+        now,
+        part=detail.value,
+        old=details.values[detail],
+        new=value,
+    )
 
 
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:

@@ -189,6 +189,7 @@ def _tell(
     )
     thread = make_term_params(session, motion, now)
     enqueue_letters(session, now, "elected", str(motion.id), people, motion=motion.id, **thread)
-    topics = (cluster_topic(cluster_id), group_topic(cluster_id))
-    invalidate_screens(session, *topics, but=me.chat if me else None)
+    invalidate_screens(
+        session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat if me else None
+    )
     recheck_reminders(session, cluster_id, now)

@@ -274,9 +274,16 @@ def _end_step(
     session: Session, me: Actor, cluster_id: int, year: int, unit_id: int, now: datetime
 ) -> None:
     """Mark the calendar's handover step as done, so that nobody is reminded of it."""
-    step = {"code": YearStep.HANDOVER.value, "unit_id": unit_id}
-    where = {"cluster_id": cluster_id, "year": year}
-    insert_new(session, StepDone, **where, **step, by=me.person_id, at=now)
+    insert_new(
+        session,
+        StepDone,
+        cluster_id=cluster_id,
+        year=year,
+        code=YearStep.HANDOVER.value,
+        unit_id=unit_id,
+        by=me.person_id,
+        at=now,
+    )
 
 
 def _note(session: Session, me: Actor, row: Handover, verb: str, now: datetime) -> None:

@@ -90,14 +90,32 @@ def name_successor(
     check_term(*days, today)
     added, former_ends = _add_terms(session, cluster_id, unit_id, days, today)
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
-    logged = {"unit_id": unit_id, "old": former_ends, "new": added}
-    log_action(session, me, cluster_id, f"year:{cluster_id}:{year + 1}", NAMED, now, **logged)
+    log_action(
+        session,
+        me,
+        cluster_id,
+        f"year:{cluster_id}:{year + 1}",
+        NAMED,
+        now,
+        unit_id=unit_id,
+        old=former_ends,
+        new=added,
+    )
     facts = _describe_naming(session, unit_id, days)
     entry = append_entry(session, cluster_id, year, "elected", facts, now, me)
     people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
-    params = {"cluster": cluster_id, "year": year, "unit": unit_id, "after_vote": bool(elections)}
-    enqueue_daytime_letters(session, now, "head-named", key, people, **params)
+    enqueue_daytime_letters(
+        session,
+        now,
+        "head-named",
+        key,
+        people,
+        cluster=cluster_id,
+        year=year,
+        unit=unit_id,
+        after_vote=bool(elections),
+    )
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
@@ -190,8 +208,16 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
     entry = append_entry(session, cluster_id, year, "term-withdrawn", facts, now, me)
     people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
-    params = {"cluster": cluster_id, "year": year, "unit": naming.unit_id}
-    enqueue_daytime_letters(session, now, "head-unnamed", key, people, **params)
+    enqueue_daytime_letters(
+        session,
+        now,
+        "head-unnamed",
+        key,
+        people,
+        cluster=cluster_id,
+        year=year,
+        unit=naming.unit_id,
+    )
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
@@ -281,8 +307,16 @@ def invite_successor(
     if absent.speaker is not None:
         mandate_id = absent.speaker.mandate_id
     else:
-        person = (row.incoming_id, name_for(absent.unit.short_name), Role.LEADER)
         cluster = session.get_one(Cluster, row.cluster_id)
-        mandate_id = create_seat(session, me, cluster, *person, now, local_date(now))
+        mandate_id = create_seat(
+            session,
+            me,
+            cluster,
+            row.incoming_id,
+            name_for(absent.unit.short_name),
+            Role.LEADER,
+            now,
+            local_date(now),
+        )
     invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
     return mandate_id, create_invitation(session, None, mandate_id, now, rng, made_by=me.person_id)

@@ -126,8 +126,9 @@ def _choose(
         return
     choice = session.get(HonourChoice, (plan.cluster_id, plan.year, unit_id))
     if choice is None or choice.code != code:
-        where = {"cluster_id": plan.cluster_id, "year": plan.year, "unit_id": unit_id}
-        session.merge(HonourChoice(**where, code=code))
+        session.merge(
+            HonourChoice(cluster_id=plan.cluster_id, year=plan.year, unit_id=unit_id, code=code)
+        )
         key = (plan.cluster_id, plan.year)
         note_honours(session, me, key, "honour-chosen", now, unit_id=unit_id, new=code)
 

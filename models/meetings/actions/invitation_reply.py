@@ -73,8 +73,16 @@ def answer_invitation(
     row.replied_at = now
     row.seen_version = meeting.version
     _tell_delegates(session, me, meeting, row, before["delegate"], now)
-    change = {"old": _kept(before), "new": _kept(wanted)}
-    log_meeting_change(session, me, meeting, "answered", now, unit_id=row.unit_id, **change)
+    log_meeting_change(
+        session,
+        me,
+        meeting,
+        "answered",
+        now,
+        unit_id=row.unit_id,
+        old=_kept(before),
+        new=_kept(wanted),
+    )
     invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
     recheck_reminders(session, meeting.cluster_id, now)
     return True

@@ -135,8 +135,9 @@ def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datet
 
 def _tell_group(session: Session, meeting: Meeting, news: str, now: datetime) -> None:
     key = f"{meeting.id}:{meeting.version}"
-    about = {"meeting": meeting.id, "news": news}
-    enqueue_group_news(session, now, "meeting", key, meeting.cluster_id, **about)
+    enqueue_group_news(
+        session, now, "meeting", key, meeting.cluster_id, meeting=meeting.id, news=news
+    )
 
 
 def _tell_observers(

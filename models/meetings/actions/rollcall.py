@@ -206,8 +206,9 @@ def note_stay(
     **values: object,
 ) -> None:
     """Log a change to a stay, and bring the screens and requests that rest on it up to date."""
-    about = {"part": f"unit:{stay.unit_id}", "unit_id": stay.unit_id}
-    log_meeting_change(session, me, meeting, verb, now, **about, **values)
+    log_meeting_change(
+        session, me, meeting, verb, now, part=f"unit:{stay.unit_id}", unit_id=stay.unit_id, **values
+    )
     put_requests_to_hall(session, meeting, now)
     invalidate_meeting_screens(session, me, meeting)
 

@@ -91,8 +91,11 @@ def invite_people(
         if end_others:
             revoke_invitations(session, None, speaker.mandate_id, now)
         code = create_invitation(session, None, speaker.mandate_id, now, rng, valid_for)
-        where = (cluster.code, cluster.name, cluster.locale)
-        made.append(InvitedPerson(*where, speaker, unit, code, now + valid_for))
+        made.append(
+            InvitedPerson(
+                cluster.code, cluster.name, cluster.locale, speaker, unit, code, now + valid_for
+            )
+        )
     return tuple(made)
 
 

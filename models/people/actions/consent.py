@@ -317,8 +317,15 @@ def _log(
     # The details of a request about a seat are personal, and so may be what a screen had kept.
     asked = {**(request.details if request.kind.is_about_vote else {}), "kind": request.kind.value}
     asked.pop("repeat", None)
-    who = {"cluster_id": request.cluster_id, "person_id": person_id}
-    write_audit_entry(session, now, verb, f"consent:{request.id}", new=asked, **who)
+    write_audit_entry(
+        session,
+        now,
+        verb,
+        f"consent:{request.id}",
+        new=asked,
+        cluster_id=request.cluster_id,
+        person_id=person_id,
+    )
     _redraw(session, request)
 
 

@@ -85,8 +85,7 @@ def insert_unit(session: Session, code: str, name: str, short_name: str) -> int:
     unit = Unit(code=code)
     session.add(unit)
     session.flush()  # its name needs the unit's id
-    names = {"name": name, "short_name": short_name}
-    session.add(UnitName(unit_id=unit.id, from_on=_BEGINNING, **names))
+    session.add(UnitName(unit_id=unit.id, from_on=_BEGINNING, name=name, short_name=short_name))
     return unit.id
 
 

@@ -52,8 +52,15 @@ def move_person(
         raise NotYourCluster
     if has_joined(session, old.person_id):
         units = [touched_unit_id for touched_unit_id in (old.unit_id, unit_id) if touched_unit_id]
-        asked = ConsentKind.MOVE, old.cluster_id, me.person_id, units
-        change = SeatChange(*asked, mandate_id, old.person_id, details={"unit": unit_id})
+        change = SeatChange(
+            ConsentKind.MOVE,
+            old.cluster_id,
+            me.person_id,
+            units,
+            mandate_id,
+            old.person_id,
+            details={"unit": unit_id},
+        )
         require_consent(session, change, now, consent)
     revoke_invitations(session, me, mandate_id, now)
     set_last_day(session, old, today - timedelta(days=1))
@@ -70,8 +77,15 @@ def move_person(
     person = session.get_one(Person, old.person_id)
     if person.seat_id == old.id:
         person.seat_id = new.id
-    facts = {"old": {"unit": old.unit_id}, "new": {"unit": unit_id}}
-    log_seat_change(session, me.person_id, new, audit_verbs.SEAT_MOVED, now, **facts)
+    log_seat_change(
+        session,
+        me.person_id,
+        new,
+        audit_verbs.SEAT_MOVED,
+        now,
+        old={"unit": old.unit_id},
+        new={"unit": unit_id},
+    )
     if old.person_id != me.person_id:
         enqueue_letters(session, now, "unit-changed", str(new.id), [old.person_id], mandate=new.id)
     cause = Cause(now, me.person_id, consent)

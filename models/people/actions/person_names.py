@@ -58,13 +58,13 @@ def rename_person(session: Session, me: Actor, person_id: int, name: str, now: d
     clusters = session.exec(
         select(Mandate.cluster_id).where(col(Mandate.person_id) == person_id).distinct()
     ).all()
-    facts = {"old": {"name": old}, "new": {"name": name}}
     write_audit_entry(
         session,
         now,
         audit_verbs.PERSON_RENAMED,
         f"person:{person_id}",
         person_id=me.person_id,
-        **facts,
+        old={"name": old},
+        new={"name": name},
     )
     invalidate_screens(session, *map(cluster_topic, sorted(clusters)), but=me.chat)

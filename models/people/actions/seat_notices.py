@@ -74,8 +74,16 @@ def announce_admin_codes(
         mandates = [mandate.id] if is_administrator(session, cause.by) else []
         key = str(invitation_id)
     if mandates:
-        facts = {"cluster": cluster_id, "mandates": mandates, "notify_within": JOININGS_GATHERED}
-        enqueue_letters(session, cause.now, "admin-code-used", key, heads, **facts)
+        enqueue_letters(
+            session,
+            cause.now,
+            "admin-code-used",
+            key,
+            heads,
+            cluster=cluster_id,
+            mandates=mandates,
+            notify_within=JOININGS_GATHERED,
+        )
 
 
 def announce_end(session: Session, mandate: Mandate, cause: Cause, *, moved: bool = False) -> None:

@@ -43,8 +43,14 @@ def write_change(
     if request.founds_unit:
         session.add(Membership(cluster_id=cluster_id, unit_id=unit_id, from_on=request.day))
     if request.kind is ChangeKind.RENAME:
-        names = {"name": request.name, "short_name": request.short_name}
-        session.merge(UnitName(unit_id=unit_id, from_on=request.day, **names))
+        session.merge(
+            UnitName(
+                unit_id=unit_id,
+                from_on=request.day,
+                name=request.name,
+                short_name=request.short_name,
+            )
+        )
     successor = unit_id if request.kind is ChangeKind.MERGE else None
     if successor:
         _pass_offices(session, me, cluster_id, request, successor)

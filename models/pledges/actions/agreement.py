@@ -169,8 +169,16 @@ def delete_paper_signature(
     if word is not None and word.sha256:
         session.delete(word)
         thing = f"agreement:{agreement_id}"
-        facts = {"unit_id": unit_id, "old": word.sha256}
-        log_duty_change(session, me, agreement.cluster_id, thing, "paper taken back", now, **facts)
+        log_duty_change(
+            session,
+            me,
+            agreement.cluster_id,
+            thing,
+            "paper taken back",
+            now,
+            unit_id=unit_id,
+            old=word.sha256,
+        )
 
 
 def _lock_current(session: Session, agreement_id: int) -> Agreement:

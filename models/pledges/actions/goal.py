@@ -82,13 +82,21 @@ def remind_units(session: Session, me: Actor, cluster_id: int, year: int, now: d
     if not silent:
         raise NothingPending
     people = list_reachable_people(session, cluster_id, silent, today, me.person_id)
-    place = {"cluster": cluster_id, "year": year}
     key = f"{cluster_id}:{year}:{today}"
-    told = enqueue_daytime_letters(session, now, "goals", key, people, **place)
+    told = enqueue_daytime_letters(
+        session, now, "goals", key, people, cluster=cluster_id, year=year
+    )
     if not told:
         raise RemindedToday
-    facts = {"person_id": me.person_id, "cluster_id": cluster_id, "new": {"people": told}}
-    write_audit_entry(session, now, "reminded now", f"goals:{cluster_id}:{year}", **facts)
+    write_audit_entry(
+        session,
+        now,
+        "reminded now",
+        f"goals:{cluster_id}:{year}",
+        person_id=me.person_id,
+        cluster_id=cluster_id,
+        new={"people": told},
+    )
     return told
 
 

@@ -38,10 +38,18 @@ def link_item(
     if key == before:
         return
     place = (cluster_id, year, code)
-    row = {"cluster_id": cluster_id, "year": year, "code": code, "goal": key}
     if not key:
         session.delete(session.get_one(GoalItem, place))
-    elif not insert_new(session, GoalItem, **row, by=me.person_id, at=now):
+    elif not insert_new(
+        session,
+        GoalItem,
+        cluster_id=cluster_id,
+        year=year,
+        code=code,
+        goal=key,
+        by=me.person_id,
+        at=now,
+    ):
         kept = session.get_one(GoalItem, place, with_for_update=True, populate_existing=True)
         kept.goal = key
         kept.by = me.person_id

@@ -225,5 +225,14 @@ def _count(session: Session, me: Actor, row: Registration, now: datetime) -> Non
 
 def _noted(session: Session, me: Actor, row: Registration, verb: str, now: datetime) -> None:
     counts = {"titles": len(row.titles), "targets": len(row.targets)}
-    facts = {"unit_id": row.unit_id, "new": counts, "why": row.why}
-    log_duty_change(session, me, row.cluster_id, f"registration:{row.id}", verb, now, **facts)
+    log_duty_change(
+        session,
+        me,
+        row.cluster_id,
+        f"registration:{row.id}",
+        verb,
+        now,
+        unit_id=row.unit_id,
+        new=counts,
+        why=row.why,
+    )

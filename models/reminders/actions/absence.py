@@ -138,8 +138,9 @@ def tell_of_absence(
     **what: object,
 ) -> None:
     """Queue one letter for each person and `key`, about the absence and `what` it has hit."""
-    times = {"since": since.isoformat(), "until": now.isoformat()}
-    enqueue_daytime_letters(session, now, "absence", key, people, **times, **what)
+    enqueue_daytime_letters(
+        session, now, "absence", key, people, since=since.isoformat(), until=now.isoformat(), **what
+    )
 
 
 def _return_late_announcements(session: Session, since: datetime, now: datetime) -> None:

@@ -143,8 +143,15 @@ def hold_reminder(
     reminder = require_planned_reminder(
         load_snapshot(session, cluster_id, now), at, thing_mark, now
     )
-    values = {"cluster_id": cluster_id, "thing": reminder.thing, "slot": at}
-    if insert_new(session, ReminderHold, **values, by=me.person_id, at=now):
+    if insert_new(
+        session,
+        ReminderHold,
+        cluster_id=cluster_id,
+        thing=reminder.thing,
+        slot=at,
+        by=me.person_id,
+        at=now,
+    ):
         hold = {"thing": reminder.thing, "slot": at.isoformat()}
         note_change(session, me, cluster_id, "reminder held", now, new=hold)
 

@@ -149,13 +149,15 @@ class Survey:
         """For each name in `_PROBES`, whether any of the clusters has such a thing."""
         today = local_date(self.now)
         seats = self.reader.seats if self.reader else ()
-        more = {
-            "now": self.now,
-            "ended_since": today - STILL_TAKEN,
-            "is_head": any(Office.HEAD in seat.offices or seat.finishes for seat in seats),
-        }
         return fetch_prepared(
-            self.session, _PROBE, clusters=self.cluster_ids, years=self.years, today=today, **more
+            self.session,
+            _PROBE,
+            clusters=self.cluster_ids,
+            years=self.years,
+            today=today,
+            now=self.now,
+            ended_since=today - STILL_TAKEN,
+            is_head=any(Office.HEAD in seat.offices or seat.finishes for seat in seats),
         )[0]
 
     @cached_property

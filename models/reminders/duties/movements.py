@@ -62,8 +62,13 @@ def list_duties(
     if not survey.has.movement:
         return []
     today = local_date(now)
-    facts = {"clusters": sorted(survey.find_users(Feature.MOVEMENTS)), "since": today - STILL_TAKEN}
-    rows = fetch_prepared(session, _UNITS, today=today, **facts)
+    rows = fetch_prepared(
+        session,
+        _UNITS,
+        today=today,
+        clusters=sorted(survey.find_users(Feature.MOVEMENTS)),
+        since=today - STILL_TAKEN,
+    )
     reported = {(row.id, row.unit_id, row.reported_for) for row in rows}
     units = {(row.id, row.unit_id): row for row in rows}
     return [duty for row in units.values() for duty in _duties(row, reported, today)]

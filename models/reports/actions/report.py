@@ -67,8 +67,15 @@ def attach_report_file(
     Rights and refusals are those of `set_report_part`.
     """
     row = _open(session, me, half, unit_id, now)
-    given = {"handed_in_at": row.handed_in_at or now}
-    _change(session, me, row, now, sha256=sha256, file_name=file_name, **given)
+    _change(
+        session,
+        me,
+        row,
+        now,
+        sha256=sha256,
+        file_name=file_name,
+        handed_in_at=row.handed_in_at or now,
+    )
 
 
 def remove_report_file(

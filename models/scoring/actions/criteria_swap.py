@@ -106,9 +106,17 @@ def swap_table(
             sheet.time_asked_why = ""
             include_late_evidence(session, sheet.id)
         people = list_recipients(session, me, period, [sheet.unit_id], now)
-        counts = {"kept": outcome.kept, "lost": len(outcome.lost)}
         key = f"{sheet.id}:{plan.criteria.id}"
-        enqueue_letters(session, now, "table-swapped", key, people, sheet=sheet.id, **counts)
+        enqueue_letters(
+            session,
+            now,
+            "table-swapped",
+            key,
+            people,
+            sheet=sheet.id,
+            kept=outcome.kept,
+            lost=len(outcome.lost),
+        )
     if any(sheet.state == SheetState.SUBMITTED for sheet in sheets) and not plan.criteria.frozen_at:
         plan.criteria.state = SetState.FROZEN
         plan.criteria.frozen_at = now

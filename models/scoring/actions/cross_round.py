@@ -179,8 +179,10 @@ def _remind_unit(session: Session, period: Period, unit_id: int, now: datetime) 
     """Send a unit's people today's reminder; return whether any of them had not had it yet."""
     people = list_unit_people(session, period, unit_id, now)
     key = f"{period.id}:{unit_id}:{local_date(now).isoformat()}"
-    params = {"period": period.id, "unit": unit_id}
-    return enqueue_letters(session, now, "cross-reminder", key, people, **params) > 0
+    return (
+        enqueue_letters(session, now, "cross-reminder", key, people, period=period.id, unit=unit_id)
+        > 0
+    )
 
 
 def close_round(

@@ -231,17 +231,24 @@ def _note(desk: CrossDesk, verb: str, **facts: Any) -> None:
 def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
     task = desk.task
     me = desk.me.person_id
-    who = {"person_id": me, "unit_id": task.rater_unit_id, "cluster_id": desk.cluster_id}
-    write_audit_entry(desk.session, desk.now, verb, f"cross:{task.id}", part=code, **who, **facts)
+    write_audit_entry(
+        desk.session,
+        desk.now,
+        verb,
+        f"cross:{task.id}",
+        part=code,
+        person_id=me,
+        unit_id=task.rater_unit_id,
+        cluster_id=desk.cluster_id,
+        **facts,
+    )
 
 
 def _mark_cards(desk: CrossDesk) -> None:
     task = desk.task
-    topics = (
-        cross_task_topic(task.id),
-        cluster_topic(desk.cluster_id),
+    invalidate_screens(
+        desk.session, cross_task_topic(task.id), cluster_topic(desk.cluster_id), but=desk.me.chat
     )
-    invalidate_screens(desk.session, *topics, but=desk.me.chat)
 
 
 # -- conflicts of interest (*xung đột lợi ích*) ----------------------------------------------------

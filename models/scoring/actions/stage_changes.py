@@ -458,10 +458,20 @@ def _moved(
     _note(session, me, period, verb, now, why, **new)
     people = list_other_people(session, me, period.cluster_id, local_date(now))
     key = f"{verb}:{period.id}:{period.version}"
-    params = {"step": verb, "period": period.id, "version": period.version}
     until = {"until": new["until"]} if "until" in new else {}
     thread = {"thread": f"period:{period.id}", **(delivery or {})}
-    enqueue_letters(session, now, "stage", key, people, **params, **until, **thread)
+    enqueue_letters(
+        session,
+        now,
+        "stage",
+        key,
+        people,
+        step=verb,
+        period=period.id,
+        version=period.version,
+        **until,
+        **thread,
+    )
     if period.stage in (Stage.REVIEW, Stage.PUBLISHED):
         enqueue_group_news(session, now, "table", key, period.cluster_id, period=period.id)
     _refresh(session, me, period, now)

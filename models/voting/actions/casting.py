@@ -145,7 +145,13 @@ def _changed(session: Session, me: Actor, motion: Row[Any], now: datetime) -> No
     rescheduling the cluster's reminders is left to the redraw job, unless the vote may give its
     unit a later deadline with reminders of its own.
     """
-    topics = turnout_topic(motion.id), group_topic(motion.cluster_id), person_topic(me.person_id)
-    invalidate_screens(session, *topics, duties_topic(motion.cluster_id), but=me.chat)
+    invalidate_screens(
+        session,
+        turnout_topic(motion.id),
+        group_topic(motion.cluster_id),
+        person_topic(me.person_id),
+        duties_topic(motion.cluster_id),
+        but=me.chat,
+    )
     if motion.is_outlasted:
         recheck_reminders(session, motion.cluster_id, now)

@@ -166,10 +166,18 @@ def tell_of_extension(
     people = sorted({unit.person_id for unit in units if unit.person_id is not None})
     outdate_opening_letters(session, motion, people)
     key = f"{motion.session_id}:{motion.opening}:until:{closes_at:%Y%m%dT%H%M%S}"
-    params = {"agenda": motion.session_id, "opening": motion.opening, "extended": motion.id}
     enqueue = enqueue_letters if closes_at <= now + SOON else enqueue_daytime_letters
     others = [person for person in people if me is None or person != me.person_id]
-    enqueue(session, now, "ballot-remind", key, others, **params)
+    enqueue(
+        session,
+        now,
+        "ballot-remind",
+        key,
+        others,
+        agenda=motion.session_id,
+        opening=motion.opening,
+        extended=motion.id,
+    )
 
 
 def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime) -> None:
@@ -401,8 +409,16 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
         enqueue_letters(session, now, "ballot-remind", key, people, **params)
     else:
         enqueue_daytime_letters(session, now, "ballot-remind", key, people, **params)
-    facts = {"person_id": me.person_id, "cluster_id": motion.cluster_id, "new": len(people)}
-    write_audit_entry(session, now, audit_verbs.VOTERS_REMINDED, thing, part=part, **facts)
+    write_audit_entry(
+        session,
+        now,
+        audit_verbs.VOTERS_REMINDED,
+        thing,
+        part=part,
+        person_id=me.person_id,
+        cluster_id=motion.cluster_id,
+        new=len(people),
+    )
     invalidate_screens(session, turnout_topic(motion_id), but=me.chat)
     return len(people)
 

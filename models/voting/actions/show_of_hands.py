@@ -314,9 +314,10 @@ def _announce(
     key = f"{session_id}:{now:%Y%m%dT%H%M%S%f}"
     readers = sorted({*people} - {me.person_id})
     due = now + TELL_AFTER
-    params = {"agenda": session_id, "at": now.isoformat()}
     thread = make_hands_params(session, motions[-1], warns=True)
-    enqueue_letters(session, due, "hands-entered", key, readers, **params, **thread)
+    enqueue_letters(
+        session, due, "hands-entered", key, readers, agenda=session_id, at=now.isoformat(), **thread
+    )
     invalidate_screens(
         session,
         *(person_topic(person_id) for person_id in people),

@@ -397,8 +397,16 @@ def _write(
         cross_round.move_round(session, me, link.ref, change.new, now)
     else:
         set_date(session, me, key, change.step, change.new, now)
-    dates = {"old": change.old.isoformat(), "new": change.new.isoformat()}
-    log_year_change(session, me, key, "moved-step", now, part=change.step.value, **dates)
+    log_year_change(
+        session,
+        me,
+        key,
+        "moved-step",
+        now,
+        part=change.step.value,
+        old=change.old.isoformat(),
+        new=change.new.isoformat(),
+    )
 
 
 def _tell(

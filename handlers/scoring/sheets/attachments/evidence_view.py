@@ -403,10 +403,9 @@ def render_decision_question(view: SheetView, piece: Piece, number: int, t: Tran
         question=ask_decision_reference(number, t),
         placeholder=t("Number, date, issuer"),
     )
-    item_args = (view.status.sheet_id, view.items[piece.code].number)
     return compose(
         layout,
-        (make_back_row(t, "evidence.show", *item_args),),
+        (make_back_row(t, "evidence.show", view.status.sheet_id, view.items[piece.code].number),),
         route=pack("evidence.describe", piece.evidence_id),
         topic=sheet_topic(view.status.sheet_id),
         asks=pack("evidence.described", piece.evidence_id),

@@ -37,8 +37,9 @@ def pack_paper_route(paper: SheetPaper, status: SheetStatus) -> str:
     """Return the route of the screen that shows and takes a paper."""
     period = status.period
     if paper.kind is PaperPlace.REPORT:
-        key = (period.cluster_id, period.year, period.code.value, status.unit_id)
-        return pack("report.show", *key)
+        return pack(
+            "report.show", period.cluster_id, period.year, period.code.value, status.unit_id
+        )
     return pack("sheetfiles.show", status.sheet_id, *([paper.position] if paper.position else []))
 
 

@@ -133,13 +133,17 @@ def add_grid(
         for cell in filled_table.file[at].cells[row.scanned.column + 1 :]
     )
     hint = t("Change what a column or a row is, and the sums follow at once.").unescape()
-    counts = {"done": len(filled_table.answers), "all": len(table.codes)}
     points = t.points(sum_points(table, filled_table))
     grid = FileGrid(
         _describe_status(filled_table, table, t),
         f"{describe_use(len(filled) - unused, unused, ignored, t)} {hint}",
         tuple(filter(None, sections)),
-        t("%(done)s/%(all)s items · %(points)s points", points=points, **counts).unescape(),
+        t(
+            "%(done)s/%(all)s items · %(points)s points",
+            points=points,
+            done=len(filled_table.answers),
+            all=len(table.codes),
+        ).unescape(),
     )
     return replace(screen, file_grid=grid, fills=fills)
 

@@ -54,8 +54,14 @@ def describe_mismatched_totals(
         added = sums.final if code == WHOLE else sums.by_part[code]
         # Many forms put their total above the bonus and the deductions.
         if written != added and not (code == WHOLE and written == sums.base):
-            params = {"written": t.points(written), "added": t.points(added)}
-            yield code, t("%(written)s is written, but the points add up to %(added)s.", **params)
+            yield (
+                code,
+                t(
+                    "%(written)s is written, but the points add up to %(added)s.",
+                    written=t.points(written),
+                    added=t.points(added),
+                ),
+            )
 
 
 def warn_of_other_unit(named: str, unit: str, t: Translator) -> Markup:

@@ -87,10 +87,16 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
         ],
         stays=t("The points, the day received and the original go with the sheet."),
     )
-    args = (sheet_id, source.entry_number, target_id, target.entry_number)
     return preview_correction(
         correction,
-        button(t("Move the sheet"), "proxy.move", *args),
+        button(
+            t("Move the sheet"),
+            "proxy.move",
+            sheet_id,
+            source.entry_number,
+            target_id,
+            target.entry_number,
+        ),
         pack("proxy.show", sheet_id),
         t,
         route=pack("proxy.moving", sheet_id, target_id),

@@ -48,9 +48,20 @@ def store_subscription(
             col(PushSubscription.endpoint) == endpoint, col(PushSubscription.device) != device
         )
     )
-    address = {"endpoint": endpoint, "p256dh": keys[0], "auth": keys[1]}
-    blank = {"confirmed": False, "letters": [], "attempts": 0, "fault": ""}
-    insert_new(session, PushSubscription, device=device, since=now, due_at=now, **address, **blank)
+    insert_new(
+        session,
+        PushSubscription,
+        device=device,
+        since=now,
+        due_at=now,
+        endpoint=endpoint,
+        p256dh=keys[0],
+        auth=keys[1],
+        confirmed=False,
+        letters=[],
+        attempts=0,
+        fault="",
+    )
     row = session.get_one(PushSubscription, device, with_for_update=True, populate_existing=True)
     is_new = row.endpoint != endpoint
     if is_new or not row.since <= now < row.since + TRIED_EVERY:

@@ -20,11 +20,17 @@ def enqueue_channel_warning(
     A cluster that is only reminded there loses nothing, so its head is left alone.
     """
     today = local_date(now)
-    params = {"doubts": channel, "limit": limit}
     for cluster_id in _list_dependent_clusters(session, channel, today):
         heads = office_people(session, cluster_id, today)
         enqueue_daytime_letters(
-            session, now, "channel-silent", key, heads, cluster=cluster_id, **params
+            session,
+            now,
+            "channel-silent",
+            key,
+            heads,
+            cluster=cluster_id,
+            doubts=channel,
+            limit=limit,
         )
 
 

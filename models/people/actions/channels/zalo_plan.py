@@ -29,8 +29,15 @@ def count_writer(session: Session, address: str, now: datetime) -> None:
 
     Of a stranger only the chat's number is kept, in the inbox, which forgets it after some days.
     """
-    done = {"lane": 0, "body": "", "received_at": now, "done_at": now}
-    if not insert_new(session, Inbox, update_id=number_chat(_BOT, address), **done):
+    if not insert_new(
+        session,
+        Inbox,
+        update_id=number_chat(_BOT, address),
+        lane=0,
+        body="",
+        received_at=now,
+        done_at=now,
+    ):
         return
     writers = select(Inbox.update_id).where(
         col(Inbox.update_id).between(ZALO_NUMBERS, 2 * ZALO_NUMBERS)

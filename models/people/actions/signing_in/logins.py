@@ -101,9 +101,14 @@ def link_account(
     )
     _added(session, offer.person_id, user_id, now)
     session.flush()  # the letter names the account
-    told = {"chat": account.id, "but": user_id}
     enqueue_letters(
-        session, now, "new-way", f"{account.id}:{now:%y%m%d%H%M%S}", [offer.person_id], **told
+        session,
+        now,
+        "new-way",
+        f"{account.id}:{now:%y%m%d%H%M%S}",
+        [offer.person_id],
+        chat=account.id,
+        but=user_id,
     )
 
 

@@ -411,11 +411,9 @@ def note_item(
 def invalidate_score_table_screens(session: Session, open_sheet: OpenSheet, me: Actor) -> None:
     """Invalidate the screens of the score table, the sheet and the cluster."""
     period = open_sheet.period
-    topics = (
-        sheet_topic(open_sheet.sheet.id),
-        cluster_topic(period.cluster_id),
+    invalidate_screens(
+        session, sheet_topic(open_sheet.sheet.id), cluster_topic(period.cluster_id), but=me.chat
     )
-    invalidate_screens(session, *topics, but=me.chat)
 
 
 # -- objections ------------------------------------------------------------------------------------
@@ -568,8 +566,9 @@ def answer_objection(
     objection.answered_at = now
     verb = audit_verbs.OBJECTION_ACCEPTED if accepted else audit_verbs.OBJECTION_DECLINED
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
-    where = open_sheet.period.cluster_id, local_date(now)
-    people = joined_people(session, *where, unit_id=objection.unit_id)
+    people = joined_people(
+        session, open_sheet.period.cluster_id, local_date(now), unit_id=objection.unit_id
+    )
     key = f"{objection.id}:{open_sheet.period.version}:{verb}"  # an annulled vote asks it again
     enqueue_letters(session, now, "objection-answered", key, people, exchange=objection.id)
     invalidate_score_table_screens(session, open_sheet, me)

@@ -339,8 +339,9 @@ def finish_entering(desk: LockedSheet) -> SheetRows:
     """Add the sheet up after any number of entries, have its screens redrawn, return its rows."""
     rows = load_sheet_rows(desk.session, desk.sheet.id)
     sum_up(desk, rows)
-    topics = sheet_topic(desk.sheet.id), board_topic(desk.period.id)
-    invalidate_screens(desk.session, *topics, but=desk.me.chat)
+    invalidate_screens(
+        desk.session, sheet_topic(desk.sheet.id), board_topic(desk.period.id), but=desk.me.chat
+    )
     return rows
 
 

@@ -80,8 +80,17 @@ def _note(
     for code, points in computed.items():
         old = sheet.computed.get(code)
         if old != points:
-            change: dict[str, Any] = {"part": code, "old": old, "new": points}
-            log_change(session, None, period, audit_verbs.COMPUTED, now, sheet, **change)
+            log_change(
+                session,
+                None,
+                period,
+                audit_verbs.COMPUTED,
+                now,
+                sheet,
+                part=code,
+                old=old,
+                new=points,
+            )
 
 
 # -- submission ------------------------------------------------------------------------------------

@@ -61,8 +61,15 @@ def change_units(
     effects = check_change(session, me, cluster_id, request, now)
     if request.leaving:
         gains = request.other_id and access.list_own_unit_ids(me, cluster_id) & {*request.leaving}
-        asked = ConsentKind.UNITS, cluster_id, me.person_id, list(request.unit_ids)
-        seats = SeatChange(*asked, None, me.person_id if gains else None, details=request.to_json())
+        seats = SeatChange(
+            ConsentKind.UNITS,
+            cluster_id,
+            me.person_id,
+            list(request.unit_ids),
+            None,
+            me.person_id if gains else None,
+            details=request.to_json(),
+        )
         require_consent(session, seats, now, consent)
     last_seat = session.exec(select(func.max(Mandate.id))).one() or 0
     told = list_other_people(session, me, cluster_id, local_date(now))
@@ -193,8 +200,17 @@ def _announce(
     cluster_id = change.cluster_id
     undone = change.undone_at is not None
     verb = "unit-change-undone" if undone else "unit-changed"
-    logged = {"unit_id": change.unit_id, "old": change.names, "new": change.request}
-    log_action(session, me, cluster_id, f"unit:{change.unit_id}", verb, now, **logged)
+    log_action(
+        session,
+        me,
+        cluster_id,
+        f"unit:{change.unit_id}",
+        verb,
+        now,
+        unit_id=change.unit_id,
+        old=change.names,
+        new=change.request,
+    )
     key = f"{change.id}:{undone:d}"
     enqueue_daytime_letters(
         session, now, "units-changed", key, set(people), change=change.id, undone=undone
@@ -206,6 +222,5 @@ def _announce(
         old, new = (request.name, change.names[0]) if undone else (change.names[0], request.name)
         facts = {"old": {"name": old}, "new": {"name": new}, "from": request.day.isoformat()}
         record_name_change(session, me, cluster_id, change.unit_id, "unit-renamed", facts, now)
-    topics = cluster_topic(cluster_id), group_topic(cluster_id)
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)

@@ -97,8 +97,16 @@ def restart_cluster(
 
     for each_id in (cluster_id, successor.id):
         log_action(session, me, each_id, f"cluster:{each_id}", RESTARTED, now, new=facts)
-    cause = {"by": me.person_id, "request": request_id}
-    enqueue_letters(session, now, "restarted", str(cluster_id), told, cluster=successor.id, **cause)
+    enqueue_letters(
+        session,
+        now,
+        "restarted",
+        str(cluster_id),
+        told,
+        cluster=successor.id,
+        by=me.person_id,
+        request=request_id,
+    )
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
     recheck_reminders(session, successor.id, now)

@@ -137,5 +137,4 @@ def _announce(
     enqueue_daytime_letters(
         session, now, "unit-respelled", key, people, cluster=cluster_id, **names
     )
-    topics = cluster_topic(cluster_id), group_topic(cluster_id)
-    invalidate_screens(session, *topics, but=me.chat)
+    invalidate_screens(session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat)

@@ -69,13 +69,28 @@ def _announce(session: Session, motion: Motion, unit: VotingUnit, now: datetime)
     voters = {elector.person_id for elector in list_roll(session, motion.id) if elector.person_id}
     readers = sorted(voters.union(office_people(session, motion.cluster_id, local_date(now))))
     key = f"{motion.session_id}:{motion.opening}:{unit.unit_id}"
-    facts = {"motion": motion.id, "unit": unit.unit_id, "cluster": motion.cluster_id}
-    enqueue_letters(session, now, "voter-admitted", key, readers, **facts)
+    enqueue_letters(
+        session,
+        now,
+        "voter-admitted",
+        key,
+        readers,
+        motion=motion.id,
+        unit=unit.unit_id,
+        cluster=motion.cluster_id,
+    )
 
 
 def _tell_of_entry(session: Session, motion: Motion, person_id: int, now: datetime) -> None:
     """Tell a new voter of the hand or written opinion that has just become provisional."""
     leave_time_to_replace(session, None, motion, now)
     key = f"{motion.session_id}:{now:%Y%m%dT%H%M%S%f}"
-    params = {"agenda": motion.session_id, "at": now.isoformat()}
-    enqueue_letters(session, now, "hands-entered", key, [person_id], **params)
+    enqueue_letters(
+        session,
+        now,
+        "hands-entered",
+        key,
+        [person_id],
+        agenda=motion.session_id,
+        at=now.isoformat(),
+    )

@@ -87,6 +87,15 @@ def invite_missing_voters(
     made = []
     for unit in units:
         code = create_invitation(session, me, leaders[unit.unit_id].mandate_id, now, rng)
-        where = cluster.code, cluster.name, cluster.locale
-        made.append(InvitedPerson(*where, leaders[unit.unit_id], unit, code, now + VALID_FOR))
+        made.append(
+            InvitedPerson(
+                cluster.code,
+                cluster.name,
+                cluster.locale,
+                leaders[unit.unit_id],
+                unit,
+                code,
+                now + VALID_FOR,
+            )
+        )
     return made

@@ -22,5 +22,12 @@ def notify_of_past_votes(session: Session, mandate_id: int, now: datetime) -> No
     if mandate.role != Role.LEADER or unit_id is None:
         return
     if list_past_votes(session, cluster_id, unit_id, person_id, now):
-        facts = {"cluster": cluster_id, "unit": unit_id}
-        enqueue_letters(session, now, "past-votes", str(mandate_id), [person_id], **facts)
+        enqueue_letters(
+            session,
+            now,
+            "past-votes",
+            str(mandate_id),
+            [person_id],
+            cluster=cluster_id,
+            unit=unit_id,
+        )

@@ -106,8 +106,16 @@ def keep_or_give_vote(
     if row.proxy_id != before:
         key = f"{meeting.id}:{unit_id}:{now.isoformat()}"
         told = [before or row.proxy_id or 0]
-        about = {"meeting": meeting.id, "unit": unit_id, "name": row.delegate}
-        enqueue_letters(session, now, "delegate-named", f"{key}:{keeps:d}", told, **about)
+        enqueue_letters(
+            session,
+            now,
+            "delegate-named",
+            f"{key}:{keeps:d}",
+            told,
+            meeting=meeting.id,
+            unit=unit_id,
+            name=row.delegate,
+        )
     invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
 
 
@@ -140,8 +148,16 @@ def invite_delegate(
     if known:
         mandate_id = known.mandate_id
     else:
-        seat = (session.get_one(Cluster, cluster_id), unit_id, row.delegate, Role.SUBSTITUTE)
-        mandate_id = create_seat(session, me, *seat, now, today)
+        mandate_id = create_seat(
+            session,
+            me,
+            session.get_one(Cluster, cluster_id),
+            unit_id,
+            row.delegate,
+            Role.SUBSTITUTE,
+            now,
+            today,
+        )
         log_meeting_change(session, me, meeting, SEAT_MADE, now, unit_id=unit_id, new=mandate_id)
         _assign_vote(session, me, meeting, row, now)
         invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
@@ -197,8 +213,16 @@ def _assign_vote(
             if speaker.role == Role.LEADER and speaker.joined
         ]
         key = f"{meeting.id}:{row.unit_id}:{now.isoformat()}"
-        about = {"meeting": meeting.id, "unit": row.unit_id, "name": row.delegate}
-        enqueue_letters(session, now, "delegate-votes", key, leaders, **about)
+        enqueue_letters(
+            session,
+            now,
+            "delegate-votes",
+            key,
+            leaders,
+            meeting=meeting.id,
+            unit=row.unit_id,
+            name=row.delegate,
+        )
 
 
 def _choose_proxy(

@@ -85,8 +85,16 @@ def list_absent_voters(
             and (is_among_guests(speaker.name, stay.name) or speaker.mandate_id in new_seat_ids)
         }
         if voter not in attendees and (attendees or ((voter or with_voterless) and stay.name)):
-            unit = (meeting.id, stay.unit_id, units[stay.unit_id][1], names.get(voter, ""))
             absent.append(
-                AbsentVoter(*unit, stay.id, stay.name, attendees, is_kept and bool(voter))
+                AbsentVoter(
+                    meeting.id,
+                    stay.unit_id,
+                    units[stay.unit_id][1],
+                    names.get(voter, ""),
+                    stay.id,
+                    stay.name,
+                    attendees,
+                    is_kept and bool(voter),
+                )
             )
     return absent
