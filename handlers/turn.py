@@ -24,6 +24,8 @@ _NUMBER = re.compile(r"-?[0-9]{1,9}")
 _PAIR = re.compile(r"^\s*([^\s=]{1,20})\s*=\s*(.+?)\s*$")
 _SHORT_PAIR = re.compile(r"([\w.]{1,20})=([^\s=]+?)[,;]?")
 """One of several pairs on a line: `I.1=26 I.2=17`."""
+_CLOCK_SKEW = timedelta(minutes=1)
+"""How far a channel's clock may be from ours."""
 LINES_AT_MOST = 60
 """Lines such as `3=8` that one message may hold."""
 
@@ -51,11 +53,11 @@ class Turn:
     args: tuple[str, ...] = ()
     text: str = field(default="", repr=False)
     filled: Mapping[str, str] = field(default_factory=dict, repr=False)
-    """For a FORMS handler: the submitted fields, by key."""
+    """For an `on.form` handler: the submitted fields, by key."""
     kept: Mapping[str, Any] = field(default_factory=dict, repr=False)
     """Unconfirmed input that the previous screen stored with the card."""
     upload: Upload | None = field(default=None, repr=False)
-    """For a FILES handler: the file that was sent."""
+    """For an `on.file` handler: the file that was sent."""
     keys: Keys = field(default_factory=NoKeys, repr=False)
     """The keys of open secret ballots."""
     page: str = ""
@@ -95,9 +97,11 @@ class Turn:
     @property
     def written(self) -> datetime:
         """The moment from which “mai” counts: the text may have waited for the bot."""
+        if not self.sent_at:
+            return self.now
         sent = datetime.fromtimestamp(self.sent_at / 1000, UTC)
-        # A smaller difference is one between two clocks.
-        return sent if self.sent_at and sent < self.now - timedelta(minutes=1) else self.now
+        has_waited = self.now - sent > _CLOCK_SKEW
+        return sent if has_waited else self.now
 
     @property
     def by_page(self) -> bool:
@@ -179,8 +183,19 @@ class Turn:
         """
         if len(self.text) > at_most:
             raise TextTooLong(at_most)
-        matches = list[re.Match[str] | None]()
+
+        pairs = []
         for line in filter(str.strip, self.text.splitlines()):
-            short = [_SHORT_PAIR.fullmatch(word) for word in line.split()]
-            matches += short if short[1:] and all(short) else [_PAIR.match(line)]
-        return [(match[1], match[2]) for match in matches if match] if all(matches) else []
+            for match in _match_pairs(line):
+                if match is None:
+                    return []
+                pairs.append((match[1], match[2]))
+        return pairs
+
+
+def _match_pairs(line: str) -> list[re.Match[str] | None]:
+    """Match each word of a line such as `I.1=26 I.2=17`, or else the whole line as one pair."""
+    words = [_SHORT_PAIR.fullmatch(word) for word in line.split()]
+    if len(words) > 1 and all(words):
+        return words
+    return [_PAIR.match(line)]

@@ -50,11 +50,8 @@ def enqueue_letters(
 
     A letter with the same kind, key and person is queued only once.
     """
-    return insert_all_new(
-        session,
-        Letter,
-        [_make_letter_row(now, now, kind, key, person, params) for person in people],
-    )
+    rows = [_make_letter_row(now, now, kind, key, person_id, params) for person_id in people]
+    return insert_all_new(session, Letter, rows)
 
 
 def enqueue_letter_at(
@@ -67,9 +64,8 @@ def enqueue_letter_at(
     params: Mapping[str, Any],
 ) -> bool:
     """Queue one person's letter to be sent from `not_before` on; False if it is a duplicate."""
-    return insert_new(
-        session, Letter, **_make_letter_row(now, not_before, kind, key, person_id, params)
-    )
+    row = _make_letter_row(now, not_before, kind, key, person_id, params)
+    return insert_new(session, Letter, **row)
 
 
 def _make_letter_row(
@@ -193,15 +189,12 @@ def enqueue_daytime_letters(
 
     A letter with the same kind, key and person is queued only once.
     """
-    moments = find_quiet_hours_ends(session, list(people), now)
-    return insert_all_new(
-        session,
-        Letter,
-        [
-            _make_letter_row(now, moments[person_id], kind, key, person_id, params)
-            for person_id in sorted(moments)
-        ],
-    )
+    quiet_until = find_quiet_hours_ends(session, list(people), now)
+    rows = [
+        _make_letter_row(now, quiet_until[person_id], kind, key, person_id, params)
+        for person_id in sorted(quiet_until)
+    ]
+    return insert_all_new(session, Letter, rows)
 
 
 def invalidate_screens(
@@ -213,10 +206,12 @@ def invalidate_screens(
     accepted for scripts written for 0.1.0.
     """
     del by
-    if topics:
-        note_changed(session, topics)
-        values = {f"topic_{index}": topic for index, topic in enumerate(topics)}
-        execute_write(session, _build_marks_insert(len(topics)), chat=but, **values)
+    if not topics:
+        return
+
+    note_changed(session, topics)
+    values = {f"topic_{index}": topic for index, topic in enumerate(topics)}
+    execute_write(session, _build_marks_insert(len(topics)), chat=but, **values)
 
 
 @lru_cache(maxsize=50)
@@ -233,13 +228,13 @@ def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
     Call it last in a transaction: it waits for a reminder job that is checking this cluster.
     Reminders that were already past under the old dates are not sent under the new ones.
     """
-    if not execute_write(session, _WAKE, cluster=cluster_id, now=now):
+    has_alarm = execute_write(session, _WAKE, cluster=cluster_id, now=now)
+    if not has_alarm:
         insert_new(session, Alarm, cluster_id=cluster_id, at=now, ran_until=now)
 
 
 def outdate_letters(session: Session, kind: str, key: object) -> None:
     """Have the sent letters of that kind and key rewritten, whoever has received them."""
-    about = col(Letter.key).startswith(f"{kind}:{key}:", autoescape=True)
-    session.execute(
-        update(Letter).where(about, col(Letter.state) == LetterState.SENT).values(stale=True)
-    )
+    has_key = col(Letter.key).startswith(f"{kind}:{key}:", autoescape=True)
+    is_sent = col(Letter.state) == LetterState.SENT
+    session.execute(update(Letter).where(has_key, is_sent).values(stale=True))

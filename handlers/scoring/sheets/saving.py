@@ -42,12 +42,16 @@ def save_choice(
     """
     if fault:
         return save_count(turn, sheet_id, key, answer, expected_version, fault)
+
     saved = save_answer(turn, sheet_id, key, answer, expected_version)
     remark = turn.kept_text(answer_confirmation_view.make_remark_key(key)) if with_note else ""
     if not remark:
         return omit_known_list(turn, confirm_and_advance(turn, sheet_id, saved), listed)
-    note = f"{load_sheet(turn, sheet_id).items[saved.code].note} {remark}".strip()
+
+    earlier_note = load_sheet(turn, sheet_id).items[saved.code].note
+    note = f"{earlier_note} {remark}".strip()
     act.set_note(turn.session, turn.me, sheet_id, saved.code, note, turn.now)
+
     notice = turn.t("✅ The note has been saved.")
     return confirm_and_advance(turn, sheet_id, saved).with_notice(notice)
 
@@ -72,6 +76,7 @@ def copy_goal_result(
     offer = find_goal_offer(turn, sheet, code)
     if offer is None or offer.typed != result:
         raise StaleCard
+
     saved = goal_items.copy_result_to_item(
         turn.session, turn.me, sheet_id, code, offer, expected_version, turn.now
     )
@@ -91,6 +96,7 @@ def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Give an item its mid-year note and evidence, and leave its answer alone."""
     code = get_item_code(load_sheet(turn, sheet_id), number)
     midyear.copy_attachments(turn.session, turn.me, sheet_id, code, turn.now)
+
     screen = render_item(turn, load_sheet(turn, sheet_id), code)
     return screen.with_notice(turn.t("✅ The mid-year note and evidence have been taken over."))
 
@@ -101,13 +107,20 @@ def save_count(
     """Save how often one deduction applies, then ask about the next one or go on."""
     state = find_state(load_sheet(turn, sheet_id), key)
     item = state.item
-    if not 0 < fault <= len(item.counted) or state.answer is None or state.answer.actual is None:
+    if not 0 < fault <= len(item.counted):
         raise StaleCard
-    if ";" not in text:  # else it is the whole answer once more
+    if state.answer is None or state.answer.actual is None:
+        raise StaleCard
+
+    is_whole_answer = ";" in text
+    if not is_whole_answer:
         violation = item.counted[fault - 1]
         counts = {violation.code: partial_answers.read_count(item, violation, text)}
         text = partial_answers.write_with_counts(item, state.answer, counts)
-    saved = replace(save_answer(turn, sheet_id, key, text, expected_version), had_one=False)
+    saved = save_answer(turn, sheet_id, key, text, expected_version)
+
+    # A count completes the answer, so it does not lead back as a correction would.
+    saved = replace(saved, had_one=False)
     return confirm_and_advance(turn, sheet_id, saved, next_fault=fault + 1)
 
 
@@ -123,10 +136,12 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
     sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
     state = sheet.items[saved.code]
     confirmation = answer_confirmation_view.confirm_answer(sheet, saved.code, turn.t)
+
     fault = 1 if partial_answers.lacks_counts(state.item, state.answer) else next_fault
     if 0 < fault <= len(state.item.counted):
         question = follow_up_question_view.ask_count(sheet, state, fault, turn.t)
         return replace(question, unasked=True).with_notice(confirmation)
+
     step = _find_step_after(sheet, saved)
     screen = render_step(turn, sheet, step, state.number)
     if not isinstance(step, ItemState):
@@ -145,17 +160,21 @@ def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
     and any other answer of a finished part from that part's list.
     """
     state = sheet.items[saved.code]
-    place = find_page(sheet, saved.code)
-    if not saved.had_one or saved.corrects_last or list_missing(sheet, place):
+    page = find_page(sheet, saved.code)
+    if not saved.had_one or saved.corrects_last or list_missing(sheet, page):
         return find_step_after_item(sheet, saved.code)
+
     was_slip = saved.replaced and is_implausible(state.item, saved.replaced, state.target)
-    return None if was_slip and not sheet.missing() else place
+    if was_slip and not sheet.missing():
+        return None  # the check before submitting
+    return page
 
 
 @on.act("sheet.undo", light=True)
 def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
     """Undo the person's last change, and show its item."""
     code = act.undo_answer(turn.session, turn.me, sheet_id, audit_id, turn.now)
+
     sheet = load_sheet(turn, sheet_id)
     screen = render_item(turn, sheet, code)
     return screen.with_notice(turn.t("↩️ The last change of %(code)s has been undone.", code=code))

@@ -80,14 +80,16 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     if unit_id is not None:
         _check_casting(turn, motion_id, unit_id)
         return _show_paper_or_receipt(turn, state, state.line(unit_id))
-    if len(state.mine) > 1 and state.form is not VotingForm.PAPER:
+
+    if not state.mine or state.form is VotingForm.PAPER:
+        return view.render_no_vote(state, _explain_no_vote(turn, state), turn.t)
+    if len(state.mine) > 1:
         return view.ask_unit(state, state.mine, turn.t)
-    if len(state.mine) == 1 and state.form is not VotingForm.PAPER:
-        line = state.mine[0]
-        if state.secret and not line.voted:
-            _check_casting(turn, state.motion_id, line.unit_id)
-        return _show_paper_or_receipt(turn, state, line)
-    return view.render_no_vote(state, _explain_no_vote(turn, state), turn.t)
+
+    line = state.mine[0]
+    if state.secret and not line.voted:
+        _check_casting(turn, state.motion_id, line.unit_id)
+    return _show_paper_or_receipt(turn, state, line)
 
 
 @on.show("ballot.paper", needs="file")
@@ -95,7 +97,9 @@ def send_document(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scr
     """Send the document that is voted on, if the motion has one."""
     state = _load_ballot(turn, motion_id)
     screen = show_ballot(turn, motion_id, unit_id)
-    return screen.with_files(File(state.file_name, stored=state.sha256)) if state.sha256 else screen
+    if not state.sha256:
+        return screen
+    return screen.with_files(File(state.file_name, stored=state.sha256))
 
 
 def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
@@ -113,14 +117,17 @@ def _explain_no_vote(turn: Turn, state: BallotState) -> list[Markup]:
     """Say why the reader has no vote to cast on this motion, in a sentence for each unit."""
     if state.form is VotingForm.PAPER:
         return [PaperOnly().said(turn.t)]
+
     seats = [seat for seat in turn.me.seats if seat.cluster_id == state.cluster_id]
     if not any(seat.unit_id for seat in seats):
         return [turn.t("Observers follow the vote and cast none.")]
-    for late in list_latecomers(turn.session, turn.me, state.cluster_id, turn.now):
-        if (late.person_id, late.motion_id) == (turn.me.person_id, state.motion_id):
-            return [advise_latecomer(late, turn.t)]
+
+    for latecomer in list_latecomers(turn.session, turn.me, state.cluster_id, turn.now):
+        if latecomer.person_id == turn.me.person_id and latecomer.motion_id == state.motion_id:
+            return [advise_latecomer(latecomer, turn.t)]
     if not state.lines:
         return [NotAnElector().said(turn.t)]
+
     refusals = [_find_refusal(turn, state, line.unit_id) for line in state.lines]
     hands = [_describe_hand(turn, state, line) for line in state.lines if line.by_hand]
     return [*hands, *(refusal.said(turn.t) for refusal in refusals if refusal)]
@@ -148,10 +155,9 @@ def _show_paper_or_receipt(turn: Turn, state: BallotState, line: RollLine) -> Sc
 
 def _show_paper(paper: BallotPaper, uncast: Uncast) -> Screen:
     ballot = paper.choosing(uncast)
-    line = paper.line
-    if not line.by_hand:
+    if not paper.line.by_hand:
         return ballot
-    return ballot.with_notice(_describe_hand(paper.turn, paper.state, line))
+    return ballot.with_notice(_describe_hand(paper.turn, paper.state, paper.line))
 
 
 def _describe_hand(turn: Turn, state: BallotState, line: RollLine) -> Markup:
@@ -170,6 +176,7 @@ def _render_receipt(
     state = _get_ballot(states, motion_id)
     votes = votes_to_cast(states, turn.now)
     screen = view.render_receipt(state, state.line(unit_id), votes, turn.now, turn.t)
+
     cast_token = token or turn.kept.get("cast", "")
     return replace(screen, kept={"cast": cast_token}) if cast_token else screen
 
@@ -201,7 +208,8 @@ def resume_ballot(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     paper = _resume_paper(turn, motion_id, unit_id)
     if paper is None:
         return show_ballot(turn, motion_id, unit_id)
-    return _show_paper(paper, replace(paper.so_far() or NOTHING, nonce=""))
+    so_far = paper.so_far() or NOTHING
+    return _show_paper(paper, replace(so_far, nonce=""))
 
 
 def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | None:
@@ -213,8 +221,12 @@ def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | Non
     if not state.takes(turn.now):
         return None
     _check_casting(turn, motion_id, unit_id)
+
     paper = BallotPaper(turn, state, state.line(unit_id))
-    return paper if turn.user_id or not paper.overtaken else None
+    is_redraw = not turn.user_id
+    if is_redraw and paper.overtaken:
+        return None
+    return paper
 
 
 @on.show("ballot.page")
@@ -222,8 +234,9 @@ def turn_page(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Show another page of the options, with the choice so far."""
     paper = _load_paper(turn, motion_id, unit_id)
     choice = paper.meant("page", choice_view.list_page_choices(paper.state), token)
+    page = int(choice.partition("=")[2])
     so_far = paper.so_far() or NOTHING
-    return paper.choosing(replace(so_far, nonce="", page=int(choice.partition("=")[2])))
+    return paper.choosing(replace(so_far, nonce="", page=page))
 
 
 def _load_paper(
@@ -246,32 +259,46 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
         raise UnknownButton
     paper = BallotPaper(turn, state, state.line(unit_id))
     choice = paper.meant("pick", list_pick_choices(state), token)
-    marks = () if choice == choice_view.NONE else (choice,)
-    states = _cast_marks(turn, states, unit_id, {motion_id: marks})
+
+    states = _cast_marks(turn, states, unit_id, {motion_id: _to_marks(choice)})
+
     is_head = may(turn.me, state.cluster_id, Right.RUN, review_year(turn.today))
-    if len(votes_to_cast(states, turn.now)) == 1 and is_head:
-        chair = find_chair_screen(turn, state.session_id)
-        if chair is None:
-            return show_vote(turn, motion_id)
-        line = _get_ballot(states, motion_id).line(unit_id)
-        receipt, change = acknowledge_choice(state, line, turn.t)
-        rows = (*chair.rows, (replace(change, role="notice"),))
-        return replace(chair, rows=rows).with_notice(receipt)
+    if is_head and len(votes_to_cast(states, turn.now)) == 1:
+        return _show_turnout(turn, state, _get_ballot(states, motion_id).line(unit_id))
     return _render_receipt(turn, states, motion_id, unit_id)
+
+
+def _to_marks(choice: str) -> tuple[str, ...]:
+    """Return the marks of a single choice; “nobody” has none."""
+    return () if choice == choice_view.NONE else (choice,)
+
+
+def _show_turnout(turn: Turn, state: BallotState, line: RollLine) -> Screen:
+    """Show the head who has voted: in a meeting on the chair's screen, under her receipt."""
+    chair_screen = find_chair_screen(turn, state.session_id)
+    if chair_screen is None:
+        return show_vote(turn, state.motion_id)
+
+    receipt, change_button = acknowledge_choice(state, line, turn.t)
+    rows = (*chair_screen.rows, (replace(change_button, role="notice"),))
+    return replace(chair_screen, rows=rows).with_notice(receipt)
 
 
 def _cast_marks(
     turn: Turn, states: Sequence[BallotState], unit_id: int, choices: Choices
 ) -> tuple[BallotState, ...]:
     """Cast the marks of each motion, and return the session's ballots as they stand after it."""
-    for key in sorted(choices) if len(choices) > 1 else ():
-        _check_casting(turn, key, unit_id)  # all locks come first, in the order of a count
+    if len(choices) > 1:
+        # All locks are taken first, in the order of a count, so that the two cannot deadlock.
+        for motion_id in sorted(choices):
+            _check_casting(turn, motion_id, unit_id)
+
     ballots = {state.motion_id: state for state in states}
-    for key, marks in sorted(choices.items()):
+    for motion_id, marks in sorted(choices.items()):
         fingerprint = act.cast_vote(
-            turn.session, turn.me, key, unit_id, marks, turn.now, turn.rng, informed=True
+            turn.session, turn.me, motion_id, unit_id, marks, turn.now, turn.rng, informed=True
         )
-        ballots[key] = ballots[key].once_cast(unit_id, fingerprint, marks)
+        ballots[motion_id] = ballots[motion_id].once_cast(unit_id, fingerprint, marks)
     return tuple(ballots.values())
 
 
@@ -281,8 +308,7 @@ def pick_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     paper = _load_paper(turn, motion_id, unit_id)
     allowed = list_pick_choices(paper.state) if is_single(paper.state) else [choice_view.NONE]
     choice = paper.meant("pick", allowed, token)
-    marks = () if choice == choice_view.NONE else (choice,)
-    return _read_back(paper, Uncast(marks))
+    return _read_back(paper, Uncast(_to_marks(choice)))
 
 
 def _read_back(paper: BallotPaper, uncast: Uncast) -> Screen:
@@ -291,7 +317,7 @@ def _read_back(paper: BallotPaper, uncast: Uncast) -> Screen:
     A repeated press keeps the nonce, so that the button of either screen confirms.
     """
     previous = paper.so_far() or NOTHING
-    is_same = (previous.marks, previous.said) == (uncast.marks, uncast.said)
+    is_same = previous.marks == uncast.marks and previous.said == uncast.said
     return paper.confirming(previous if previous.nonce and is_same else uncast)
 
 
@@ -300,6 +326,7 @@ def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Scree
     """Mark or unmark one of several options; never more than there are seats."""
     paper = _load_paper(turn, motion_id, unit_id, Method.CHOOSE)
     choice = paper.meant("toggle", list_toggle_choices(paper.state), token)
+
     previous = paper.so_far() or NOTHING
     marks = apply_toggle(previous.marks, choice)
     if len(marks) > paper.state.seats:
@@ -314,6 +341,7 @@ def rank_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     paper = _load_paper(turn, motion_id, unit_id, Method.RANK)
     ranked = (paper.so_far() or NOTHING).marks
     choice = paper.meant("rank", list_rank_choices(paper.state, ranked), token)
+
     marks = apply_rank(ranked, choice)
     if len(marks) == len(paper.state.keys):
         return _read_back(paper, Uncast(marks))
@@ -334,6 +362,7 @@ def confirm_choice(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     so_far = paper.so_far() if paper else None
     if paper is None or so_far is None or not (so_far.nonce or so_far.marks):
         return show_ballot(turn, motion_id, unit_id)
+
     if paper.state.method is Method.RANK and len(so_far.marks) < len(paper.state.keys):
         return paper.choosing(so_far)
     return paper.confirming(so_far)
@@ -355,6 +384,7 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     if uncast is None:
         _check_casting(turn, motion_id, unit_id)
         return _render_receipt(turn, states, motion_id, unit_id)
+
     if state.method is Method.COMMENT:
         act.store_named_answer(turn.session, turn.me, motion_id, unit_id, uncast.said, turn.now)
         states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
@@ -378,7 +408,8 @@ def write_opening_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     title, states = _load_opening(turn, params)
     if all(line.voted for _, line in votes_to_cast(states, turn.now)):
         return None
-    return replace(_render_letter(turn, title, states, params), silent="notify_within" in params)
+    letter = _render_letter(turn, title, states, params)
+    return replace(letter, silent="notify_within" in params)
 
 
 def _render_letter(
@@ -387,18 +418,20 @@ def _render_letter(
     states = [state for state in states if votes_to_cast([state], turn.now)]
     votes = votes_to_cast(states, turn.now)
     session_id = params["agenda"]
-    subject = make_duty_subject(params["agenda"], params["opening"])
+    subject = make_duty_subject(session_id, params["opening"])
     tells = {
         make_duty_key(state.cluster_id, subject, session_id, line.unit_id): title
         for state, line in votes
         if not line.voted
     }
+
+    if len(states) == 1:
+        call = render_call(turn, states[0], turn.t("Please vote"))
+        letter = replace(call, tells=tuple(tells.items()))
+    else:
+        letter = render_opening_letter(title, states, votes, tells, turn.t)
+
     notes = find_opening_notes(turn.session, session_id, params["opening"])
-    letter = (
-        replace(render_call(turn, states[0], turn.t("Please vote")), tells=tuple(tells.items()))
-        if len(states) == 1
-        else render_opening_letter(title, states, votes, tells, turn.t)
-    )
     return add_voter_lines(letter, notes, turn.t)
 
 
