@@ -17,18 +17,18 @@ from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, TrafficProof, confirm_trial, record_trial
 
 _STEPS = {
-    "mail": N_("Under Connections → E-mail, send a trial mail and type its code."),
+    "mail": N_("Under Connections → Email, send a test email and enter its code."),
     "zalo-bot": N_("In Zalo, send “%(words)s” to the bot. It should answer within a minute."),
     "zalo-oa": N_("In Zalo, send “%(words)s” to the account. It should answer within a minute."),
     "telegram": N_("In Telegram, send /start to the bot. It should answer at once."),
-    "push": N_("Join a cluster on a phone, and switch on notifications in its settings."),
+    "push": N_("Join a cluster on a phone, and turn on notifications under Settings."),
 }
 _REMEDIES = {
-    "mail": N_("If no mail comes, look among the unwanted mail, and check SPF and DKIM."),
+    "mail": N_("If no email arrives, look in the spam folder, and check SPF and DKIM."),
     "zalo-bot": N_("If it does not, check that no other program uses the token."),
     "zalo-oa": N_("If it does not, check the app's webhook, its events and ZALO_OA_SECRET_KEY."),
     "telegram": N_("If it does not, check that no other program uses the token."),
-    "push": N_("If none appears, check that the server reaches the Internet, and PUSH_CONTACT."),
+    "push": N_("If none appears, check the server's internet access and PUSH_CONTACT."),
 }
 
 
@@ -55,7 +55,7 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
         return t.moment(moment) if moment else t("not yet")
 
     traffic = t(
-        "Last message out: %(sent)s. Last message back: %(heard)s.",
+        "Last message sent: %(sent)s. Last message received: %(heard)s.",
         sent=name_time(proof.sent_at),
         heard=name_time(proof.heard_at),
     )
@@ -64,9 +64,9 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
     if proof.receiving == Receiving.POLLING:
         remedy = t("If it does not, check the network, and that no other program uses the token.")
     advice = "" if proof.is_connected else f"{step.unescape()} {remedy.unescape()}"
-    state, tone = (t("Not proven yet"), "waiting") if advice else (t("Connected both ways"), "good")
+    state, tone = (t("Not tested yet"), "waiting") if advice else (t("Connected both ways"), "good")
     if proof.is_silent:
-        state = t("Nothing comes back")
+        state = t("No replies received")
         tone = "bad"
         advice = f"{describe_silence(channel, proof, t)} {advice}"
     if proof.failures:
@@ -81,8 +81,9 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
     warning = ""
     if channel == AddressKind.ZALO_BOT and proof.receiving == Receiving.POLLING:
         warning = t(
-            "If several people write at once, a message may be lost: whoever gets no answer sends "
-            "it again. A public HTTPS address in the server's PUBLIC_URL avoids this."
+            "If several people write at once, a message may be lost, so anyone who gets no reply "
+            "should send theirs again. To avoid this, set PUBLIC_URL on the server to a public "
+            "HTTPS address."
         ).unescape()
     return ProofText(
         traffic.unescape(),
@@ -113,8 +114,8 @@ def _describe_receiving(proof: TrafficProof, t: Translator) -> str:
     if not proof.webhook_fault:
         return t("Receiving by polling.").unescape()
     return t(
-        "Receiving by polling since %(when)s, because the webhook fails (%(why)s). It is tried "
-        "again by itself.",
+        "Receiving by polling since %(when)s, because the webhook is failing (%(why)s). It will "
+        "be retried automatically.",
         when=since,
         why=proof.webhook_fault,
     ).unescape()
@@ -125,7 +126,7 @@ async def send_trial_mail(services: Services, config: Config, address: str, t: T
     code = f"{secrets.randbelow(10**6):06}"
     now = services.clock()
     subject = t("Code: %(code)s", code=code).unescape()
-    text = t("This is a trial of the mail settings. Its code is %(code)s.", code=code).unescape()
+    text = t("This is a test of your email settings. The code is %(code)s.", code=code).unescape()
     notifiers = create_notifiers(config, services.database, services.clock)
     try:
         mail = Notification(address, subject, text, f"trial-{secrets.token_hex(8)}", now)

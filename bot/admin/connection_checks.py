@@ -39,14 +39,14 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
         else:
             answer = await _try_notifier(services, config, AddressKind(group))
     except TokenUnknownError:
-        return SettingsTrial(good=False, said=t("Telegram does not know this token"))
+        return SettingsTrial(good=False, said=t("Telegram does not recognise this token"))
     except ChannelError as error:
         message = _describe_failure(error, t)
     except (TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
-        message = t("There is no answer. Please check what was entered, and the server's network.")
+        message = t("There was no response. Please check these settings and the server's network.")
     else:
         return SettingsTrial(
-            good=True, said=t("The settings are accepted: %(answer)s", answer=answer)
+            good=True, said=t("The settings were accepted: %(answer)s", answer=answer)
         )
     return SettingsTrial(good=False, said=message)
 
@@ -63,7 +63,7 @@ async def try_mail_delivery(
         message = _describe_failure(error, t)
     else:
         return SettingsTrial(
-            good=True, said=t("The trial mail is on its way. Please type its code.")
+            good=True, said=t("The test email is on its way. Please enter its code.")
         )
     return SettingsTrial(good=False, said=message)
 
@@ -72,13 +72,13 @@ def _describe_failure(error: ChannelError, t: Translator) -> Markup:
     from bot.page.public_address import describe_untrusted_certificate
 
     if isinstance(error, NotConfigured):
-        return t("The service refuses these settings (%(why)s).", why=error.words)
+        return t("The service rejected these settings (%(why)s).", why=error.words)
     if isinstance(error, CertificateUntrusted):
         fault, fix = describe_untrusted_certificate(t)
         what = f"{fault} ({error.code})"
         return t("The service cannot be reached: %(what)s; %(fix)s.", what=what, fix=fix)
     return t(
-        "The connection failed (%(why)s). Please check what was entered, and the server's network.",
+        "The connection failed (%(why)s). Please check these settings and the server's network.",
         why=error.code,
     )
 
@@ -92,15 +92,18 @@ async def _try_address(config: Config, t: Translator) -> SettingsTrial:
         return SettingsTrial(good=False, said=message)
     if fault := await find_proxy_fault(url, t):
         return SettingsTrial(
-            good=False, said=t("The address fails: %(what)s; %(fix)s.", what=fault[0], fix=fault[1])
+            good=False,
+            said=t("The address does not work: %(what)s; %(fix)s.", what=fault[0], fix=fault[1]),
         )
     return SettingsTrial(good=True, said=t("It works: %(answer)s", answer=url))
 
 
 def _try_contact(config: Config, t: Translator) -> SettingsTrial:
     if config.lacks_push_contact():
-        return SettingsTrial(good=False, said=t("Apple refuses an address at a local name."))
-    message = t("The settings are accepted: %(answer)s", answer=config.push_contact)
+        return SettingsTrial(
+            good=False, said=t("Apple does not accept addresses on a local domain.")
+        )
+    message = t("The settings were accepted: %(answer)s", answer=config.push_contact)
     return SettingsTrial(good=True, said=message)
 
 

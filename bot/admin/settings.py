@@ -27,26 +27,26 @@ LONGEST = 2000
 _BOT_TOKEN = re.compile(r"\b\d{5,}:[\w-]{20,}", re.ASCII)
 TITLES = {
     "address": N_("Public address"),
-    "mail": N_("E-mail"),
+    "mail": N_("Email"),
     "zalo-bot": N_("Bot in Zalo"),
     "zalo-oa": N_("Zalo Official Account"),
     "telegram": N_("Telegram bot"),
-    "contact": N_("The operator's e-mail address"),
+    "contact": N_("Operator's email address"),
 }
 HINTS = {
     "address": N_(
         "Where people open this page, such as https://thidua.example.vn. Invitations and reminders "
         "link to it."
     ),
-    "mail": N_("Reminders can go out by your office's mail server."),
+    "mail": N_("Reminders can be sent through your office's mail server."),
     "zalo-bot": N_(
-        "For up to 50 people. Zalo takes no secret ballots: they go by the page, or on paper."
+        "For up to 50 people. Secret ballots are not cast in Zalo, but in the web app or on paper."
     ),
     "zalo-oa": N_("For a whole province. Its four ZALO_OA_ settings come from developers.zalo.me."),
     "telegram": N_("Vietnam has blocked Telegram since May 2025. Check that the units can use it."),
     "contact": N_(
-        "It gets a mail when a connection falls silent. Apple, Google and Mozilla also receive it "
-        "with each notification, as their contact."
+        "A warning is sent here if a connection goes silent. Apple, Google and Mozilla also "
+        "receive this address with each notification, as a contact."
     ),
 }
 LABELS = {
@@ -63,7 +63,7 @@ LABELS = {
     "zalo_oa_secret_key": N_("OA Secret Key"),
     "zalo_oa_refresh_token": N_("Refresh token"),
     "telegram_token": N_("Bot token"),
-    "push_contact": N_("The operator's e-mail address"),
+    "push_contact": N_("Operator's email address"),
 }
 WITHOUT_PROOF = ("address", "contact")
 SECRETS = frozenset(
@@ -191,7 +191,7 @@ async def _prove_mail(visit: Visit, config: Config) -> Response:
             visit, await try_mail_delivery(visit.services, config, address, visit.t)
         )
     if not await confirm_trial_mail(visit.services, visit.get("code")):
-        visit.error = visit.t("That is not the code of the last trial mail.")
+        visit.error = visit.t("That is not the code in the latest test email.")
     return await show_group(visit)
 
 

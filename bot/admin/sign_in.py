@@ -75,7 +75,8 @@ async def _download_spare_key(visit: Visit) -> Response:
     link = await visit.run(lambda session: create_spare_link(session, config, visit.now))
     advice = visit.t(
         "The administrator's spare key. If no browser is signed in any more, open this link. It "
-        "works once, within five years. Whoever has it can administer, so keep it locked away."
+        "works once, within five years. Anyone who has it can sign in as administrator, so keep "
+        "it somewhere safe."
     )
     # The mark lets Windows' Notepad recognise the encoding.
     return respond_with_file(

@@ -197,10 +197,10 @@ class UnitForm:
         """Show each row as it was written, beside the unit that is made of it."""
         names = name_columns([line.cells for line in self.lines])
         labels = {
-            NAME: t("Name of the unit"),
+            NAME: t("Unit name"),
             PERSON: t("Representative"),
-            OFFICE: t("Office in the cluster"),
-            SKIP: t("Not read"),
+            OFFICE: t("Role in the cluster"),
+            SKIP: t("Ignore"),
         }
         columns = tuple(
             offer_choice(
@@ -217,13 +217,17 @@ class UnitForm:
         doubt = t.n("%(count)s row may be a unit", "%(count)s rows may be units", doubts)
         status = Status(doubt.unescape(), "waiting") if doubts else Status(count)
         if joined := sum(row.attention == "open" for row in rows):
-            doubt = t.n("%(count)s name may be several", "%(count)s names may be several", joined)
+            doubt = t.n(
+                "%(count)s name may be several units",
+                "%(count)s names may be several units",
+                joined,
+            )
             status = Status(doubt.unescape(), "waiting")
         if self.stated not in (None, len(self.units)):
             status = Status(
                 str(
                     t(
-                        "%(found)s units were read; the list says %(given)s",
+                        "Found %(found)s units, but the list says %(given)s",
                         found=len(self.units),
                         given=self.stated,
                     )
@@ -232,15 +236,17 @@ class UnitForm:
             )
         return FileGrid(
             status,
-            t("A representative who is not named types their name on joining.").unescape(),
+            t(
+                "You can leave a representative blank: they will enter their name when they join."
+            ).unescape(),
             (Section(columns if columns[1:] else (), rows),),
             count if status.tone == "waiting" else "",
         )
 
     def _build_row(self, line: UnitLine, columns: Sequence[int], t: Translator) -> GridRow:
-        labels = {_UNIT: t("A unit"), SKIP: t("Not read")}
+        labels = {_UNIT: t("A unit"), SKIP: t("Ignore")}
         key = f"kind.{line.slot}"
-        label = t("Kind of row %(number)s", number=line.slot + 1)
+        label = t("Type of row %(number)s", number=line.slot + 1)
         cells = [FileCell("".join(line.cells[at : at + 1]), "ignored") for at in columns]
         unit = self.units.get(line.slot)
         if unit is None:
@@ -249,7 +255,7 @@ class UnitForm:
             cells[-1:] = [replace(cell, span=4) for cell in cells[-1:]]
             return GridRow(kind, tuple(cells), "unused" if line.is_doubtful else "skipped")
         fields = (
-            ("name", t("Name of the unit"), unit.name),
+            ("name", t("Unit name"), unit.name),
             ("short", t("Short name"), unit.short_name),
             ("person", t("Representative"), unit.person),
         )
@@ -271,7 +277,7 @@ class UnitForm:
 def _offer_divisions(name: str, key: str, t: Translator, *, at_and: bool) -> list[Fix]:
     return [
         Fix(
-            t("Divide before “%(name)s”", name=shorten_cell(second, GLIMPSE)).unescape(),
+            t("Split before “%(name)s”", name=shorten_cell(second, GLIMPSE)).unescape(),
             key,
             f"{_DIVIDE}{len(first)}",
         )

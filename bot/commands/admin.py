@@ -42,7 +42,10 @@ def admin(
         role = AdminRole.DESK if desk else AdminRole.ADMIN
         link = database.do(lambda session: create_link(session, config, role, system_clock()))
     print_line(link)
-    print_line(t("Good once, for 7 days." if desk else "Good once, for 30 minutes."), to=err)
+    print_line(
+        t("Valid for one use, within 7 days." if desk else "Valid for one use, within 30 minutes."),
+        to=err,
+    )
 
 
 def print_first_link(config: "Config", database: "Database") -> None:

@@ -226,11 +226,11 @@ async def _page(config: Config) -> list[Finding]:
 def _push_contact(config: Config) -> list[Finding]:
     if not config.lacks_push_contact():
         return []
-    message = t("iPhones get no notifications from a local address until it names a contact.")
+    message = t(
+        "With a local address, iPhones get no notifications until you add a contact address."
+    )
     mend = t("enter the operator's e-mail address under Connections, or set PUSH_CONTACT")
-    return [
-        Finding(t("Notifications in browsers"), good=True, said=message, mend=mend, is_open=True)
-    ]
+    return [Finding(t("Browser notifications"), good=True, said=message, mend=mend, is_open=True)]
 
 
 def _is_listening(config: Config) -> bool:
@@ -257,7 +257,7 @@ async def _telegram(config: Config) -> list[Finding]:
             webhook = await fetch_webhook_state(bot)
     except TokenUnknownError:
         mend = t("copy it again from @BotFather; it looks like 123456:ABC…")
-        return [fault(said=t("Telegram does not know this token"), mend=mend)]
+        return [fault(said=t("Telegram does not recognise this token"), mend=mend)]
     except CertificateUntrusted as error:
         return [_describe_certificate("Telegram", error)]
     except (ChannelError, TimeoutError) as error:
@@ -365,7 +365,7 @@ async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> lis
 def _proofs(config: Config) -> list[Finding]:
     """Say of each channel whether real messages have gone out and come back."""
     names = {kind.value: t(name) for kind, (name, _) in NOTIFIER_NAMES.items()}
-    names |= {"telegram": "Telegram", "push": t("Notifications in browsers")}
+    names |= {"telegram": "Telegram", "push": t("Browser notifications")}
     findings = []
     with closing(Database(config.database_url)) as database:
         for channel in config.list_channels():

@@ -37,7 +37,7 @@ def serve_advertised_word(turn: Turn, event: Event, card: Card) -> Screen | None
 
     is_on_sheet = card.route.startswith(("sheet.", "sheetfiles.", "evidence."))
     if word is Word.ALL_MET and not (is_on_sheet or card.asks):
-        notice = turn.t("Nothing has been saved. This is where the sheet stands.")
+        notice = turn.t("Nothing was saved. Here is your sheet as it stands.")
         return _run_command(turn, event, card, advertised.SCORE).with_notice(notice)
     if word not in advertised.BY_WORD:
         return None

@@ -53,8 +53,8 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         _describe_effect(session, request, day, t),
         _unseats_voter(session, request)
         and t(
-            "⚠️ A vote is open, and only the present representative can cast it. Let them vote "
-            "before this is confirmed."
+            "⚠️ A vote is open, and only the current representative can cast it. Let them vote "
+            "before you confirm this."
         ),
         other_units
         and request.kind is not ConsentKind.MOVE
@@ -62,9 +62,9 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
             "⚠️ This person also represents %(units)s.",
             units=t.joined([_name_unit(session, unit_id, day) for unit_id in sorted(other_units)]),
         ),
-        t("The code was made by %(who)s and used at %(when)s.", **asker)
+        t("The code was created by %(who)s and used at %(when)s.", **asker)
         if request.kind is ConsentKind.TAKE
-        else t("Asked for by %(who)s at %(when)s.", **asker),
+        else t("Requested by %(who)s at %(when)s.", **asker),
         backing and t("%(units)s has confirmed it.", units=t.joined(backing)),
         request.endorsed_by
         and request.state is ConsentState.WAITING

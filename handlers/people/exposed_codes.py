@@ -22,8 +22,8 @@ from models.people.queries.members import list_representatives, unit_names
 def say_code_spent(t: Translator) -> Markup:
     """Tell a group that a code in it is spent, without saying whose it was."""
     return t(
-        "🔒 Everybody here can read that code, so it no longer works. Please get a new one, and do "
-        "not send it to a group. The head gives out invitations."
+        "🔒 Everyone here can see that code, so it has been cancelled. Please ask the head for a "
+        "new one, and do not send it to a group."
     )
 
 
@@ -53,7 +53,7 @@ def write_exposed_codes_letter(turn: Turn, params: Mapping[str, Any]) -> Screen 
         t("A code was sent to a group and has been cancelled"),
         body=t("Those who read it there cannot use it."),
         entries=tuple(entries[:MAX_NAMED]),
-        footnote=t("Send an invitation only to the person whom it names."),
+        footnote=t("Send each invitation only to the person it names."),
     )
     return compose(layout, ((_offer_remedy(params, t),),))
 

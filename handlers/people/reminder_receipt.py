@@ -29,7 +29,7 @@ def mention_quiet_hours(turn: Turn, letter_kind: str) -> Markup:
 def mention_unreached(turn: Turn, count: int) -> Markup:
     """Say that so many of the reminded units get no alert."""
     return turn.t.n(
-        "%(count)s unit will see it only when it opens the page.",
-        "%(count)s units will see it only when they open the page.",
+        "%(count)s unit will only see it on opening the web app.",
+        "%(count)s units will only see it on opening the web app.",
         count,
     )

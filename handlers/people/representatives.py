@@ -192,7 +192,7 @@ def revoke_codes(turn: Turn, mandate_id: int) -> Screen:
     """Revoke the person's unused invitation codes."""
     _, speaker, _ = _load_seat_to_change(turn, mandate_id)
     act.revoke_invitations(turn.session, turn.me, speaker.mandate_id, turn.now)
-    notice = turn.t("The codes that were out open nothing any more.")
+    notice = turn.t("The unused codes have been cancelled.")
     return show_person(turn, speaker.mandate_id).with_notice(notice)
 
 
@@ -280,7 +280,7 @@ def add_representative(turn: Turn, cluster_id: int, unit_id: int, role: Role) ->
     # A colleague who becomes the leader needs a leader's seat.
     holders = [person for person in people if role != Role.LEADER or person.role == role]
     if known := find_namesake(holders, name):
-        notice = turn.t("The unit has this person already, so nobody was added.")
+        notice = turn.t("This person is already in the unit, so nobody was added.")
         return show_person(turn, known.mandate_id).with_notice(notice)
     mandate_id = act.add_speaker(
         turn.session, turn.me, cluster_id, unit_id, name, role, turn.now, turn.today

@@ -67,9 +67,9 @@ def render_units(
             )
             for unit in current.rows
         ),
-        footnote=t("Tap a unit to correct its name or people, to merge it or to let it leave."),
+        footnote=t("Choose a unit to change its name or people, merge it or remove it."),
     )
-    changes = button(t("Changes of the units"), "units.show", cluster_id, role="menu")
+    changes = button(t("Membership changes"), "units.show", cluster_id, role="menu")
     rows = (
         *((_make_invite_all_row(cluster_id, uninvited, t),) if uninvited else ()),
         *current.turning,
@@ -77,7 +77,7 @@ def render_units(
         (button(t("Add a secretary"), "secretary.ask", cluster_id, role="menu"),),
         *(((changes,),) if has_changes else ()),
         (_make_approval_button(cluster_id, t, on=approve),),
-        (button(t("Bodies from outside"), "outside.show", cluster_id, role="menu"),),
+        (button(t("Outside bodies"), "outside.show", cluster_id, role="menu"),),
         make_home_row(t),
     )
     return compose(layout, rows, route=current.route)
@@ -138,17 +138,18 @@ def confirm_invite_all(cluster_id: int, units: Sequence[Unrepresented], t: Trans
     layout = Layout(
         t("Invite the units without a representative"),
         body=join_lines(
-            uninvited and t("Each gets a message with its own code, which you pass on:"),
+            uninvited and t("Each unit gets a message with its own code, for you to forward:"),
             not units and t("Every unit has a representative."),
         ),
         entries=tuple(_make_invitee_entry(entry, t) for entry in uninvited),
         footnote=t(
-            "These have a code already, which stays good: %(units)s.", units=t.joined(waiting)
+            "These units already have a code, which is still valid: %(units)s.",
+            units=t.joined(waiting),
         )
         if waiting
         else "",
     )
-    label = t.n("🎟 Make %(count)s code", "🎟 Make %(count)s codes", len(uninvited))
+    label = t.n("🎟 Create %(count)s code", "🎟 Create %(count)s codes", len(uninvited))
     make = button(label, "people.all", cluster_id, len(uninvited), style="primary")
     return compose(
         layout,
@@ -174,17 +175,17 @@ def offer_unit_correction(cluster_id: int, unit_id: int, t: Translator) -> Butto
 
 def offer_name_correction(cluster_id: int, t: Translator) -> Button:
     """Return the head's way from a paper to the names of units and people in it."""
-    return button(t("Correct names of units, people"), "people.show", cluster_id, role="link")
+    return button(t("Correct units' or people's names"), "people.show", cluster_id, role="link")
 
 
 def add_invitations(screen: Screen, messages: Sequence[Markup], t: Translator) -> Screen:
     """Add each unit's invitation to the screen, as messages that are shown only once."""
     with_notice = screen.with_notice(
         t.n(
-            "🎟 %(count)s message with a code has come. Please pass it on to its unit; the code is "
-            "kept nowhere else.",
-            "🎟 %(count)s messages with codes have come. Please pass each on to its unit; the "
-            "codes are kept nowhere else.",
+            "🎟 Here is %(count)s message with a code. Please forward it to its unit; the code is "
+            "not stored anywhere else.",
+            "🎟 Here are %(count)s messages with codes. Please forward each to its unit; the codes "
+            "are not stored anywhere else.",
             len(messages),
         )
     )
@@ -234,7 +235,7 @@ def render_unit(
         for change, label in (
             (ChangeKind.RENAME, t("Correct the unit's name")),
             (ChangeKind.MERGE, t("Merge units")),
-            (ChangeKind.END, t("Dissolved, or leaves")),
+            (ChangeKind.END, t("Dissolved or leaving")),
         )
         if not (change is ChangeKind.END and Office.HEAD in here.offices)
     ]
@@ -264,7 +265,7 @@ def render_former_unit(cluster_id: int, unit: MemberUnit, left_on: date, t: Tran
                 role="menu",
             ),
         ),
-        (button(t("Changes of the units"), "units.show", cluster_id, role="menu"),),
+        (button(t("Membership changes"), "units.show", cluster_id, role="menu"),),
         make_units_row(cluster_id, t),
     )
     route = pack("people.unit", cluster_id, unit.unit_id)
@@ -282,7 +283,7 @@ def _describe_reach(speaker: Speaker, t: Translator) -> Status:
 def _describe_role(speaker: Speaker, t: Translator) -> Markup:
     role = role_name(speaker.role, t)
     if speaker.reachable and not speaker.has_notifications:
-        return t("%(role)s; uses the page, where nothing sounds", role=role)
+        return t("%(role)s; uses the web app, without notifications", role=role)
     return role
 
 
@@ -307,13 +308,13 @@ def render_person(
         body=join_lines(
             until
             and t(
-                "A code is out that nobody has used yet, good until the end of %(day)s.",
+                "There is an unused code, valid until the end of %(day)s.",
                 day=t.date(last_day(until)),
             ),
             needs_consent
             and t(
-                "Once the code is used, somebody of the unit or of the deputy's unit confirms the "
-                "person. Until then the unit's representatives stay as they are."
+                "Once the code is used, someone from this unit or the deputy's unit must confirm "
+                "the person. Until then, the unit's representatives do not change."
             ),
         ),
         footnote=t("A new code passes this seat on to whoever uses it.")
@@ -321,27 +322,27 @@ def render_person(
         else "",
         section=t("Units and people"),
     )
-    label = t("Invite again") if representative.joined else t("Make an invitation code")
+    label = t("Invite again") if representative.joined else t("Create an invitation code")
     style = "" if representative.joined or until else "primary"
     invite = button(
-        t("Make another code") if until else label,
+        t("Create another code") if until else label,
         "people.invite",
         representative.mandate_id,
         style=style,
     )
-    changes = [(t("End the codes that are out"), "people.revoke")] if until else []
+    changes = [(t("Cancel unused codes"), "people.revoke")] if until else []
     if is_head:
         changes.append((t("Correct the name"), "people.rename"))
     back = make_units_row(cluster_id, t)
     if representative.role == Role.APPRAISER:
         changes.append((t("Somebody else"), "moving.other"))
-        back = (button(t("Bodies from outside"), "outside.show", cluster_id, role="back"),)
+        back = (button(t("Outside bodies"), "outside.show", cluster_id, role="back"),)
     elif representative.unit_id is not None:
         changes.append((t("Somebody else"), "moving.other"))
         if is_head:
             changes.append((t("Another unit"), "moving.units"))
         back = _make_unit_row(cluster_id, representative.unit_id, t)
-    changes.append((t("Ends representing the unit"), "people.ending"))
+    changes.append((t("Remove from the unit"), "people.ending"))
     menu = [
         button(words, route, representative.mandate_id, role="menu") for words, route in changes
     ]
@@ -360,23 +361,23 @@ def confirm_seat_end(representative: Speaker, t: Translator, *, waits: bool = Fa
     """Ask before ending a seat. `waits`: it ends only once somebody else has consented."""
     body = (
         t(
-            "The seat of %(who)s ends only when somebody of the unit or of the deputy's unit "
-            "confirms; then they lose access. What was done stays. Send the request?",
+            "%(who)s will lose access once someone from this unit or the deputy's unit confirms. "
+            "Their past work is kept. Send the request?",
             who=address_as_comrade(representative.name, t),
         )
         if waits
         else t(
-            "%(who)s will no longer see or change anything of this unit in the cluster. What was "
-            "done stays. End now?",
+            "%(who)s will lose access to this unit in the cluster. Their past work is kept. "
+            "Remove them now?",
             who=address_as_comrade(representative.name, t),
         )
     )
-    label = t("End once confirmed") if waits else t("End")
+    label = t("Remove once confirmed") if waits else t("End")
     rows = (
         (button(t("◀️ No"), "people.person", representative.mandate_id),),
         (button(label, "people.end", representative.mandate_id, style="danger"),),
     )
-    layout = Layout(t("Ends representing the unit"), body=body)
+    layout = Layout(t("Remove from the unit"), body=body)
     return compose(
         layout, rows, route=pack("people.ending", representative.mandate_id), is_dialog=True
     )
@@ -419,10 +420,10 @@ def ask_name(
     warnings = []
     if leader:
         warning = warn(
-            t("The unit has a leader already: %(who)s.", who=address_as_comrade(leader.name, t)),
+            t("The unit already has a leader: %(who)s.", who=address_as_comrade(leader.name, t)),
             t("Somebody else"),
             pack("moving.other", leader.mandate_id),
-            note=t("A name typed here adds one more leader."),
+            note=t("Typing a name here adds another leader."),
         )
         warnings.append(replace(warning, short=warning.action))
     layout = Layout(
@@ -445,8 +446,8 @@ def add_invitation(screen: Screen, message: Markup, t: Translator) -> Screen:
     """Add an invitation to the screen, as a message that is shown only once."""
     with_notice = screen.with_notice(
         t(
-            "🎟 The code stands in the message below. It is not kept anywhere; "
-            "if it is lost, make a new one."
+            "🎟 The code is in the message below. It is not stored anywhere, so if it is lost, "
+            "create a new one."
         )
     )
     return replace(with_notice, secrets=(message,))
@@ -508,7 +509,7 @@ def render_unreachable_letter(name: str, place: str, cluster_id: int, t: Transla
             place=place,
         ),
         body=t(
-            "The bot has been blocked or the account is closed. Please contact this person by "
+            "The bot has been blocked or the account has been closed. Please contact this person "
             "another way."
         ),
     )
@@ -527,7 +528,7 @@ def render_unit_names(
         Entry(unit.name, to=pack("people.unit", cluster_id, unit.unit_id), short=unit.short_name)
         for unit in listed.rows
     )
-    layout = Layout(t("Correct names of units, people"), entries=entries)
+    layout = Layout(t("Correct units' or people's names"), entries=entries)
     return compose(layout, (*listed.turning, make_home_row(t)), route=listed.route)
 
 
@@ -541,7 +542,7 @@ def render_names_of_unit(
     label = t("Correct the unit's name")
     respell = button(label, "units.ask", cluster_id, ChangeKind.RENAME.value, unit.unit_id)
     return compose(
-        Layout(unit.name, entries=entries, section=t("Correct names of units, people")),
+        Layout(unit.name, entries=entries, section=t("Correct units' or people's names")),
         ((respell,), make_units_row(cluster_id, t)),
         route=pack("people.unit", cluster_id, unit.unit_id),
     )

@@ -37,7 +37,9 @@ def ask_secretary(turn: Turn, cluster_id: int) -> Screen:
     states = {True: Status(t("has joined"), "good"), False: Status(t("has not joined"), "waiting")}
     layout = Layout(
         t("Add a secretary"),
-        body=t("The secretary is an officer of your unit and can do all that you do here."),
+        body=t(
+            "The secretary is an officer of your unit, and can do everything here that you can."
+        ),
         entries=tuple(
             Entry(
                 officer.name,
@@ -64,7 +66,7 @@ def _say_who_signs(turn: Turn, cluster_id: int, unit_id: int, *, has_officer: bo
             return turn.t("%(unit)s is the secretary unit and signs the minutes.", unit=unit.name)
     if has_officer:
         return turn.t("With several officers, the minutes leave the secretary's name blank.")
-    return turn.t("Once the secretary has joined, the minutes bear that name.")
+    return turn.t("Once the secretary has joined, their name will appear in the minutes.")
 
 
 @on.text("secretary.named", kind=OwnValue(is_name))

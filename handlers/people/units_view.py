@@ -35,7 +35,7 @@ def _name_kind(kind: ChangeKind, t: Translator) -> Markup:
         ChangeKind.ADD: t("Add a unit"),
         ChangeKind.RENAME: t("Correct the unit's name"),
         ChangeKind.MERGE: t("Merge units"),
-        ChangeKind.END: t("Dissolved, or leaves"),
+        ChangeKind.END: t("Dissolved or leaving"),
     }[kind]
 
 
@@ -84,7 +84,7 @@ def render_unit_change_menu(
 ) -> Screen:
     """List the latest changes, the last with its undo; `new_unit` still needs a representative."""
     layout = Layout(
-        t("Changes of the units"),
+        t("Membership changes"),
         body="" if changes else t("Nothing is here yet."),
         entries=tuple(Entry(_describe_change(change, t)) for change in changes[:CHANGES_SHOWN]),
     )
@@ -142,7 +142,7 @@ def ask_name(
         if merges
         else t("Type the unit's full name as it is to be."),
         footnote=t("A short name may follow a semicolon: Department of Home Affairs; Home Affairs"),
-        placeholder=t("Name of the unit"),
+        placeholder=t("Unit name"),
     )
     rows = [
         (

@@ -27,8 +27,8 @@ class UnitCountWrong(Refusal):
     fewest: int
     most: int
     words = (
-        "Units found: %(count)s. A cluster has %(fewest)s to %(most)s; please give one unit on "
-        "each line."
+        "Units found: %(count)s. A cluster needs %(fewest)s to %(most)s; please enter one unit "
+        "per line."
     )
 
 
@@ -39,7 +39,7 @@ class UnitListedTwice(Refusal):
 
 
 class HeadNotChosen(Refusal):
-    words = "Please choose the unit that heads the cluster, and another one as its deputy, if any."
+    words = "Please choose the head unit. The deputy, if there is one, must be a different unit."
 
 
 @dataclass(eq=False)
@@ -49,7 +49,7 @@ class ClusterNameTaken(Refusal):
 
 
 class ClusterHasHistory(Refusal):
-    words = "People have worked in this cluster, so it cannot be removed, only archived."
+    words = "This cluster has been used, so it can only be archived, not removed."
 
 
 class VoteStillOpen(Refusal):
@@ -57,19 +57,19 @@ class VoteStillOpen(Refusal):
 
 
 class NobodyToInvite(Refusal):
-    words = "All of these people have joined already."
+    words = "All of these people have already joined."
 
 
 class HeadInvitesNow(Refusal):
-    words = "The head of the cluster has joined, and invites its units from now on."
+    words = "The head of the cluster has joined, and now sends the invitations."
 
 
 class NoHeadToAsk(Refusal):
-    words = "Nobody of the head's unit can be reached. Please invite the head again first."
+    words = "Nobody in the head's unit can be reached. Please invite the head again first."
 
 
 class InvitationsOutdated(Refusal):
-    words = "These codes have been used or have expired. Please make new invitations."
+    words = "These codes have been used or have expired. Please create new invitations."
 
 
 class NoFileChosen(Refusal):
@@ -80,19 +80,19 @@ class NoFileChosen(Refusal):
 class ConferenceOfOtherYear(Refusal):
     year: int
     words = (
-        "A conference on that day reviews %(year)s, before this cluster began. Please choose a "
-        "later day, or create the cluster for %(year)s."
+        "A conference on that date would review %(year)s, before this cluster began. Please "
+        "choose a later date, or create the cluster for %(year)s."
     )
 
 
 class ConferenceDayPast(Refusal):
-    words = "That time has passed. Please enter a conference day that is still to come."
+    words = "That time has passed. Please enter a conference date in the future."
 
 
 @dataclass(eq=False)
 class ConferenceDayUnread(Refusal):
     example: str
-    words = "That is not a day of the calendar. Please write it like %(example)s."
+    words = "That is not a valid date. Please write it like this: %(example)s."
 
 
 class NoDossierSent(Refusal):

@@ -29,8 +29,8 @@ def render_code_form(
     `was_signed_out`: the browser has a cookie that opens nothing any more.
     """
     error = wrong and t(
-        "This code does not open anything. Please compare it letter by letter, or ask whoever "
-        "gave it to you for a new one."
+        "This code is not valid. Please check each character, or ask the person who sent it for a "
+        "new one."
     )
     return render_template(
         "sign_in/entry.html",
