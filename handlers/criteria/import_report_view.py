@@ -33,16 +33,16 @@ KINDS: Mapping[UnusedKind, str] = {
     UnusedKind.TABLE: N_("Another table"),
     UnusedKind.HIDDEN_SHEET: N_("Hidden sheet"),
     UnusedKind.NOTE: N_("Note to the row above"),
-    UnusedKind.PRICE: N_("Not said how it counts, so points are typed"),
-    UnusedKind.DEDUCTION: N_("Deduction that is not worked out"),
+    UnusedKind.PRICE: N_("Unclear how it counts, so points are entered by hand"),
+    UnusedKind.DEDUCTION: N_("Deduction that is not calculated"),
     UnusedKind.PAGE: N_("Unread page"),
-    UnusedKind.OPEN: N_("Words that are not worked out"),
+    UnusedKind.OPEN: N_("Rule that is not calculated"),
 }
 _OPEN_KINDS: Mapping[UnusedKind, str] = {
-    UnusedKind.PRICE: N_("Prices whose direction the file does not state: %(count)s"),
-    UnusedKind.DEDUCTION: N_("Deductions that are not worked out: %(count)s"),
+    UnusedKind.PRICE: N_("Amounts not marked as a bonus or a deduction: %(count)s"),
+    UnusedKind.DEDUCTION: N_("Deductions that are not calculated: %(count)s"),
     UnusedKind.PAGE: N_("Pages that could not be read: %(count)s"),
-    UnusedKind.OPEN: N_("Rows whose words are not worked out: %(count)s"),
+    UnusedKind.OPEN: N_("Rows whose rules are not calculated: %(count)s"),
 }
 
 
@@ -62,7 +62,7 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
         rest = len(differing[SUMS_SHOWN:])
         return join_lines(
             *(describe_sum_mismatch(difference, t) for difference in differing[:SUMS_SHOWN]),
-            rest and t("⚠️ Further sums that differ: %(count)s.", count=rest),
+            rest and t("⚠️ Other totals that do not match: %(count)s.", count=rest),
         )
     lost = _describe_lost_points(table, t)
     unused = (table.lines[n] for n in table.unused)
@@ -74,12 +74,11 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
                 Markup("• {}").format(to_plain_text(name, BRIEF))
                 for name in open_rows[:UNUSED_SHOWN]
             ),
-            not sums
-            and t("⚠️ No total was found in the file to check against. Please check the points."),
+            not sums and t("⚠️ The file has no total to check against. Please check the points."),
         )
     if sums[0].code:
-        return t("The file's subtotals agree. No grand total was found in it to check against.")
-    return t("✅ The sums agree with the file: %(points)s points.", points=t.points(sums[0].stated))
+        return t("The subtotals match the file, which has no grand total to check against.")
+    return t("✅ The totals match the file: %(points)s points.", points=t.points(sums[0].stated))
 
 
 def _describe_lost_points(table: Editable, t: Translator) -> Markup:
@@ -148,7 +147,7 @@ def render_unused_entries(table: Editable, page: int, t: Translator) -> Screen:
     pages = t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
     layout = Layout(
         t("Not used for scoring (%(count)s)", count=len(table.unused)),
-        body=t("⚠️ The file has %(count)s more, too many to be listed.", count=more) if more else "",
+        body=t("⚠️ The file has %(count)s more, too many to list.", count=more) if more else "",
         entries=tuple(entries),
         question=t("If one of these should count, choose it.") if entries else "",
         footnote=pages if paging.last else "",

@@ -36,7 +36,7 @@ _KINDS: Mapping[str, str] = {
     RowKind.ITEM: N_("Score it as an item"),
     RowKind.BONUS: N_("Bonus points"),
     RowKind.DEDUCTION: N_("Deducted points"),
-    RowKind.TOTAL: N_("Row of sums"),
+    RowKind.TOTAL: N_("Total row"),
     RowKind.SKIP: N_("Leave it out"),
 }
 _SHARED: Mapping[str, str] = {
@@ -48,8 +48,8 @@ _ROLES: Mapping[str, str] = {
     ColumnRole.POINTS: N_("Maximum points"),
     ColumnRole.PLUS: N_("Bonus points"),
     ColumnRole.MINUS: N_("Deducted points"),
-    ColumnRole.LIMIT: N_("Limit of a price"),
-    ColumnRole.IGNORE: N_("Not read"),
+    ColumnRole.LIMIT: N_("Limit for this rule"),
+    ColumnRole.IGNORE: N_("Ignore"),
 }
 _QUESTIONS: Mapping[IssueCause, str] = {
     IssueCause.PAGE: N_(
@@ -66,7 +66,7 @@ _QUESTIONS: Mapping[IssueCause, str] = {
     IssueCause.OVERSIZED: N_("This row is worth as much as the whole table. What is it?"),
     IssueCause.NO_POINTS: N_("This row has no points."),
     IssueCause.LOST: N_("These points count nowhere."),
-    IssueCause.PRICE: N_("Is the price taken off or added?"),
+    IssueCause.PRICE: N_("Are these points deducted or added?"),
     IssueCause.DEDUCTION: N_("This deduction is not worked out."),
     IssueCause.FIGURE: N_("The %(given)s points in this row are not worked out."),
     IssueCause.PROVISO: N_("“%(words)s” cannot be worked out automatically."),

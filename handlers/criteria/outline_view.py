@@ -59,7 +59,7 @@ MENUS: Mapping[str, Mapping[RowEdit, str]] = {
         RowEdit.UNGROUP: N_("Ignore the heading, keep the rows inside"),
     },
     "rule": {
-        RowEdit.FREE: N_("Points are typed"),
+        RowEdit.FREE: N_("Points entered by hand"),
         RowEdit.LEVELS: N_("One of several levels"),
         RowEdit.EACH: N_("Points for each time"),
         RowEdit.LESS: N_("Points off for each violation"),
@@ -332,7 +332,7 @@ def _list_entries(line: EditorLine, rule: RowEdit, t: Translator) -> list[tuple[
     entries = []
     for entry in as_list(line.node.get(_ENTRY_KEYS.get(rule, ""))):
         cap = read_number(entry, "cap")
-        typed_cap = f", {t('at most %(points)s', points=_write_typed(cap, t))}" if cap else ""
+        typed_cap = f", {t('up to %(points)s', points=_write_typed(cap, t))}" if cap else ""
         entries.append((entry["vi"], read_number(entry, "points") or ZERO, typed_cap))
     return entries
 

@@ -68,9 +68,7 @@ def _describe_limit(
     if is_loss and limit != price:  # beside the points that remain, “at most” would mean those
         words = t("takes away at most %(points)s points", points=t.points(limit))
     else:
-        words = (
-            t("only once") if limit == price else t("at most %(points)s", points=t.points(limit))
-        )
+        words = t("only once") if limit == price else t("up to %(points)s", points=t.points(limit))
     return f" ({words})"
 
 

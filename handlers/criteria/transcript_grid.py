@@ -61,7 +61,7 @@ from models.criteria.rules.validation import MOST_PARTS
 ROLES: Mapping[ColumnRole, str] = {
     ColumnRole.NUMBER: N_("Row number"),
     ColumnRole.GROUP: N_("Group of items"),
-    ColumnRole.NAME: N_("Item's name"),
+    ColumnRole.NAME: N_("Item name"),
     ColumnRole.POINTS: N_("Maximum points"),
     ColumnRole.SELF: N_("Self-score column"),
     ColumnRole.RULE: N_("How it is scored"),
@@ -69,12 +69,12 @@ ROLES: Mapping[ColumnRole, str] = {
     ColumnRole.SCORER: N_("Scoring body"),
     ColumnRole.PLUS: N_("Bonus points"),
     ColumnRole.MINUS: N_("Deducted points"),
-    ColumnRole.LIMIT: N_("Limit of a price"),
-    ColumnRole.IGNORE: N_("Not read"),
+    ColumnRole.LIMIT: N_("Limit for this rule"),
+    ColumnRole.IGNORE: N_("Ignore"),
 }
 KINDS: Mapping[str, str] = {
     RowKind.PART: N_("A part"),
-    RowKind.CEILING: N_("With a ceiling"),
+    RowKind.CEILING: N_("With a cap"),
     RowKind.SUM: N_("Sum of its rows"),
     RowKind.GROUP: N_("Group of items"),
     RowKind.ITEM: N_("An item"),
@@ -83,8 +83,8 @@ KINDS: Mapping[str, str] = {
     RowKind.NOTE: N_("Explanation"),
     RowKind.BONUS: N_("Bonus points"),
     RowKind.DEDUCTION: N_("Deducted points"),
-    RowKind.TOTAL: N_("Row of sums"),
-    RowKind.SKIP: N_("Not read"),
+    RowKind.TOTAL: N_("Total row"),
+    RowKind.SKIP: N_("Ignore"),
     RowKind.HEADING: N_("Column headings"),
     RowKind.LEVEL: N_("A level"),
     RowKind.UNUSED: N_("Not used yet"),
@@ -133,7 +133,7 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
         grid = None if leader is None else grids[leader]
         sections.append(builder.build_section(grid, list(rows), is_first=leader not in seen))
         seen.add(leader)
-    hint = t("Change what a column or a row is, and the sums follow at once.")
+    hint = t("Change the type of a column or row, and the totals update straight away.")
     of_file = (*issues, *(replace(remark, remedies=()) for remark in remarks))
     return FileGrid(
         describe_status(review, issues, t),
@@ -153,18 +153,18 @@ def describe_status(review: Review, issues: Sequence[Issue], t: Translator) -> S
     if fault := next(_list_faults(review, t), None):
         return Status(fault.unescape(), "bad")
     if count := len(issues):
-        words = t.n("%(count)s place needs your choice", "%(count)s places need your choice", count)
+        words = t.n("%(count)s thing to check", "%(count)s things to check", count)
         return Status(words.unescape(), "waiting")
     if len(draft.base) > MOST_PARTS and any(x.children and not x.levels for x in draft.base):
         words = t("More than %(most)s parts: they become groups of one part", most=MOST_PARTS)
         return Status(words.unescape(), "waiting")
     if count := sum(not remark.is_about_item for remark in sort_issues(review)[1]):
-        return Status(t("Notes that are not worked out: %(count)s", count=count).unescape())
+        return Status(t("Notes that are not calculated: %(count)s", count=count).unescape())
     if draft.stated is None or any(line.assumed for line in review.table.transcript.lines):
         return Status(t("The file has no total to check against").unescape())
     transcript = review.table.transcript
     points = t.points(draft.total)
-    words = t("The total of %(points)s agrees with the file", points=points)
+    words = t("The total of %(points)s matches the file", points=points)
     if given := transcript.replaced_total:
         words = t(
             "Total corrected to %(points)s; the file says %(given)s",
@@ -174,7 +174,7 @@ def describe_status(review: Review, issues: Sequence[Issue], t: Translator) -> S
     elif transcript.total and transcript.total != draft.total:
         bonus = t.points(transcript.total - draft.total)
         words = t(
-            "%(points)s points and %(bonus)s bonus points agree with the file",
+            "%(points)s points and %(bonus)s bonus points match the file",
             points=points,
             bonus=bonus,
         )
@@ -194,7 +194,7 @@ def _list_faults(review: Review, t: Translator) -> Iterator[Markup]:
             given=t.points(draft.stated or draft.total),
         )
     if count := len(review.differences):
-        yield t.n("%(count)s subtotal differs", "%(count)s subtotals differ", count)
+        yield t.n("%(count)s subtotal does not match", "%(count)s subtotals do not match", count)
     if count := review.nameless:
         yield t.n("%(count)s item has no name", "%(count)s items have no name", count)
 
@@ -211,12 +211,12 @@ def describe_numbers(review: Review, t: Translator) -> str:
 def describe_use(used: int, unused: int, ignored: int, t: Translator) -> str:
     """Word the counts of the numbers that are used, unused, and in columns that are not read."""
     words = (
-        t("%(used)s numbers are used, %(unused)s are not.", used=used, unused=unused)
+        t("Numbers used: %(used)s. Not used: %(unused)s.", used=used, unused=unused)
         if unused
-        else t("%(used)s numbers are used.", used=used)
+        else t("Numbers used: all %(used)s.", used=used)
     )
     if ignored:
-        words += " " + t("%(count)s stand in columns that are not read.", count=ignored)
+        words += " " + t("Numbers in ignored columns: %(count)s.", count=ignored)
     return words.unescape()
 
 
@@ -245,7 +245,7 @@ def _list_controls(review: Review, t: Translator) -> Iterator[GridControl]:
     if table.names[1:]:
         names = {str(at): f"{at + 1}. {shorten_cell(x)}" for at, x in enumerate(table.names)}
         names[ALL_TABLES] = t("All tables as one")
-        yield offer_choice("table", t("Table of the file"), names[table.chosen], names)
+        yield offer_choice("table", t("Table in the file"), names[table.chosen], names)
     for line in table.transcript.lines[:1]:
         if line.assumed and line.points:
             yield GridControl("start", str(t("Points before any deduction")), t.points(line.points))
@@ -327,7 +327,7 @@ class _Builder:
         offered: list[str] = [*CHOSEN_KINDS, *(SUMMING if is_heading else ())]
         if is_heading or row.kind in STANDARD:
             offered += [OUT, IN] if row.depth else [IN]
-        label = t("Kind of row %(number)s", number=at + 1)
+        label = t("Type of row %(number)s", number=at + 1)
         labels = {kind: self.kinds[kind] for kind in offered}
         control = offer_choice(f"kind.{at}", label, self.kinds[row.kind], labels)
         cells = list(
@@ -369,14 +369,14 @@ class _Builder:
             examples = f"{ceiling}\n{examples}".strip()
         examples = "\n".join(filter(None, (examples, *self._describe_limits(row))))
         if row.free and row.free.max:
-            typed = t("Points are typed, at most %(points)s", points=t.points(row.free.max))
+            typed = t("Points entered by hand, up to %(points)s", points=t.points(row.free.max))
             if row.kind in STANDARD:
-                typed = t("Bonus of up to %(points)s, typed", points=t.points(row.free.max))
+                typed = t("Bonus entered by hand, up to %(points)s", points=t.points(row.free.max))
             examples = f"{examples}\n{typed}".strip()
         elif row.item and row.item.kind is RuleKind.BINARY:
             examples = str(t(DIRECTIONS[RowEdit.BINARY]))
         elif (is_free or row.item) and not examples:
-            examples = str(t("Points are typed"))
+            examples = str(t("Points entered by hand"))
         fixes: tuple[Fix, ...] = ()
         if at in self.bonus_places:
             key, place = self.bonus_places[at]

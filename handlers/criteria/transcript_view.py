@@ -68,7 +68,7 @@ def render_reading(
     args = (transcript.id, transcript.version)
     route = pack("transcript.show", transcript.id)
     layout = Layout(
-        t("Is the file read correctly?"), transcript.file_name, section=t("Criteria table")
+        t("Was the file read correctly?"), transcript.file_name, section=t("Criteria table")
     )
     grid = build_grid(review, t) if review and turn.by_page else None
     issues, remarks = sort_issues(review) if review else ([], [])
@@ -76,12 +76,14 @@ def render_reading(
     has_start = any(node.line.assumed for node in draft.base)
     rows: list[tuple[Button, ...]] = []
     if issues:
-        onward = button(t("Go to the open row"), "transcript.open", transcript.id, style="primary")
+        onward = button(
+            t("Go to the next row to check"), "transcript.open", transcript.id, style="primary"
+        )
         anyway = button(t("Use it as it is for now"), "transcript.confirm", *args, role="link")
         is_usable = draft.base and not (review and review.faults)
         rows += [(onward,), (anyway,)] if is_usable else [(onward,)]
     elif draft.base:
-        rows.append((button(t("Correct, continue"), "transcript.confirm", *args, style="primary"),))
+        rows.append((button(t("Yes, continue"), "transcript.confirm", *args, style="primary"),))
     links = []
     if grid is None:
         rules = (
@@ -93,7 +95,7 @@ def render_reading(
         layout = replace(layout, body=join_lines(layout.body, *notes[:ROWS_QUOTED]))
         examples = (f"• {describe_proposal(rule, t, EXAMPLES_SHOWN)}" for rule in paging.rows)
         if rules:
-            title = bold(t("Rules that were read (%(count)s):", count=len(rules)))
+            title = bold(t("Scoring rules found (%(count)s):", count=len(rules)))
             layout = replace(
                 layout, body=join_paragraphs(layout.body, join_lines(title, *examples))
             )
@@ -152,7 +154,7 @@ def render_issue(
     ]
     typed = next((fix for fix in question.fixes if not fix.value), None)
     if typed:
-        layout = replace(layout, footnote=t("Or type this row's right points."))
+        layout = replace(layout, footnote=t("Or type the correct points for this row."))
     return compose(
         layout,
         (*fixes, *paging.turning, (button(t("◀️ Back"), "transcript.show", transcript.id),)),
@@ -169,8 +171,8 @@ def offer_grid_link(turn: Turn, route: str, *, needs_code: bool) -> Rows:
         return ()
     t = turn.t
     url = turn.page.rstrip("/") + url_of(route)
-    link = (Button(to_plain_text(t("🔎 Check and correct on the web page")), url=url),)
-    code = (button(t("🔑 Get a code for the web page"), "ways.code"),)
+    link = (Button(to_plain_text(t("🔎 Check and correct in the web app")), url=url),)
+    code = (button(t("🔑 Get a code for the web app"), "ways.code"),)
     return (link, code) if needs_code else (link,)
 
 
@@ -234,7 +236,7 @@ def describe_import(transcript: OpenTranscript, t: Translator) -> Markup:
     return join_lines(
         t("“%(name)s” has been read.", name=transcript.file_name),
         named not in (None, year)
-        and t("The file names %(named)s; this draft is for %(year)s.", named=named, year=year),
+        and t("The file says %(named)s, but this draft is for %(year)s.", named=named, year=year),
     )
 
 
@@ -242,16 +244,16 @@ def describe_import(transcript: OpenTranscript, t: Translator) -> Markup:
 
 
 _OF_ALL: Mapping[Open, str] = {
-    Open.TABLE: N_("The file has several tables. Which one is it?"),
+    Open.TABLE: N_("The file has several tables. Which one should be used?"),
     Open.YEAR: N_("Which year is the table for?"),
-    Open.TOTAL: N_("The file says %(given)s points in all, but its parts come to %(found)s."),
+    Open.TOTAL: N_(
+        "The file gives a total of %(given)s points, but its parts add up to %(found)s."
+    ),
 }
 _OF_A_LINE: Mapping[Open, str] = {
-    Open.NO_POINTS: N_("How many points is it worth? Please type the number, or press."),
-    Open.DIRECTION: N_("Is the price taken off or added?"),
-    Open.SUM: N_(
-        "It says %(given)s points, but what is inside comes to %(found)s. Which is right?"
-    ),
+    Open.NO_POINTS: N_("How many points is it worth? Type the number, or choose below."),
+    Open.DIRECTION: N_("Are these points deducted or added?"),
+    Open.SUM: N_("It says %(given)s points, but its rows add up to %(found)s. Which is right?"),
 }
 
 
@@ -311,7 +313,7 @@ _ANSWERS: Mapping[Say, str] = {
     Say.PART_OF: N_("It explains the line above"),
     Say.LEAVE_OUT: N_("Leave it out"),
     Say.LEVELS: N_("Only one of these lines is chosen"),
-    Say.ADD_UP: N_("In all %(points)s points"),
+    Say.ADD_UP: N_("%(points)s points in total"),
     Say.POINTS: N_("%(points)s points"),
     **{answer: DIRECTIONS[answer] for answer in (Say.MINUS, Say.PLUS, Say.FREE)},
 }

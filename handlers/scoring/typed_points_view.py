@@ -31,7 +31,9 @@ def lay_out_proposal(
         status=Status(t("Not saved yet"), "waiting"),
         entries=entries,
         question=question,
-        footnote="" if question else t("To correct it, type other points or another reason."),
+        footnote=""
+        if question
+        else t("To correct it, type different points or a different reason."),
         placeholder=t("Correction and reason"),
     )
 
@@ -42,7 +44,7 @@ def point_to_main_button(screen: Screen, t: Translator) -> Screen:
     if not labels:
         return screen
     return screen.with_notice(
-        t("Nothing is done yet. To go ahead, press “%(label)s”.", label=labels[0])
+        t("Nothing has been done yet. To go ahead, press “%(label)s”.", label=labels[0])
     )
 
 
@@ -66,9 +68,9 @@ def say_items_wait(t: Translator) -> Markup:
 def ask_for_points(item: Item, t: Translator) -> Markup:
     """Ask for the points, or the result, with which a unit's request is accepted."""
     if isinstance(item.rule, Compared):
-        return t("Which result is recognised? Its points are computed from it.")
+        return t("What is the correct result? The points are calculated from it.")
     return t(
-        "How many points does the item get in all (0 to %(max)s)?",
+        "How many points should the item get in total (0 to %(max)s)?",
         max=format_highest_points(item, t),
     )
 
@@ -76,7 +78,7 @@ def ask_for_points(item: Item, t: Translator) -> Markup:
 def explain_quick_entry(t: Translator, code: str = "I.1", points: str = "8") -> Markup:
     """Explain how to change an item without opening it, by this example."""
     return t(
-        "To change points, type for example: %(code)s=%(points)s vì chưa đủ minh chứng",
+        "To change points, type something like: %(code)s=%(points)s because evidence is missing",
         code=code,
         points=points,
     )

@@ -24,8 +24,8 @@ class NoTablePasted(Refusal):
 
 class NoTableFound(Refusal):
     words = (
-        "No criteria table was found in the file. It needs a table with a column for the contents "
-        "and one for the points."
+        "No criteria table was found in the file. It needs a table with one column for the "
+        "criteria and one for the points."
     )
 
 
@@ -48,14 +48,14 @@ class LevelOrPoints(Refusal):
 @dataclass(eq=False)
 class YesOrNoNeeded(Refusal):
     text: str
-    words = "Please answer met or not met, or press a button."
+    words = "Please answer “met” or “not met”, or choose below."
 
 
 @dataclass(eq=False)
 class AnswerNotRead(Refusal):
     text: str
     example: str
-    words = "“%(text)s” is not read as a number. For this item type, for example, %(example)s."
+    words = "“%(text)s” is not a number. For this item, type something like %(example)s."
 
 
 @dataclass(eq=False)
@@ -74,20 +74,21 @@ class TargetGiven(Refusal):
 class TargetNeeded(Refusal):
     code: str
     words = (
-        "Please type result and target, for example 120/100 (0 as the target if none was assigned)."
+        "Please type the result and the target, such as 120/100 (use 0 as the target if none was "
+        "assigned)."
     )
 
 
 @dataclass(eq=False)
 class TargetNotPositive(Refusal):
     code: str
-    words = "The target must be above zero. Please enter again."
+    words = "The target must be above zero. Please try again."
 
 
 @dataclass(eq=False)
 class WrongUnit(Refusal):
     unit: str
-    words = "This item is measured in “%(unit)s”, not in per cent. Please enter again."
+    words = "This item is measured in “%(unit)s”, not as a percentage. Please try again."
 
 
 @dataclass(eq=False)
@@ -107,14 +108,14 @@ class CountedByTheSystem(Refusal):
     """This violation is counted from the system's own log, not typed. `code` is the item's."""
 
     code: str
-    words = "This is counted by the system and is not typed."
+    words = "This is calculated automatically, so there is nothing to type."
 
 
 # -- the editor ------------------------------------------------------------------------------------
 
 
 class TableChanged(Refusal):
-    words = "The table has been changed meanwhile. Please look at it again."
+    words = "The table has just changed. Please check it again."
 
 
 class RowPointsNeeded(Refusal):

@@ -15,7 +15,7 @@ from models.shared.refusals import Refusal
 @dataclass(eq=False)
 class PeriodOver(Refusal):
     at: datetime
-    words = "Sheets have not been accepted since %(at)s. Please contact the head of the cluster."
+    words = "Submissions closed at %(at)s. Please contact the head of the cluster."
 
 
 @dataclass(eq=False)
@@ -23,12 +23,12 @@ class ItemOver(Refusal):
     code: str
     at: datetime
     words = (
-        "Item %(code)s had a deadline of its own: %(at)s. Please contact the head of the cluster."
+        "The deadline for item %(code)s passed at %(at)s. Please contact the head of the cluster."
     )
 
 
 class PeriodExists(Refusal):
-    words = "This period has been opened already. Please open the progress board to follow it."
+    words = "This period has already been opened. You can follow it on the progress board."
 
 
 class PeriodCancelled(Refusal):
@@ -36,18 +36,18 @@ class PeriodCancelled(Refusal):
 
 
 class UnitLeft(Refusal):
-    words = "This unit has left the cluster, so it hands in no sheet."
+    words = "This unit has left the cluster, so it does not submit a sheet."
 
 
 class ReturnStands(Refusal):
     words = (
-        "The sheet has changed since it was handed in, so the return cannot be taken back. The "
-        "unit has to submit it again."
+        "The sheet has changed since it was submitted, so the return cannot be undone. The unit "
+        "must submit it again."
     )
 
 
 class NeedsNoTime(Refusal):
-    words = "The sheet has been submitted, so it needs no more time."
+    words = "The sheet has been submitted, so it needs no extension."
 
 
 @dataclass(eq=False)
@@ -69,20 +69,20 @@ class SwapChanged(Refusal):
 
 class PeriodsNotAgreed(Refusal):
     words = (
-        "The year's result comes of its other periods. Please agree on the score table of each of "
-        "them first."
+        "The year's result is based on its other periods. Please agree on each of their score "
+        "tables first."
     )
 
 
 class ComesOfPeriods(Refusal):
     words = (
-        "These points come of the year's other periods; nobody scores them here. Please record "
-        "agreed points in the score table if they are to change."
+        "These points come from the year's other periods, and are not scored here. To change "
+        "them, record the agreed points in the score table."
     )
 
 
 class PeriodNotInTable(Refusal):
-    words = "The criteria table of this year is not made for this period. Please open another one."
+    words = "This year's criteria table does not cover this period. Please choose another one."
 
 
 class NotYourUnit(Refusal):
@@ -102,11 +102,11 @@ class LeaderApproves(Refusal):
 
 
 class NotAwaitingApproval(Refusal):
-    words = "The sheet is not waiting for approval: it has been changed or given back since."
+    words = "The sheet is no longer awaiting approval: it has been changed or returned."
 
 
 class SheetNotHandedIn(Refusal):
-    words = "The sheet is not submitted at present."
+    words = "The sheet is not currently submitted."
 
 
 class UnitSubmittedItself(Refusal):
@@ -114,11 +114,11 @@ class UnitSubmittedItself(Refusal):
 
 
 class ProxyForOwnUnit(Refusal):
-    words = "This is your own unit. Please use its self-score sheet."
+    words = "This is your own unit. Please use its self-assessment."
 
 
 class ProxyChanged(Refusal):
-    words = "This sheet has changed meanwhile. Please check it again."
+    words = "This sheet has just changed. Please check it again."
 
 
 class EnteredByProxy(Refusal):
@@ -138,13 +138,13 @@ class NotTypedPoints(Refusal):
 
 
 class NoSelfScores(Refusal):
-    words = "No points for this period's criteria were found in a column “Tự chấm” of this file."
+    words = "This file has no “Tự chấm” (self-score) column with points for this period's criteria."
 
 
 @dataclass(eq=False)
 class SheetFilesFull(Refusal):
     most: int
-    words = "A sheet takes at most %(most)s files. Please remove one first."
+    words = "A sheet can have up to %(most)s files. Please remove one first."
 
 
 class SheetEmpty(Refusal):
@@ -163,7 +163,7 @@ class TooLateToWithdraw(Refusal):
 @dataclass(eq=False)
 class AnswerIncomplete(Refusal):
     code: str
-    words = "Item %(code)s needs more than one number. Please open it: it asks for them one by one."
+    words = "Item %(code)s needs more than one number. Please open it and enter them one by one."
 
 
 @dataclass(eq=False)
@@ -174,7 +174,7 @@ class TargetFieldEmpty(Refusal):
 @dataclass(eq=False)
 class UnknownItem(Refusal):
     text: str
-    words = "There is no item “%(text)s”. Please type its code as the table has it."
+    words = "There is no item “%(text)s”. Please type its code as it appears in the table."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}
@@ -184,7 +184,7 @@ class UnknownItem(Refusal):
 class ItemUnclear(Refusal):
     name: str
     codes: str
-    words = "“%(name)s” fits several items: %(codes)s. Please write it again with the code."
+    words = "“%(name)s” matches several items: %(codes)s. Please try again with the code."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"name": self.name[:60], "codes": self.codes}
@@ -195,24 +195,24 @@ class ChangedMeanwhile(Refusal):
     name: str
     code: str
     words = (
-        "Comrade %(name)s has just changed item %(code)s. The new content is shown here; please "
-        "check it and enter again if a change is still needed."
+        "%(name)s has just changed item %(code)s. Please check the new answer here, and change it "
+        "again if needed."
     )
 
 
 class NothingToUndo(Refusal):
     words = (
-        "There is nothing to undo: the item has been changed since. Please check its present "
-        "content."
+        "This cannot be undone, because the item has changed since. Please check its current "
+        "answer."
     )
 
 
 class ItemByItemRequired(Refusal):
-    words = "In this cluster each item is answered by itself. Nothing was saved."
+    words = "In this cluster, each item must be answered separately. Nothing was saved."
 
 
 class NobodyOwes(Refusal):
-    words = "No unit is to be reminded: all have submitted, or the time is over."
+    words = "There is nobody to remind: all units have submitted, or submissions have closed."
 
 
 # -- evidence --------------------------------------------------------------------------------------
@@ -221,16 +221,17 @@ class NobodyOwes(Refusal):
 @dataclass(eq=False)
 class EvidenceFull(Refusal):
     limit: int
-    words = "An item takes at most %(limit)s documents. Please remove one that is not needed first."
+    words = "An item can have up to %(limit)s documents. Please remove one first."
 
 
 class EvidenceGone(Refusal):
-    words = "This document has been removed. Please see the item's present evidence."
+    words = "This document has been removed. Please check the item's current evidence."
 
 
 class NotALink(Refusal):
     words = (
-        "This is not read as a link. It must begin with http:// or https:// and hold no password."
+        "That is not a valid link. It must begin with http:// or https:// and must not contain a "
+        "password."
     )
 
 
@@ -240,14 +241,14 @@ class DecisionIncomplete(Refusal):
 
     missing: tuple[str, ...]
     words = (
-        "Of the decision, the following is missing: %(missing)s. Please type everything in one "
-        "message, for example: Số 123/QĐ-UBND ngày 12/03/2026 của UBND tỉnh"
+        "Still missing: %(missing)s. Please type everything in one message, for example: Số "
+        "123/QĐ-UBND ngày 12/03/2026 của UBND tỉnh"
     )
 
     def _values(self, t: Language) -> dict[str, object]:
         parts = {
-            "number": t("number and sign"),
-            "date": t("date with its year"),
+            "number": t("reference number"),
+            "date": t("full date"),
             "issuer": t("issuer"),
         }
         return {"missing": t.joined([parts[part] for part in self.missing])}
@@ -255,15 +256,15 @@ class DecisionIncomplete(Refusal):
 
 class NoDocumentDetails(Refusal):
     words = (
-        "This message was not saved: it is no link and no document's number. You can add "
-        "evidence now or later, as long as the sheet is not handed in."
+        "This message was not saved, because it is not a link or a document number. You can add "
+        "evidence at any time before you submit the sheet."
     )
 
 
 class NothingToDescribe(Refusal):
     words = (
-        "No document of this item waits for a number. Please send the file first, or choose a "
-        "document to correct it."
+        "None of this item's documents needs a number. Please send the file first, or choose a "
+        "document to correct."
     )
 
 
@@ -272,8 +273,8 @@ class NothingToDescribe(Refusal):
 
 class NotOurWorkbook(Refusal):
     words = (
-        "This file is not the workbook of the self-score sheet, or has been taken apart. Please "
-        "fetch the workbook here, fill it in and send it back."
+        "This file is not the sheet's workbook, or its layout has been changed. Please download "
+        "the workbook here, fill it in and send it back."
     )
 
 
@@ -292,48 +293,46 @@ class OtherSheetsWorkbook(Refusal):
         """Return the refusal's text, with advice if the workbook is the unit's own."""
         if self.same_unit:
             return t(
-                "This workbook is of another period of the unit. Please open that sheet to send it."
+                "This workbook is for a different period. Please open that period's sheet and "
+                "send it there."
             )
         return t("This workbook belongs to another sheet. Nothing has been changed.")
 
 
 class OldWorkbook(Refusal):
     words = (
-        "The sheet has been changed since this workbook was fetched. Please fetch it anew and copy "
-        "the new values over; nothing has been saved from this file."
+        "The sheet has changed since this workbook was downloaded, so nothing was saved. Please "
+        "download it again and copy your new values over."
     )
 
 
 class WorkbookTooLarge(Refusal):
     words = (
-        "The workbook is far larger than a self-score sheet. Please fetch it anew and fill in the "
-        "yellow cells only."
+        "The workbook is much larger than a self-assessment should be. Please download it again "
+        "and fill in only the yellow cells."
     )
 
 
 class NoWorkbookChanges(Refusal):
-    words = "The workbook holds nothing that the sheet does not say."
+    words = "The workbook has no changes to save."
 
 
 class RowMissing(Refusal):
-    words = "Its row is missing from the file. What the sheet says of it stays."
+    words = "Its row is missing from the file, so its answer is unchanged."
 
 
 @dataclass(eq=False)
 class PointsTyped(Refusal):
     column: str
     words = (
-        "Points are worked out by themselves. Please enter the result in column %(column)s instead."
+        "Points are calculated automatically. Please enter the result in column %(column)s instead."
     )
 
 
 class WorkbookAgain(Refusal):
     """The workbook's preview is outdated; the same file can be sent and compared again."""
 
-    words = (
-        "The sheet has been changed meanwhile; nothing has been saved from the file. Please send "
-        "the same file again."
-    )
+    words = "The sheet has just changed, so nothing was saved from the file. Please send it again."
 
 
 class CellEmpty(Refusal):
@@ -348,7 +347,7 @@ class FormulaInCell(Refusal):
 class MarkNeeded(Refusal):
     text: str
     words = (
-        "“%(text)s” is not read here. Please enter x if the item was not assigned, or leave the "
+        "“%(text)s” is not valid here. Please enter x if the item was not assigned, or leave the "
         "cell empty."
     )
 
@@ -363,13 +362,13 @@ class MarkedAndAnswered(Refusal):
 
 
 class OwnUnit(Refusal):
-    words = "Nobody scores their own unit. Another unit does this."
+    words = "You cannot score or appraise your own unit. Another unit does this."
 
 
 @dataclass(eq=False)
 class WrongStage(Refusal):
     stage: Stage
-    words = "The period is at the step “%(stage)s”, in which this cannot be done."
+    words = "This cannot be done while the period is at the “%(stage)s” step."
 
     def _values(self, t: Language) -> dict[str, object]:
         return {"stage": self.stage.said(t)}
@@ -412,7 +411,7 @@ class CrossOpen(Refusal):
 @dataclass(eq=False)
 class ObjectionLate(Refusal):
     at: datetime
-    words = "Objections were received until %(at)s. Please contact the head of the cluster."
+    words = "Objections closed at %(at)s. Please contact the head of the cluster."
 
 
 @dataclass(eq=False)
@@ -425,8 +424,8 @@ class ObjectionsUntil(Refusal):
 class ObjectionsWaiting(Refusal):
     count: int
     words = (
-        "%(count)s objection has no answer yet. Please answer it first.",
-        "%(count)s objections have no answer yet. Please answer them first.",
+        "%(count)s objection has not been answered. Please answer it first.",
+        "%(count)s objections have not been answered. Please answer them first.",
     )
 
 
@@ -434,27 +433,25 @@ class ObjectionsWaiting(Refusal):
 class ExplanationsWaiting(Refusal):
     count: int
     words = (
-        "%(count)s explanation has no answer yet. Please answer it first.",
-        "%(count)s explanations have no answer yet. Please answer them first.",
+        "%(count)s explanation has not been answered. Please answer it first.",
+        "%(count)s explanations have not been answered. Please answer them first.",
     )
 
 
 class ObjectedAlready(Refusal):
-    words = "The unit's objection to this item has been received and is waiting for its answer."
+    words = "Your unit's objection to this item has been received and is awaiting a reply."
 
 
 class AnsweredAlready(Refusal):
-    words = "This has been answered already."
+    words = "This has already been answered."
 
 
 class OtherOfficeNeeded(Refusal):
-    words = (
-        "The second confirmation must come from another unit that holds an office of the cluster."
-    )
+    words = "The second confirmation must come from another unit that holds office in the cluster."
 
 
 class NoReopening(Refusal):
-    words = "No request to reopen is waiting."
+    words = "There is no pending request to reopen."
 
 
 class ReopeningWaits(Refusal):
@@ -462,17 +459,19 @@ class ReopeningWaits(Refusal):
 
 
 class ChangeNeedsApproval(Refusal):
-    words = "This change needs a vote, or the head's request and a second office's confirmation."
+    words = (
+        "This change needs a vote, or a request from the head that another office holder confirms."
+    )
 
 
 class PointsUnchanged(Refusal):
-    words = "The item has these points already. Please type the right ones."
+    words = "The item already has these points. Please type the correct ones."
 
 
 class NoSuchGround(Refusal):
     """The criteria table has no such ground of ineligibility, or the unit does not have it."""
 
-    words = "This ground of ineligibility does not stand here. Please choose again."
+    words = "This ground of ineligibility does not apply here. Please choose again."
 
 
 # -- appraisal and explanations --------------------------------------------------------------------
@@ -482,8 +481,8 @@ class NoSuchGround(Refusal):
 class ItemsWaiting(Refusal):
     count: int
     words = (
-        "%(count)s item is not appraised yet. Please appraise it before sending the result.",
-        "%(count)s items are not appraised yet. Please appraise them before sending the result.",
+        "%(count)s item has not been appraised. Please appraise it before sending the result.",
+        "%(count)s items have not been appraised. Please appraise them before sending the result.",
     )
 
 
@@ -491,8 +490,8 @@ class ItemsWaiting(Refusal):
 class ChangeNeedsReason(Refusal):
     code: str
     words = (
-        "Item %(code)s is given other points than declared, so a reason is needed. Please type the "
-        "points, then “vì” and the reason."
+        "The points for item %(code)s differ from the self-score, so a reason is needed. Please "
+        "type the points, then “because” and the reason."
     )
 
 
@@ -500,19 +499,20 @@ class ChangeNeedsReason(Refusal):
 class LeftOut(Refusal):
     code: str
     words = (
-        "Item %(code)s does not count for this unit (not assigned, or in a part left blank), so it "
-        "takes no points. Only the unit can change that, in a sheet that is returned to it."
+        "Item %(code)s does not count for this unit (it is not assigned, or its part was left "
+        "blank), so it cannot be given points. Only the unit can change that, if its sheet is "
+        "returned."
     )
 
 
 class NotTold(Refusal):
-    words = "The result of the appraisal has not been sent to the unit yet."
+    words = "The appraisal result has not been sent to the unit yet."
 
 
 @dataclass(eq=False)
 class ExplanationLate(Refusal):
     at: datetime
-    words = "Explanations were received until %(at)s. Please contact the head of the cluster."
+    words = "Explanations closed at %(at)s. Please contact the head of the cluster."
 
 
 @dataclass(eq=False)
@@ -524,14 +524,14 @@ class ExplainedAlready(Refusal):
 @dataclass(eq=False)
 class NothingDiffers(Refusal):
     code: str
-    words = "Item %(code)s is recognised as the unit declared it."
+    words = "The unit's self-score for item %(code)s was accepted."
 
 
 # -- cross-scoring ---------------------------------------------------------------------------------
 
 
 class NotYourTask(Refusal):
-    words = "This cross-scoring is not assigned to your unit. Please open the home card."
+    words = "This cross-scoring is not assigned to your unit. Please go to the home screen."
 
 
 @dataclass(eq=False)
@@ -621,10 +621,12 @@ class CrossBlind(Refusal):
 
 class ApprovalOutdated(Refusal):
     words = (
-        "The units have not approved the score table as it is now. The present head or secretary "
-        "opens the table and presses “Vote again”."
+        "The units have not approved the score table as it stands. The current head or secretary "
+        "should open the table and choose “Vote again”."
     )
 
 
 class PointsNeeded(Refusal):
-    words = "Nothing is saved yet. Please type the item's new points (or result) and the reason."
+    words = (
+        "Nothing has been saved yet. Please type the item's new points (or result) and the reason."
+    )

@@ -30,7 +30,7 @@ class TargetLeaderView(MeasuredView):
                 "Points are computed for the whole cluster after the deadline, by how far "
                 "each unit exceeds its target."
             ),
-            state.target and t("Target of the unit: %(target)s", target=t.points(state.target)),
+            state.target and t("Unit's target: %(target)s", target=t.points(state.target)),
         )
 
     def question(self, state: ItemState, t: Translator) -> Markup:

@@ -368,7 +368,7 @@ def agree_with_rest(turn: Turn, sheet_id: int, part: int, item_count: int) -> Sc
 
 
 def _say_sheet_changed(turn: Turn, appraisal: AppraisalView) -> Screen:
-    notice = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
+    notice = turn.t("⚠️ The sheet has just changed. Please check it again.")
     return _render_sheet(turn, appraisal).with_notice(notice)
 
 
@@ -412,9 +412,9 @@ def notify_unit(turn: Turn, sheet_id: int) -> Screen:
     appraisal = _load_appraisal(turn, sheet_id)
     screen = _render_sheet(turn, appraisal)
     if appraisal.unreachable:
-        return screen.with_notice(turn.t("✅ The result is recorded."))
+        return screen.with_notice(turn.t("✅ The result has been recorded."))
     if not is_new:
-        return screen.with_notice(turn.t("The unit has received this result already."))
+        return screen.with_notice(turn.t("The unit has already received this result."))
     screen = screen.with_notice(turn.t("📨 The result is being sent to the unit."))
     return keep_to_notice(screen) if turn.by_zalo else screen
 
@@ -444,7 +444,10 @@ def send_question(turn: Turn, sheet_id: int, number: int) -> Screen:
     explanations.ask_question(turn.session, turn.me, sheet_id, str(number), turn.text, turn.now)
     t = turn.t
     notice = (
-        t("✅ The question is recorded. The unit gets no messages: please ask it yourself.")
+        t(
+            "✅ The question has been recorded, but the unit cannot receive messages. Please "
+            "contact it yourself."
+        )
         if _load_appraisal(turn, sheet_id).unreachable
         else t("✅ The question is being sent to the unit.")
     )

@@ -48,7 +48,7 @@ def answer_former_acceptance(turn: Turn, period_id: int, fingerprint: str) -> Sc
 def begin_appraisal(turn: Turn, period_id: int) -> Screen:
     """Close self-scoring, and list the sheets that wait."""
     close_scoring(turn.session, turn.me, period_id, turn.now)
-    notice = turn.t("✅ Self-scoring is closed; appraisal begins.")
+    notice = turn.t("✅ Self-scoring is closed, and appraisal can begin.")
     return show_overview(turn, period_id).with_notice(notice)
 
 

@@ -94,7 +94,7 @@ def _list_remarks(row: UnitAppraisal, t: Translator) -> list[Markup]:
         remarks.append(t("the unit agrees"))
     if row.explanations:
         remarks.append(
-            t.n("%(count)s explanation waits", "%(count)s explanations wait", row.explanations)
+            t.n("%(count)s explanation waiting", "%(count)s explanations waiting", row.explanations)
         )
     if row.questions:
         remarks.append(
@@ -103,7 +103,7 @@ def _list_remarks(row: UnitAppraisal, t: Translator) -> list[Markup]:
     if row.nobody:
         remarks.append(t("nobody can appraise it"))
     if row.awaited and row.submitted and not row.told:
-        remarks.append(t("waits for %(bodies)s", bodies=t.joined(row.awaited)))
+        remarks.append(t("waiting for %(bodies)s", bodies=t.joined(row.awaited)))
     return remarks
 
 
@@ -113,7 +113,9 @@ def _describe_progress(row: UnitAppraisal, t: Translator) -> Markup:
     if not row.submitted:
         return t("not submitted")
     if row.told:
-        return t("appraised, tell the unit yourself") if row.unreachable else t("result sent")
+        return (
+            t("appraised; please tell the unit yourself") if row.unreachable else t("result sent")
+        )
     if not row.done:
         return t("not appraised")
     done, whole = row.progress
@@ -147,8 +149,8 @@ def offer_waiting_sheets(state: AppraisalOverview, t: Translator) -> Rows:
     if not state.to_accept or state.period.stage is not Stage.APPRAISAL:
         return ()
     label = t.n(
-        "📋 Go through %(count)s sheet",
-        "📋 Go through %(count)s sheets one by one",
+        "📋 Review %(count)s sheet",
+        "📋 Review %(count)s sheets one by one",
         len(state.to_accept),
     )
     style = "" if state.waiting else "primary"
@@ -164,7 +166,7 @@ def _list_period_actions(state: AppraisalOverview, t: Translator) -> Rows:
         rows.append((button(label, "appraisal.answers", period_id, style="primary"),))
     if state.may_run and not state.period.stage.is_fixed:
         style = "primary" if any(row.nobody for row in state.rows) else ""
-        label = t("👥 Appoint who appraises")
+        label = t("👥 Appoint appraisers")
         rows.append((button(label, "appraisal.team", period_id, style=style),))
     if state.from_outside:
         return tuple(rows)
@@ -176,8 +178,8 @@ def render_explanations(state: AppraisalOverview, t: Translator, page: int = 0) 
     period_id = state.period.period_id
     listed = page_menu(state.waiting, page, "appraisal.answers", period_id)
     layout = Layout(
-        t("Explanations to be answered"),
-        body="" if state.waiting else t("Every explanation has its answer."),
+        t("Explanations awaiting a reply"),
+        body="" if state.waiting else t("All explanations have been answered."),
         entries=tuple(
             Entry(
                 f"{explanation.short_name} · {explanation.code}",
@@ -200,11 +202,11 @@ def render_appraisers(
     """List the units to tick: a ticked one is appointed to appraise."""
     period_id = state.period.period_id
     rules = t(
-        "A unit that is appointed appraises every sheet but its own. The head appraises all "
-        "others; the head's own sheet is appraised by the deputy and the appointed units."
+        "An appointed unit can appraise any sheet except its own. The head appraises all the "
+        "other units, and the deputy and the appointed units appraise the head's sheet."
     )
     layout = Layout(
-        t("Appoint who appraises"),
+        t("Appoint appraisers"),
         body=_describe_appraisers(state, t),
         entries=tuple(
             Entry(
@@ -222,7 +224,7 @@ def render_appraisers(
         section=t("Appraising"),
     )
     outside = button(
-        t("🏛 Bodies from outside"),
+        t("🏛 Outside bodies"),
         "outside.show",
         state.period.cluster_id,
         state.period.year,

@@ -72,7 +72,7 @@ def render_sheet(
     body = (
         not view.items
         and t("Your items have no points of their own here; the head appraises the total."),
-        together and t("Confirmed with their parts: %(count)s items", count=together),
+        together and t("Items confirmed a part at a time: %(count)s", count=together),
         not view.from_outside and describe_lateness(status, t),
         _describe_delivery(view, t),
         _describe_awaited(view, t),
@@ -105,9 +105,9 @@ def render_sheet(
 
 def _name_pending_step(view: AppraisalView, t: Translator) -> Status | None:
     if not view.submitted:
-        return Status(t("Returned to be corrected"), "waiting")
+        return Status(t("Returned for correction"), "waiting")
     is_outdated = view.told_at is not None and view.changed_since_told
-    return Status(t("To be sent again"), "bad") if is_outdated else None
+    return Status(t("Needs resending"), "bad") if is_outdated else None
 
 
 def _route_typing(view: AppraisalView) -> str:
@@ -140,10 +140,10 @@ def _list_notable_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]
     doubtful = [
         x for x in view.marked(AppraisalMark.WAITING) if view.from_outside or _is_doubtful(x)
     ]
-    heading = "" if view.from_outside else t("Below the most, or without evidence")
+    heading = "" if view.from_outside else t("Below full marks, or without evidence")
     entries: list[Entry] = []
     for title, items, describe in (
-        (t("Recognised otherwise than declared"), view.differing, list_appraised_item),
+        (t("Changed from the self-score"), view.differing, list_appraised_item),
         (heading, doubtful, _list_declared_item),
     ):
         for position, item in enumerate(items[:LISTED]):
@@ -211,31 +211,38 @@ def describe_acceptance(view: AppraisalView, t: Translator) -> Markup:
         )
     if view.unreachable:
         return join_lines(t("✅ Accepted: %(unit)s.", unit=unit), warn_unreachable(t))
-    return t("✅ Accepted, and the unit is being told: %(unit)s.", unit=unit)
+    return t("✅ Accepted: %(unit)s. The unit is being notified.", unit=unit)
 
 
 def warn_unreachable(t: Translator) -> Markup:
     """Say that no message brings the result to the unit."""
-    return t("Nobody of this unit receives messages here. Please tell it the result yourself.")
+    return t("Nobody in this unit receives messages here. Please tell them the result yourself.")
 
 
 def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     if not view.submitted:
-        return t("The sheet is with its unit for correction; it can be appraised afterwards.")
+        return t(
+            "The sheet has been returned for correction. You can appraise it once it is "
+            "resubmitted."
+        )
     if view.told_at is None or view.explain_until is None:
         if view.from_outside or view.awaited or not can_appraise(view):
             return Markup("")
         if view.unreachable:
             return warn_unreachable(t)
-        return t("The unit is told at once. It can be changed and told again afterwards.")
+        return t(
+            "The unit is notified straight away. You can still change the result and resend it."
+        )
     times = {"when": t.moment(view.told_at), "until": t.moment(view.explain_until)}
     return join_lines(
-        t("Recorded at %(when)s; explanations until %(until)s.", **times)
+        t("Recorded at %(when)s; explanations are accepted until %(until)s.", **times)
         if view.unreachable
-        else t("📨 Sent to the unit at %(when)s; explanations until %(until)s.", **times),
+        else t(
+            "📨 Sent to the unit at %(when)s; explanations are accepted until %(until)s.", **times
+        ),
         view.unreachable and warn_unreachable(t),
         view.accepted and t("The unit agrees."),
-        view.changed_since_told and t("Changed since; please send the result again."),
+        view.changed_since_told and t("It has changed since then; please send the result again."),
     )
 
 
@@ -246,7 +253,7 @@ def _describe_awaited(view: AppraisalView, t: Translator) -> Markup | str:
         return ""
     return join_lines(
         t(
-            "🏛 %(bodies)s still scores: %(items)s.",
+            "🏛 Waiting for %(bodies)s to score: %(items)s.",
             bodies=t.joined(list(dict.fromkeys(item.scored_by for item in items))),
             items=to_plain_text(", ".join(item.code for item in items), SAID),
         ),
@@ -299,7 +306,7 @@ def _offer_next_step(
     waiting = len(view.to_agree())
     if waiting:
         label = (
-            t("✅ Accept and on to the next (%(left)s left)", left=len(others))
+            t("✅ Accept and continue (%(left)s left)", left=len(others))
             if others
             else t("✅ Accept this sheet")
         )
@@ -317,13 +324,15 @@ def _offer_next_step(
     if not view.awaited and view.changed_since_told:
         return button(t("📨 Send the result again"), "appraisal.tell", sheet_id, style="primary")
     if others:
-        return button(t("On to the next sheet"), "appraisal.sheet", others[0], style="primary")
+        return button(t("Next sheet"), "appraisal.sheet", others[0], style="primary")
     return None
 
 
 def offer_agreeing_with_rest(sheet_id: int, part: int, waiting: int, t: Translator) -> Button:
     """Offer to agree with the waiting items of a part, counted from 1."""
-    label = t.n("✅ Agree, %(count)s item left", "✅ Agree, %(count)s items left", waiting)
+    label = t.n(
+        "✅ Agree with the last %(count)s item", "✅ Agree with the other %(count)s items", waiting
+    )
     return button(label, "appraisal.rest", sheet_id, part, waiting, style="primary")
 
 

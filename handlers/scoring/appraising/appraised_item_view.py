@@ -101,7 +101,7 @@ def render_item(
     )
     layout = replace(
         lay_out_item(view.sheet, appraised.state, t, *body),
-        status=Status(t("To be appraised again"), "bad")
+        status=Status(t("Needs reappraisal"), "bad")
         if appraised.stale
         else make_mark_status(appraised, t),
         details=Details(t("Rules"), rules) if rules else None,
@@ -127,15 +127,17 @@ def _describe_judgement(item: AppraisedItem, computed: Decimal | None, t: Transl
         )
     return join_lines(
         t(
-            "Recognised: <b>%(value)s</b>",
+            "Appraised: <b>%(value)s</b>",
             value=format_recognised_points(item, t),
         ),
         computed is not None
-        and t("→ <b>%(points)s points</b> in the whole cluster", points=t.points(computed)),
+        and t(
+            "→ <b>%(points)s points</b> compared with the whole cluster", points=t.points(computed)
+        ),
         judgement.reason
         and t("Reason: %(reason)s", reason=to_plain_text(judgement.reason, SAID_AT_MOST)),
         name_author(judgement.by, judgement.at, t),
-        item.stale and t("The unit has changed its answer since; please appraise it again."),
+        item.stale and t("The unit has since changed its answer; please appraise it again."),
     )
 
 
@@ -143,9 +145,11 @@ def _explain_changing(item: AppraisedItem, t: Translator) -> Markup:
     if item.working.not_assigned:
         return t("The unit was not given this target: it is left out of the total.")
     if item.computed:
-        return t("To change it, type the result and why. All units' points are computed anew.")
+        return t(
+            "To change it, type the result and a reason. All units' points will be recalculated."
+        )
     return t(
-        "To change it, type the points and why: %(points)s vì chưa đủ minh chứng",
+        "To change it, type the points and a reason: %(points)s because evidence is missing",
         points=write_fewer_points(item.state.item, item.declared, t),
     )
 
@@ -214,12 +218,12 @@ def propose_points(
     """Show typed points and their reason above the button that saves them, or ask for it."""
     args = (*make_item_route_args(view, item), version)
     is_complete = bool(ruling.value and (ruling.reason or not needs_reason))
-    question = "" if is_complete else t("Please type the reason, which the unit will read.")
+    question = "" if is_complete else t("Please type the reason. The unit will see it.")
     if not ruling.value:
         question = ask_for_points(item.state.item, t)
     entries = (
         *list_points(item, t),
-        Entry(t("To be recognised"), ruling.value, note=ruling.reason),
+        Entry(t("New appraisal"), ruling.value, note=ruling.reason),
     )
     label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
     save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
@@ -239,7 +243,7 @@ def offer_as_reason(screen: Screen, text: str, t: Translator) -> Screen:
     args = unpack(screen.asks)[1]
     use = button(t("Use it as the reason"), "appraisal.why", *args, role="notice")
     rows = (*screen.rows[:-1], (use,), *screen.rows[-1:]) if args[2:] else screen.rows
-    notice = t("I am not sure of any points in that, so nothing was saved.")
+    notice = t("The points in that message were not clear, so nothing was saved.")
     return replace(screen, rows=rows, kept={**screen.kept, REMARK: text}).with_notice(notice)
 
 
@@ -252,7 +256,7 @@ def render_history(
         _list_change(appraised, change, t) for change in changes if change.layer is Layer.STANDING
     )
     layout = Layout(
-        t("History of the appraisal"),
+        t("Appraisal history"),
         context=join_lines(view.sheet.status.unit_name, name_item(appraised.state.item, t, 200)),
         body="" if entries else t("Nothing has been changed yet."),
         entries=entries,
@@ -291,8 +295,8 @@ def ask_question(view: AppraisalView, appraised: AppraisedItem, t: Translator) -
     layout = replace(
         lay_out_appraised_item(view, appraised, t),
         body=join_paragraphs(*format_questions_and_replies(appraised, t)),
-        question=t("Please type the question to the unit (at most 1000 characters)."),
-        placeholder=t("Question of the appraiser"),
+        question=t("Please type your question for the unit (up to 1000 characters)."),
+        placeholder=t("Appraiser's question"),
     )
     return compose(
         layout,
@@ -316,11 +320,11 @@ def render_explanation(
     if answerable:
         layout = replace(
             layout,
-            question=t("Type other points and the reason, or keep what was recognised."),
+            question=t("Type new points and a reason, or keep the appraised points."),
             footnote=""
             if appraised.computed or appraised.declared is None
             else t(
-                "For example: %(points)s vì đã bổ sung quyết định",
+                "For example: %(points)s because the decision was provided",
                 points=t.points(appraised.declared),
             ),
             placeholder=t("Correction and reason"),
@@ -350,7 +354,7 @@ def ask_reason_to_keep(
     layout = replace(
         lay_out_appraised_item(view, appraised, t),
         body=format_exchange(exchange, t),
-        question=t("Please type why it stays as appraised; the unit will read it."),
+        question=t("Please type why the appraised points stand. The unit will see this."),
         placeholder=t("Reason"),
     )
     return compose(
@@ -382,7 +386,7 @@ def confirm_answer(
     t: Translator,
 ) -> Screen:
     """Read the answer to an explanation back before it is sent; ask for what it lacks."""
-    question = "" if ruling.reason else t("Please type the reason, which the unit will read.")
+    question = "" if ruling.reason else t("Please type the reason. The unit will see it.")
     if ruling.lacks_points:
         question = ask_for_points(item.state.item, t)
     verdict = name_verdict(item, ruling, t)
@@ -392,9 +396,7 @@ def confirm_answer(
     layout = replace(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         status=Status(t("Not sent yet"), "waiting"),
-        details=Details(
-            t("Explanation of the unit"), to_plain_text(explanation.said, SAID_AT_MOST)
-        ),
+        details=Details(t("Unit's explanation"), to_plain_text(explanation.said, SAID_AT_MOST)),
     )
     exchange_id = explanation.exchange_id
     send = button(

@@ -86,7 +86,7 @@ def format_exchange(
     While the `item` still differs from its declaration, an acceptance is called partial.
     """
     is_question = exchange.kind is ExchangeKind.QUESTION
-    title = t("Question of the appraiser") if is_question else t("Explanation of the unit")
+    title = t("Appraiser's question") if is_question else t("Unit's explanation")
     return join_lines(
         join_with_dots(bold(title), name_author(exchange.by, exchange.at, t)),
         quote(to_plain_text(exchange.said, limit)),
@@ -102,7 +102,7 @@ def _format_answer(
     if exchange.answered_at is None:
         return [t("⏳ Not answered yet.")]
     title = {
-        None: t("Answer of the unit"),
+        None: t("Unit's answer"),
         True: t("Accept the explanation in part") if is_partial else t("Explanation accepted"),
         False: t("Kept as appraised"),
     }[exchange.accepted]
@@ -135,15 +135,15 @@ def list_appraisal_buttons(told: AppraisalSummary, t: Translator) -> list[tuple[
     rows: list[tuple[Button, ...]] = []
     if told.questions:
         label = t.n(
-            "❓ Answer %(count)s question of the appraiser",
-            "❓ Answer %(count)s questions of the appraiser",
+            "❓ Answer %(count)s appraisal question",
+            "❓ Answer %(count)s appraisal questions",
             told.questions,
         )
         rows.append((button(label, "explaining.show", told.sheet_id, style="primary"),))
     if told.told:
         label = t.n(
-            "⚖️ Result of the appraisal: %(count)s item differs",
-            "⚖️ Result of the appraisal: %(count)s items differ",
+            "⚖️ Appraisal result: %(count)s item changed",
+            "⚖️ Appraisal result: %(count)s items changed",
             told.differing,
         )
         rows.append((button(label, "explaining.show", told.sheet_id),))
@@ -176,22 +176,26 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
 
 
 def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout:
-    layout = lay_out_sheet_news(t("Result of the appraisal"), view.sheet.status, t)
+    layout = lay_out_sheet_news(t("Appraisal result"), view.sheet.status, t)
     if view.told_at is None or view.explain_until is None:
-        return replace(layout, body=t("The result of the appraisal has not been sent yet."))
+        return replace(layout, body=t("The appraisal result has not been sent yet."))
     if not view.differing:
-        return replace(layout, body=t("✅ Every item is recognised as the unit declared it."))
+        return replace(layout, body=t("✅ All the unit's self-scores were accepted."))
     count = len(view.differing)
     until = t.moment(view.explain_until)
     is_open = is_explanation_period_open(view, now)
     if is_open and (view.accepted or _has_explained(view)):
-        body = t("Explanations are taken until <b>%(when)s</b>.", when=until)
+        body = t("Explanations are accepted until <b>%(when)s</b>.", when=until)
     elif is_open:
-        body = t("Does the unit explain? Until %(when)s, each item once.", when=until)
+        body = t(
+            "Would your unit like to give an explanation? You can explain each item once, until "
+            "%(when)s.",
+            when=until,
+        )
     elif now > view.explain_until:
-        body = t("Explanations were received until %(when)s.", when=until)
+        body = t("Explanations closed at %(when)s.", when=until)
     else:  # the head has opened the table before that time
-        body = t("Explanations are no longer received.")
+        body = t("Explanations are closed.")
     return replace(
         layout,
         status=Status(t("The unit has agreed"), "good") if view.accepted else None,
@@ -237,7 +241,7 @@ def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
     explained = _has_explained(view)
     if not in_stage or view.told_at is None or view.accepted or explained or not view.differing:
         return ()
-    label = t("✅ No explanation, the unit agrees")
+    label = t("✅ No explanation, we agree")
     return ((button(label, "explaining.accept", view.sheet.status.sheet_id),),)
 
 
@@ -262,17 +266,17 @@ def render_item(
     if is_explainable:
         layout = replace(
             layout,
-            question=t("Please type the explanation (at most 1000 characters)."),
-            footnote=t("Before sending it, files and pictures may be added here as evidence."),
+            question=t("Please type your explanation (up to 1000 characters)."),
+            footnote=t("Before you send it, you can add files and photos here as evidence."),
             placeholder=t("Explain"),
         )
     elif appraised.waits:
-        hint = t("Until the answer comes, files and pictures may be added here.")
+        hint = t("You can add files and photos here until you get a reply.")
         layout = replace(layout, footnote=hint)
     elif (
         appraised.mark is AppraisalMark.CHANGED and view.explain_until and now > view.explain_until
     ):
-        ended = t("Explanations were received until %(when)s.", when=t.moment(view.explain_until))
+        ended = t("Explanations closed at %(when)s.", when=t.moment(view.explain_until))
         layout = replace(layout, footnote=ended)
     answers = [
         (button(t("❓ Answer the question"), "explaining.question", question.exchange_id),)
@@ -323,9 +327,11 @@ def confirm_explanation(
     args = make_item_route_args(view, appraised)
     layout = replace(
         lay_out_appraised_item(view, appraised, t),
-        body=join_lines(bold(t("Explanation of the unit")), quote(text)),
+        body=join_lines(bold(t("Unit's explanation")), quote(text)),
         entries=(*list_points(appraised, t), _count_evidence(appraised, t)),
-        footnote=t("An item is explained once. Files may still be added here before sending."),
+        footnote=t(
+            "Each item can be explained only once. You can still add files here before sending."
+        ),
     )
     rows = (
         (button(t("📨 Send the explanation"), "explaining.send", *args, style="primary"),),
@@ -355,8 +361,8 @@ def render_question(
     if exchange.waits:
         layout = replace(
             layout,
-            question=t("Please type the answer (at most 1000 characters)."),
-            footnote=t("Files and pictures that prove it may be sent here, too."),
+            question=t("Please type your answer (up to 1000 characters)."),
+            footnote=t("You can also send supporting files and photos here."),
             placeholder=t("Your answer"),
         )
     return compose(
@@ -374,7 +380,7 @@ def render_question(
 
 def render_appointed_letter(period: PeriodState, t: Translator) -> Screen:
     """Tell a unit that the head has appointed it to appraise."""
-    layout = lay_out_news(t("The head appoints your unit to appraise"), period, t)
+    layout = lay_out_news(t("The head has appointed your unit as an appraiser"), period, t)
     start = button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary")
     return compose(layout, ((start,),), duty=f"appraisal:{period.period_id}")
 
@@ -384,9 +390,9 @@ def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> S
     changed = view.differing
     layout = replace(
         _lay_out_result(view, now, t),
-        title=t("The self-score sheet is appraised, with changed points")
+        title=t("Your self-assessment has been appraised, with changes")
         if changed
-        else t("The self-score sheet is appraised"),
+        else t("Your self-assessment has been appraised"),
         entries=tuple(list_appraised_item(item, t) for item in changed[:LISTED]),
         footnote=t("… and %(more)s more", more=len(changed) - LISTED) if changed[LISTED:] else "",
     )
@@ -427,8 +433,8 @@ def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) ->
     """Tell the appraiser how many of a unit's explanations wait."""
     status = view.sheet.status
     title = t.n(
-        "%(unit)s explains %(count)s item",
-        "%(unit)s explains %(count)s items",
+        "%(unit)s has explained %(count)s item",
+        "%(unit)s has explained %(count)s items",
         waiting,
         unit=status.unit_name,
     )
@@ -443,7 +449,7 @@ def render_answer_letter(
 ) -> Screen:
     """Tell the unit how its explanation was answered, and the points that count now."""
     current = format_recognised_points(appraised, t) or format_points(appraised, t)
-    points = Entry(t("Points now"), current.striptags())
+    points = Entry(t("Current points"), current.striptags())
     look = button(t("⚖️ See the item"), "explaining.item", *make_item_route_args(view, appraised))
     title = t("Your unit's explanation has been answered")
     layout = _lay_out_exchange(title, view, appraised, exchange, t)

@@ -56,7 +56,7 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
     """List the outside bodies with their parts; a typed name adds one."""
     args = (state.cluster_id, state.year)
     layout = Layout(
-        t("Bodies from outside · %(year)s", year=state.year),
+        t("Outside bodies · %(year)s", year=state.year),
         body=t(
             "A department, for example, scores the items of its own field for all units. It sees "
             "these items and their evidence, and nothing else of the cluster."
@@ -121,7 +121,7 @@ def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Scr
         entries=(*(_list_person(person, here, t) for person in here.people), *parts),
         footnote=t("Or type codes of groups and items, with commas between them.") if table else "",
     )
-    label = t("➕ Another person") if here.people else t("🎟 Make an invitation code")
+    label = t("➕ Another person") if here.people else t("🎟 Create an invitation code")
     style = "primary" if item_count and not here.people else ""
     rows = (
         (button(label, "outside.invite", *args, style=style),),
@@ -182,7 +182,7 @@ def render_outside_scorer_home(
 
 def _describe_work(state: AppraisalOverview | None, t: Translator) -> Markup:
     if state is None:
-        return t("Just now there is nothing to score. A message comes when there is.")
+        return t("There is nothing to score right now. You will get a message when there is.")
     if state.period.stage is Stage.SCORING:
         return t(
             "The units are still scoring themselves, until %(when)s. A message comes when "
@@ -193,7 +193,9 @@ def _describe_work(state: AppraisalOverview | None, t: Translator) -> Markup:
         return t("The appraisal is over. Thank you.")
     return join_lines(
         format_progress(state, t),
-        t("➡️ Please score your part of each sheet.") if state.to_accept else t("✅ All is scored."),
+        t("➡️ Please score your part of each sheet.")
+        if state.to_accept
+        else t("✅ Everything is scored."),
     )
 
 

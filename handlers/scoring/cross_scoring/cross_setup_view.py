@@ -58,7 +58,7 @@ def render_progress(state: RoundProgress, page: int, now: datetime, t: Translato
 def _list_task(row: TaskRow, t: Translator) -> Entry:
     label = t("%(rater)s scores %(unit)s", rater=row.rater, unit=row.unit)
     if row.submitted:
-        return Entry(label, status=Status(t("handed in"), "good"))
+        return Entry(label, status=Status(t("submitted"), "good"))
     return Entry(label, f"{row.done}/{row.whole}")
 
 
@@ -103,7 +103,7 @@ def ask_new_deadline(
         state.period,
         t,
         due=format_deadline(state.due_at, now, t),
-        entries=(Entry(t("New time to submit by"), t.moment(chosen)),) if chosen else (),
+        entries=(Entry(t("New submission deadline"), t.moment(chosen)),) if chosen else (),
         question="" if chosen else t("Until when? Choose a day, or type it."),
         footnote=t("The units that cross-score will be told."),
         placeholder="15/11 17:00",

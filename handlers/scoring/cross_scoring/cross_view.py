@@ -147,14 +147,14 @@ def _offer_next_step(task: TaskView, t: Translator) -> Rows:
     if task.submitted_at is not None:
         if not task.is_open:
             return ()
-        return ((button(t("↩️ Withdraw to change"), "cross.withdraw", task.task_id),),)
+        return ((button(t("↩️ Withdraw to edit"), "cross.withdraw", task.task_id),),)
     if not task.editable:
         return ()
     if not task.missing:
         label = t("📤 Submit the cross-scores")
         return ((button(label, "cross.submit", task.task_id, task.seal, style="primary"),),)
     first = task.missing[0]
-    label = t("▶️ Begin with %(code)s", code=first.code)
+    label = t("▶️ Start with %(code)s", code=first.code)
     if task.done:
         label = t("▶️ Continue with %(code)s", code=first.code)
     resume = button(label, "cross.item", task.task_id, first.state.number, style="primary")
@@ -427,7 +427,7 @@ def render_cross_scoring_tasks(
         entries=tuple(
             Entry(
                 task.unit_name,
-                status=Status(t("handed in"), "good")
+                status=Status(t("submitted"), "good")
                 if task.submitted_at
                 else Status(
                     t("%(done)s/%(all)s items", done=task.done, all=len(task.items)), "waiting"

@@ -83,7 +83,7 @@ class AppraisalGrid(SheetGrid):
             self.found.unit_name,
             Status(t("Result sent"), "good")
             if is_notified
-            else Status(t("In appraisal"), "waiting"),
+            else Status(t("Being appraised"), "waiting"),
             t(
                 "%(done)s/%(all)s items · self-scored %(points)s",
                 done=view.progress[0],
@@ -113,9 +113,10 @@ class AppraisalGrid(SheetGrid):
         columns["evidence"] = self.count_evidence(appraised.state) or t("View")
         hint = join_lines(
             mark_stated_points(appraised.state, t),
-            appraised.computed and t("Enter the result; points follow once the unit is told."),
+            appraised.computed
+            and t("Enter the result; the points are calculated once the unit is notified."),
             appraised.scored_by and t("🏛 Scored by %(body)s", body=appraised.scored_by),
-            appraised.waits and t("A question or an explanation awaits its answer."),
+            appraised.waits and t("A question or explanation is awaiting a reply."),
         )
         changed_by = judgement.by if judgement else ""
         return Row(make_key(item), item.code, columns, hint=hint, changed_by=changed_by)
@@ -154,12 +155,12 @@ class AppraisalGrid(SheetGrid):
         points = verdict.value
         reason = verdict.reason or values["note"]
         if not points:
-            raise NotSavedError(self.t("Enter the recognised points."))
+            raise NotSavedError(self.t("Enter the appraised points."))
         recognition = act.parse_recognition(appraised, points)
         if recognition.differs and not reason:
             raise NotSavedError(self.t("Give the reason in the next cell."))
         if edit.values.get("note") and not recognition.differs:
-            raise NotSavedError(self.t("A reason is kept only with changed points."))
+            raise NotSavedError(self.t("A reason is only saved if the points change."))
         reason = act.check_change_reason(appraised, recognition, reason)
         self._has_changed |= act.enter_judgement(self.desk, appraised, recognition, reason, None)
 

@@ -165,7 +165,7 @@ class OwnGrid(SheetGrid):
             and t("The head of the cluster has returned the sheet. Reason:")
             + quote(status.returned_why),
             describe_approval(status, t),
-            not status.editable and t("The time for submitting is over."),
+            not status.editable and t("Submissions have closed."),
         )
 
     def read_item(self, item: Item) -> Row:
@@ -234,12 +234,12 @@ class OwnGrid(SheetGrid):
         if mark := mark_stated_points(state, t):
             return mark
         if state.complete and state.points is None:
-            return t("→ computed for the whole cluster after the deadline")
+            return t("→ calculated across the cluster after the deadline")
         if state.not_assigned:
             return t("target not assigned")
         if target and (target, item.unit) != (Decimal(100), PERCENT):
             return t(
-                "Target of the unit: %(target)s", target=t.points(target) + format_unit_suffix(item)
+                "Unit's target: %(target)s", target=t.points(target) + format_unit_suffix(item)
             )
         return explain_scoring(state, t) if item.per_unit else ""
 
@@ -304,7 +304,7 @@ class OwnGrid(SheetGrid):
             cell.name, points, to_plain_text(t("Save %(value)s", value=stated))
         )
         if not results:
-            raise NotSavedError(t("Is “%(read)s” meant?", read=stated), "refused", correction)
+            raise NotSavedError(t("Did you mean “%(read)s”?", read=stated), "refused", correction)
         result = self._describe_edits(state, edits)
         raise NotSavedError(
             t("%(read)s or %(likely)s?", read=result, likely=stated), "doubt", correction
@@ -362,7 +362,7 @@ class OwnGrid(SheetGrid):
         if doubt := find_doubt(item, answer, state.target):
             reading = explain_how_answer_was_read(state, doubt, t)
             if doubt.likely is None:
-                raise NotSavedError(t("Is “%(read)s” meant?", read=reading), "doubt")
+                raise NotSavedError(t("Did you mean “%(read)s”?", read=reading), "doubt")
             likely = t.points(doubt.likely) + format_unit_suffix(item)
             label = to_plain_text(t("Save %(value)s", value=likely))
             correction = CellCorrection("result", replace_result(typed, doubt.likely), label)
@@ -390,7 +390,7 @@ def _list_presses(view: SheetView, state: ItemState, t: Translator) -> Iterator[
     if state.answer is None and code in view.midyear:
         yield _make_press(t("As at mid-year"), "midyear", state.version)
     elif lacks_attachments(view, state):
-        yield _make_press(t("Take the mid-year note and evidence"), "reuse", state.version)
+        yield _make_press(t("Copy the mid-year note and evidence"), "reuse", state.version)
     part = next(part for part in view.loaded.table.parts if part.code == state.part)
     if code != part.items[-1].code:
         return

@@ -83,7 +83,7 @@ def build_criteria_paper(
             day=t.date(passed_at),
         )
     elif lacks_vote:
-        closing = t("The units have not passed this version by a vote.")
+        closing = t("The units have not voted to adopt this version.")
     paper.say(to_paper_text(closing), before_signing=True)
     paper.signatures(list_signers(head, t))
     return paper

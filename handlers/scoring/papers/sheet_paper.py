@@ -108,7 +108,7 @@ def _build_heading(kind: str, node: Group, points: str, t: Translator) -> Data:
 def _build_item_row(view: SheetView, state: ItemState, t: Translator) -> Data:
     item = state.item
     working = view.totals.workings[item.code]
-    pending = unescape_text(t("computed later"))
+    pending = unescape_text(t("calculated later"))
     return {
         "kind": "item",
         "code": item.code,

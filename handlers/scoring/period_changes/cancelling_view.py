@@ -82,7 +82,11 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
 def render_cancelled_period(period: PeriodState, t: Translator) -> Screen:
     """Confirm the cancellation, and offer to open another period or restore this one."""
     layout = lay_out_period(
-        t("The period is cancelled"), period, t, body=t("The units are being told."), kind="success"
+        t("The period is cancelled"),
+        period,
+        t,
+        body=t("The units are being notified."),
+        kind="success",
     )
     anew = button(
         t("🗓 Open a self-scoring period"), "period.new", period.cluster_id, style="primary"

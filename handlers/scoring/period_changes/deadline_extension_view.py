@@ -107,7 +107,7 @@ def confirm_deadline_extension(
         status,
         t,
         entries=(
-            Entry(t("New time to submit by"), t.moment(due_at)),
+            Entry(t("New submission deadline"), t.moment(due_at)),
             *([Entry(t("Reason"), note=why)] if why else []),
             *list_warnings(warning, action=t("Another date"), to=pack("extension.date", sheet_id)),
         ),

@@ -86,7 +86,7 @@ def end_time_limit_now(turn: Turn, period_id: int, name: str) -> Screen:
     if stage is Stage.SCORING and can_skip_appraisal(turn.session, period, turn.now):
         return confirm_closing(turn, period_id)
     if stage is Stage.SCORING:
-        notice = turn.t("✅ Self-scoring is closed; appraisal begins.")
+        notice = turn.t("✅ Self-scoring is closed, and appraisal can begin.")
         return show_table(turn, period_id).with_notice(notice)
     notice = turn.t("✅ Ended. The units concerned are being told.")
     return confirm_next_step(turn, period_id).with_notice(notice)

@@ -73,7 +73,7 @@ def _lay_out_ending(
     )
     body = join_lines(
         not limits and t("No unit has time left at present."),
-        t("A unit without a submitted sheet is not ranked.")
+        t("Units that do not submit a sheet are not ranked.")
         if timer is Timer.SHEETS
         else t("What units have already sent still needs an answer."),
     )
@@ -143,9 +143,9 @@ def describe_time_limit(timer: Timer, until: datetime, now: datetime, t: Transla
         }[timer]
     when = t.moment(until)
     return {
-        Timer.SHEETS: t("No sheet is accepted after %(when)s.", when=when),
-        Timer.EXPLANATIONS: t("Explanations are taken until <b>%(when)s</b>.", when=when),
-        Timer.OBJECTIONS: t("Objections are received until %(when)s.", when=when),
+        Timer.SHEETS: t("Sheets will not be accepted after %(when)s.", when=when),
+        Timer.EXPLANATIONS: t("Explanations are accepted until <b>%(when)s</b>.", when=when),
+        Timer.OBJECTIONS: t("Objections close at %(when)s.", when=when),
     }[timer]
 
 
@@ -155,7 +155,7 @@ def render_time_limit_letter(
     """Tell a unit that its time limit has changed."""
     body = join_lines(
         describe_time_limit(timer, until, now, t),
-        timer is Timer.SHEETS and t("A unit without a submitted sheet is not ranked."),
+        timer is Timer.SHEETS and t("Units that do not submit a sheet are not ranked."),
     )
     layout = lay_out_news(t("A time limit has changed"), period, t, body=body)
     return compose(layout, ((home_button(t),),))

@@ -52,9 +52,9 @@ def render_part(
             t("Criteria table %(year)s", year=state.year),
             t("No limit")
             if part.highest == UNCAPPED
-            else t("At most %(points)s points", points=format_highest_points(part, t)),
+            else t("Up to %(points)s points", points=format_highest_points(part, t)),
         ),
-        status=Status(t("A draft: it is not in force"), "waiting") if is_draft else None,
+        status=Status(t("Draft: not yet in force"), "waiting") if is_draft else None,
         entries=tuple(listed.rows[0]),
         footnote=t("If the whole table is wrong, send the right file here.") if runs else "",
         file_buttons="file" if runs else "",
@@ -70,7 +70,7 @@ def render_part(
     rows = (
         *listed.turning,
         *split_into_rows(others, 4),
-        (make_secondary_button(t("📄 To print and sign"), "criteria.paper", set_id),),
+        (make_secondary_button(t("📄 Version to print and sign"), "criteria.paper", set_id),),
         make_back_row(t, "criteria.preview", set_id) if runs else make_home_row(t),
     )
     takes = pack("criteria.take", state.cluster_id, state.year) if runs else ""
@@ -105,15 +105,15 @@ def render_adopted_letter(
     """Tell the members that a criteria table is in force; a vote tells them by its result."""
     layout = Layout(
         t(
-            "The criteria table of %(year)s is issued (version %(number)s)",
+            "The %(year)s criteria table has been issued (version %(number)s)",
             year=state.year,
             number=state.version.version,
         ),
         context=cluster,
         body=join_lines(
-            lacks_vote and t("The units have not passed this version by a vote."),
+            lacks_vote and t("The units have not voted to adopt this version."),
             changes,
-            t("Periods opened from now on are scored by it."),
+            t("It applies to all periods opened from now on."),
         ),
     )
     to_table = button(t("📑 Read the table"), "criteria.read", state.version.set_id, 0, 0)

@@ -172,7 +172,7 @@ def draft_sample_table(turn: Turn, cluster_id: int, year: int, code: PeriodCode)
         return ask_deadline(turn, cluster_id, year, code)
     sample = move_to_year(turn.parse(turn.read_sample_table), year)
     row = store_draft(turn.session, turn.me, cluster_id, sample, turn.now)
-    notice = turn.t("This is a sample, not an issued table. The head can change every item.")
+    notice = turn.t("This is a sample, not an official table. The head can change any item.")
     return show_draft(turn, row).with_notice(notice)
 
 

@@ -79,9 +79,9 @@ def ask_period(
         question=t("Which review is it for?") if rows else "",
         body=""
         if rows
-        else t("All periods of %(year)s have been opened already.", year=max(offered)),
+        else t("All periods for %(year)s have already been opened.", year=max(offered)),
     )
-    other = button(t("Open later, or do without scoring"), "autopilot.show", cluster_id)
+    other = button(t("Open later, or skip scoring"), "autopilot.show", cluster_id)
     return compose(layout, (*rows, *listed.turning, (other,), make_home_row(t)), route=listed.route)
 
 
@@ -108,7 +108,9 @@ def prompt_for_missing_criteria(
     layout = Layout(
         period_name(code, year, t),
         body=t(
-            "The units score themselves by a criteria table, and %(year)s has none yet.", year=year
+            "The units need a criteria table to score themselves, and %(year)s does not have one "
+            "yet.",
+            year=year,
         ),
     )
     table = button(t("📑 Criteria table"), "criteria.show", cluster_id, year, style="primary")
@@ -129,19 +131,20 @@ def ask_due(
     """Ask for the deadline, offering the planned date and a few likely ones."""
     layout = Layout(
         period_name(code, year, t),
-        question=t("Until when are units to submit their sheets?"),
+        question=t("When should the units submit their sheets by?"),
         placeholder="15/11 17:00",
         footnote=t(
-            "Press a date, or type it: 15/11 or 15/11 17:00. Without an hour it ends at 23:59:59."
+            "Choose a date, or type one: 15/11 or 15/11 17:00. If you give no time, the deadline "
+            "is 23:59:59."
         ),
     )
     dates = [(t.day(due_at), due_at) for due_at in offers]
     if planned is not None:
         day = t.day(planned)
         usual = (
-            t("By the calendar: %(day)s", day=day)
+            t("Calendar date: %(day)s", day=day)
             if code in REVIEWS
-            else t("Usual: %(day)s", day=day)
+            else t("Usual date: %(day)s", day=day)
         )
         dates.insert(0, (str(usual), planned))
     args = (cluster_id, year, code.value)
@@ -164,9 +167,9 @@ def render_component_periods(
     """Show the shorter periods that make up a result; offer its table once all are agreed."""
     layout = Layout(
         period_name(code, year, t),
-        body=t("The points are the average of these periods. Nobody scores anew.")
+        body=t("The points are the average of these periods, so the units do not score again.")
         if parts.how == AVERAGE
-        else t("The points are those of these periods together. Nobody scores anew."),
+        else t("The points are the sum of these periods, so the units do not score again."),
         entries=(
             *_list_periods(Status(t("table agreed"), "good"), tuple(parts.agreed), year, t),
             *_list_periods(Status(t("to be agreed first"), "waiting"), parts.missing, year, t),
@@ -177,7 +180,7 @@ def render_component_periods(
         else "",
     )
     args = (cluster_id, year, code.value)
-    create = button(t("✅ Make the score table"), "period.taken", *args, style="primary")
+    create = button(t("✅ Create the score table"), "period.taken", *args, style="primary")
     rows = (*([(create,)] if parts.is_complete else []), make_back_row(t, "period.new", cluster_id))
     return compose(layout, rows, route=pack("period.due", *args))
 
@@ -197,7 +200,7 @@ LISTED = 12
 
 def render_added_up(period: PeriodState, t: Translator) -> Screen:
     """Confirm that the score table has been made from shorter periods."""
-    layout = lay_out_period(t("The score table is made"), period, t, kind="success")
+    layout = lay_out_period(t("The score table is ready"), period, t, kind="success")
     to_table = button(
         t("🏆 See the score table"), "ranking.show", period.period_id, 0, style="primary"
     )
@@ -212,10 +215,10 @@ def render_preview(
     args = (plan.cluster_id, plan.year, plan.code.value, plan.due_at)
     late = describe_late_terms(plan.late_per_day, plan.late_cap, plan.closes_at, plan.grace_days, t)
     unjoined = plan.missing and t(
-        "Nobody has joined yet from: %(units)s. They can still be invited after opening.",
+        "Nobody has joined yet from: %(units)s. You can still invite them after opening.",
         units=t.joined(plan.missing),
     )
-    grace = t("Grace: %(days)s days", days=plan.grace_days)
+    grace = t("Days of grace: %(days)s", days=plan.grace_days)
     change = t("Change it")
     recipients = t.n(
         "%(units)s units; %(count)s person will receive this message:",
@@ -274,11 +277,11 @@ def describe_late_terms(
     per_day: Decimal, cap: Decimal, closes_at: datetime, grace_days: int, t: Translator
 ) -> Markup:
     """Say what a late sheet costs, from when none is accepted, and what a missing one means."""
-    unranked = t("A unit without a submitted sheet is not ranked.")
+    unranked = t("Units that do not submit a sheet are not ranked.")
     if not grace_days:
-        return join_lines(t("After the deadline no sheet is accepted."), unranked)
+        return join_lines(t("Sheets will not be accepted after the deadline."), unranked)
     cost = describe_late_cost(per_day, cap, t)
-    cutoff = t("No sheet is accepted after %(when)s.", when=t.moment(closes_at))
+    cutoff = t("Sheets will not be accepted after %(when)s.", when=t.moment(closes_at))
     return join_lines(cost, cutoff, unranked)
 
 
@@ -311,12 +314,12 @@ def render_opened(period: PeriodState, t: Translator) -> Screen:
 
 def render_deadline_moved(period: PeriodState, t: Translator) -> Screen:
     """Confirm to the head that the deadline has moved."""
-    return _render_receipt(t("The deadline is moved"), period, t)
+    return _render_receipt(t("The deadline has been moved"), period, t)
 
 
 def _render_receipt(title: Markup, period: PeriodState, t: Translator) -> Screen:
     entries = (_list_deadline(period.due_at, t),)
-    body = t("The units are being told.")
+    body = t("The units are being notified.")
     layout = lay_out_period(title, period, t, body=body, entries=entries, kind="success")
     board = button(t("📊 Progress board"), "board.show", period.period_id, style="primary")
     return compose(layout, ((board,), make_home_row(t)), route=board.to)
@@ -330,7 +333,7 @@ def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Scree
         t,
         due=format_deadline(period.due_at, now, t),
         question=t("Please type the new deadline, for example 15/11 or 15/11 17:00."),
-        footnote=t("Everybody will be told. Sheets that were returned keep their own deadline."),
+        footnote=t("Everyone will be notified. Returned sheets keep their own deadline."),
         placeholder="15/11 17:00",
     )
     back = make_back_row(t, "board.show", period.period_id)
@@ -342,19 +345,19 @@ def confirm_deadline_change(
     period: PeriodState, due_at: datetime, closes_at: datetime, warning: Markup, t: Translator
 ) -> Screen:
     """Show the old and the new deadline before it is moved."""
-    last_day = t("No sheet is accepted after %(when)s.", when=t.moment(closes_at))
+    last_day = t("Sheets will not be accepted after %(when)s.", when=t.moment(closes_at))
     layout = lay_out_period(
         t("Move the deadline for all units?"),
         period,
         t,
         entries=(
-            Entry(t("Deadline until now"), t.moment(period.due_at)),
-            Entry(t("New time to submit by"), t.moment(due_at), note=last_day),
+            Entry(t("Current deadline"), t.moment(period.due_at)),
+            Entry(t("New submission deadline"), t.moment(due_at), note=last_day),
             *list_warnings(
                 warning, action=t("Another date"), to=pack("period.move", period.period_id)
             ),
         ),
-        footnote=t("Everybody of the cluster will be told."),
+        footnote=t("Everyone in the cluster will be notified."),
     )
     move = button(
         t("✅ Move the deadline"), "period.moved", period.period_id, due_at, style="primary"
@@ -373,8 +376,8 @@ def render_opened_letter(
     late = describe_late_terms(
         period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
-    rows = _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t)
-    layout = replace(layout, details=Details(t("Late sheets"), late))
+    rows = _offer_sheet_or_board(period, sheet_id, t("📋 Start self-scoring"), t)
+    layout = replace(layout, details=Details(t("Late sheets accepted"), late))
     return compose(layout, rows, duty=f"sheet:{period.period_id}")
 
 
@@ -388,13 +391,13 @@ def _offer_sheet_or_board(
 
 def render_moved_letter(period: PeriodState, sheet_id: int | None, t: Translator) -> Screen:
     """Announce the period's new deadline."""
-    entries = (Entry(t("New time to submit by"), t.moment(period.due_at)),)
+    entries = (Entry(t("New submission deadline"), t.moment(period.due_at)),)
     layout = lay_out_news(
-        t("The deadline of self-scoring has changed"),
+        t("The self-scoring deadline has changed"),
         period,
         t,
-        body=t("A unit that has submitted need not do so again."),
+        body=t("If your unit has already submitted, there is no need to do so again."),
         entries=entries,
-        footnote=t("No sheet is accepted after %(when)s.", when=t.moment(period.closes_at)),
+        footnote=t("Sheets will not be accepted after %(when)s.", when=t.moment(period.closes_at)),
     )
     return compose(layout, _offer_sheet_or_board(period, sheet_id, t("📋 Open the sheet"), t))

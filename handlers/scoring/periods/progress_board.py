@@ -145,7 +145,7 @@ def _preview_return(turn: Turn, sheet_id: int, reason: str) -> Screen:
 def return_sheet_for_correction(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     """Return the sheet for correction, with the reason on screen."""
     act.return_sheet(turn.session, turn.me, sheet_id, turn.kept_text("why"), due_at, turn.now)
-    notice = turn.t("↩️ The sheet has been returned and the unit is being told.")
+    notice = turn.t("↩️ The sheet has been returned, and the unit is being notified.")
     return show_unit(turn, sheet_id).with_notice(notice)
 
 

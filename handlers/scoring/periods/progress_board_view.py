@@ -101,8 +101,8 @@ def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
         period.stage is Stage.SCORING and format_deadline(period.due_at, now, t),
         period.stage is Stage.SCORING
         and period.due_at < now <= period.closes_at
-        and t("No sheet is accepted after %(when)s.", when=t.moment(period.closes_at)),
-        period.over and not state.awaited and t("The time for submitting is over."),
+        and t("Sheets will not be accepted after %(when)s.", when=t.moment(period.closes_at)),
+        period.over and not state.awaited and t("Submissions have closed."),
         period.stage is not Stage.SCORING
         and t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""),
     )
@@ -112,7 +112,7 @@ def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
         figure=Figure(str(state.submitted), t("/%(all)s units have submitted", all=unit_count)),
         progress=ProgressBar(state.submitted, unit_count),
         body=body,
-        section=t("Progress of the units"),
+        section=t("Units' progress"),
     )
 
 
@@ -136,18 +136,18 @@ def format_unit_progress(row: UnitRow, t: Translator) -> Markup:
 def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
     """Return a unit's state, followed by the remarks on it."""
     if row.standing == BoardStatus.SUBMITTED:
-        phrases = [t("handed in")]
+        phrases = [t("submitted")]
         if row.points is not None:
             phrases.append(t("%(points)s points", points=t.points(row.points)))
     elif row.over:
-        phrases = [t("not submitted"), t("time is over")]
+        phrases = [t("not submitted"), t("submissions closed")]
     elif row.standing in (BoardStatus.RETURNED, BoardStatus.UNDER_WAY):
-        state = t("sent back") if row.standing == BoardStatus.RETURNED else t("not submitted")
+        state = t("returned") if row.standing == BoardStatus.RETURNED else t("not submitted")
         phrases = [state, t("%(done)s/%(all)s items", done=row.answered, all=row.countable)]
     elif row.standing == BoardStatus.NEVER_JOINED:
         phrases = [t("not submitted"), t("nobody has joined")]
     else:
-        phrases = [t("not begun")]
+        phrases = [t("not started")]
     is_late = row.late_days and (row.standing == BoardStatus.SUBMITTED or not row.over)
     remarks = (
         is_late and t.n("late by %(count)s day", "late by %(count)s days", row.late_days),
@@ -155,7 +155,7 @@ def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
         not row.over
         and row.own_due_at
         and t("own deadline %(when)s", when=t.moment(row.own_due_at)),
-        row.asks_time and t("⏳ asks for more time"),
+        row.asks_time and t("⏳ asking for more time"),
         row.is_unreached and t("gets no reminders"),
     )
     return [*phrases, *(remark for remark in remarks if remark and isinstance(remark, Markup))]
@@ -229,13 +229,13 @@ def render_unit(
         body=join_lines(
             format_unit_progress(row, t),
             not people and t("This unit has no representative yet."),
-            row.reminded_today and t("Reminded today already."),
+            row.reminded_today and t("Already reminded today."),
         ),
         entries=(
             *warnings,
             *(Entry(speaker.name, status=_describe_speaker(speaker, t)) for speaker in people),
         ),
-        section=t("Progress of the units"),
+        section=t("Units' progress"),
     )
     back = make_back_row(t, "board.show", state.period.period_id)
     return compose(
@@ -290,7 +290,7 @@ def _list_decisions(row: UnitRow, t: Translator, *, undoable: bool) -> list[Butt
     if row.standing == BoardStatus.SUBMITTED:
         return [button(t("↩️ Return for correction"), "board.return", row.sheet_id)]
     label = t("⏳ Answer the request") if row.asks_time else t("⏳ Give more time")
-    undo = button(t("↪️ Take back the return"), "board.unreturn", row.sheet_id)
+    undo = button(t("↪️ Undo the return"), "board.unreturn", row.sheet_id)
     return [button(label, "extension.date", row.sheet_id), *([undo] if undoable else [])]
 
 
@@ -317,7 +317,7 @@ def render_sheet(
         status=None if is_submitted else Status(t("Not submitted"), "waiting"),
         body=describe_receipt(view, t) if is_submitted else describe_lateness(status, t),
         entries=(*warnings, *(_list_item(view, state, t, proven=proven) for state in listed.rows)),
-        section=t("Progress of the units"),
+        section=t("Units' progress"),
     )
     rows = (
         *listed.turning,
@@ -347,7 +347,7 @@ def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool
     if state.unproven:
         return replace(entry, note=note, status=Status(t("no evidence, 0 points"), "bad"))
     if item.code in view.totals.pending or state.points is None:
-        return replace(entry, note=note, status=Status(t("computed later"), "waiting"))
+        return replace(entry, note=note, status=Status(t("calculated later"), "waiting"))
     points = f"{t.points(state.points)}/{format_standard_points(item, t)}"
     return replace(entry, note=note, value=points)
 
@@ -355,27 +355,27 @@ def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool
 def render_reminder(status: SheetStatus, key: str, now: datetime, t: Translator) -> Screen:
     """Remind a unit of its unsubmitted sheet; `key` identifies that duty."""
     layout = lay_out_sheet_news(
-        t("Reminder: the self-score sheet is not submitted"),
+        t("Reminder: your self-assessment has not been submitted"),
         status,
         t,
         due=format_deadline(status.due_at, now, t),
         progress=ProgressBar(status.answered, status.countable),
         body=t(
-            "The unit has completed %(done)s/%(all)s items.",
+            "Your unit has completed %(done)s of %(all)s items.",
             done=status.answered,
             all=status.countable,
         ),
     )
-    label = t("📋 Continue self-scoring") if status.answered else t("📋 Begin self-scoring")
+    label = t("📋 Continue self-scoring") if status.answered else t("📋 Start self-scoring")
     to_sheet = button(label, "sheet.next", status.sheet_id, style="primary")
-    subject = t("Self-score sheet, %(period)s", period=period_of(status.period, t))
+    subject = t("Self-assessment, %(period)s", period=period_of(status.period, t))
     return compose(layout, ((to_sheet,),), tells=((key, str(subject.striptags())),))
 
 
 def render_returned_letter(status: SheetStatus, now: datetime, t: Translator) -> Screen:
     """Tell a unit that the head has returned its sheet, and why."""
     layout = lay_out_sheet_news(
-        t("Please correct and complete the self-score sheet"),
+        t("Please correct and complete your self-assessment"),
         status,
         t,
         due=format_deadline(status.due_at, now, t),

@@ -142,7 +142,7 @@ def _show_waiting_request(turn: Turn, period: Period) -> Screen | None:
         return None
     if not request.sheet_id:
         raise ReopeningWaits
-    notice = turn.t("One correction at a time: this one still waits.")
+    notice = turn.t("Only one correction can be made at a time, and this one is still waiting.")
     return show_request(turn, period, request).with_notice(notice)
 
 
@@ -166,9 +166,9 @@ def preview_retraction(turn: Turn, sheet_id: int, number: int) -> Screen:
         turn.session, opened.period, sheet_id, judged.item.code, turn.today
     )
     if last is None:
-        notice = turn.t("This item has no change that can be taken back.")
+        notice = turn.t("This item has no change to undo.")
         return ask_right_points(turn, sheet_id, number).with_notice(notice)
-    reason = in_cluster_language(turn, opened.period.cluster_id).t("A slip is taken back")
+    reason = in_cluster_language(turn, opened.period.cluster_id).t("Undoing a mistake")
     ruling = Ruling(view.format_points(last.old_points, turn.t), reason.unescape())
     return preview_ruling(turn, sheet_id, number, ruling)
 
@@ -180,7 +180,7 @@ def read_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     earlier = load_ruling(turn)
     text = read_own_part(turn, judged)
     if earlier.value and earlier.reason and is_confirmation(text):
-        notice = turn.t("Nothing is saved yet. If this is right, press the button.")
+        notice = turn.t("Nothing has been saved yet. If this is right, press the button.")
         return preview_request(turn, sheet_id, number).with_notice(notice)
     if not (earlier.value or judged.is_computed or names_points(text)):
         raise PointsNeeded
@@ -293,10 +293,10 @@ def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
 def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) -> Screen:
     """Confirm the correction as the second office, which makes it."""
     confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
-    notice = turn.t("✅ The points are corrected; every unit is being told.")
+    notice = turn.t("✅ The points have been corrected, and all units are being notified.")
     request = turn.session.get_one(Reopening, request_id)
     if request.is_before_lock or request.by == turn.me.person_id:
-        notice = turn.t("✅ The points are corrected.")
+        notice = turn.t("✅ The points have been corrected.")
     return show_table(turn, period_id).with_notice(notice)
 
 

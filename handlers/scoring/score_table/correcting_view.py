@@ -91,7 +91,7 @@ def format_points(points: Decimal | None, t: Translator) -> str:
 def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translator) -> Markup:
     """Say in one line how an item's points change."""
     if old == new:
-        return t("%(code)s: another result, the same points", code=code)
+        return t("%(code)s: different result, same points", code=code)
     return t(
         "%(code)s: %(old)s → %(new)s points",
         code=code,
@@ -102,7 +102,7 @@ def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translat
 
 def offer_retraction(change: ListedChange, number: int, t: Translator) -> Button:
     """Return the button that leads to taking back the last change of the item with this number."""
-    label = t("Take back %(code)s of %(unit)s", code=change.code, unit=change.short_name)
+    label = t("Undo %(code)s for %(unit)s", code=change.code, unit=change.short_name)
     return button(label, "agreeing.retract", change.sheet_id, number, role="link")
 
 
@@ -116,12 +116,13 @@ def ask_right_points(
 ) -> Screen:
     """Ask for the right points and the reason; once there are points, for the reason alone."""
     if typed := ruling.value:
-        question = t("Why is it to be %(points)s?", points=typed)
+        question = t("Why should it be %(points)s?", points=typed)
     elif isinstance(item.rule, Compared):
-        question = t("Please type the recognised result and the reason: 108,5 because …")
+        question = t("Please type the correct result and the reason: 108.5 because …")
     else:
         question = t(
-            "What are the right points (0 to %(max)s), and why?", max=format_highest_points(item, t)
+            "What are the correct points (0 to %(max)s), and why?",
+            max=format_highest_points(item, t),
         )
     caption = t("/%(max)s points", max=format_standard_points(item, t))
     layout = Layout(
@@ -173,7 +174,7 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
     totals = f"{format_points(old.final, t)} → {format_points(new.final, t)}"
     yield Entry(t("Total of %(unit)s", unit=old.short_name), totals)
     if change.outdates_vote:
-        yield Entry(t("The running vote on the table has to be held again"), warns=True)
+        yield Entry(t("The open vote on the table will have to be held again"), warns=True)
     for old, new in pairs:
         if old.grade != new.grade:
             yield Entry(t("Grade of %(unit)s", unit=old.short_name), f"{old.grade} → {new.grade}")
@@ -189,7 +190,7 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
     if more := len(moved[others + 1 :]):
         yield Entry(t.n("%(count)s more rank changes", "%(count)s more ranks change", more))
     if not moved:
-        yield Entry(t("No rank changes"))
+        yield Entry(t("No change in the ranking"))
 
 
 def _format_rank(row: TableRow, t: Translator) -> str:
@@ -216,7 +217,7 @@ def _describe_honour(table: ScoreTable, old: TableRow, new: TableRow, t: Transla
 
 def _name_confirmers(change: ChangeEffect, t: Translator) -> Entry:
     if not change.confirmers:
-        return Entry(t("Nobody of a second office has joined to confirm it"), warns=True)
+        return Entry(t("No other office holder has joined who could confirm it"), warns=True)
     return Entry(t("To be confirmed by %(units)s", units=t(" or ").join(change.confirmers)))
 
 
@@ -226,12 +227,12 @@ def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
         return None
     if not change.is_head:
         return Entry(
-            t("This item was put to the vote. Only the head can propose to change it."),
+            t("This item was put to the vote. Only the head can propose changing it."),
             warns=True,
         )
     if change.is_chairing and change.confirmers and not change.running_vote:
         units = t(" or ").join(change.confirmers)
-        return Entry(t("It needs a vote, or the confirmation of %(units)s", units=units))
+        return Entry(t("This needs a vote, or confirmation from %(units)s", units=units))
     return _name_confirmers(change, t)
 
 
@@ -256,9 +257,9 @@ def list_change_buttons(
     elif is_requested and not change.is_alone:
         label = t("Correct it and ask for confirmation")
     elif change.is_chairing and change.points[1] == change.earlier_points and not exchange_id:
-        label = t("Take the change back")
+        label = t("Undo the change")
     else:
-        label = t("Change now, for the minutes") if change.is_chairing else t("Make the correction")
+        label = t("Change now, and minute it") if change.is_chairing else t("Make the correction")
     make = button(label, "agreeing.request" if is_requested else "objections.record", *args)
     if change.running_vote or not change.is_chairing:
         return [make]
@@ -308,7 +309,7 @@ def render_waiting(change: ChangeEffect, t: Translator, *, may_drop: bool) -> Sc
         entries=(_name_confirmers(change, t),),
         section=correction.section,
     )
-    drop = make_secondary_button(t("Take the request back"), "agreeing.dropped", period_id)
+    drop = make_secondary_button(t("Withdraw the request"), "agreeing.dropped", period_id)
     rows = (*([(drop,)] if may_drop else []), make_back_row(t, "ranking.show", period_id, 0))
     return compose(layout, rows, route=pack("agreeing.second", period_id))
 

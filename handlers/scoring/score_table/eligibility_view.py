@@ -24,7 +24,10 @@ def render_ineligibility_grounds(state: ScoreTable, row: TableRow, t: Translator
     layout = Layout(
         t("Eligibility"),
         context=row.name,
-        body=t("The points stay as they are; a ground only bars from honours or from a rank.")
+        body=t(
+            "The points do not change; these grounds only exclude a unit from honours or from the "
+            "ranking."
+        )
         if entries
         else t("The criteria table names no grounds."),
         entries=entries,

@@ -86,7 +86,7 @@ def send_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     typed = turn.kept_text("typed")
     propose_change(turn.session, turn.me, sheet_id, item.code, typed, text, turn.now)
     period = access.any_sheet(turn.session, turn.me, sheet_id, turn.today).period
-    notice = turn.t("📨 The objection has been received; its answer comes as a message.")
+    notice = turn.t("📨 Your objection has been received. You will get the reply by message.")
     return _render_list(turn, period.id).with_notice(notice)
 
 
@@ -161,7 +161,8 @@ def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
     objection, judged = _load_disputed_item(turn, exchange_id)
     if asks_for_vote(turn.text):
         notice = turn.t(
-            "Nothing is sent yet. The chair puts named points to the vote in a meeting."
+            "Nothing has been sent yet. In a meeting, the chair can put the proposed points to "
+            "the vote."
         )
         return _prepare_vote(turn, objection, judged.item).with_notice(notice)
     ruling = read_answer(turn, judged, turn.t("Accept the objection").unescape())
@@ -209,7 +210,7 @@ def decide_objection(turn: Turn, exchange_id: int) -> Screen:
     else:
         act.reject_objection(turn.session, turn.me, exchange_id, ruling.reason, turn.now)
     objection, _ = _load_objection(turn, exchange_id)
-    notice = turn.t("📨 The answer has been recorded; the unit is being told.")
+    notice = turn.t("📨 The answer has been recorded, and the unit is being notified.")
     return _render_list(turn, objection.period_id).with_notice(notice)
 
 

@@ -50,12 +50,12 @@ def ask_objection(row: TableRow, item: Item, number: int, t: Translator) -> Scre
         _lay_out_item(t("Object"), row.name, item, t),
         entries=list_layers(row, item, t),
         question=join_lines(
-            t("Please type what should be changed, and on what ground."),
+            t("What should be changed, and why?"),
             not isinstance(item.rule, Compared)
             and t("To propose points: %(points)s because …", points=pick_example_points(item, t)),
         ),
-        footnote=t("Once sent, every unit of the cluster can read these words."),
-        placeholder=t("Objection and its ground"),
+        footnote=t("Once you send it, every unit in the cluster can read it."),
+        placeholder=t("Objection and reason"),
     )
     return compose(
         layout,
@@ -67,11 +67,11 @@ def ask_objection(row: TableRow, item: Item, number: int, t: Translator) -> Scre
 
 def _lay_out_item(title: str, unit: str, item: Item, t: Translator) -> Layout:
     context = join_lines(unit, name_item(item, t, 200))
-    return Layout(title, context=context, section=t("Results of scoring"))
+    return Layout(title, context=context, section=t("Scoring results"))
 
 
 def _lay_out_dispute(objection: Objection, item: Item, t: Translator) -> Layout:
-    title = t("Objection of %(unit)s", unit=objection.by_unit)
+    title = t("Objection from %(unit)s", unit=objection.by_unit)
     return _lay_out_item(title, _name_other_unit(objection, t), item, t)
 
 
@@ -79,7 +79,7 @@ def _name_other_unit(objection: Objection, t: Translator) -> Markup:
     """Say whose points are in question, unless they are those of the unit that objects."""
     if objection.is_about_own_points:
         return NO_WORDS
-    return t("On the points of %(unit)s", unit=to_plain_text(objection.unit, 100))
+    return t("About the points of %(unit)s", unit=to_plain_text(objection.unit, 100))
 
 
 def confirm_objection(
@@ -130,7 +130,7 @@ def render_objections(
             )
             for number, objection in enumerate(listed.rows, listed.first)
         ),
-        section=t("Results of scoring"),
+        section=t("Scoring results"),
     )
     back = make_back_row(t, "ranking.show", period_id, 0)
     return compose(layout, (*listed.turning, back), route=listed.route)
@@ -139,7 +139,7 @@ def render_objections(
 def _make_status(objection: Objection, t: Translator) -> Status:
     if objection.waits:
         return Status(t("waiting"), "waiting")
-    return Status(t("accepted"), "good") if objection.accepted else Status(t("points stay"))
+    return Status(t("accepted"), "good") if objection.accepted else Status(t("points unchanged"))
 
 
 def render_objection(
@@ -181,10 +181,10 @@ def render_objection(
     elif objection.waits:
         layout = replace(
             layout,
-            footnote=t("It is answered by who appraises that unit, never by the unit itself."),
+            footnote=t("It is answered by that unit's appraiser, never by the unit itself."),
         )
     back = make_back_row(t, "objections.objections", objection.period_id)
-    team = (button(t("👥 Appoint who appraises"), "appraisal.team", objection.period_id),)
+    team = (button(t("👥 Appoint appraisers"), "appraisal.team", objection.period_id),)
     rows = (team, back) if runs and objection.waits and not answers else (back,)
     return compose(
         layout,
@@ -200,7 +200,7 @@ def list_decisions(
     """List the answers to an objection that proposes points: vote, accept, decline."""
     first, *others = list_change_buttons(change, t, objection.exchange_id, is_as_proposed=True)
     if may_decline:
-        others.append(button(t("Decline it"), "objections.answered", objection.exchange_id))
+        others.append(button(t("Reject it"), "objections.answered", objection.exchange_id))
     return replace(first, style="primary"), *others
 
 
@@ -212,7 +212,7 @@ def pick_example_points(item: Item, t: Translator) -> str:
 def _explain_answering(item: Item, t: Translator) -> Markup:
     if isinstance(item.rule, Compared):
         return t(
-            "To accept, type the recognised result and the reason (108,5 because …). To keep the "
+            "To accept, type the correct result and the reason (108.5 because …). To keep the "
             "points, type only the reason."
         )
     return t(
@@ -236,7 +236,7 @@ def confirm_answer(
     layout = replace(
         _lay_out_dispute(objection, item, t),
         entries=(Entry(verdict, typed, note=why), *effects),
-        question="" if why else t("Please type the reason, which the unit will read."),
+        question="" if why else t("Please type the reason. The unit will see it."),
         footnote=_explain_correcting(t) if typed else _explain_answering(item, t),
     )
     send = button(
@@ -309,10 +309,10 @@ def _name_code(objection: Objection, t: Translator) -> Markup:
 def render_questioned_letter(objection: Objection, t: Translator) -> Screen:
     """Invite the unit whose points are in question to speak before they are decided."""
     hint = t(
-        "Nothing is decided yet. If the unit sees it otherwise, open its result, choose the item "
-        "and press “Object”."
+        "Nothing has been decided yet. If your unit disagrees, open its result, choose the item "
+        "and then “Object”."
     )
-    look = button(t("💬 Look"), "objections.objection", objection.exchange_id, style="primary")
+    look = button(t("💬 View"), "objections.objection", objection.exchange_id, style="primary")
     own = make_secondary_button(t("Our result"), "ranking.unit", objection.sheet_id, 0)
     return compose(replace(_lay_out_objection(objection, t), footnote=hint), ((look,), (own,)))
 
@@ -329,11 +329,11 @@ def render_points_letter(
     before, after = (format_points(value, t) for value in points)
     earlier = points[0] is not None and t("before: %(points)s", points=before)
     layout = Layout(
-        t("The unit's points have changed in the review"),
+        t("Your unit's points were changed in the review"),
         context=format_with_code(item, t),
         figure=Figure(after, join_with_dots(t("points"), earlier)),
         body=quote(why),
-        footnote=t("Its place in the cluster may have changed, too."),
+        footnote=t("Its rank may have changed too."),
     )
     to_item = button(t("🏆 See the item"), "ranking.item", sheet_id, number, style="primary")
     return compose(layout, ((to_item,),))
@@ -342,11 +342,11 @@ def render_points_letter(
 def render_answer_letter(objection: Objection, t: Translator) -> Screen:
     """Tell the unit that objected what the answer is."""
     layout = Layout(
-        t("The unit's objection is accepted")
+        t("Your unit's objection has been accepted")
         if objection.accepted
-        else t("The unit's objection is answered; the points stay"),
+        else t("Your unit's objection has been answered; the points are unchanged"),
         context=join_with_dots(_name_code(objection, t), objection.unit),
         body=quote(objection.answer),
     )
-    look = button(t("💬 Look"), "objections.objection", objection.exchange_id, style="primary")
+    look = button(t("💬 View"), "objections.objection", objection.exchange_id, style="primary")
     return compose(layout, ((look,),))

@@ -171,9 +171,11 @@ def _warn_of_own_request(turn: Turn, period: Period) -> tuple[Entry, ...]:
     t = turn.t
     if request is None or not request.sheet_id or request.by != turn.me.person_id:
         return ()
-    words = t("The request waits for the second confirmation.")
+    words = t("The request is awaiting confirmation.")
     if units := list_awaited_confirmers(turn.session, period, request, turn.today):
-        words = t("The request waits for %(units)s to confirm it.", units=t(" or ").join(units))
+        words = t(
+            "The request is waiting for %(units)s to confirm it.", units=t(" or ").join(units)
+        )
     return (Entry(words, warns=True),)
 
 

@@ -81,7 +81,7 @@ def render_table(
         join_lines(*(_explain_row(row, state, t) for row in listed.rows)),
         join_lines(
             format_legend(state, t),
-            any(row.honour for row in listed.rows) and t("→ marks the honour that is proposed"),
+            any(row.honour for row in listed.rows) and t("→ shows the proposed honour"),
         ),
     )
     own = next((row for row in state.rows if row.unit_id == own_unit_id), None)
@@ -104,7 +104,7 @@ def render_table(
             *(replace(_list_unit(row, state, t), mine=row is own) for row in listed.rows),
         ),
         details=Details(t("Details"), details) if details else None,
-        section=t("Results of scoring"),
+        section=t("Scoring results"),
     )
     files = (
         make_secondary_button(t("🖼 Picture"), "ranking.picture", period_id),
@@ -137,7 +137,7 @@ def make_rank_status(state: ScoreTable, row: TableRow, t: Translator) -> Status 
 def describe_objection_time(state: ScoreTable, t: Translator) -> Markup:
     """Say until when units may object; empty unless the table is under review."""
     until = state.period.review_due_at if state.stage is Stage.REVIEW else None
-    return t("Objections are received until %(when)s.", when=t.moment(until)) if until else NO_WORDS
+    return t("Objections close at %(when)s.", when=t.moment(until)) if until else NO_WORDS
 
 
 def explain_grade(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
@@ -226,10 +226,12 @@ def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
     approval = describe_approval(state.approval, state.version, t)
     return join_lines(
         approval and bold(approval),
-        provisional and not state.ranked and t("Ranks are shown when all points may be seen."),
+        provisional
+        and not state.ranked
+        and t("Ranks are shown once all units' points are visible."),
         state.undecided
         and t(
-            "Equal units stand for %(honours)s: to be decided by a ballot.",
+            "Units are tied for %(honours)s, so a vote must decide.",
             honours=t.joined(name_honour(state, code, t) for code in state.undecided),
         ),
     )
@@ -306,7 +308,7 @@ def name_tie_break(step: str, t: Translator) -> Markup:
         return t("fewer deductions")
     if criterion == "bonus":
         return t("the bonus points")
-    return t("the mean of the points %(layer)s", layer=label_score_layer(Layer(argument), t))
+    return t("the average %(layer)s points", layer=label_score_layer(Layer(argument), t))
 
 
 def format_layers(

@@ -77,7 +77,7 @@ def _warn_of_reopening(turn: Turn, period: Period, screen: Screen) -> Screen:
 def send_request(turn: Turn, period_id: int) -> Screen:
     """Ask a second office to confirm the reopening, with the reason on screen."""
     stage_changes.ask_reopening(turn.session, turn.me, period_id, turn.kept_text("why"), turn.now)
-    notice = turn.t("🔓 The request waits for the second confirmation.")
+    notice = turn.t("🔓 The request is awaiting confirmation.")
     return show_table(turn, period_id).with_notice(notice)
 
 
@@ -104,7 +104,7 @@ def ask_second_office(turn: Turn, period_id: int) -> Screen:
 def reopen_table(turn: Turn, period_id: int, until: datetime) -> Screen:
     """Confirm the request as the second office; units may object until the given time."""
     stage_changes.confirm_reopening(turn.session, turn.me, period_id, until, turn.now)
-    notice = turn.t("🔓 The table is under review again; every unit is told.")
+    notice = turn.t("🔓 The table is under review again, and all units are being notified.")
     return show_table(turn, period_id).with_notice(notice)
 
 

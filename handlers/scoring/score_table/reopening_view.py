@@ -22,8 +22,8 @@ def ask_reopening_reason(period: PeriodState, t: Translator) -> Screen:
         t("Ask to reopen the table"),
         period,
         t,
-        body=t("Another office of the cluster must confirm it, and every unit is told."),
-        question=t("Why is it to be reopened?"),
+        body=t("Another office holder must confirm this, and all units will be notified."),
+        question=t("Why does it need to be reopened?"),
         placeholder=t("Reason"),
     )
     return compose(
@@ -65,9 +65,7 @@ def ask_second_office(
         period,
         t,
         body=quote(why),
-        footnote=t(
-            "With the second confirmation the table is under review again, and every unit is told."
-        ),
+        footnote=t("Once confirmed, the table goes back under review, and all units are notified."),
     )
     decline = button(t("✖️ Leave it as agreed"), "agreeing.declining", period_id)
     rows = (*confirmations, (decline,), make_back_row(t, "ranking.show", period_id, 0))
@@ -90,7 +88,7 @@ def confirm_declining(period: PeriodState, why: str, t: Translator) -> Screen:
         period,
         t,
         body=quote(why),
-        footnote=t("The points stay as they are, and whoever asked is told."),
+        footnote=t("The points will not change, and the person who asked will be notified."),
     )
     period_id = period.period_id
     decline = button(t("Refuse the request"), "agreeing.dropped", period_id, style="primary")
@@ -107,10 +105,10 @@ def render_reopened_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the agreed table is under review again."""
     until = period.review_due_at
     body = join_lines(
-        t("The head asked for it, and a second office has confirmed it."),
-        until and t("Objections are received until %(when)s.", when=t.moment(until)),
+        t("The head requested this, and another office holder confirmed it."),
+        until and t("Objections close at %(when)s.", when=t.moment(until)),
     )
-    return render_letter_with_table_link(t("The score table is reopened"), period, t, body)
+    return render_letter_with_table_link(t("The score table has been reopened"), period, t, body)
 
 
 def render_request_letter(period: PeriodState, why: str, t: Translator, *, decides: bool) -> Screen:
@@ -138,8 +136,8 @@ def render_declined_letter(
         outcome = t("Declined by %(who)s. The request's reason was:", who=who)
     body = join_paragraphs(outcome, quote(why), t("The points stay as they are."))
     title = (
-        t("The change of points is not confirmed")
+        t("The score change was not confirmed")
         if is_change
-        else t("The score table is not reopened")
+        else t("The score table was not reopened")
     )
     return render_letter_with_table_link(title, period, t, body)

@@ -52,7 +52,8 @@ def describe_unit_state(row: TableRow, changes: Sequence[ListedChange], t: Trans
     """Say that a unit's points were changed, that it was late, or that it has left."""
     notes = join_with_dots(
         any(change.sheet_id == row.sheet_id for change in changes) and t("points changed"),
-        row.late_points and f"{t('Handed in late')} {format_difference(-row.late_points, t)}",
+        row.late_points
+        and f"{t('Submitted after the deadline')} {format_difference(-row.late_points, t)}",
         describe_departure(row.left_on, t),
     )
     return to_plain_text(notes, 200)
@@ -111,7 +112,7 @@ def _list_points(row: TableRow, parts: Sequence[str], t: Translator) -> tuple[st
 def tabulate_proposal(old: TableRow, new: TableRow, item: Item, t: Translator) -> WideTable:
     """Return an item's points by layer beside the proposed ones, above the total and the rank."""
     layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
-    columns = (t("Item"), *layers, t("At present"), t("Proposed points"), "")
+    columns = (t("Item"), *layers, t("Current"), t("Proposed points"), "")
     scores = old.items[item.code]
     proposed = new.items[item.code].final
     total = t("Total")
@@ -193,12 +194,13 @@ def render_items(
         body=join_lines(
             explain_grade(row, table, t),
             list_proposals(row, table, t),
-            row.late_points and f"{t('Handed in late')}: {format_difference(-row.late_points, t)}",
+            row.late_points
+            and f"{t('Submitted after the deadline')}: {format_difference(-row.late_points, t)}",
             row.proxy
             and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed),
         ),
         entries=tuple(listed.rows),
-        section=t("Results of scoring"),
+        section=t("Scoring results"),
     )
     screen = compose(layout, (*listed.turning, *ways), route=listed.route)
     if page is not None:

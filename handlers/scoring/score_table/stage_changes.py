@@ -99,7 +99,7 @@ def confirm_closing(turn: Turn, period_id: int) -> Screen:
 def close_scoring(turn: Turn, period_id: int) -> Screen:
     """Close self-scoring, which begins the appraisal."""
     stage_changes.close_scoring(turn.session, turn.me, period_id, turn.now)
-    notice = turn.t("✅ Self-scoring is closed; appraisal begins.")
+    notice = turn.t("✅ Self-scoring is closed, and appraisal can begin.")
     return show_table(turn, period_id).with_notice(notice)
 
 
@@ -172,7 +172,7 @@ def confirm_review_deadline(turn: Turn, period_id: int, until: datetime) -> Scre
 def open_scores_for_objections(turn: Turn, period_id: int, until: datetime) -> Screen:
     """Open the score table to the units, which may object until the given time."""
     stage_changes.open_table(turn.session, turn.me, period_id, until, turn.now)
-    notice = turn.t("📂 The table is open; every unit is being told.")
+    notice = turn.t("📂 The table is open, and all units are being notified.")
     return show_table(turn, period_id).with_notice(notice)
 
 

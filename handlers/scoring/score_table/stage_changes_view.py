@@ -43,7 +43,7 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
         rows.append((button(t("🗳 Vote again"), "agreeing.revote", period_id, style="primary"),))
     if finishes and not is_held and state.stage is not Stage.PUBLISHED:
         label = {
-            Stage.APPRAISAL: t("➡️ Open the table to the units"),
+            Stage.APPRAISAL: t("➡️ Open the table to all units"),
             Stage.REVIEW: t("➡️ Agree and lock"),
             Stage.LOCKED: t("➡️ Publish the result"),
         }[state.stage]
@@ -75,13 +75,13 @@ def confirm_closing(
 ) -> Screen:
     """Ask before self-scoring is closed; with `can_skip`, also whether an appraisal follows."""
     unranked = missing and t(
-        "Without a sheet, and therefore without a rank: %(units)s.", units=t.joined(missing)
+        "These units have no sheet and will not be ranked: %(units)s.", units=t.joined(missing)
     )
     layout = lay_out_period(
         t("Close self-scoring"),
         period,
         t,
-        body=t("Sheets can then no longer be withdrawn, and appraisal begins."),
+        body=t("After this, sheets cannot be withdrawn, and appraisal begins."),
         entries=list_warnings(unranked),
     )
     ways = [button(t("✅ Close self-scoring"), "agreeing.closed", period.period_id)]
@@ -92,7 +92,9 @@ def confirm_closing(
         route = "agreeing.closed" if period.stage is Stage.SCORING else "appraisal.show"
         appraise = button(t("Close, then appraise and vote"), route, period.period_id)
         ways = [appraise, publish] if usually_appraises else [publish, appraise]
-        body = t("At mid-year the units' own points are enough, unless the cluster wants more.")
+        body = t(
+            "At mid-year, the self-scores can serve as the result, without appraisal or a vote."
+        )
         layout = replace(layout, body=body)
     rows = (
         (replace(ways[0], style="primary"),),
@@ -108,11 +110,11 @@ def render_obstacles(
     """Say what still runs before the table can be opened, and offer to end it."""
     period_id = period.period_id
     layout = lay_out_period(
-        t("Open the table to the units"),
+        t("Open the table to all units"),
         period,
         t,
         body=join_lines(
-            awaited and t("Wait for these sheets, or end their time, to open the table."),
+            awaited and t("To open the table, wait for these sheets or stop accepting them."),
             crossing and t("Cross-scoring is still open. Please close it first."),
         ),
         entries=list_time_left(Timer.SHEETS, awaited, t),
@@ -139,19 +141,19 @@ def confirm_opening(
     """Ask until when units may object; each date opens the table, the `usual` one first."""
     period_id = state.period.period_id
     unchecked = unappraised and t(
-        "Not appraised, so that their own points count: %(units)s.", units=t.joined(unappraised)
+        "Not appraised, so their self-scores count: %(units)s.", units=t.joined(unappraised)
     )
     layout = lay_out_period(
-        t("Open the table to the units"),
+        t("Open the table to all units"),
         state.period,
         t,
         body=join_lines(
-            t("Every unit will see the points of all units, and may object to any item."),
-            explaining and t("Opening the table ends this."),
+            t("Every unit will see all the scores, and can object to any item."),
+            explaining and t("Opening the table closes explanations."),
         ),
         entries=(*list_warnings(unchecked), *list_time_left(Timer.EXPLANATIONS, explaining, t)),
-        question=t("Until when may units object? The button opens the table."),
-        footnote=t("For another time, type it, for example 07/01 14:30."),
+        question=t("When should objections close? Choosing a date opens the table."),
+        footnote=t("Or type another time, such as 07/01 14:30."),
     )
     rows = []
     for due_at in sorted(dates, key=lambda due_at: due_at != usual):
@@ -173,23 +175,24 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
     period_id = state.period.period_id
     until = period.review_due_at if period.review_due_at and now <= period.review_due_at else None
     unanswered = waiting and t.n(
-        "%(count)s objection has no answer yet.",
-        "%(count)s objections have no answer yet.",
+        "%(count)s objection has not been answered.",
+        "%(count)s objections have not been answered.",
         waiting,
     )
     rejection = state.approval is TableApproval.REJECTED and t(
-        "The units have rejected this table. Locking it without a new vote needs a second office."
+        "The units rejected this table. To lock it without a new vote, another office holder must "
+        "confirm."
     )
     layout = lay_out_period(
         t("Agree and lock the table"),
         period,
         t,
-        due=t("Objections are received until %(when)s.", when=t.moment(until)) if until else "",
-        body=t("To agree before then, end the time for objections first.") if until else "",
+        due=t("Objections close at %(when)s.", when=t.moment(until)) if until else "",
+        body=t("To agree sooner, close objections first.") if until else "",
         entries=list_warnings(unanswered, rejection),
         footnote=t(
-            "After this no number changes any more. Only the head and another office of the "
-            "cluster together can reopen it."
+            "After this, no score can change. Only the head and another office holder together "
+            "can reopen the table."
         ),
     )
     style = "" if waiting or rejection else "primary"
@@ -208,7 +211,7 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
 def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
     """Ask before the result is published."""
     period = state.period
-    body = t("Every unit will be told that the result is final.")
+    body = t("All units will be notified that the result is final.")
     rows = (
         (button(t("📣 Publish"), "agreeing.published", period.period_id, style="primary"),),
         make_back_row(t, "ranking.show", period.period_id, 0),
@@ -237,8 +240,14 @@ def _lead_to_result(title: Markup, period: PeriodState, t: Translator, body: str
 def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that self-scoring is closed."""
     body = join_lines(
-        t("A unit that has submitted has nothing more to do. No further sheet is accepted."),
-        t("The sheets are being appraised. Each unit will get its result and may explain."),
+        t(
+            "If your unit has submitted, there is nothing more to do. No more sheets will be "
+            "accepted."
+        ),
+        t(
+            "The sheets are being appraised. Each unit will get its result, and can then give an "
+            "explanation."
+        ),
     )
     layout = lay_out_news(t("Self-scoring is closed"), period, t, body=body)
     return compose(layout, ((button(t("📊 Progress board"), "board.show", period.period_id),),))
@@ -258,9 +267,9 @@ def render_table_opened_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the score table is open to objections."""
     until = period.review_due_at
     body = join_lines(
-        until and t("Objections are received until %(when)s.", when=t.moment(until)),
+        until and t("Objections close at %(when)s.", when=t.moment(until)),
         not period.of_periods
-        and t("A unit that disagrees with its points now objects instead of explaining."),
+        and t("If your unit disagrees with its points, it can now object instead of explaining."),
     )
     return _lead_to_result(t("The score table is open"), period, t, body)
 
@@ -278,4 +287,4 @@ def render_published_letter(
     body = (
         "" if total is None else t("Your unit has %(published)s points.", published=t.points(total))
     )
-    return _lead_to_result(t("The result is published"), period, t, body)
+    return _lead_to_result(t("The results have been published"), period, t, body)

@@ -102,7 +102,7 @@ def render_unit(
             len(changes),
         )
         changed[0] = replace(changed[0], heading=heading)
-    late = Entry(t("Handed in late"), format_difference(-row.late_points, t))
+    late = Entry(t("Submitted after the deadline"), format_difference(-row.late_points, t))
     parts = join_with_dots(*(f"{code} {t.points(points)}" for code, points in row.by_part.items()))
     layout = Layout(
         row.listed_name,
@@ -127,7 +127,7 @@ def render_unit(
         details=Details(
             t("By part"), join_lines(format_layers(row.layers, state.layers, t), parts)
         ),
-        section=t("Our result") if is_own else t("Results of scoring"),
+        section=t("Our result") if is_own else t("Scoring results"),
     )
     others = button(_name_other_items(state, row, changes, t), "ranking.items", row.sheet_id, 0)
     to_table = button(t("🏆 Score table"), "ranking.show", period_id, 0)
@@ -156,7 +156,7 @@ def _list_change(
     code = change.item.code
     is_deduction = table.deductions is not None and code in table.deductions.codes
     points = t(
-        "Self-scored %(declared)s, counted %(counted)s.",
+        "Self-scored %(declared)s, awarded %(counted)s.",
         declared=t.points(change.declared),
         counted=t.points(change.counted),
     )
@@ -200,7 +200,7 @@ def _list_comparisons(
             note=join_with_dots(
                 t("Then %(points)s points", points=t.points(before.final)),
                 rank and rank.label,
-                not is_comparable and t("another scale"),
+                not is_comparable and t("different scale"),
             ),
             heading=heading,
         )
@@ -239,7 +239,7 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
         _name_other_items(state, row, list_item_changes(state, row), t),
         context=join_with_dots(period_of(state.period, t), row.listed_name),
         entries=tuple(listed.rows),
-        section=t("Results of scoring"),
+        section=t("Scoring results"),
     )
     rows = (*listed.turning, make_back_row(t, "ranking.unit", row.sheet_id, 0))
     return compose(layout, rows, route=listed.route)
@@ -281,16 +281,16 @@ def render_item(
     `objections`: how many objections to it wait for an answer.
     """
     final = row.items[item.code].final
-    waiting = t.n("%(count)s objection waits", "%(count)s objections wait", objections)
+    waiting = t.n("%(count)s objection waiting", "%(count)s objections waiting", objections)
     caption = t("/%(max)s points", max=format_standard_points(item, t))
     layout = Layout(
         format_with_code(item, t),
         context=join_with_dots(row.name, format_who_entered_sheet(row.proxy, t)),
         status=Status(waiting, "waiting") if objections else None,
         figure=None if final is None else Figure(t.points(final), caption),
-        body=declared and t("Declared: %(answer)s", answer=declared),
+        body=declared and t("Unit's answer: %(answer)s", answer=declared),
         entries=list_layers(row, item, t),
-        section=t("Results of scoring"),
+        section=t("Scoring results"),
     )
     return compose(
         layout,
@@ -320,7 +320,7 @@ def ask_what_if(row: TableRow, item: Item, number: int, t: Translator) -> Screen
         question=t(
             "Please type the points, from 0 to %(max)s.", max=format_highest_points(item, t)
         ),
-        footnote=t("Nothing is saved: this only shows what would move."),
+        footnote=t("Nothing is saved: this only shows what would change."),
         placeholder=t("Points"),
     )
     return compose(

@@ -178,7 +178,7 @@ def build_sheet_workbook(view: SheetView, t: Translator, now: datetime) -> bytes
 
 
 def _format_title(t: Translator) -> str:
-    return strip_markup(t("Self-score sheet"))
+    return strip_markup(t("Self-assessment sheet"))
 
 
 class _SheetWriter:

@@ -96,7 +96,7 @@ def render_points_history(
 def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
     text = {
         audit_verbs.OBJECTED: t("objected"),
-        audit_verbs.OBJECTION_DECLINED: t("answered, the points stay"),
+        audit_verbs.OBJECTION_DECLINED: t("answered; points unchanged"),
         audit_verbs.OBJECTION_ACCEPTED: t("accepted the objection"),
     }.get(change.verb)
     if text is None:

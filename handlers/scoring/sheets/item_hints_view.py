@@ -43,7 +43,7 @@ def find_known_target(
 def describe_known_target(state: ItemState, known: KnownTarget, t: Translator) -> Markup:
     """Name the target against which a result will be saved."""
     value = t.points(known.value) + format_unit_suffix(state.item)
-    return join_with_dots(t("Target of the unit: %(target)s", target=value), known.source)
+    return join_with_dots(t("Unit's target: %(target)s", target=value), known.source)
 
 
 def describe_midyear(view: SheetView, state: ItemState, t: Translator) -> Markup:
@@ -75,6 +75,6 @@ def offer_midyear(view: SheetView, state: ItemState, t: Translator) -> Rows:
             (button(t("As at mid-year"), "sheet.midyear", *args, state.version, role="choice"),),
         )
     if lacks_attachments(view, state):
-        label = t("Take the mid-year note and evidence")
+        label = t("Copy the mid-year note and evidence")
         return ((button(label, "sheet.reuse", *args, role="link"),),)
     return ()

@@ -137,7 +137,7 @@ def format_calculation(
     if working.not_assigned:
         return t("→ left out of the total")
     if working.pending or working.points is None:
-        return t("→ computed for the whole cluster after the deadline")
+        return t("→ calculated across the cluster after the deadline")
     points = t("→ <b>%(points)s points</b>", points=t.points(working.points))
     return points + explain_points(item, working, t)
 
@@ -159,11 +159,11 @@ def explain_points(item: Item, working: Working, t: Translator) -> Markup:
             steps.append(Markup("−{}").format(t.points(taken)))
     together = sum((taken for _, _, taken in working.taken), ZERO)
     if item.taken_max is not None and together > item.taken_max:
-        steps.append(t("together at most −%(taken)s", taken=t.points(item.taken_max)))
+        steps.append(t("−%(taken)s at most in total", taken=t.points(item.taken_max)))
     if working.unproven and working.raw != ZERO:
         steps.append(t("no evidence yet"))
     if working.capped and not working.unproven:
-        steps.append(t("cut to the limit"))
+        steps.append(t("capped at the limit"))
     if working.floored:
         least = t.points(item.lowest)
         steps.append(t("not below %(points)s", points=least) if item.lowest else t("not below 0"))
@@ -266,7 +266,7 @@ def describe_declaration(
     """Describe the unit's answer for a reviewer; `asked` names the evidence that is required."""
     answer = format_stated_answer(state, t)
     return join_lines(
-        t("Declared: <b>%(answer)s</b>", answer=answer),
+        t("Self-assessed: <b>%(answer)s</b>", answer=answer),
         working.answered and format_calculation(state.item, working, t, state.answer),
         mark_stated_points(state, t),
         mark_confirmed_together(state, t).capitalize(),
@@ -280,7 +280,7 @@ def describe_declaration(
 def mark_stated_points(state: ItemState, t: Translator) -> Markup:
     """Say that the item's rule has not computed its points; empty if it has."""
     is_stated = state.answer is not None and state.answer.points is not None
-    return t("Points stated by the unit, not computed.") if is_stated else NO_WORDS
+    return t("Points entered by the unit, not calculated.") if is_stated else NO_WORDS
 
 
 def explain_stating_points(item: Item, t: Translator) -> Markup:
@@ -307,14 +307,14 @@ def name_required_evidence(view: SheetView, state: ItemState, t: Translator) -> 
         for document in required[:DOCUMENT_TYPES_SHOWN]
     ]
     more = "; …" if len(required) > DOCUMENT_TYPES_SHOWN else ""
-    return t("Evidence asked for: %(kinds)s", kinds="; ".join(kinds) + more)
+    return t("Evidence required: %(kinds)s", kinds="; ".join(kinds) + more)
 
 
 def warn_no_evidence(state: ItemState, t: Translator) -> Markup:
     """Warn that the item brings no points without evidence; empty if it lacks none."""
     if not state.unproven:
         return Markup("")
-    return t("There is no evidence yet, so the item brings no points.")
+    return t("This item scores no points until you add evidence.")
 
 
 def explain_late_evidence(view: SheetView, code: str, t: Translator) -> Markup:
@@ -322,6 +322,6 @@ def explain_late_evidence(view: SheetView, code: str, t: Translator) -> Markup:
     if view.status.editable or not view.takes_evidence(code):
         return NO_WORDS
     return t(
-        "📎 Evidence for this item is still accepted. Whoever appraises the sheet will see it; the "
-        "self-scored points stay as submitted."
+        "📎 You can still add evidence for this item. The appraiser will see it, but your "
+        "self-score stays as submitted."
     )

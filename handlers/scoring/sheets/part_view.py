@@ -115,11 +115,13 @@ def render_part(
 def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bool) -> Layout:
     sections = view.loaded.table.sections
     is_blank = view.status.editable and not view.status.answered
-    hint = t("A Word or Excel table with the column “Tự chấm” filled in can be sent here.")
+    hint = t(
+        "You can also send a Word or Excel table with its “Tự chấm” (self-score) column filled in."
+    )
     return Layout(
         format_with_code(sections[number], t),
         context=t(
-            "Part %(number)s of %(all)s · at most %(max)s points",
+            "Part %(number)s of %(all)s · up to %(max)s points",
             number=number + 1,
             all=len(sections),
             max=format_standard_points(sections[number], t),
@@ -127,7 +129,7 @@ def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bo
         body=t("Open any item that falls short, then confirm at the end.") if has_claims else "",
         footnote=hint if is_blank else "",
         confirms_list=has_claims,
-        placeholder=t("Ask or write…"),
+        placeholder=t("Type a question or message…"),
     )
 
 
@@ -203,8 +205,8 @@ def name_confirmation(claims: Sequence[Claim], t: Translator, *, is_whole: bool)
     if is_whole and claims[1:]:
         return t("All %(count)s items have full marks", count=len(claims))
     return t.n(
-        "The %(count)s other item has full marks",
-        "The %(count)s other items have full marks",
+        "The remaining %(count)s item has full marks",
+        "The other %(count)s items have full marks",
         len(claims),
     )
 
@@ -224,7 +226,7 @@ def offer_step(view: SheetView, step: Step, t: Translator) -> Button:
         label = (
             t("▶️ Continue with %(code)s", code=name)
             if view.status.answered
-            else t("▶️ Begin with %(code)s", code=name)
+            else t("▶️ Start with %(code)s", code=name)
         )
     return Button(to_plain_text(label), pack_step(view, step))
 
@@ -245,7 +247,9 @@ def _ask_for_extras(
     table = view.loaded.table
     extras = table.parts[len(table.sections) :]
     title = t("Bonuses, penalties") if extras[1:] else part_name(extras[0], table, t)
-    layout = Layout(title, placeholder=t("Ask or write…"), confirms_list=view.status.editable)
+    layout = Layout(
+        title, placeholder=t("Type a question or message…"), confirms_list=view.status.editable
+    )
     if not view.status.editable:
         return layout, set_button_role("link", listed.turning)
     if by_zalo:
@@ -253,7 +257,7 @@ def _ask_for_extras(
         question = t("If one of these applies, send its number, such as %(code)s.", code=example)
         layout = replace(layout, question=question)
     else:
-        layout = replace(layout, body=t("Does any of these apply? Open it to state it."))
+        layout = replace(layout, body=t("Do any of these apply? If so, open it and fill it in."))
     if listed.on:
         main = replace(listed.on[0], label=to_plain_text(t("See the others")))
     elif view.extras_declared:
@@ -261,7 +265,7 @@ def _ask_for_extras(
     else:
         stated = list_part_items(view, len(table.sections))
         has_any = any(state.points or state.unproven for state in stated)
-        label = t("That is all, go on") if has_any else t("None, go on")
+        label = t("That is all, continue") if has_any else t("None, continue")
         main = button(label, "sheet.none", view.status.sheet_id)
     return layout, ((replace(main, style="primary"),), *set_button_role("link", [listed.back]))
 
@@ -354,7 +358,7 @@ def _describe_row(
     if answer is None or not (claim or state.complete):
         return "", _describe_open_item(view, state, t)
     if points is None:
-        return "", join_with_dots(format_answer(item, answer, t), t("points follow later"))
+        return "", join_with_dots(format_answer(item, answer, t), t("points calculated later"))
     table = view.loaded.table
     value = t.points(points)
     if item.code not in table.standard_codes:
@@ -369,9 +373,9 @@ def _describe_row(
 
 
 def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
-    highest = t("at most %(points)s", points=format_highest_points(state.item, t))
+    highest = t("up to %(points)s", points=format_highest_points(state.item, t))
     is_needed = state.item.code in view.loaded.table.standard_codes
-    mark = t("put off") if state.item.code in view.postponed else t("no answer")
+    mark = t("left for later") if state.item.code in view.postponed else t("no answer")
     return join_with_dots(
         mark + ", " + highest if is_needed else highest, _recall_midyear(view, state, t)
     )

@@ -128,7 +128,7 @@ def ask_item(
             layout,
             progress=ProgressBar(status.answered, status.countable),
             question=join_lines(kind.question(state, t), not (by_page or by_zalo) and hint),
-            placeholder=t("Ask or write…") if fields else hint,
+            placeholder=t("Type a question or message…") if fields else hint,
         )
     file_target = (status.sheet_id, answered) if previous else item_args
     origin: tuple[int, ...] = (answered, 1) if is_edit else (answered,) if previous else ()
@@ -201,7 +201,8 @@ def _explain_file_target(state: ItemState, previous: Item | None, t: Translator)
     if previous is None:
         return name_file_target(state, t)
     return t(
-        "Evidence for %(previous)s, just answered. Sent with a result, it goes to %(code)s.",
+        "A file sent now is evidence for %(previous)s. If you send it with a result, it goes to "
+        "%(code)s.",
         previous=previous.code,
         code=state.item.code,
     )
@@ -303,7 +304,7 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
         usual.append(button(label, "evidence.show", sheet_id, state.number))
     if not view.status.editable:
         if view.status.withdrawable:
-            rare.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
+            rare.append(button(t("↩️ Withdraw to edit"), "sheet.recall", sheet_id))
         return set_button_role("link", (rare, (*usual, onward)))
     usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
     if state.item.counted and state.answer and state.answer.actual is not None:

@@ -110,7 +110,10 @@ def _lay_out_overview(
             status.editable
             and takes_tables
             and not status.answered
-            and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
+            and t(
+                "You can also send a Word or Excel table with its “Tự chấm” (self-score) column "
+                "filled in."
+            ),
         ),
     )
 
@@ -186,7 +189,7 @@ def _describe_draft(view: SheetView, t: Translator) -> Markup:
             quote(status.returned_why),
         ),
         describe_approval(status, t),
-        not status.editable and t("The time for submitting is over."),
+        not status.editable and t("Submissions have closed."),
     )
 
 
@@ -287,7 +290,7 @@ def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Tr
     downloads = t("Other formats") if view.receipt else t("Downloads")
     links.append(button(downloads, "sheet.downloads", sheet_id))
     if view.status.withdrawable:
-        links.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
+        links.append(button(t("↩️ Withdraw to edit"), "sheet.recall", sheet_id))
     if not view.receipt:
         return set_button_role("link", split_into_rows(links, 2))
     review = button(t("Review the whole sheet"), "sheet.parts", sheet_id)
@@ -365,8 +368,8 @@ def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
     layout = replace(
         lay_out_item(view, state, t, *list_note_lines(state, t)),
         kind="question",
-        question=t("What is the note for this item?"),
-        placeholder=t("At most 1000 characters"),
+        question=t("What note would you like to add?"),
+        placeholder=t("Up to 1000 characters"),
     )
     remove = make_secondary_button(t("Remove the note"), "sheet.unnote", sheet_id, state.number)
     back = make_back_row(t, "sheet.item", sheet_id, state.number)

@@ -111,7 +111,7 @@ def _open_item(turn: Turn, sheet_id: int, listed: int) -> Screen:
         code = _ITEM_WORD.sub("", turn.text).partition(" ")[0]
         if code not in sheet.items or code.isdecimal():
             raise UnknownItem(turn.text)
-        unread = turn.t("I am not sure of a result in that, so nothing was saved.")
+        unread = turn.t("The result in that message was not clear, so nothing was saved.")
         return render_item(turn, sheet, code).with_notice(unread)
 
     # A number that is not in the list may be a slip, which must not replace an answer unasked.

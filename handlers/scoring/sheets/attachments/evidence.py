@@ -212,7 +212,7 @@ def acknowledge_evidence(
     notice = (
         turn.t("✅ Received as evidence for %(code)s.", code=attached.code)
         if attached.new
-        else turn.t("This evidence is with the item already.")
+        else turn.t("This evidence is already attached to the item.")
     )
     if piece is not None:
         loaded = get_cached_table(turn.session, opened.period.criteria_set_id, opened.content_hash)
@@ -339,7 +339,7 @@ def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int
     item = find_state(sheet, pressed).item if pressed else find_named_item(sheet.loaded, turn.text)
     for piece_id in act.list_sent_together(turn.session, turn.me, first_id, evidence_id):
         act.move_evidence(turn.session, turn.me, piece_id, item.code, turn.now)
-    notice = turn.t("✓ The evidence is now with %(code)s.", code=item.code)
+    notice = turn.t("✓ The evidence has been moved to %(code)s.", code=item.code)
     origin = sheet.items[piece.code].number
     return _render_list(turn, piece.sheet_id, item.code, other=origin).with_notice(notice)
 

@@ -164,7 +164,7 @@ def render_list(
         attachments=preview_files(current_page.rows),
         details=Details(t("Details"), _name_senders(shown, t)) if shown and folds else None,
         footnote=explain_adding_evidence(t) if is_open and not pieces else "",
-        section=t("Evidence of %(code)s", code=code),
+        section=t("Evidence for %(code)s", code=code),
         file_hint=name_file_target(state, t) if is_open else "",
         file_buttons="photo" if is_open else "",
         placeholder=t("Or paste a link") if is_open else "",
@@ -249,7 +249,7 @@ def find_evidence_lacking_decision(
 
 def explain_adding_evidence(t: Translator) -> Markup:
     """Say how evidence is added."""
-    return t("To add: send a file or a picture (at most 20 MB), or paste a link.")
+    return t("To add evidence, send a file or photo (up to 20 MB), or paste a link.")
 
 
 def name_required_formats(view: SheetView, state: ItemState, t: Translator) -> Markup:
@@ -258,7 +258,9 @@ def name_required_formats(view: SheetView, state: ItemState, t: Translator) -> M
     if "pdf" in formats and "image" not in formats:
         formats[formats.index("pdf")] = t("pdf or a photo")
     return (
-        t("Asked for as: %(formats)s.", formats=_join_formats(formats, t)) if formats else NO_WORDS
+        t("Required format: %(formats)s.", formats=_join_formats(formats, t))
+        if formats
+        else NO_WORDS
     )
 
 
@@ -324,7 +326,11 @@ def render_evidence(
     """Show one of the unit's files or links, with buttons to see, describe, move or remove it."""
     state = view.items[piece.code]
     status = view.status
-    unnamed = view.may_change(piece) and not piece.number and t("The decision is not named yet.")
+    unnamed = (
+        view.may_change(piece)
+        and not piece.number
+        and t("The decision's number, date and issuer are missing.")
+    )
     layout = lay_out_item(
         view, state, t, describe_evidence(number, piece, uses, t), piece.url, unnamed
     )
@@ -416,7 +422,7 @@ def confirm_removal(view: SheetView, piece: Piece, number: int, t: Translator) -
     """Ask before evidence is removed; the main button keeps it."""
     layout = replace(
         lay_out_item(view, view.items[piece.code], t, describe_evidence(number, piece, (), t)),
-        question=t("Remove this document from the item? The history keeps that it was there."),
+        question=t("Remove this document from the item? It will still be listed in the history."),
     )
     rows = (
         (button(t("◀️ Keep it"), "evidence.piece", piece.evidence_id, style="primary"),),

@@ -82,7 +82,7 @@ def list_reuse_warnings(piece: Piece, uses: Sequence[Use], t: Translator) -> lis
         warnings.append(_warn_own_reuse(piece, own, t))
     if others:
         places = t.joined([_format_use(use, t) for use in others[:USES_SHOWN]])
-        warnings.append(t("⚠️ Other units use it, too: %(places)s.", places=places))
+        warnings.append(t("⚠️ Other units also use it: %(places)s.", places=places))
     return warnings
 
 
@@ -90,16 +90,18 @@ def _warn_own_reuse(piece: Piece, own: Sequence[Use], t: Translator) -> Markup:
     places = t.joined([_format_use(use, t) for use in own[:USES_SHOWN]])
     if own[0].by_number:
         return t(
-            "⚠️ Document No. %(number)s is used in %(places)s already; one achievement counts once.",
+            "⚠️ Document No. %(number)s is already used in %(places)s; an achievement counts only "
+            "once.",
             number=piece.number,
             places=places,
         )
     if not piece.is_file:
         return t(
-            "⚠️ This link is used in %(places)s already; one achievement counts once.", places=places
+            "⚠️ This link is already used in %(places)s; an achievement counts only once.",
+            places=places,
         )
     return t(
-        "⚠️ This file is used in %(places)s already; one achievement counts once.", places=places
+        "⚠️ This file is already used in %(places)s; an achievement counts only once.", places=places
     )
 
 

@@ -48,20 +48,20 @@ def list_paper_rows(
 ) -> tuple[Entry, ...]:
     """Return a row for each paper with its state, under one heading."""
     rows = [_make_row(paper, status, t) for paper in papers]
-    heading = heading or t("Handed in with it")
+    heading = heading or t("Submitted with the sheet")
     return (replace(rows[0], heading=heading), *rows[1:]) if rows else ()
 
 
 def _make_row(paper: SheetPaper, status: SheetStatus, t: Translator) -> Entry:
     row = Entry(name_paper(paper, status, t), to=pack_paper_route(paper, status))
     if paper.state is PaperState.PRESENT:
-        return replace(row, status=Status(t("It is there"), "good"))
+        return replace(row, status=Status(t("Provided"), "good"))
     if paper.state is PaperState.WRITTEN:
         return replace(row, status=Status(t("Written"), "good"), note=t("goes with the sheet"))
     if paper.state is PaperState.OUTDATED:
         note = t("the total has changed, please sign again")
         return replace(row, note=note, action=t("Send"), warns=True)
-    note = t("not there yet, may follow") if paper.required else t("optional")
+    note = t("missing; can be sent later") if paper.required else t("optional")
     return replace(row, note=note, action=t("Send"))
 
 
@@ -91,11 +91,11 @@ def ask_for_paper(
     layout = Layout(
         name_paper(paper, status, t),
         context=t("Signed by: %(who)s", who=paper.signed_by) if paper.signed_by else "",
-        status=Status(t("It is there"), "good") if is_present else None,
+        status=Status(t("Provided"), "good") if is_present else None,
         body="" if is_present else _ask_to_send(view, paper, t),
         entries=(
             *(_list_file(file, view, t, names_paper=False) for file in files),
-            *list_paper_rows(others, status, t, t("Other papers")),
+            *list_paper_rows(others, status, t, t("Other documents")),
         ),
         file_buttons="photo",
         section=t("Self-assessment"),

@@ -263,5 +263,5 @@ def hand_in_as_report(turn: Turn, sheet_id: int) -> Screen:
     report.attach_report_file(
         turn.session, turn.me, half, status.unit_id, files[0]["sha256"], name, turn.now
     )
-    notice = turn.t("✅ The report has been handed in: %(name)s", name=name)
+    notice = turn.t("✅ The report has been submitted: %(name)s", name=name)
     return show_checklist(turn, sheet_id).with_notice(notice)

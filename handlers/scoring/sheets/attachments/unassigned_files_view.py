@@ -93,11 +93,11 @@ def ask_item(
         for paper in papers[:ITEMS_OFFERED]
     ]
     layout = Layout(
-        t("What is this file?") if papers_lead else t("Which item does it prove?"),
+        t("What is this file?") if papers_lead else t("Which item is it evidence for?"),
         status=Status(t("Not saved yet"), "waiting"),
         body=t.n(
-            "%(count)s file has come: %(names)s",
-            "%(count)s files have come: %(names)s",
+            "%(count)s file received: %(names)s",
+            "%(count)s files received: %(names)s",
             len(files),
             names=", ".join(names) + (", …" if files[FILES_SHOWN:] else ""),
         ),
@@ -108,7 +108,7 @@ def ask_item(
     others = (
         *turning,
         (button(t("📎 It is the signed sheet"), "filing.signed", sheet_id),),
-        (button(t("✖️ It is no evidence"), "sheet.show", sheet_id),),
+        (button(t("✖️ It is not evidence"), "sheet.show", sheet_id),),
     )
     return compose(
         layout,
@@ -138,7 +138,7 @@ def ask_part(
         if part.code in codes
     )
     return compose(
-        Layout(t("Which item does it prove?"), entries=entries, section=t("Self-assessment")),
+        Layout(t("Which item is it evidence for?"), entries=entries, section=t("Self-assessment")),
         (make_back_row(t, "filing.where", sheet_id),),
         route=pack("filing.parts", sheet_id),
         topic=question.topic,

@@ -132,7 +132,7 @@ def add_grid(
         for at, row in filled_table.rows.items()
         for cell in filled_table.file[at].cells[row.scanned.column + 1 :]
     )
-    hint = t("Change what a column or a row is, and the sums follow at once.").unescape()
+    hint = t("Change the type of a column or row, and the totals update straight away.").unescape()
     points = t.points(sum_points(table, filled_table))
     grid = FileGrid(
         _describe_status(filled_table, table, t),
@@ -154,14 +154,12 @@ def _describe_status(filled_table: FilledTable, table: CriteriaTable, t: Transla
         return Status(words.unescape(), "bad")
     mismatches = describe_mismatched_totals(table, filled_table.answers, filled_table.totals, t)
     if count := len(list(mismatches)):
-        words = t.n("%(count)s subtotal differs", "%(count)s subtotals differ", count)
+        words = t.n("%(count)s subtotal does not match", "%(count)s subtotals do not match", count)
         return Status(words.unescape(), "bad")
     if WHOLE not in filled_table.totals or not filled_table.answers:
         return Status(t("The file has no total to check against").unescape())
     total = t.points(filled_table.totals[WHOLE])
-    return Status(
-        t("The total of %(points)s agrees with the file", points=total).unescape(), "good"
-    )
+    return Status(t("The total of %(points)s matches the file", points=total).unescape(), "good")
 
 
 def _build_section(
@@ -183,7 +181,7 @@ def _build_section(
     roles = {at: NAME if at in worded else SKIP for at in names}
     roles |= {row.scanned.column: SCORE for row in read[:1]}
     roles = dict(sorted(roles.items()))
-    labels = {NAME: t("Item's name"), SCORE: t("Self-score column"), SKIP: t("Not read")}
+    labels = {NAME: t("Item name"), SCORE: t("Self-score column"), SKIP: t("Ignore")}
     columns = (
         offer_choice(f"role.{places[0]}.{at}", names.get(at, ""), labels[role], labels)
         for at, role in roles.items()
@@ -206,7 +204,7 @@ def _build_section(
 def _offer_items(
     row: FilledRow | None, at: int, table: CriteriaTable, codes: Sequence[str], t: Translator
 ) -> GridControl:
-    labels = {SKIP: str(t("Not read"))}
+    labels = {SKIP: str(t("Ignore"))}
     labels |= {code: to_plain_text(f"{code} {table.item(code).name_vi}") for code in codes}
     if row is None:
         present = t("Column headings")
@@ -217,12 +215,12 @@ def _offer_items(
     elif row.is_lost:
         present = t("Not used yet")
     elif row.code == SKIP:
-        present = t("Not read")
+        present = t("Ignore")
     elif row.code:
-        present = t("Row of sums") if row.code == WHOLE else t("Group of items")
+        present = t("Total row") if row.code == WHOLE else t("Group of items")
     else:
         present = t("Explanation")
-    label = t("Kind of row %(number)s", number=at + 1)
+    label = t("Type of row %(number)s", number=at + 1)
     return offer_choice(f"kind.{at}", label, present, labels)
 
 

@@ -44,7 +44,7 @@ def ask_right_unit(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
             unit=opened.unit_name,
             points=t.points(opened.sheet.points),
         ),
-        body="" if others else t("Every other unit has handed in its own sheet."),
+        body="" if others else t("Every other unit has submitted its own sheet."),
         entries=tuple(
             Entry(
                 row.short_name,

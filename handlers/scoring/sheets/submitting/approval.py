@@ -31,7 +31,7 @@ def set_approval_required(turn: Turn, cluster_id: int, required: bool) -> Screen
 def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
     """Send the sheet to the unit's leader, if its total is still the one shown."""
     if to_hundredths(load_sheet(turn, sheet_id).points) != hundredths:
-        notice = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
+        notice = turn.t("⚠️ The total has just changed. Please check it again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     leader = act.request_leader_approval(turn.session, turn.me, sheet_id, turn.now)
     if not leader:  # nobody needs to approve it any more
@@ -69,7 +69,7 @@ def return_to_officer(turn: Turn, sheet_id: int) -> Screen:
     """Return the sheet to the officer with the typed reason."""
     act.return_sheet_to_officers(turn.session, turn.me, sheet_id, turn.text, turn.now)
     return sheet.show_sheet(turn, sheet_id).with_notice(
-        turn.t("↩️ The officer is being told what to correct.")
+        turn.t("↩️ Your comments are being sent to the officer.")
     )
 
 

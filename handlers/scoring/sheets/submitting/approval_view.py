@@ -35,7 +35,7 @@ def render_approval_request(
     status = view.status
     sheet_id = view.status.sheet_id
     layout = Layout(
-        t("A sheet waits for your approval"),
+        t("A sheet is waiting for your approval"),
         context=name_sheet(status, t),
         figure=make_total_figure(view, t),
         body=join_lines(explain_total(view, t), describe_lateness(status, t)),
@@ -59,8 +59,8 @@ def render_approval_request(
         (
             (approve,),
             (
-                make_secondary_button(t("↩️ Give back to the officer"), "approval.back", sheet_id),
-                make_secondary_button(t("📋 Look at the sheet"), "sheet.show", sheet_id),
+                make_secondary_button(t("↩️ Return to the officer"), "approval.back", sheet_id),
+                make_secondary_button(t("📋 View the sheet"), "sheet.show", sheet_id),
             ),
         ),
     )
@@ -83,7 +83,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
 def render_return_letter(status: SheetStatus, t: Translator) -> Screen:
     """Render the letter that tells the officers why their leader has returned the sheet."""
     layout = Layout(
-        t("Your leader has given the self-score sheet back"),
+        t("Your leader has returned the self-assessment"),
         context=name_sheet(status, t),
         body=quote(status.handed_back_why),
     )

@@ -35,9 +35,9 @@ def lay_out_receipt(view: SheetView, papers: Sequence[SheetPaper], t: Translator
     receipt = view.receipt
     is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
     warnings = (*_warn_of_zeros(view, t), *warn_of_papers(view, papers, t))
-    outlook = t("Nothing more is needed. You will get a message once the sheet is appraised.")
+    outlook = t("You are all done. You will get a message once the sheet has been appraised.")
     if status.period.code is PeriodCode.MID_YEAR:
-        outlook = t("Nothing more is needed. You will get a message with the result.")
+        outlook = t("You are all done. You will get a message with the result.")
     layout = replace(
         lay_out_sheet(status, t),
         title=name_sheet(status, t),
@@ -56,7 +56,8 @@ def lay_out_receipt(view: SheetView, papers: Sequence[SheetPaper], t: Translator
             describe_entry_on_behalf(view, t),
             number,
             describe_lateness(status, t),
-            may_object and t("If points are wrong, object in the score table or tell the head."),
+            may_object
+            and t("If the points are wrong, object in the score table or tell the head."),
         )
         return replace(layout, body=body)
     return replace(
@@ -84,10 +85,10 @@ def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     if not (missing or unproven):
         return ()
     count = len(missing) + len(unproven)
-    label = t.n("%(count)s item counts 0", "%(count)s items count 0", count)
+    label = t.n("%(count)s item scores 0", "%(count)s items score 0", count)
     if missing and unproven:
         note = t(
-            "%(blank)s without an answer, %(unproven)s without evidence",
+            "%(blank)s unanswered, %(unproven)s without evidence",
             blank=len(missing),
             unproven=len(unproven),
         )
@@ -96,7 +97,7 @@ def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     for state in unproven:
         if view.takes_evidence(state.item.code):
             row = warn(label, t("Send"), pack("evidence.show", sheet_id, state.number), note)
-            return (replace(row, short=t("Evidence of %(code)s", code=state.item.code)),)
+            return (replace(row, short=t("Evidence for %(code)s", code=state.item.code)),)
     return (Entry(label, note=note, warns=True),)
 
 
@@ -128,7 +129,7 @@ def render_receipt(view: SheetView, t: Translator, papers: Sequence[SheetPaper] 
     link = button(t("📋 See the submitted sheet"), "sheet.show", view.status.sheet_id)
     layout = replace(
         lay_out_receipt(view, papers, t),
-        title=t("The unit's self-score sheet has been received"),
+        title=t("Your unit's self-assessment has been received"),
         context=name_sheet(view.status, t),
         kind="card",
     )

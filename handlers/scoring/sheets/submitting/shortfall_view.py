@@ -42,7 +42,7 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
         return ()
     named = [f"{state.item.code} ({_format_points(state, t)})" for state in states[:ITEMS_NAMED]]
     row = Entry(
-        t("Short of full marks"),
+        t("Below full marks"),
         note=", ".join(named) + (", …" if states[ITEMS_NAMED:] else ""),
         to=pack("sheet.short", view.status.sheet_id),
     )
@@ -67,7 +67,7 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
         for state in listed.rows
     )
     layout = Layout(
-        t.n("%(count)s item below its maximum", "%(count)s items below their maximum", len(states)),
+        t.n("%(count)s item below full marks", "%(count)s items below full marks", len(states)),
         context=period_of(view.status.period, t),
         entries=tuple(entries),
         section=t("Self-assessment"),

@@ -79,7 +79,7 @@ def submit_sheet(turn: Turn, sheet_id: int, hundredths: int | None = None) -> Sc
     if hundredths is None:  # checked after the right, whose refusal says more
         raise UnknownButton
     if to_hundredths(sheet.points) != hundredths:
-        notice = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
+        notice = turn.t("⚠️ The total has just changed. Please check it again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     submit_with_report(turn.session, turn.me, sheet, turn.now)
     receipt = show_sheet(turn, sheet_id)

@@ -52,7 +52,7 @@ ITEMS_SHOWN = 4
 def lay_out_sheet(status: SheetStatus, t: Translator) -> Layout:
     """Return the heading of a screen about a whole sheet: period, unit and state."""
     return Layout(
-        t("Self-score sheet"),
+        t("Self-assessment sheet"),
         context=name_sheet(status, t),
         status=_name_state(status, t),
         section=t("Self-assessment"),
@@ -72,7 +72,7 @@ def _name_state(status: SheetStatus, t: Translator) -> Status:
     if status.handed_up_at:
         return Status(t("Awaiting approval"), "waiting")
     if status.state == SheetState.RETURNED or status.handed_back_why:
-        return Status(t("Returned to be corrected"), "bad")
+        return Status(t("Returned for correction"), "bad")
     return Status(t("Not submitted"), "bad" if status.late_days else "waiting")
 
 
@@ -95,8 +95,8 @@ def explain_total(view: SheetView, t: Translator) -> Markup:
         ),
         totals.pending
         and t.n(
-            "Without %(count)s item (at most %(max)s points), added once all units are compared.",
-            "Without %(count)s items (at most %(max)s points), added once all units are compared.",
+            "Excludes %(count)s item (up to %(max)s points), added once all units are compared.",
+            "Excludes %(count)s items (up to %(max)s points), added once all units are compared.",
             len(totals.pending),
             max=t.points(to_come),
         ),
@@ -158,8 +158,8 @@ def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
     if not view.unproven():
         return NO_WORDS
     return t.n(
-        "%(count)s item has no evidence yet and brings no points: %(codes)s",
-        "%(count)s items have no evidence yet and bring no points: %(codes)s",
+        "%(count)s item has no evidence yet and scores no points: %(codes)s",
+        "%(count)s items have no evidence yet and score no points: %(codes)s",
         len(view.unproven()),
         codes=_join_codes(view.unproven(), t),
     )
@@ -180,18 +180,19 @@ def list_evidence_warnings(
         if not view.takes_evidence(first.item.code):
             return Entry(label, warns=True)
         row = warn(label, action, pack("evidence.show", view.status.sheet_id, first.number))
-        return replace(row, short=t("Evidence of %(code)s", code=first.item.code))
+        return replace(row, short=t("Evidence for %(code)s", code=first.item.code))
 
     warnings = []
     if unproven := view.unproven():
         warnings.append(lead_to_first(unproven, warn_unproven_items(view, t), t("Send")))
     if view.status.editable and (unnamed := view.unnamed()):
         label = t("%(codes)s: the decision's number is missing", codes=_join_codes(unnamed, t))
-        warnings.append(lead_to_first(unnamed, label, t("Write it")))
+        warnings.append(lead_to_first(unnamed, label, t("Add it")))
     codes = {use.code for other_uses in uses.values() for use in other_uses}
     if reused := [state for code, state in view.items.items() if code in codes]:
         label = t(
-            "The same evidence is used more than once (%(codes)s); one achievement counts once.",
+            "The same evidence is used more than once (%(codes)s); an achievement counts only "
+            "once.",
             codes=_join_codes(reused, t),
         )
         warnings.append(lead_to_first(reused, label, t("View")))
@@ -202,10 +203,10 @@ def describe_approval(status: SheetStatus, t: Translator) -> Markup:
     """Say that the sheet waits for the unit's leader, or why the leader has returned it."""
     if status.handed_up_at is not None:
         when = t.moment(status.handed_up_at)
-        return t("⏳ With the unit's leader for approval since %(when)s.", when=when)
+        return t("⏳ Awaiting the unit leader's approval since %(when)s.", when=when)
     if not status.handed_back_why:
         return Markup("")
-    return join_lines(t("The unit's leader has given it back:"), quote(status.handed_back_why))
+    return join_lines(t("The unit's leader has returned it:"), quote(status.handed_back_why))
 
 
 def render_checklist(
@@ -240,7 +241,7 @@ def render_checklist(
             explain_total(view, t),
             view.totals.over_caps
             and t(
-                "Points above a limit were cut to the limit: %(codes)s",
+                "Points were capped at the limit: %(codes)s",
                 codes=t.joined(view.totals.over_caps),
             ),
             not status.replaces and format_deadline(status.due_at, now, t),
@@ -265,7 +266,7 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
     if missing := view.missing():
         part = pack("sheet.part", sheet_id, find_part_index(view, missing[0].item.code))
         row = warn(warn_missing(view, t), t("View"), part, _join_codes(missing, t))
-        yield replace(row, short=t("Items without an answer"))
+        yield replace(row, short=t("Unanswered items"))
     if implausible := _describe_implausible(view, t):
         code = next(iter(implausible))
         answers = [*implausible.values()]
@@ -289,9 +290,9 @@ def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
         label = t("Bonuses") if is_bonus else t("Penalties")
         yield Entry(
             t("Bonuses, penalties") if blank[1:] else label,
-            note=t("not stated, so counted as none"),
+            note=t("not filled in, so counted as none"),
             to=pack("sheet.part", sheet_id, blank[0]),
-            action=t("State it"),
+            action=t("Fill in"),
         )
 
 
@@ -313,8 +314,8 @@ def warn_missing(view: SheetView, t: Translator) -> Markup:
     if not view.totals.missing:
         return Markup()
     return t.n(
-        "%(count)s item has no answer: 0 points.",
-        "%(count)s items have no answer: 0 points.",
+        "%(count)s item is unanswered and scores 0.",
+        "%(count)s items are unanswered and score 0.",
         len(view.totals.missing),
     )
 
@@ -333,7 +334,7 @@ def _offer_submission(view: SheetView, t: Translator) -> Rows:
         fill = button(label, "sheet.item", sheet_id, missing[0].number, style="primary")
         if not view.totals.answered:  # an empty sheet is refused
             return ((fill,),)
-        return (fill,), (button(t("📤 Submit all the same"), "sheet.submit", sheet_id, shown),)
+        return (fill,), (button(t("📤 Submit anyway"), "sheet.submit", sheet_id, shown),)
     label = t("📤 Submit %(points)s points", points=t.points(view.points))
     return ((button(label, "sheet.submit", sheet_id, shown, style="primary"),),)
 
@@ -353,10 +354,11 @@ def confirm_withdrawal(view: SheetView, t: Translator) -> Screen:
     """Ask before a submitted sheet is withdrawn; the main button keeps it."""
     sheet_id = view.status.sheet_id
     layout = Layout(
-        t("Withdraw the sheet to change it?"),
+        t("Withdraw the sheet to edit it?"),
         context=period_of(view.status.period, t),
         body=t(
-            "It then counts as not submitted. Please submit it again before %(when)s.",
+            "It will count as not submitted until you submit it again. Please do so before "
+            "%(when)s.",
             when=t.moment(view.status.due_at),
         ),
         section=t("Self-assessment"),
@@ -374,11 +376,9 @@ def confirm_withdrawal(view: SheetView, t: Translator) -> Screen:
 def render_withdrawal_letter(status: SheetStatus, t: Translator) -> Screen:
     """Render the letter that tells a unit that a colleague has withdrawn its sheet."""
     layout = Layout(
-        t("A colleague has withdrawn the self-score sheet"),
+        t("A colleague has withdrawn your unit's self-assessment"),
         context=name_sheet(status, t),
-        body=t(
-            "Once it is changed, submit it again before %(when)s.", when=t.moment(status.due_at)
-        ),
+        body=t("After editing it, submit it again before %(when)s.", when=t.moment(status.due_at)),
     )
     link = button(t("📋 Open the sheet"), "sheet.show", status.sheet_id, style="primary")
     return compose(layout, ((link,),))
@@ -395,7 +395,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
         context=name_sheet(status, t),
         question=t("What should the unit correct or add?"),
         placeholder=t("Reason"),
-        footnote=t("The unit will receive these words."),
+        footnote=t("The unit will see exactly what you write."),
     )
     return compose(
         layout,
@@ -414,11 +414,11 @@ def confirm_returning_sheet(
         t("Return for correction"),
         context=name_sheet(status, t),
         body=join_lines(t("Reason:"), quote(why)),
-        question=t("Until when is the unit to submit again? The button sends the sheet back."),
+        question=t("When should the unit resubmit by? Choosing a date returns the sheet."),
     )
     rows = []
     for due_at in dates:
-        label = t("↩️ Return, until %(day)s", day=format_deadline_day(due_at, t))
+        label = t("↩️ Return, due %(day)s", day=format_deadline_day(due_at, t))
         rows.append((button(label, "board.returned", status.sheet_id, due_at),))
     back = make_back_row(t, "board.unit", status.sheet_id, label=t("◀️ Do not return"))
     return compose(
