@@ -46,7 +46,7 @@ def render_opening_notice(
     else:
         choices.append(button(t("See the calendar"), "calendar.show", cluster_id, year))
     body = join_lines(
-        describe_opening(review, opening, t), t("If that is right, you need not do anything.")
+        describe_opening(review, opening, t), t("If that is right, you do not need to do anything.")
     )
     return _render_letter(review, t("Self-scoring opens soon"), body, choices)
 
@@ -68,24 +68,24 @@ def ask_for_table(review: Review, t: Translator) -> Screen:
 def ask_for_conference(review: Review, t: Translator, *, is_head: bool) -> Screen:
     """Ask for the day of a conference that the cluster has never dated."""
     title = t(
-        "%(conference)s of %(year)s has no day yet",
+        "%(conference)s %(year)s has no date yet",
         conference=review.conference.step.said(t),
         year=review.calendar.year,
     )
     body = t(
-        "Until you choose one, the units are reminded of %(day)s as the expected day.",
+        "Until you choose one, reminders will give %(day)s as the expected date.",
         day=t.day(review.conference.at, review.now),
     )
     choices = [
         button(
-            t("📅 Set the day of the conference"),
+            t("📅 Set the conference date"),
             "schedule.day",
             review.calendar.cluster_id,
             style="primary",
         )
     ]
     if review.awaits_opening and review.table:
-        body = join_lines(body, t("The deadline for self-scoring is counted from that day."))
+        body = join_lines(body, t("The self-scoring deadline is worked out from that date."))
         if is_head:
             choices.append(_offer_no_scoring(review, t))
     return _render_letter(review, title, body, choices)
@@ -98,8 +98,8 @@ def ask_for_deadline(review: Review, t: Translator, *, is_head: bool) -> Screen:
         "Self-scoring is not open: %(period)s", period=period_name(review.code, calendar.year, t)
     )
     body = t(
-        "The calendar has no deadline that leaves the units enough time. Please choose one and "
-        "open it."
+        "No deadline in the calendar leaves the units enough time. Please choose one and open "
+        "self-scoring."
     )
     choices = [
         button(
@@ -120,13 +120,13 @@ def ask_for_consent(review: Review, t: Translator, *, is_head: bool, was_unused:
     """Ask whether scoring may open by itself, now and in later reviews."""
     calendar = review.calendar
     body = join_lines(
-        was_unused and t("Last time no unit submitted a sheet."),
+        was_unused and t("No unit submitted a sheet last time."),
         t(
-            "By the calendar, sheets for %(period)s are expected on %(day)s.",
+            "According to the calendar, sheets for %(period)s are due on %(day)s.",
             period=period_name(review.code, calendar.year, t),
             day=t.day(review.sheets.at, review.now),
         ),
-        t("Without your answer, the bot opens nothing."),
+        t("The bot will not open anything until you reply."),
     )
     choices = [
         make_mode_button(calendar.cluster_id, t, automatic=True),
@@ -138,7 +138,7 @@ def ask_for_consent(review: Review, t: Translator, *, is_head: bool, was_unused:
         button(t("See the calendar"), "calendar.show", calendar.cluster_id, calendar.year)
     )
     return _render_letter(
-        review, t("May the bot open self-scoring by the calendar?"), body, choices
+        review, t("Should the bot open self-scoring as scheduled?"), body, choices
     )
 
 
@@ -159,10 +159,10 @@ def render_acting_head(seat: Seat, unit: str, year: int, t: Translator, *, is_he
     layout = Layout(
         t("No new %(head)s yet", head=office_name(Office.HEAD, seat.cluster_kind, t)),
         context=seat.cluster_name,
-        body=t("%(unit)s acts on until a successor is elected or named.", unit=unit),
+        body=t("%(unit)s stays in charge until a successor is elected or appointed.", unit=unit),
     )
     record = button(
-        t("🏛 Record the head of %(year)s", year=year),
+        t("🏛 Record the head for %(year)s", year=year),
         "handover.show",
         seat.cluster_id,
         year - 1,
@@ -176,6 +176,6 @@ def render_appointment(seat: Seat, unit: str, year: int, t: Translator) -> Scree
     layout = Layout(
         t("Head in %(year)s: %(unit)s", year=year, unit=unit),
         context=seat.cluster_name,
-        body=t("The administrator has named this unit, because the cluster had no new head."),
+        body=t("The administrator appointed this unit because the cluster had no new head."),
     )
     return compose(layout, make_rows(home_button(t)))

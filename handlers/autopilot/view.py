@@ -22,7 +22,7 @@ def render_settings(
 ) -> Screen:
     """Say what the bot will do, and offer every other choice."""
     layout = Layout(
-        t("What the bot does by itself"),
+        t("What the bot does automatically"),
         context=cluster.name,
         body=_describe_settings(cluster, reviews, t),
     )
@@ -42,13 +42,13 @@ def render_receipt(cluster: Cluster, reviews: Sequence[Review], t: Translator) -
 def _describe_settings(cluster: Cluster, reviews: Sequence[Review], t: Translator) -> Markup:
     if not cluster.reminds_of_reviews:
         return t(
-            "The bot neither reminds by the calendar nor opens self-scoring. What you open or "
-            "call yourself is still reminded."
+            "The bot sends no calendar reminders and does not open self-scoring. It still sends "
+            "reminders for periods and meetings that you set up yourself."
         )
     if cluster.scoring_scope is ScoringScope.NONE:
         return t(
-            "The cluster does without scoring: the bot opens no self-scoring, and still reminds "
-            "of the conferences."
+            "The cluster does not score its units. The bot does not open self-scoring, but still "
+            "sends conference reminders."
         )
 
     planned = [describe_opening(review, review.opening, t) for review in reviews if review.opening]
@@ -61,7 +61,7 @@ def _describe_settings(cluster: Cluster, reviews: Sequence[Review], t: Translato
         )
     else:
         opening = t(
-            "The bot does not open self-scoring by itself. The head or the deputy opens it."
+            "The bot does not open self-scoring automatically. The head or the deputy opens it."
         )
     skips_mid_year = cluster.scoring_scope is ScoringScope.NOT_MID_YEAR
     return join_lines(skips_mid_year and t("The cluster does not score at mid-year."), opening)
@@ -85,14 +85,14 @@ def _list_choices(
         for scope in ScoringScope:
             if scope is not cluster.scoring_scope:
                 yield make_scope_button(cluster.id, scope, t)
-        yield button(t("Stop the calendar's reminders"), "autopilot.reminders", cluster.id, 0)
+        yield button(t("Stop calendar reminders"), "autopilot.reminders", cluster.id, 0)
 
 
 def describe_opening(review: Review, opening: Opening, t: Translator) -> Markup:
     """Say when scoring will open, until when, and by which criteria."""
     return t(
-        "On <b>%(day)s</b> the bot will open self-scoring for %(period)s, due %(due)s, by the "
-        "criteria of %(year)s.",
+        "On <b>%(day)s</b> the bot will open self-scoring for %(period)s, due %(due)s, using the "
+        "%(year)s criteria.",
         day=t.day(opening.opens_at, review.now),
         period=period_name(review.code, review.calendar.year, t),
         due=t.day(opening.due_at, review.now),

@@ -32,10 +32,10 @@ _SUBJECTS = {
     "handlers.pledges.": N_("Registration for the year"),
     "handlers.practices.": N_("Good practices"),
     "handlers.reminders.": N_("Things to do"),
-    "handlers.scoring.appraising": N_("Appraisal of the scores"),
+    "handlers.scoring.appraising": N_("Score appraisal"),
     "handlers.scoring.cross_scoring": N_("Cross-scoring"),
     "handlers.scoring.score_table": N_("Score table"),
-    "handlers.scoring.": N_("Self-score sheet"),
+    "handlers.scoring.": N_("Self-assessment sheet"),
     "handlers.voting.": N_("Voting"),
     "handlers.year.": N_("The year's calendar"),
 }

@@ -53,14 +53,14 @@ def render_reminder_plan(state: PlanState, page: int, now: datetime, t: Translat
     desk = state.desk
     current = select_page(state.planned, page, PER_PAGE, "reminders.plan", desk.cluster_id)
     layout = Layout(
-        t("Reminders to come"),
+        t("Upcoming reminders"),
         context=desk.cluster_name,
-        body=t("As things stand now: whoever finishes before is not reminded.")
+        body=t("Units that finish in the meantime will not be reminded.")
         if current.rows
-        else t("No reminder is to come: nobody owes anything that has a deadline ahead."),
+        else t("No reminders are planned, because nothing is due."),
         entries=tuple(_make_entry(planned, desk, now, t) for planned in current.rows),
     )
-    steps = button(t("Steps of reminding"), "ladders.list", desk.cluster_id, role="menu")
+    steps = button(t("Reminder schedule"), "ladders.list", desk.cluster_id, role="menu")
     group_route = "zalo.show" if desk.may_run else "zalo.text"
     zalo = button(t("Zalo group"), group_route, desk.cluster_id, role="menu")
     rows = (*current.turning, (steps, zalo), make_home_row(t))
@@ -82,7 +82,7 @@ def _make_entry(planned: Planned, desk: ReminderScope, now: datetime, t: Transla
 
 
 def _describe_hold(planned: Planned, t: Translator) -> Status | None:
-    return Status(t("Held back"), "waiting") if planned.held else None
+    return Status(t("Skipped"), "waiting") if planned.held else None
 
 
 def _format_step_and_tone(planned: Planned, t: Translator) -> Markup:
@@ -92,8 +92,8 @@ def _format_step_and_tone(planned: Planned, t: Translator) -> Markup:
 
 def _format_reach(planned: Planned, t: Translator) -> Markup:
     return t.n(
-        "%(count)s recipient · units that owe it: %(units)s",
-        "%(count)s recipients · units that owe it: %(units)s",
+        "%(count)s recipient · units covered: %(units)s",
+        "%(count)s recipients · units covered: %(units)s",
         planned.people,
         units=len(planned.units),
     )
@@ -117,8 +117,8 @@ def render_planned_reminder(state: SlotState, now: datetime, t: Translator) -> S
         ),
         status=_describe_hold(planned, t),
         entries=tuple(_list_recipients(state, t)),
-        details=Details(t("What %(unit)s will read", unit=reader), _format_sample(state, t)),
-        section=t("Reminders to come"),
+        details=Details(t("What %(unit)s will receive", unit=reader), _format_sample(state, t)),
+        section=t("Upcoming reminders"),
     )
     return compose(
         layout,
@@ -132,8 +132,8 @@ def _list_recipients(state: SlotState, t: Translator) -> Iterable[Entry]:
     if planned.own:
         yield Entry(
             t.n(
-                "%(count)s recipient of the units that owe it: %(units)s.",
-                "%(count)s recipients of the units that owe it: %(units)s.",
+                "%(count)s person in the units that have not finished: %(units)s.",
+                "%(count)s people in the units that have not finished: %(units)s.",
                 len(planned.own),
                 units=_join_unit_names(planned.told, state.units, t),
             )
@@ -141,8 +141,8 @@ def _list_recipients(state: SlotState, t: Translator) -> Iterable[Entry]:
     if planned.desk:
         yield Entry(
             t.n(
-                "%(count)s recipient of the list of who is behind (%(head)s, %(secretary)s).",
-                "%(count)s recipients of the list of who is behind (%(head)s, %(secretary)s).",
+                "%(count)s person gets the list of these units (%(head)s, %(secretary)s).",
+                "%(count)s people get the list of these units (%(head)s, %(secretary)s).",
                 len(planned.desk),
                 head=office_name(Office.HEAD, state.desk.kind, t),
                 secretary=office_name(Office.SECRETARY, state.desk.kind, t),
@@ -152,7 +152,7 @@ def _list_recipients(state: SlotState, t: Translator) -> Iterable[Entry]:
         units = _join_unit_names(state.unheard, state.units, t)
         repair = pack("people.show", state.desk.cluster_id) if state.desk.may_run else ""
         warning = warn(
-            t("Nobody can be reached of: %(units)s.", units=units), t("Invite them"), repair
+            t("Nobody can be reached at: %(units)s.", units=units), t("Invite them"), repair
         )
         yield replace(warning, short=t("Units and people"))
 
@@ -164,7 +164,7 @@ def _join_unit_names(unit_ids: tuple[int, ...], units: Mapping[int, str], t: Tra
 def _format_sample(state: SlotState, t: Translator) -> Markup:
     """Format the reminder's exact text, hiding which unit scores or explains to which."""
     items = [replace(item, duty=_hide_other_unit(item.duty)) for item in state.items]
-    names = Names({**state.units, _SOMEBODY: str(t("(name of the unit)"))})
+    names = Names({**state.units, _SOMEBODY: str(t("(unit name)"))})
     at = state.planned.at
     return render_reminder(Reminder(items, names), at, t).text
 
@@ -182,9 +182,9 @@ def _make_change_rows(state: SlotState, t: Translator) -> Iterable[tuple[Button,
     args = _list_payload_args(state.desk, planned)
     yield (button(t("📨 Remind now"), "reminders.now", *args, style="primary"),)
     if planned.held:
-        yield (button(t("Let this reminder go out"), "reminders.release", *args, role="link"),)
+        yield (button(t("Restore this reminder"), "reminders.release", *args, role="link"),)
     else:
-        yield (button(t("Hold back this reminder"), "reminders.hold", *args, role="link"),)
+        yield (button(t("Skip this reminder"), "reminders.hold", *args, role="link"),)
 
 
 # -- notices -------------------------------------------------------------------------------------
@@ -192,7 +192,7 @@ def _make_change_rows(state: SlotState, t: Translator) -> Iterable[tuple[Button,
 
 def format_held_notice(t: Translator) -> Markup:
     """Say that the reminder is held back."""
-    return t("⏸ This reminder is held back: nobody will receive it.")
+    return t("⏸ This reminder will be skipped: nobody will receive it.")
 
 
 def format_released_notice(t: Translator) -> Markup:

@@ -51,7 +51,7 @@ def _describe_task(
     owing = {duty.unit_id for duty in duties}
     names = [name for unit_id, name in public.units.items() if unit_id in owing]
     if len(names) == len(public.units):
-        missing = t("This concerns all units.")
+        missing = t("This applies to all units.")
     else:
         missing = t.n(
             "Still waiting for %(count)s unit: %(units)s.",

@@ -100,12 +100,12 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         card,
         body=join_lines(
             card.body,
-            state.sender and t("The %(office)s sends this reminder.", office=state.sender),
+            state.sender and t("This reminder is from the %(office)s.", office=state.sender),
         ),
         entries=tuple(entries),
         footnote=join_lines(
             more > 0 and t.n("And %(count)s more thing.", "And %(count)s more things.", more),
-            late and t("Late reminder: it was to come at %(when)s.", when=t.moment(late)),
+            late and t("This reminder is late: it was due at %(when)s.", when=t.moment(late)),
         ),
     )
     silent = find_most_urgent_tone(state.items) is Tone.CALM
@@ -124,7 +124,7 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     what = card.title
     if "done" in duty.about and "items" not in duty.about:
         what = t(
-            "%(unit)s has not submitted its self-score sheet, %(period)s",
+            "%(unit)s has not submitted its self-assessment, %(period)s",
             unit=names.units.get(duty.unit_id, ""),
             period=period_name(duty.about["code"], duty.about["year"], t),
         )
@@ -146,7 +146,7 @@ def _link_to_all_duties(own: Sequence[Duty], t: Translator) -> Button | None:
     """Make a mail's one link lead to the list, if an optional duty stands beside another."""
     if not (own[1:] and any(duty.is_optional for duty in own)):
         return None
-    return button(t("What is to be done"), "reminders.mine", style="primary")
+    return button(t("To-do list"), "reminders.mine", style="primary")
 
 
 def _explain_duty(duty: Duty, t: Translator) -> str:
@@ -155,7 +155,8 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
         return Markup("{}: {}").format(t("Venue"), place)
     if duty.about.get("begin") == Begin.MEETING and duty.until:
         return t(
-            "The meeting is planned for %(day)s. If the invitations have gone, ignore this.",
+            "The meeting is planned for %(day)s. If you have already sent the invitations, ignore "
+            "this.",
             day=t.day(duty.until),
         )
     if duty.is_members or not duty.thing.startswith("step:"):
@@ -219,13 +220,15 @@ def _lay_out_unreached(state: Silent, now: datetime, t: Translator) -> Layout:
     text = describe_public_duties(PublicDuties(public, state.units, state.page), now, t)
     return Layout(
         t.n(
-            "📣 %(count)s unit must be told by hand",
-            "📣 %(count)s units must be told by hand",
+            "📣 Please contact %(count)s unit yourself",
+            "📣 Please contact %(count)s units yourself",
             len(state.people),
         ),
-        body=t("No reminder reaches them. Please send the text below to the cluster's Zalo group.")
+        body=t(
+            "Reminders do not reach them. Please send the text below to the cluster's Zalo group."
+        )
         if text
-        else t("No reminder reaches them. Please ask them to open their page."),
+        else t("Reminders do not reach them. Please ask them to open the web app."),
         entries=(*units, *([Entry(t("… and %(more)s more", more=more))] if more else [])),
         to_share=text and join_lines(text, state.checkpoint),
     )
@@ -246,12 +249,12 @@ def render_follow_up(
     """
     outcomes = join_lines(
         *(t("✅ Done: %(what)s", what=label) for label in done),
-        *(t("No longer reminded: %(what)s", what=label) for label in lapsed),
+        *(t("No more reminders: %(what)s", what=label) for label in lapsed),
         *(t("❌ <b>NOT SUBMITTED</b>: %(what)s", what=label) for label in missed),
         missed
         and t(
-            "It is not taken any more. Without it the unit is neither ranked nor proposed for "
-            "honours. The unit is asked to contact the head of the cluster at once."
+            "Submissions have closed. Without a sheet, your unit cannot be ranked or proposed for "
+            "honours. Please contact the head of the cluster straight away."
         ),
     )
     if not state.items:
@@ -291,7 +294,7 @@ def _lay_out_behind(
             units=listed,
         )
     return Layout(
-        t("Units have not finished: %(what)s", what=name_shared_duty(duty, t)),
+        t("Some units have not finished: %(what)s", what=name_shared_duty(duty, t)),
         context=names.clusters.get(duty.cluster_id, ""),
         body=join_lines(
             join_parts(format_duty_deadline(duty, now, t), unit_list), describe_cutoff(duty, now, t)
@@ -359,9 +362,9 @@ def render_own_duties(
         for request_id in request_ids[:PER_PAGE]
     )
     current = select_page(duties, page, PER_PAGE, "reminders.mine")
-    nothing = t("Nothing is waiting for the unit just now. A message will come when something is.")
+    nothing = t("Your unit has nothing to do right now. You will get a message when it does.")
     layout = Layout(
-        t("What is to be done"),
+        t("To-do list"),
         body="" if duties or request_ids else nothing,
         entries=(*requests, *(_make_entry(duty, names, now, t) for duty in current.rows)),
     )

@@ -54,11 +54,11 @@ def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
     if turn.by_zalo or is_reached(turn.session, turn.me.person_id):
         return format_snoozed(at, t, turn.now), []
     warning = t(  # a leading ⚠️ would mark a refusal, whose text stays in the page's box
-        "🔕 Saved, but nothing can alert you yet. At <b>%(when)s</b> the reminder will only appear "
-        "on this page.",
+        "🔕 Saved, but you have no notifications set up. At <b>%(when)s</b> the reminder will only "
+        "appear on this page.",
         when=when,
     )
-    set_up = button(t("Being told of news"), "bells.show", role="notice")
+    set_up = button(t("Notifications"), "bells.show", role="notice")
     return warning, [set_up] if turn.notifier_contacts else []
 
 
@@ -80,15 +80,15 @@ def explain_timing(turn: Turn, timing: Timing | None, at: datetime, *, is_for_un
 
     second = t.day(timing.find_next(at, on_working_days=is_for_units), turn.now)
     if is_for_units:
-        name = t("%(rhythm)s, moved off days off", rhythm=name)
-    return t("%(rhythm)s. The one after it: %(day)s.", rhythm=name, day=second)
+        name = t("%(rhythm)s, avoiding days off", rhythm=name)
+    return t("%(rhythm)s. The one after that: %(day)s.", rhythm=name, day=second)
 
 
 def say_where_words_are(turn: Turn) -> str:
     """Tell a user of the page that mail and push will not carry her words."""
     if not (turn.by_page and is_reached(turn.session, turn.me.person_id)):
         return ""
-    return turn.t("Mail and notifications only name the time; you read the words on this page.")
+    return turn.t("Emails and notifications give only the time; the text stays on this page.")
 
 
 def make_list_button(turn: Turn) -> Button:
@@ -115,8 +115,8 @@ def describe_addressees(turn: Turn, addressees: Addressees) -> Markup:
     if not what:
         return t("No unit is left to remind.")
     if names:
-        return t("To %(names)s, if by then not finished: %(what)s", names=names, what=what)
-    return t("To the units that by then have not finished: %(what)s", what=what)
+        return t("To %(names)s, if this is still unfinished: %(what)s", names=names, what=what)
+    return t("To the units that have not finished by then: %(what)s", what=what)
 
 
 def _name_owed_matter(turn: Turn, matter: Matter) -> Markup:
@@ -155,7 +155,9 @@ def describe_outcome(
                 "The reminder is on its way to: %(names)s", names=join_unit_names(turn, reached)
             ),
             missed
-            and turn.t("⚠️ No alert reaches: %(units)s.", units=join_unit_names(turn, missed)),
+            and turn.t(
+                "⚠️ Notifications do not reach: %(units)s.", units=join_unit_names(turn, missed)
+            ),
         )
     else:
         outcome = turn.t("No unit is left to remind.")
@@ -175,15 +177,16 @@ def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup
     unreached = units - {person.unit_id for person in people if person.has_notifications}
     ends = find_quiet_hours_ends(turn.session, [person.person_id for person in people], at)
     return join_lines(
-        unreached and t("⚠️ No alert reaches: %(units)s.", units=join_unit_names(turn, unreached)),
+        unreached
+        and t("⚠️ Notifications do not reach: %(units)s.", units=join_unit_names(turn, unreached)),
         max(ends.values(), default=at) > at
-        and t("Those who have quiet hours then get it in the morning."),
+        and t("Anyone in quiet hours will get it in the morning."),
     )
 
 
 def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
     if reminder.is_snooze:
-        return turn.t("What is to be done")
+        return turn.t("To-do list")
     whom = describe_addressees(turn, reminder.addressees) if reminder.addressees else ""
     timing = _name_timing(turn, reminder.timing) if reminder.timing else ""
     return join_parts(to_plain_text(reminder.text, 100), timing, whom)
@@ -211,7 +214,7 @@ def show_pending_reminders(turn: Turn) -> Screen:
             rows.append((cancel,))
     layout = Layout(
         t("Scheduled reminders"),
-        body=join_lines(not entries and t("You have not scheduled any reminder."), *delivered),
+        body=join_lines(not entries and t("You have no scheduled reminders."), *delivered),
         entries=tuple(entries),
         footnote=t(
             "To add one, write for example “remind me Friday 15:00 to get the signature”. You can "
@@ -232,7 +235,7 @@ def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
         what=_describe_matter(turn, reminder),
     )
     if isinstance(reminder.timing, Rhythm):
-        notice = join_lines(notice, turn.t("It will not come again."))
+        notice = join_lines(notice, turn.t("It will not repeat."))
     rows = ((make_list_button(turn),), make_home_row(turn.t))
     return Screen(notice, rows, notice=notice, route="reminders.pending")
 
@@ -245,9 +248,9 @@ def _describe_standing(turn: Turn, params: Mapping[str, Any]) -> str:
     """Say below a delivered reminder when its series comes next, or which review it is for."""
     if "next" in params:
         day = turn.t.day(datetime.fromisoformat(params["next"]), turn.now)
-        return join_lines(turn.t("It comes again on %(day)s.", day=day), say_how_to_stop(turn.t))
+        return join_lines(turn.t("Next reminder: %(day)s.", day=day), say_how_to_stop(turn.t))
     timing = restore_timing(params.get("timing", {}))
-    return turn.t("As asked: %(timing)s.", timing=_name_timing(turn, timing)) if timing else ""
+    return turn.t("As requested: %(timing)s.", timing=_name_timing(turn, timing)) if timing else ""
 
 
 @on.letter("own-reminder", daytime=True)
@@ -259,7 +262,7 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
     rows = [make_home_row(t)]
     written = datetime.fromisoformat(params.get("written", turn.now.isoformat()))
     if days_between(written, turn.now):  # her “mai” counts from that day
-        lines.append(t("Written on %(day)s.", day=t.day(written, turn.now)))
+        lines.append(t("You set this on %(day)s.", day=t.day(written, turn.now)))
     if _ABOUT_SHEET.search(fold_text(params["text"])):
         duties = own_duties(turn.session, turn.me, turn.now)
         if sheet := next((duty for duty in duties if duty.kind is DutyKind.SHEET), None):
@@ -268,7 +271,7 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
     return compose(
         Layout(title, body=join_lines(*lines, _describe_standing(turn, params))),
         tuple(rows),
-        matter=t("%(reminder)s. Open the bot's page to read it", reminder=title),
+        matter=t("%(reminder)s. Open the web app to read it", reminder=title),
         link=button(t("Read the reminder"), "reminders.pending", style="primary"),
     )
 
@@ -282,10 +285,12 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
     body = describe_outcome(turn, params["cluster"], params["text"] or duties, units)
     if units is None and "is_late" in params:
-        reason = t("Not sent: the system was interrupted. Check its dates, and write it anew.")
+        reason = t(
+            "Not sent, because the system was down. Please check its dates and set it again."
+        )
         body = join_lines(reason, quote(params["text"]))
     if "is_overtaken" in params:
-        reason = t("Not sent: the date that it was to precede has passed.")
+        reason = t("Not sent, because the date it refers to has passed.")
         body = join_lines(reason, params["text"] and quote(params["text"]))
 
     is_inherited = "is_inherited" in params

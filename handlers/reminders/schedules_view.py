@@ -37,13 +37,13 @@ from models.shared.duties import DutyKind
 def format_duty_kind(kind: DutyKind, t: Translator) -> Markup:
     """Return the name of a kind of duty."""
     return {
-        DutyKind.SHEET: t("Self-score sheets"),
+        DutyKind.SHEET: t("Self-assessments"),
         DutyKind.APPRAISAL: t("Appraisal"),
         DutyKind.ANSWER: t("Questions, explanations"),
         DutyKind.CROSS: t("Cross-scoring"),
-        DutyKind.INVITATION: t("Answers to invitations"),
+        DutyKind.INVITATION: t("Replies to invitations"),
         DutyKind.MEETING: t("Attending meetings"),
-        DutyKind.DOCUMENT: t("Steps of the year"),
+        DutyKind.DOCUMENT: t("Calendar steps"),
         DutyKind.MOVEMENT: t("Movements"),
         DutyKind.BALLOT: t("Voting"),
     }[kind]
@@ -52,8 +52,8 @@ def format_duty_kind(kind: DutyKind, t: Translator) -> Markup:
 def format_tone(tone: Tone, t: Translator) -> Markup:
     """Return the name of a reminder's tone."""
     return {
-        Tone.CALM: t("calm, without a sound"),
-        Tone.PLAIN: t("with a sound"),
+        Tone.CALM: t("gentle, silent"),
+        Tone.PLAIN: t("normal, with sound"),
         Tone.URGENT: t("urgent"),
     }[tone]
 
@@ -78,7 +78,7 @@ def format_audience(audience: Audience, kind: ClusterKind, t: Translator) -> Mar
     return {
         Audience.OFFICER: t("officers"),
         Audience.LEADER: t("the unit's leader"),
-        Audience.HEAD: t("list for: %(head)s", head=office_name(Office.HEAD, kind, t)),
+        Audience.HEAD: t("list to: %(head)s", head=office_name(Office.HEAD, kind, t)),
     }[audience]
 
 
@@ -120,14 +120,15 @@ def _make_step_entry(
 
 def _format_overdue_rule(schedule: ReminderSchedule, t: Translator) -> Markup:
     if not schedule.after_days:
-        return t("After the deadline: no reminder.")
+        return t("After the deadline: no reminders.")
     if schedule.daily and schedule.after_days > 1:
         return t(
-            "After the deadline: as at the last step, each working day, at most %(count)s times.",
+            "After the deadline: the last reminder repeats each working day, up to %(count)s "
+            "times.",
             count=schedule.after_days,
         )
     days = t.joined([str(day) for day in list_overdue_days(schedule.after_days)])
-    return t("After the deadline: as at the last step, on working day %(days)s.", days=days)
+    return t("After the deadline: the last reminder repeats on working day %(days)s.", days=days)
 
 
 # -- the list --------------------------------------------------------------------------------------
@@ -143,7 +144,7 @@ def render_reminder_schedules(
     """List the kinds of duty, each with the days on which it is reminded of."""
     current = page_menu([*schedules], page, "ladders.list", desk.cluster_id)
     layout = Layout(
-        t("Steps of the reminders"),
+        t("Reminder schedules"),
         context=desk.cluster_name,
         entries=tuple(
             Entry(
@@ -186,16 +187,16 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
             *(_make_step_entry(step, state, t, opens=may_run) for step in state.schedule.steps),
             overdue,
         ),
-        footnote=t("A step that falls on a day off comes on the last working day before it.")
+        footnote=t("A reminder that falls on a day off is sent on the working day before.")
         if may_run
-        else t("Only the head of the cluster changes these steps."),
+        else t("Only the head of the cluster can change this schedule."),
     )
-    hour = button(t("Change the hour"), "ladders.hours", *state.at, role="link")
-    usual = button(t("The usual steps"), "ladders.sure", *state.at, role="link")
+    hour = button(t("Change the time"), "ladders.hours", *state.at, role="link")
+    usual = button(t("Use the default schedule"), "ladders.sure", *state.at, role="link")
     rows = make_rows(
         may_run and button(t("Change the days"), "ladders.days", *state.at, style="primary"),
         may_run and collect(hour, state.own and usual),
-        button(t("◀️ All kinds"), "ladders.list", state.desk.cluster_id, role="back"),
+        button(t("◀️ All schedules"), "ladders.list", state.desk.cluster_id, role="back"),
     )
     return compose(layout, rows, route=pack("ladders.show", *state.at))
 
@@ -209,11 +210,14 @@ def ask_days(state: ScheduleState, most: int, furthest: int, t: Translator) -> S
     current_days = ", ".join(str(step.days) for step in state.schedule.steps)
     layout = Layout(
         _format_title(state, t),
-        context=t("Days before the deadline now: %(days)s", days=current_days),
-        question=t("Please type the days before the deadline, for example 14, 7, 3, 1, 0."),
+        context=t("Current days before the deadline: %(days)s", days=current_days),
+        question=t(
+            "How many days before the deadline should reminders go out? For example: 14, 7, 3, 1, "
+            "0."
+        ),
         footnote=t(
-            "0 is the day of the deadline. At most %(most)s steps, at most %(furthest)s days "
-            "ahead.",
+            "0 is the day of the deadline. You can set up to %(most)s reminders, up to "
+            "%(furthest)s days ahead.",
             most=most,
             furthest=furthest,
         ),
@@ -234,8 +238,8 @@ def ask_hour(state: ScheduleState, t: Translator) -> Screen:
     ]
     layout = Layout(
         _format_title(state, t),
-        question=t("At which hour are reminders to come?"),
-        footnote=t("It is the hour of each reader's own time zone; quiet hours are kept."),
+        question=t("What time should reminders go out?"),
+        footnote=t("This is each recipient's local time. Nothing is sent during quiet hours."),
     )
     rows = (*split_into_rows(choices, 4), make_back_row(t, "ladders.show", *state.at))
     return compose(layout, rows, route=pack("ladders.hours", *state.at))
@@ -261,8 +265,8 @@ def ask_overdue_days(state: ScheduleState, t: Translator) -> Screen:
     layout = Layout(
         _format_title(state, t),
         body=_format_overdue_rule(schedule, t),
-        question=t("How often, and for how many working days, is a late unit reminded?"),
-        footnote=t("Reminders also end once the task can no longer be done."),
+        question=t("How often should a late unit be reminded, and for how many working days?"),
+        footnote=t("Reminders also stop once the task can no longer be done."),
     )
     return compose(
         layout,
@@ -282,7 +286,7 @@ def render_reminder_step(state: ScheduleState, number: int, t: Translator) -> Sc
     layout = Layout(
         Markup("{}, {}:00").format(format_step_day(step.days, state.kind, t), step.hour),
         context=_format_title(state, t),
-        body=t("Choose how the reminder sounds and who receives it."),
+        body=t("Choose the reminder's tone and recipients."),
         entries=tuple(_make_audience_entry(state, step, audience, t) for audience in Audience),
     )
     tones = [
@@ -328,11 +332,13 @@ def confirm_reset(state: ScheduleState, usual: ReminderSchedule, t: Translator) 
     """Ask before replacing the cluster's own steps by the usual ones."""
     steps = (_make_step_entry(step, state, t, opens=False) for step in usual.steps)
     layout = Layout(
-        t("Return to the usual steps?"),
+        t("Restore the default schedule?"),
         context=_format_title(state, t),
         entries=(*steps, Entry(_format_overdue_rule(usual, t))),
     )
-    yes = (button(t("↩️ Return to the usual steps"), "ladders.reset", *state.at, style="primary"),)
+    yes = (
+        button(t("↩️ Restore the default schedule"), "ladders.reset", *state.at, style="primary"),
+    )
     return compose(
         layout,
         (yes, make_back_row(t, "ladders.show", *state.at)),

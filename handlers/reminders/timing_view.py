@@ -45,10 +45,10 @@ def say_how_to_stop(t: Translator) -> Markup:
 def name_offset(offset: ReviewOffset, review: ReviewDate, now: datetime, t: Translator) -> Markup:
     """Name a reminder's distance from a review, with the date that the review has now."""
     name = {
-        YearStep.MID_REPORT: t("the deadline of the mid-year sheets"),
-        YearStep.MID_REVIEW: t("the mid-year review's conference"),
-        YearStep.YEAR_REPORT: t("the deadline of the year-end sheets"),
-        YearStep.YEAR_REVIEW: t("the year-end review's conference"),
+        YearStep.MID_REPORT: t("the mid-year submission deadline"),
+        YearStep.MID_REVIEW: t("the mid-year conference"),
+        YearStep.YEAR_REPORT: t("the year-end submission deadline"),
+        YearStep.YEAR_REVIEW: t("the year-end conference"),
     }[offset.step]
     day = t.day(review.at, now)
     if review.is_expected:

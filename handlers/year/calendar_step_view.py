@@ -81,7 +81,7 @@ def render_step(
                 _format_date(calendar, state, t),
             ),
             *list_warnings(days_off, *((t("Move the date"), move) if may_move else ())),
-            is_counted and fact(t("Still to do it"), t.joined(shorten_names(missing))),
+            is_counted and fact(t("Yet to finish"), t.joined(shorten_names(missing))),
         ),
         footnote=describe_begun_meeting(state, now, t),
         section=t("Calendar"),
@@ -148,18 +148,18 @@ def _list_other_buttons(
     if state.step is YearStep.PLAN and Feature.CONSULTATION in calendar.features:
         yield button(t("Comments on drafts"), "consult.list", calendar.cluster_id)
     if state.step in PERIOD_OF and Feature.REPORTS in calendar.features:
-        label = t("Reports of the units") if reader.may_run else t("Report of the unit")
+        label = t("Units' reports") if reader.may_run else t("Our report")
         yield button(label, "report.year", *get_calendar_key(calendar), PERIOD_OF[state.step].value)
     if not reader.may_run:
         return
     # The guidance is a letter outside the product, so only the head knows that it has gone.
     if state.step is YearStep.GUIDANCE:
         if not state.done:
-            yield button(t("✅ It is done"), "calendar.done", *args, 1)
+            yield button(t("✅ Mark as done"), "calendar.done", *args, 1)
         elif state.done_by:
             yield button(t("Not done after all"), "calendar.done", *args, 0)
     if state.step in PERIOD_OF and state.link is None:
-        yield button(t("Open later, or do without scoring"), "autopilot.show", calendar.cluster_id)
+        yield button(t("Open later, or skip scoring"), "autopilot.show", calendar.cluster_id)
     if state.movable:
         yield button(t("Move the date"), "calendar.move", *args)
     if state.step is YearStep.PREPARATORY and calendar.can_drop_preparatory:
@@ -180,8 +180,8 @@ def ask_date(
     key = _get_step_key(calendar, state)
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
-        entries=(Entry(t("Date until now"), _format_date(calendar, state, t)),),
-        question=t("Press a date, or type it: 15/11, 15/11 17:00, next Friday."),
+        entries=(Entry(t("Current date"), _format_date(calendar, state, t)),),
+        question=t("Choose a date, or type one: 15/11, 15/11 17:00, next Friday."),
         placeholder="15/11",
     )
     dates = [
@@ -219,13 +219,13 @@ def confirm_step_rescheduling(
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
         entries=(
-            Entry(t("Date until now"), _format_date(calendar, state, t)),
+            Entry(t("Current date"), _format_date(calendar, state, t)),
             Entry(t("New date"), format_step_date(new, t)),
             *list_warnings(day_off, *repair),
             *list_warnings(warnings, t("Another date"), pack("calendar.move", *key)),
             *_list_dependent_moves(along, t),
         ),
-        question=t("This step alone cannot be moved there: the steps would be out of order.")
+        question=t("This step cannot be moved there on its own: the steps would be out of order.")
         if along and MoveMode.ALONE not in ways
         else "",
         footnote=_describe_effects(calendar, changes, t),
@@ -256,7 +256,7 @@ def _list_dependent_moves(along: Sequence[StepMove], t: Translator) -> tuple[Ent
         for change in along
     )
     days_off = warn_of_days_off([(change.step, change.new) for change in along], t)
-    heading = t("These steps would have too little time, and can move along:")
+    heading = t("These steps would have too little time, and can be moved too:")
     return (*group(heading, moves), *list_warnings(days_off))
 
 
@@ -274,12 +274,15 @@ def _describe_effects(calendar: YearCalendar, changes: Sequence[StepMove], t: Tr
     return join_lines(
         LinkKind.PERIOD in kinds
         and t(
-            "The self-scoring period is open: its deadline moves with this date, and everybody "
-            "of the cluster is told."
+            "Self-scoring is open, so its deadline moves with this date, and everyone in the "
+            "cluster will be notified."
         ),
         LinkKind.ROUND in kinds
-        and t("Cross-scoring is open: its deadline moves with this date, and the units are told."),
-        None in links and t("Those whose step this is will be told."),
+        and t(
+            "Cross-scoring is open, so its deadline moves with this date, and the units will be "
+            "notified."
+        ),
+        None in links and t("The people concerned will be notified."),
     )
 
 
@@ -287,7 +290,7 @@ def _list_confirm_buttons(
     key: tuple[int, int, str], ways: Collection[MoveMode], new: datetime, t: Translator
 ) -> Iterator[Button]:
     labels = {
-        MoveMode.ALONG: t("✅ Move these along"),
+        MoveMode.ALONG: t("✅ Move these too"),
         MoveMode.ALONE: t("Only this one") if MoveMode.ALONG in ways else t("✅ Move the date"),
     }
     for place, way in enumerate(ways):

@@ -162,7 +162,7 @@ def list_disorder(calendar: YearCalendar, now: datetime, t: Translator) -> tuple
 def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
     theme = calendar.theme and t("Theme of the year: “%(theme)s”", theme=calendar.theme)
     return Layout(
-        t("Calendar of the year %(year)s", year=calendar.year),
+        t("Calendar for %(year)s", year=calendar.year),
         context=theme or calendar.cluster_name,
         section=t("Calendar"),
     )
@@ -235,7 +235,7 @@ def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Bu
         state = calendar.state(review.conference)
         if calendar.scores(code) and calendar.is_dated(state) and state.starts_at > now:
             return make_replan_button(calendar.cluster_id, code, state.starts_at, t)
-    return button(t("📅 Set the day of the conference"), "schedule.day", calendar.cluster_id)
+    return button(t("📅 Set the conference date"), "schedule.day", calendar.cluster_id)
 
 
 def _list_action_rows(
@@ -246,10 +246,10 @@ def _list_action_rows(
         reader.may_run and replace(_offer_deadlines(calendar, now, t), role="link"),
         reader.may_run
         and button(
-            t("What the bot does by itself"), "autopilot.show", calendar.cluster_id, role="link"
+            t("What the bot does automatically"), "autopilot.show", calendar.cluster_id, role="link"
         ),
         (
-            button(t("Plan as a file"), "basis.plan", *key, role="link"),
+            button(t("Plan (Word)"), "basis.plan", *key, role="link"),
             button(t("Download (.ics)"), "calendar.file", *key, role="link"),
         ),
         reader.may_run
@@ -277,7 +277,7 @@ def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> M
     state = find_next_step(calendar, None, now)
     return join_lines(
         t(
-            "%(cluster)s has announced the emulation calendar of %(year)s.",
+            "%(cluster)s has announced its emulation calendar for %(year)s.",
             cluster=calendar.cluster_name,
             year=calendar.year,
         ),
@@ -287,13 +287,13 @@ def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> M
             step=name_calendar_step(state.step, t),
             when=format_step_date(state.at, t),
         ),
-        t("This is for your information. The unit will be reminded of each of its tasks."),
+        t("This is just for information. Your unit will be reminded of each task."),
     )
 
 
 def render_issue_letter(calendar: YearCalendar, now: datetime, t: Translator) -> Screen:
     """Render the letter that says that the calendar is in force."""
-    title = t("Calendar of the year %(year)s", year=calendar.year)
+    title = t("Calendar for %(year)s", year=calendar.year)
     return _render_letter(calendar, Layout(title, body=format_issue_text(calendar, now, t)), t)
 
 
@@ -307,9 +307,9 @@ def _render_letter(calendar: YearCalendar, layout: Layout, t: Translator) -> Scr
 def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Translator) -> Screen:
     """Render the letter that lists the steps' new dates."""
     layout = Layout(
-        t("Calendar of the year %(year)s", year=calendar.year),
+        t("Calendar for %(year)s", year=calendar.year),
         body=t(
-            "%(cluster)s has changed dates in the emulation calendar of %(year)s:",
+            "%(cluster)s has changed dates in its emulation calendar for %(year)s:",
             cluster=calendar.cluster_name,
             year=calendar.year,
         ),

@@ -29,26 +29,30 @@ def describe_step_task(step: YearStep | str, t: Translator) -> Markup:
     """Describe what is to be done in a step."""
     return {
         YearStep.PLAN: t(
-            "The head drafts the plan, the working regulation and the criteria table, collects "
-            "the units' opinions and adopts them."
+            "The head drafts the plan, the regulations and the criteria table, consults the units "
+            "and issues them."
         ),
-        YearStep.SIGNING: t("The units sign the emulation agreement of the year."),
+        YearStep.SIGNING: t("The units sign the year's emulation agreement."),
         YearStep.REGISTRATION: t(
-            "Each unit registers its targets and the titles that it strives for."
+            "Each unit registers its targets and the titles it is aiming for."
         ),
         YearStep.MID_REPORT: t("Each unit sends its six-month report and scores itself."),
         YearStep.MID_REVIEW: t("The cluster reviews the first half of the year."),
-        YearStep.GUIDANCE: t("The head tells the units how and until when the year is reviewed."),
-        YearStep.YEAR_REPORT: t("Each unit sends its report of the year and scores itself."),
-        YearStep.APPRAISAL: t("The head and the deputy head appraise the sheets of the units."),
+        YearStep.GUIDANCE: t(
+            "The head tells the units how the year will be reviewed, and by when."
+        ),
+        YearStep.YEAR_REPORT: t("Each unit sends its annual report and scores itself."),
+        YearStep.APPRAISAL: t("The head and the deputy head appraise the units' sheets."),
         YearStep.CROSS: t("Units score the sheets of other units, as they are assigned."),
-        YearStep.PREPARATORY: t("The cluster agrees the points and whom it proposes."),
+        YearStep.PREPARATORY: t(
+            "The cluster agrees on the scores and on which units to propose for honours."
+        ),
         YearStep.DOSSIER: t(
             "The head sends the report, the summary of points, the minutes and the submission to "
             "the standing body."
         ),
         YearStep.YEAR_REVIEW: t("The cluster reviews the year and announces the results."),
-        YearStep.HANDOVER: t("The head hands the papers and the work over to the next head."),
+        YearStep.HANDOVER: t("The head hands over the files and duties to the next head."),
     }[YearStep(step)]
 
 

@@ -23,10 +23,10 @@ from models.year.rules.steps import YearStep
 def ask_conference_day(cluster_id: int, t: Translator) -> Screen:
     """Ask the head for the day of the conference."""
     layout = Layout(
-        t("Day of the conference"),
+        t("Conference date"),
         question=t(
-            "On which day does the cluster meet? Type it, for example 07/01 or 07/01 14:00. The "
-            "deadlines before it will be proposed."
+            "When is the conference? Type a date, such as 07/01 or 07/01 14:00, and the bot will "
+            "suggest the deadlines leading up to it."
         ),
     )
     return _ask_for_day(
@@ -42,7 +42,7 @@ def _ask_for_day(layout: Layout, rows: Rows, cluster_id: int, **fields: str) -> 
 
 def make_replan_button(cluster_id: int, code: PeriodCode, at: datetime, t: Translator) -> Button:
     """Make the button that proposes deadlines for a conference `at` that moment."""
-    return button(t("Count the deadlines again"), "schedule.propose", cluster_id, code.value, at)
+    return button(t("Recalculate the deadlines"), "schedule.propose", cluster_id, code.value, at)
 
 
 def render_proposed_deadlines(
@@ -52,8 +52,9 @@ def render_proposed_deadlines(
     at = proposal.conference_at
     warnings = collect(
         *warn_of_days_off([(REVIEW_OF[code].conference, at)], t),
-        proposal.uses_days_off and t("Time is so short that deadlines fall on days off."),
-        not proposal.keeps_office and t("By the roster, your term as head ends before that day."),
+        proposal.uses_days_off and t("Time is so short that some deadlines fall on days off."),
+        not proposal.keeps_office
+        and t("According to the roster, your term as head ends before that date."),
         bool(proposal.leaving)
         and t("No longer members on that day: %(units)s.", units=t.joined(proposal.leaving)),
     )
@@ -66,13 +67,17 @@ def render_proposed_deadlines(
         layout,
         entries=(*layout.entries, *list_warnings(warnings)),
         question=join_lines(
-            proposal.moves_meeting and t("The conference that was called moves to this time."),
+            proposal.moves_meeting
+            and t("The conference already scheduled will move to this time."),
             proposal.moves_period
-            and t("The open period takes these deadlines; extensions beyond them end with them."),
+            and t(
+                "These deadlines will apply to the open period, including units with a longer "
+                "extension."
+            ),
         ),
         footnote=join_lines(
             bool(proposal.deadlines) and remarks[code],
-            t("The units will be told. For another day or hour, type it."),
+            t("The units will be notified. For another date or time, just type it."),
         ),
     )
     args = (cluster_id, code.value, at)
@@ -80,7 +85,7 @@ def render_proposed_deadlines(
     change = t("Change to: %(period)s", period=period_name(other, proposal.year, t))
     rows = make_rows(
         button(
-            t("✅ Adopt these deadlines"),
+            t("✅ Use these deadlines"),
             "schedule.adopt",
             *args,
             proposal.fingerprint,
@@ -148,7 +153,7 @@ def describe_conference_start(
 
 def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Button:
     """Make the button that asks for another day of a review's conference."""
-    label = t("Change the day of the conference")
+    label = t("Change the conference date")
     step = REVIEW_OF[code].conference
     return button(label, "calendar.move", cluster_id, year, step.value)
 
@@ -158,4 +163,4 @@ def warn_of_overrun(schedule: Schedule, conference_at: datetime, t: Translator) 
     late = [milestone.said(t) for milestone in schedule.list_overruns(conference_at)]
     if not late:
         return Markup()
-    return t("⚠️ These end only after the conference begins: %(stages)s.", stages=t.joined(late))
+    return t("⚠️ These end after the conference begins: %(stages)s.", stages=t.joined(late))

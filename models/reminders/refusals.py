@@ -10,33 +10,31 @@ from models.shared.refusals import Refusal
 class ScheduleLimits(Refusal):
     rungs: int
     days: int
-    words = (
-        "Please type at most %(rungs)s numbers of days, each from 0 to %(days)s: 14, 7, 3, 1, 0."
-    )
+    words = "Please type up to %(rungs)s numbers, each from 0 to %(days)s, such as: 14, 7, 3, 1, 0."
 
 
 class ScheduleEmpty(Refusal):
     words = (
-        "At least one step is needed, and somebody who is reminded at it. Please choose again, or "
-        "hold back a single reminder in the list of reminders."
+        "The schedule needs at least one reminder with a recipient. Please choose again, or skip "
+        "a single reminder under “Upcoming reminders”."
     )
 
 
 class ReminderGone(Refusal):
     words = (
-        "This reminder is no longer planned: what it was about is done, or the dates have changed. "
-        "Please see the present list of reminders."
+        "This reminder is no longer planned, because the task is done or the dates have changed. "
+        "Please check the upcoming reminders."
     )
 
 
 @dataclass(eq=False)
 class ReminderAlreadySent(Refusal):
     at: datetime
-    words = "This reminder went out at %(at)s and cannot be held back any more."
+    words = "This reminder went out at %(at)s, so it can no longer be skipped."
 
 
 class SnoozeOver(Refusal):
-    words = "This reminder cannot be put off any more. Please open what it is about."
+    words = "This reminder cannot be postponed any further. Please open the task."
 
 
 @dataclass(eq=False)

@@ -9,7 +9,7 @@ from models.year.rules.steps import YearStep
 
 
 class NothingPending(Refusal):
-    words = "Nobody owes this any more, so nobody needs a reminder."
+    words = "Everyone has done this, so there is nobody to remind."
 
 
 # -- membership ------------------------------------------------------------------------------------
@@ -29,8 +29,8 @@ class NotAMember(Refusal):
 class CalendarNotMade(Refusal):
     year: int
     words = (
-        "The calendar of %(year)s is not in force yet. The head of the cluster puts it in force; a "
-        "message will be sent then."
+        "The %(year)s calendar has not been issued yet. You will get a message when the head of "
+        "the cluster issues it."
     )
 
 
@@ -38,8 +38,8 @@ class CalendarNotMade(Refusal):
 class CalendarInForce(Refusal):
     year: int
     words = (
-        "The calendar of %(year)s is in force already. Please move its dates one by one, so that "
-        "those concerned are told."
+        "The %(year)s calendar has already been issued. Please move its dates one by one, so that "
+        "the people concerned are notified."
     )
 
 
@@ -69,32 +69,26 @@ class DateOutsideYear(Refusal):
     first: date
     last: date
     words = (
-        "The steps of the emulation year %(year)s lie between %(first)s and %(last)s. Please "
-        "choose a date between them."
+        "The steps of the %(year)s emulation year run from %(first)s to %(last)s. Please choose a "
+        "date in that range."
     )
 
 
 class StepIsDone(Refusal):
-    words = (
-        "This step is done, so its date is no longer moved. Please choose another step of the "
-        "calendar."
-    )
+    words = "This step is done, so its date cannot be moved. Please choose another step."
 
 
 @dataclass(eq=False)
 class StepHasMeeting(Refusal):
     at: datetime
     words = (
-        "The units are invited to the meeting at %(at)s. Please change the date on the meeting's "
-        "own card."
+        "The units have been invited to the meeting at %(at)s. Please change the date on the "
+        "meeting's own screen."
     )
 
 
 class StepMovedMeanwhile(Refusal):
-    words = (
-        "The calendar has just been changed. The present dates are shown here; please check them "
-        "and confirm again."
-    )
+    words = "The calendar has just changed. Please check the current dates here and confirm again."
 
 
 class NothingToCopy(Refusal):
@@ -120,7 +114,7 @@ class TooManyTexts(Refusal):
 class ConferenceTooSoon(Refusal):
     at: datetime
     words = (
-        "Until %(at)s there is not even an hour for each step. Type a later time, or go through "
+        "There is less than an hour for each step before %(at)s. Type a later time, or go through "
         "the steps under “Scoring” and end each one yourself."
     )
 
@@ -136,10 +130,10 @@ class ConferenceTooFar(Refusal):
 
 class NothingToSchedule(Refusal):
     words = (
-        "The score table is agreed, so no deadline is left. The day of the conference is set under "
-        "“Meetings”."
+        "The score table has been agreed, so there are no deadlines left. Set the conference date "
+        "under “Meetings”."
     )
 
 
 class ScheduleOutdated(Refusal):
-    words = "The deadlines have been counted again since they were shown. Please check them."
+    words = "The deadlines have been recalculated since you saw them. Please check them."

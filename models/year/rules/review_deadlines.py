@@ -34,10 +34,10 @@ class Milestone(StrEnum):
         """Return the milestone's translated name."""
         return {
             Milestone.SCORING: t("Self-scoring"),
-            Milestone.LATE: t("Late sheets"),
+            Milestone.LATE: t("Late sheets accepted"),
             Milestone.APPRAISAL: t("Appraisal"),
-            Milestone.EXPLANATIONS: t("Units explain"),
-            Milestone.TABLE: t("Score table is opened"),
+            Milestone.EXPLANATIONS: t("Units' explanations"),
+            Milestone.TABLE: t("Score table opens"),
             Milestone.OBJECTIONS: t("Objections to the score table"),
         }[self]
 

@@ -62,8 +62,8 @@ class YearStep(StrEnum):
     def said(self, t: Language) -> Markup:
         """Return the step's translated name."""
         return {
-            YearStep.PLAN: t("Plan, regulation and criteria of the year"),
-            YearStep.SIGNING: t("Signing of the agreement, launch"),
+            YearStep.PLAN: t("Annual plan, regulations and criteria"),
+            YearStep.SIGNING: t("Agreement signing and launch"),
             YearStep.REGISTRATION: t("Registration of targets and titles"),
             YearStep.MID_REPORT: t("Mid-year self-scoring"),
             YearStep.MID_REVIEW: t("Mid-year conference"),
