@@ -63,9 +63,11 @@ def describe_needed_votes(terms: MotionTerms, units: int, t: Translator) -> Mark
         return Markup("")
     votes = max(1, terms.min_yes, *(threshold.needed(units) for threshold in terms.thresholds))
     if all(threshold.base is Base.ENTITLED for threshold in terms.thresholds):
-        return t("at least %(votes)s/%(units)s votes are needed", votes=votes, units=units)
+        return t("at least %(votes)s of %(units)s votes are needed", votes=votes, units=units)
     return t(
-        "at least %(votes)s/%(units)s votes are needed if all units vote", votes=votes, units=units
+        "at least %(votes)s of %(units)s votes are needed if all units vote",
+        votes=votes,
+        units=units,
     )
 
 
@@ -76,9 +78,9 @@ def describe_majority_rules(item: MotionItem, units: int, t: Translator) -> Mark
         return Markup("")
     shares = t.joined([format_majority(threshold, t) for threshold in terms.thresholds])
     return join_lines(
-        t("Passed with: %(shares)s", shares=shares or t("(none yet)")),
+        t("Needed to pass: %(shares)s", shares=shares or t("(none yet)")),
         describe_needed_votes(terms, units, t),
-        terms.min_yes and t("and at least %(count)s votes for it", count=terms.min_yes),
+        terms.min_yes and t("and at least %(count)s votes in favour", count=terms.min_yes),
         terms.source and t("Basis: %(source)s", source=terms.source),
     )
 
@@ -94,8 +96,8 @@ def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
         "units": units,
     }
     if terms.quorum_on is QuorumOn.PRESENCE:
-        return t("Valid if %(share)s are present: %(count)s/%(units)s units", **params)
-    return t("Valid if %(share)s vote: %(count)s/%(units)s units", **params)
+        return t("Valid if %(share)s are present: %(count)s of %(units)s units", **params)
+    return t("Valid if %(share)s vote: %(count)s of %(units)s units", **params)
 
 
 # -- what is needed -------------------------------------------------------------------------------
@@ -103,7 +105,7 @@ def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
 
 def describe_poll_rule(t: Translator) -> Markup:
     """Say what a poll takes and gives, in place of a majority."""
-    return t("Each unit may choose several options; the result is a count for each.")
+    return t("Each unit can choose several options. The result shows how many chose each.")
 
 
 def say_no_quorum_needed(t: Translator) -> Markup:
@@ -138,21 +140,19 @@ def describe_required_majority(
     if terms.is_poll:
         return describe_poll_rule(t)
     if method is Method.COMMENT:
-        return t("answers in words, no majority")
+        return t("written answers, no majority needed")
     if method is Method.RANK:
-        return t("all options are put in order")
+        return t("all options are ranked")
     conditions = [
         _describe_threshold_with_count(threshold, entitled, t) for threshold in terms.thresholds
     ]
     if terms.min_yes:
-        conditions.append(
-            t.n("not fewer than %(count)s vote", "not fewer than %(count)s votes", terms.min_yes)
-        )
+        conditions.append(t.n("at least %(count)s vote", "at least %(count)s votes", terms.min_yes))
     requirement = Markup("{}").format(t.joined(conditions))
     if method is not Method.CHOOSE:
         return requirement
     return t(
-        "at most %(seats)s to be chosen; each needs %(needed)s",
+        "up to %(seats)s can be chosen; each needs %(needed)s",
         seats=terms.seats,
         needed=requirement,
     )
@@ -163,7 +163,7 @@ def _describe_threshold_with_count(threshold: Threshold, entitled: int, t: Trans
     if threshold.base is not Base.ENTITLED:
         return description
     return t(
-        "%(share)s (%(needed)s/%(entitled)s votes)",
+        "%(share)s (%(needed)s of %(entitled)s votes)",
         share=description,
         needed=max(1, threshold.needed(entitled)),
         entitled=entitled,
@@ -180,11 +180,12 @@ def describe_presence(terms: MotionTerms, present: int, entitled: int, t: Transl
     }
     if quorum_met(terms.quorum, entitled, present):
         return t(
-            "%(present)s/%(all)s units present, quorum reached (at least %(share)s = %(needed)s)",
+            "%(present)s of %(all)s units present, quorum reached (at least %(share)s = "
+            "%(needed)s)",
             **params,
         )
     return t(
-        "%(present)s/%(all)s units present, no quorum yet (at least %(share)s = %(needed)s)",
+        "%(present)s of %(all)s units present, no quorum yet (at least %(share)s = %(needed)s)",
         **params,
     )
 
@@ -194,7 +195,7 @@ def describe_required_turnout(terms: MotionTerms, entitled: int, t: Translator) 
     if terms.is_poll:
         return say_no_quorum_needed(t)
     return t(
-        "Counted only if at least %(needed)s/%(all)s units vote (%(share)s).",
+        "Counted only if at least %(needed)s of %(all)s units vote (%(share)s).",
         needed=quorum_needed(terms.quorum, entitled),
         all=entitled,
         share=format_share(*terms.quorum),
@@ -216,5 +217,5 @@ def describe_current_quorum(progress: VoteProgress, present: int, t: Translator)
         "share": format_share(*terms.quorum),
     }
     if quorum_met(terms.quorum, entitled, progress.voted):
-        return t("Enough for a count (at least %(share)s = %(needed)s units)", **params)
-    return t("Not enough for a count yet (at least %(share)s = %(needed)s units)", **params)
+        return t("Quorum reached (at least %(share)s = %(needed)s units)", **params)
+    return t("No quorum yet (at least %(share)s = %(needed)s units)", **params)

@@ -36,7 +36,10 @@ def write_past_votes(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         entries=entries,
         footnote=join_lines(
             hidden and t.n("… and %(count)s more.", "… and %(count)s more.", hidden),
-            t("If that was nobody of your unit, tell the other units and the standing body."),
+            t(
+                "If that was not someone from your unit, tell the other units and the standing "
+                "body."
+            ),
         ),
     )
     return compose(layout)
@@ -45,7 +48,7 @@ def write_past_votes(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 def _describe_vote(vote: PastVote, t: Translator) -> Entry:
     acts = (
         vote.has_voted and t("cast the unit's vote"),
-        vote.has_witnessed and t("confirmed the votes entered for others"),
+        vote.has_witnessed and t("confirmed the votes recorded for others"),
         vote.has_counted and t("counted the paper ballots"),
     )
     return Entry(

@@ -34,14 +34,15 @@ def describe_voter_exceptions(
     named = [note for note in notes if names_people and note.proxy_name]
     proxies = [note.name for note in notes if note.proxy and note not in named]
     sentences = [
-        t("One person votes for %(units)s.", units=t.joined(units)) for units in shared.values()
+        t("The same person votes on behalf of %(units)s.", units=t.joined(units))
+        for units in shared.values()
     ]
     if changed:
         # Without a PIN nothing shows that whoever uses a new code is the same person.
         units = t.joined(changed)
-        sentences.append(t("New voter, or signed in by a new code: %(units)s.", units=units))
+        sentences.append(t("New voter, or signed in with a new code: %(units)s.", units=units))
     if proxies:
-        sentences.append(t("Voting by a proxy: %(units)s.", units=t.joined(proxies)))
+        sentences.append(t("Voting by proxy: %(units)s.", units=t.joined(proxies)))
     sentences += [_describe_proxy(note, t) for note in named]
     if late := [note.name for note in notes if note.late]:
         sentences.append(t("Joined while the vote was open: %(units)s.", units=t.joined(late)))

@@ -49,12 +49,12 @@ def describe_motion_kind(kind: MotionKind, cluster: ClusterKind, t: Translator) 
     return {
         MotionKind.SCORE_TABLE: t("Approve the score table"),
         MotionKind.HONOUR: t("Propose a unit for an honour"),
-        MotionKind.CHOICE: t("Choose some of several"),
-        MotionKind.RANKING: t("Put all options in order"),
+        MotionKind.CHOICE: t("Choose from several options"),
+        MotionKind.RANKING: t("Rank all options"),
         MotionKind.HEAD: t("Elect: %(office)s", office=office_name(Office.HEAD, cluster, t)),
         MotionKind.DEPUTY: t("Elect: %(office)s", office=office_name(Office.DEPUTY, cluster, t)),
         MotionKind.DOCUMENT: t("Adopt a document"),
-        MotionKind.QUESTION: t("Ask for opinions in words"),
+        MotionKind.QUESTION: t("Ask for written opinions"),
         MotionKind.QUICK: t("Quick vote"),
     }[kind]
 
@@ -65,7 +65,7 @@ def label_motion_kind(kind: MotionKind, cluster: ClusterKind, t: Translator) -> 
         MotionKind.SCORE_TABLE: t("Score table"),
         MotionKind.HONOUR: t("Honour"),
         MotionKind.CHOICE: t("Choice"),
-        MotionKind.RANKING: t("Order"),
+        MotionKind.RANKING: t("Ranking"),
         MotionKind.HEAD: office_name(Office.HEAD, cluster, t),
         MotionKind.DEPUTY: office_name(Office.DEPUTY, cluster, t),
         MotionKind.DOCUMENT: t("Document"),
@@ -81,13 +81,13 @@ def make_motion_wording(locale: str, cluster: ClusterKind, year: int) -> tuple[W
     def write_title(draft: MotionDraft) -> str:
         return make_usual_title(draft, cluster, year, t)
 
-    return write_title, t("The criteria table of %(year)s", year=year).unescape()
+    return write_title, t("The %(year)s criteria table", year=year).unescape()
 
 
 def make_session_title(locale: str, year: int) -> str:
     """Return a session's default title in the given language."""
     t = translator(locale)
-    return t("Scoring session of %(year)s", year=year).unescape()
+    return t("Voting session %(year)s", year=year).unescape()
 
 
 def make_usual_title(draft: MotionDraft, cluster: ClusterKind, year: int, t: Translator) -> str:
@@ -99,12 +99,12 @@ def _format_usual_title(
     draft: MotionDraft, cluster: ClusterKind, year: int, t: Translator
 ) -> Markup:
     if criteria_year := draft.subject.get("criteria"):
-        return t("Adoption of the criteria table of %(year)s", year=criteria_year)
+        return t("Adoption of the %(year)s criteria table", year=criteria_year)
     if draft.kind is MotionKind.HONOUR:
         return _format_honour_title(draft, t)
     if draft.kind is MotionKind.CHOICE and draft.honour is not None:
         return t(
-            "%(honour)s: choose %(seats)s of %(count)s units with equal points",
+            "%(honour)s: choose %(seats)s of %(count)s tied units",
             honour=t.pick(draft.honour.vi, draft.honour.en),
             seats=draft.terms.seats,
             count=len(draft.options),
@@ -112,13 +112,13 @@ def _format_usual_title(
     if draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY):
         office = Office.HEAD if draft.kind is MotionKind.HEAD else Office.DEPUTY
         office_label = office_name(office, cluster, t)
-        return t("Election of the %(office)s of %(year)s", office=office_label, year=year + 1)
+        return t("Election of the %(office)s for %(year)s", office=office_label, year=year + 1)
     return {
-        MotionKind.SCORE_TABLE: t("Approval of the score table of %(year)s", year=year),
-        MotionKind.CHOICE: t("Choice of outstanding units of %(year)s", year=year),
-        MotionKind.RANKING: t("Order of the units of %(year)s", year=year),
-        MotionKind.DOCUMENT: t("Adoption of the cluster's document of %(year)s", year=year + 1),
-        MotionKind.QUESTION: t("Opinions on the work of %(year)s", year=year + 1),
+        MotionKind.SCORE_TABLE: t("Approval of the %(year)s score table", year=year),
+        MotionKind.CHOICE: t("Choice of outstanding units for %(year)s", year=year),
+        MotionKind.RANKING: t("Ranking of the units for %(year)s", year=year),
+        MotionKind.DOCUMENT: t("Adoption of the cluster's %(year)s document", year=year + 1),
+        MotionKind.QUESTION: t("Opinions on the work for %(year)s", year=year + 1),
         MotionKind.QUICK: Markup(),
     }[draft.kind]
 
@@ -175,9 +175,9 @@ def name_absent_rule(absent: Absent, t: Translator) -> Markup:
 def name_tie_step(step: TieStep, t: Translator) -> Markup:
     """Name a step that breaks a tie."""
     return {
-        TieStep.RUN_OFF: t("Another ballot among them"),
-        TieStep.CRITERIA: t("The points of the agreed table"),
-        TieStep.LOT: t("A lot in public"),
+        TieStep.RUN_OFF: t("A run-off vote"),
+        TieStep.CRITERIA: t("Points in the agreed score table"),
+        TieStep.LOT: t("Drawing lots in public"),
         TieStep.SHARE: t("They share the place"),
     }[step]
 
@@ -190,7 +190,7 @@ def name_empty_vote(t: Translator, *, is_poll: bool) -> Markup:
 def describe_tie_steps(terms: MotionTerms, t: Translator) -> Markup:
     """List a motion's steps for breaking a tie, in their order."""
     steps = [f"{place}) {name_tie_step(step, t)}" for place, step in enumerate(terms.ties, 1)]
-    return t("With equal votes: %(steps)s", steps="; ".join(steps) or t("(none)"))
+    return t("In a tie: %(steps)s", steps="; ".join(steps) or t("(none)"))
 
 
 # -- votes -----------------------------------------------------------------------------------------
@@ -203,9 +203,9 @@ NAMED = 30
 def name_form_in_sentence(form: VotingForm, t: Translator) -> Markup:
     """Name a form of voting in lower case, for use inside a sentence."""
     return {
-        VotingForm.OPEN: t("open vote, by name"),
+        VotingForm.OPEN: t("named vote"),
         VotingForm.SECRET: t("secret ballot"),
-        VotingForm.PAPER: t("voting on paper"),
+        VotingForm.PAPER: t("paper ballot"),
     }[form]
 
 
@@ -226,7 +226,7 @@ def format_turnout(progress: VoteProgress, t: Translator) -> Markup:
     """Say how many units have voted."""
     voted = progress.voted
     entitled = len(progress.roll)
-    return bold(t("%(voted)s/%(all)s units have voted", voted=voted, all=entitled))
+    return bold(t("%(voted)s of %(all)s units have voted", voted=voted, all=entitled))
 
 
 def format_deadline(closes_at: datetime, now: datetime, t: Translator) -> Markup:
@@ -308,7 +308,7 @@ def explain_missing_ballots(units: str, t: Translator) -> Markup:
 def explain_restored_vote(t: Translator) -> Markup:
     """Say why a vote that was open in a backup takes no ballots."""
     return t(
-        "This vote was stopped: the data were restored from a backup, so ballots may be missing."
+        "This vote was stopped: the data was restored from a backup, so ballots may be missing."
     )
 
 
@@ -327,7 +327,7 @@ def _name_missing_part(item: MotionItem, missing: Refusal, t: Translator) -> Mar
         return t("the unit and the honour have not been chosen.")
     sentences: dict[type[Refusal], Markup] = {
         ShareNeeded: t("no majority has been chosen."),
-        SubjectNeeded: t("the title, or a form of voting that suits it."),
+        SubjectNeeded: t("the title, or a suitable voting method."),
     }
     if isinstance(missing, OptionsNeeded):
         return t(
@@ -338,7 +338,8 @@ def _name_missing_part(item: MotionItem, missing: Refusal, t: Translator) -> Mar
         )
     if isinstance(missing, SeatsBeyond):
         return t(
-            "more can be chosen (%(seats)s) than the %(options)s options leave to choose from.",
+            "the number to choose (%(seats)s) must be less than the number of options "
+            "(%(options)s).",
             seats=item.terms.seats,
             options=missing.options,
         )
@@ -350,15 +351,14 @@ def format_warnings(warnings: Warnings, t: Translator) -> Markup:
     return join_lines(
         warnings.few
         and t(
-            "⚠️ Only %(count)s units vote: from the result everybody may infer who voted how, "
-            "even in a secret ballot.",
+            "⚠️ Only %(count)s units are voting, so the result may reveal how each voted, even in "
+            "a secret ballot.",
             count=warnings.few,
         ),
-        warnings.silent
-        and t("⚠️ Nobody can vote here for: %(units)s.", units=t.joined(warnings.silent)),
+        warnings.silent and t("⚠️ No voter for: %(units)s.", units=t.joined(warnings.silent)),
         *(
             t(
-                "⚠️ Item %(place)s: the rule behind its majority (%(source)s) is not in force.",
+                "⚠️ Motion %(place)s: the rule behind its majority (%(source)s) is not in force.",
                 place=place,
                 source=source,
             )
@@ -366,13 +366,14 @@ def format_warnings(warnings: Warnings, t: Translator) -> Markup:
         ),
         warnings.no_roll
         and t(
-            "⚠️ Without a meeting there is no roll call, on which these items rest: %(places)s.",
+            "⚠️ These motions need a roll call, but this session is not part of a meeting: "
+            "%(places)s.",
             places=t.joined([str(place) for place in warnings.no_roll]),
         ),
         warnings.both_offices
         and t(
-            "⚠️ Units stand for head and for deputy: the deputy is best elected once the head has "
-            "been."
+            "⚠️ Some units are standing for both head and deputy, so it is best to elect the head "
+            "first."
         ),
     )
 
@@ -388,4 +389,4 @@ def warn_of_printing(forms: Iterable[VotingForm], t: Translator) -> Markup:
     """Tell somebody in Zalo, before a vote on paper opens, that its ballots need a computer."""
     if VotingForm.PAPER not in forms:
         return Markup()
-    return t("🖨 The ballots are printed from the page on a computer; Zalo cannot send them.")
+    return t("🖨 Print the ballots from the web app on a computer; Zalo cannot send them.")

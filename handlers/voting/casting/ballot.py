@@ -120,7 +120,7 @@ def _explain_no_vote(turn: Turn, state: BallotState) -> list[Markup]:
 
     seats = [seat for seat in turn.me.seats if seat.cluster_id == state.cluster_id]
     if not any(seat.unit_id for seat in seats):
-        return [turn.t("Observers follow the vote and cast none.")]
+        return [turn.t("Observers can follow the vote, but do not take part.")]
 
     for latecomer in list_latecomers(turn.session, turn.me, state.cluster_id, turn.now):
         if latecomer.person_id == turn.me.person_id and latecomer.motion_id == state.motion_id:
@@ -162,7 +162,7 @@ def _show_paper(paper: BallotPaper, uncast: Uncast) -> Screen:
 
 def _describe_hand(turn: Turn, state: BallotState, line: RollLine) -> Markup:
     answer = view.format_ballot_choice(state, line.marks or (), turn.t)
-    return turn.t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=answer)
+    return turn.t("Your unit's raised hand was recorded: <b>%(answer)s</b>.", answer=answer)
 
 
 def _render_receipt(

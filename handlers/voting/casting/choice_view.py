@@ -177,7 +177,7 @@ def _paginate_options(
         lambda to: pack("ballot.page", state.motion_id, line.unit_id, words[encode_page(to)]),
     )
     remaining = len(options) - current_page.first - len(current_page.rows) + 1
-    back = [(turner, t("◀️ Earlier options")) for turner in current_page.back]
+    back = [(turner, t("◀️ Previous options")) for turner in current_page.back]
     on = [(turner, t("▶️ %(count)s more options", count=remaining)) for turner in current_page.on]
     turners = tuple(replace(x, label=to_plain_text(label), role="choice") for x, label in back + on)
     return current_page.rows, (turners,) if current_page.last else ()
@@ -201,13 +201,13 @@ def render_multiple_choice(
     else:
         rows += list_picks(state, line, words, (), t)
     question = t(
-        "Choose at most %(most)s of %(all)s; %(count)s chosen.",
+        "Choose up to %(most)s of %(all)s. Chosen so far: %(count)s.",
         most=state.seats,
         all=len(state.keys),
         count=len(marks),
     )
     if state.is_poll:
-        question = t("Choose every option that suits you.")
+        question = t("Choose as many options as you like.")
     return _compose_ballot(state, line, question, tuple(rows), t)
 
 
@@ -221,7 +221,7 @@ def _make_toggle(
 def warn_of_choice_limit(state: BallotState, t: Translator) -> Markup:
     """Say that no further option can be marked."""
     return t(
-        "⚠️ At most %(most)s may be chosen. Please take one back before choosing another.",
+        "⚠️ You can choose up to %(most)s. Please remove one before choosing another.",
         most=state.seats,
     )
 
@@ -246,11 +246,13 @@ def render_ranking(
         label = t("▶️ Continue (%(count)s/%(most)s)", count=len(marks), most=len(state.keys))
         rows.append((button(label, "ballot.sure", *args, style="primary"),))
     if marks:
-        back = t("↩️ Take back the last one")
+        back = t("↩️ Undo the last choice")
         rows.append(
             (button(back, "ballot.rank", *args, words[encode_undo(len(marks) - 1)], role="link"),)
         )
-    question = t("Please choose place %(place)s of %(all)s.", place=place, all=len(state.keys))
+    question = t(
+        "Please make your choice for place %(place)s of %(all)s.", place=place, all=len(state.keys)
+    )
     text = join_paragraphs(
         marks and join_lines(t("Order so far:"), format_ballot_choice(state, marks, t)),
         unranked and question,
@@ -263,8 +265,8 @@ def render_ranking(
 
 def ask_opinion(state: BallotState, line: RollLine, t: Translator) -> Screen:
     """Ask for the unit's typed answer to an open question."""
-    present_answer = line.said and join_lines(t("Present answer:"), quote(line.said))
-    question = bold(t("Please type the unit's opinion and send it."))
+    present_answer = line.said and join_lines(t("Your answer:"), quote(line.said))
+    question = bold(t("Please type your unit's opinion."))
     return _compose_ballot(state, line, join_paragraphs(present_answer, question), (), t)
 
 
@@ -332,7 +334,7 @@ def confirm_choices(
         )
         for number, (motion, marks) in enumerate(choices, 1)
     )
-    title = t("Choice of honours")
+    title = t("Vote on honours")
     unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
     rows = (
         (
@@ -348,7 +350,7 @@ def _mention_standing_vote(state: BallotState, line: RollLine, t: Translator) ->
     if not (state.is_one_tap and line.voted):
         return Markup()
     choice = format_ballot_choice(state, line.marks or (), t)
-    return t("Until then, this still counts: %(choice)s.", choice=choice)
+    return t("Until then, your earlier vote stands: %(choice)s.", choice=choice)
 
 
 def _make_confirm(

@@ -81,14 +81,15 @@ class CodedBallot:
             turn.session, turn.me, state.motion_id, self.line.unit_id, marks, turn.now, turn.rng
         )
         recorded = t(
-            "✅ %(choice)s: the vote of %(unit)s is recorded.",
+            "✅ %(choice)s: your vote for %(unit)s has been recorded.",
             choice=self._name_marks(marks),
             unit=self.line.name,
         )
         hint = self._say_how_to_change()
         if state.method is Method.CHOOSE and not state.is_poll and 0 < len(marks) < state.seats:
             hint = t(
-                "That is %(count)s of %(most)s. To choose more, send all codes in one message.",
+                "You have chosen %(count)s of %(most)s. To choose more, send all the codes in one "
+                "message.",
                 count=len(marks),
                 most=state.seats,
             )
@@ -112,7 +113,7 @@ class CodedBallot:
 
         standing = self.describe_standing()
         if states_condition(turn.text):
-            standing += " " + t("A vote cannot carry a condition.")
+            standing += " " + t("A vote cannot have conditions attached.")
         if self.line.voted and self.is_shown and not is_doubt:
             return standing + " " + self._say_how_to_change()
         return join_lines(standing, self.repeat_question())
@@ -121,8 +122,8 @@ class CodedBallot:
         """Say which vote is recorded, or that none is."""
         t = self.turn.t
         if not self.line.voted:
-            return t("Not counted yet.")
-        return t("The vote is still %(choice)s.", choice=self._name_marks(self.line.marks or ()))
+            return t("That has not been counted as a vote.")
+        return t("Your vote is still %(choice)s.", choice=self._name_marks(self.line.marks or ()))
 
     def repeat_question(self) -> Markup:
         """Give the question with all its codes; nothing if the chat has not been sent any."""
@@ -149,13 +150,13 @@ class CodedBallot:
     def _say_how_to_vote(self) -> Markup:
         t = self.turn.t
         if self.state.method is Method.RANK:
-            return t("Send all codes in one message, the best first.")
+            return t("Send all the codes in one message, best first.")
         if self.state.is_one_tap:
             return t("To vote, send just the code of your choice.")
         if self.state.is_poll:
-            return t("To answer, send just the codes that you choose, in one message.")
+            return t("To answer, send just the codes of your choices in one message.")
         return t(
-            "To vote, send just the codes in one message, at most %(most)s.", most=self.state.seats
+            "To vote, send just the codes in one message (up to %(most)s).", most=self.state.seats
         )
 
     def _say_how_to_change(self) -> Markup:

@@ -73,7 +73,7 @@ def word_hands_receipt(turn: Turn, state: ShowOfHands) -> Markup:
     items = list_item_ids(turn, state.board.progress)
     if len(items) > 1 and motion_id in items:
         return t(
-            "✅ Item %(number)s is recorded. %(hands)s",
+            "✅ Motion %(number)s has been recorded. %(hands)s",
             number=items.index(motion_id) + 1,
             hands=hands,
         )
@@ -95,7 +95,7 @@ def read_divided_hands_back(turn: Turn, motion_id: int, in_favour: str, against:
     hands = _keep_possible_hands(state, named)
     warning = _warn_of_left_out(state, named.keys() - hands.keys(), t)
     if not hands:
-        nothing_left = t("No unit in the roll call is left to enter.")
+        nothing_left = t("There are no more units present to record.")
         return follow_vote(turn, motion_id).with_notice(warning or nothing_left)
 
     record = button(
@@ -159,7 +159,7 @@ def _warn_of_left_out(state: ShowOfHands, numbers: set[int], t: Translator) -> M
         and t("⚠️ %(units)s voted by phone, and that vote stands.", units=join_unit_names(voted, t)),
         others
         and t(
-            "⚠️ No hand for %(units)s: absent, or without a vote on this matter.",
+            "⚠️ No hand recorded for %(units)s: absent, or not voting on this motion.",
             units=join_unit_names(others, t),
         ),
     )
@@ -181,9 +181,7 @@ def _describe_hands(state: ShowOfHands, hands: Hands, t: Translator) -> Markup:
         names[YES] = t.n("%(count)s unit", "%(count)s units", len(sides[YES]))
     lines = [Markup("{}: <b>{}</b>.").format(labels[answer], names[answer]) for answer in names]
     own_votes = vote.voted - len(state.hands)
-    return join_lines(
-        *lines, own_votes and t("Votes by phone besides: %(count)s.", count=own_votes)
-    )
+    return join_lines(*lines, own_votes and t("Votes cast by phone: %(count)s.", count=own_votes))
 
 
 def _offer_abstention(vote: VoteProgress, hands: Hands, t: Translator) -> tuple[Button, ...]:

@@ -33,7 +33,7 @@ def render_opening_letter(
     entries = [
         Entry(
             format_numbered_title(ballot, ballot.title, ballot.round, t, 300),
-            status=Status(t("Repeated vote")) if ballot.replaced_at else None,
+            status=Status(t("Repeat vote")) if ballot.replaced_at else None,
             note=t("Secret ballot") if ballot.secret else "",
         )
         for ballot in states[:PER_PAGE]
@@ -42,10 +42,10 @@ def render_opening_letter(
         entries.append(
             Entry(t.n("And %(count)s more motion.", "And %(count)s more motions.", more))
         )
-    until = t("Votes are taken until %(when)s.", when=t.moment(closes_at))
+    until = t("Voting closes at %(when)s.", when=t.moment(closes_at))
     return compose(
         Layout(
-            t("Voting has been opened: %(title)s", title=title),
+            t("Voting is open: %(title)s", title=title),
             entries=tuple(entries),
             footnote=join_lines(until, summarize_own_votes(votes, t)),
         ),

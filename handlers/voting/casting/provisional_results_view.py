@@ -17,9 +17,9 @@ def offer_confirmation(
     """Return the head's next action; None while she waits. It leads back to the meeting's step."""
     args = (lists[0].session_id, *filter(None, [step]))
     if not all(hand_list.asked_at for hand_list in lists):
-        return button(t("Have the hands confirmed"), "hands.ask", *args, style="primary")
+        return button(t("Ask for a witness"), "hands.ask", *args, style="primary")
     if all(hand_list.is_notice_over(now) for hand_list in lists):
-        return button(t("Make final without a witness"), "hands.final", *args, style="primary")
+        return button(t("Finalise without a witness"), "hands.final", *args, style="primary")
     return None
 
 
@@ -28,17 +28,23 @@ def explain_confirmation(lists: Sequence[HandList], now: datetime, t: Translator
     ends = [hand_list.notice_ends_at for hand_list in lists if hand_list.notice_ends_at]
     if len(ends) < len(lists):
         return t.n(
-            "%(count)s show of hands is provisional until a delegate of another unit confirms it.",
-            "%(count)s shows of hands are provisional until a delegate of another unit confirms "
+            "%(count)s show of hands is provisional until a delegate from another unit confirms "
+            "it.",
+            "%(count)s shows of hands are provisional until a delegate from another unit confirms "
             "them, all at once.",
             len(lists),
         )
     if max(ends) <= now:
-        return t("Nobody has confirmed the hands. If you go on, the minutes will say so.")
+        return t(
+            "Nobody has confirmed the show of hands. If you continue, the minutes will say so."
+        )
     return join_lines(
-        t("Ask a delegate of another unit to press <b>That is right</b> on their phone.")
+        t("Ask a delegate from another unit to press <b>That is right</b> on their phone.")
         if any(hand_list.witnesses for hand_list in lists)
-        else t("No other unit is here to confirm the list. The units on it have been told."),
+        else t("No other unit is here to confirm the list. The units on it have been notified."),
         bool(find_asked_last(lists)) and t("Units that the vote is about are asked last."),
-        t("From %(time)s you can go on without that.", time=t.time(round_up_to_minute(max(ends)))),
+        t(
+            "From %(time)s, you can continue without a witness.",
+            time=t.time(round_up_to_minute(max(ends))),
+        ),
     )

@@ -20,10 +20,10 @@ def explain_secrecy(
 ) -> Screen:
     """Explain what a secret ballot promises, and what it does not."""
     promise = t(
-        "🔒 No screen shows what a unit has chosen, not even to the head or the secretary. But "
-        "whoever runs the program's computer could find out during the vote, and on an office PC "
-        "that is usually the head. Where this matters, ask for paper ballots, or let the standing "
-        "body or another unit run the program."
+        "🔒 No screen shows how a unit voted, not even to the head or the secretary. But whoever "
+        "runs the bot's computer could find out during the vote, and on an office PC that is "
+        "usually the head. If this matters, ask for paper ballots, or have the standing body or "
+        "another unit run the bot."
     )
     entries = (*_list_promises(t), *_list_limits(t, by_page=by_page))
     back = button(t("Back to the ballot"), "ballot.show", state.motion_id, unit_id, style="primary")
@@ -37,12 +37,12 @@ def explain_secrecy(
 
 def _list_promises(t: Translator) -> tuple[Entry, ...]:
     sealed = t(
-        "Each ballot is sealed (encrypted) at once. Nobody sees any result before the vote "
-        "ends. Until then a unit may vote again; the last ballot counts."
+        "Each ballot is sealed (encrypted) straight away, and nobody sees any results until "
+        "voting ends. Until then you can vote again; only your last ballot counts."
     )
     mixed = t(
-        "When the vote ends, all ballots are opened together, mixed and counted, and the key "
-        "is destroyed. After that, nothing that is stored connects a ballot with a unit."
+        "When voting ends, all ballots are opened together, shuffled and counted, and the key is "
+        "destroyed. After that, nothing stored links a ballot to a unit."
     )
     return Entry(sealed), Entry(mixed)
 
@@ -50,18 +50,20 @@ def _list_promises(t: Translator) -> tuple[Entry, ...]:
 def _list_limits(t: Translator, *, by_page: bool) -> tuple[Entry, ...]:
     server = (
         t(
-            "At the moment of a press, the server knows whose browser it is. If this page was "
-            "opened inside Zalo, Zalo could read it, too: please open it in a browser."
+            "When you press a button, the server knows whose browser it is. If you opened this "
+            "page inside Zalo, Zalo could read it too, so please open it in a browser."
         )
         if by_page
         else t(
-            "At the moment of a press, the bot's server and the messaging platform (Telegram) "
-            "know which account presses."
+            "When you press a button, the bot's server and Telegram know which account pressed it."
         )
     )
-    few = t("With few units, or where all vote alike, the choices may be inferred from the result.")
-    turnout = t(
-        "Which units have voted and which have not is known to the whole cluster. Please "
-        "take no pictures of the ballot on the screen."
+    few = t(
+        "If there are only a few units, or all vote the same way, the result may reveal their "
+        "choices."
     )
-    return Entry(server, heading=t("Limits that should be known")), Entry(few), Entry(turnout)
+    turnout = t(
+        "The whole cluster can see which units have voted. Please do not take screenshots of your "
+        "ballot."
+    )
+    return Entry(server, heading=t("Limits you should know about")), Entry(few), Entry(turnout)

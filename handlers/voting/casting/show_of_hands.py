@@ -63,7 +63,9 @@ def preview_typed_hands(turn: Turn, motion_id: int, answer: str) -> Screen:
     """
     if not _names_everybody(turn):
         screen = show_raised_hands_form(turn, motion_id, answer)
-        return screen.with_notice(turn.t("⚠️ No hand is entered yet. Use the numbers of this list."))
+        return screen.with_notice(
+            turn.t("⚠️ No hands have been recorded yet. Use the numbers in this list.")
+        )
 
     state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
     units = view.number_units(state)

@@ -111,10 +111,10 @@ def render_hands(
             hands=len(state.hands),
             own=progress.voted - len(state.hands),
         ),
-        question=t("Which units raise a hand for “%(answer)s”?", answer=chosen)
+        question=t("Which units raised a hand for “%(answer)s”?", answer=chosen)
         if has_units
-        else t("No unit in the roll call is left to enter."),
-        footnote=t("Press again to remove a hand. A unit's own vote replaces its hand.")
+        else t("There are no more units present to record."),
+        footnote=t("Choose a unit again to remove its hand. A unit's own vote replaces its hand.")
         if has_taps
         else "",
         section=t("Show of hands"),
@@ -172,7 +172,7 @@ def read_hands_back(
     body = join_lines(
         bold(t("Hands for “%(answer)s”:", answer=answers[answer])),
         *(lines or [t("No unit.")]),
-        lowered and t("No longer: %(units)s.", units=join_unit_names(lowered, t)),
+        lowered and t("Removed: %(units)s.", units=join_unit_names(lowered, t)),
     )
     title = format_title(progress.title, progress.round, t)
     number = list_answers_as_asked(answers).index(answer) + 1
@@ -195,9 +195,9 @@ def _describe_typed_unit(
     hand = state.hands.get(unit.unit_id)
     name = unit.short_name
     if hand is None or is_raised(state, unit, answer):
-        return t("%(unit)s: voted itself", unit=name) if unit.voted and not hand else name
+        return t("%(unit)s: cast its own vote", unit=name) if unit.voted and not hand else name
     earlier = describe_raised_hand_choice(hand.marks, answers)
-    return t("%(unit)s (so far: %(answer)s)", unit=name, answer=to_plain_text(earlier))
+    return t("%(unit)s (previously: %(answer)s)", unit=name, answer=to_plain_text(earlier))
 
 
 def _render_unit(
@@ -206,7 +206,7 @@ def _render_unit(
     hand = state.hands.get(unit.unit_id)
     label = unit.short_name
     if unit.voted and hand is None:
-        label = t("%(unit)s: voted itself", unit=label)
+        label = t("%(unit)s: cast its own vote", unit=label)
         return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")
     if hand and unit.unit_id not in state.there:  # its hand can only be removed
         label = t("%(unit)s has left: remove its hand", unit=label)
@@ -220,7 +220,7 @@ def _render_unit(
             role="option",
         )
     if unit.unit_id in state.board.marking:
-        label = t("%(unit)s: is voting itself", unit=label)
+        label = t("%(unit)s: casting its own vote", unit=label)
     is_up = is_raised(state, unit, answer)
     if hand and not is_up:  # a label that grew with the tap would move the rows below it
         choice = describe_raised_hand_choice(hand.marks, answers)
@@ -240,11 +240,11 @@ def _render_unit(
 def render_hand_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:
     """Draw the notice about a hand; `entered` is empty if it was removed."""
     layout = Layout(
-        t("The hand that was entered for your unit has changed: please check it"),
+        t("The hand recorded for your unit has changed: please check it"),
         context=title,
-        body=t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=entered)
+        body=t("Your unit's raised hand was recorded: <b>%(answer)s</b>.", answer=entered)
         if entered
-        else t("The hand entered for your unit was removed."),
+        else t("The hand recorded for your unit was removed."),
         footnote=t("If that is wrong, tell the chair, or vote yourself before the count."),
     )
     return compose(layout, ((button(t("See the vote"), "ballot.show", motion_id),),))

@@ -60,15 +60,15 @@ def describe_motion(state: BallotState, t: Translator) -> Layout:
 def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout:
     """Return a ballot without its options: whose it is, who can see it, and until when."""
     privacy = (
-        t("Secret ballot: the bot shows this choice to nobody else.")
+        t("Secret ballot: the bot does not show your choice to anyone else.")
         if state.secret
-        else t("A named vote: the choice is recorded with the unit's name.")
+        else t("Named vote: your choice is recorded with your unit's name.")
     )
-    until = state.closes_at and t("Votes are taken until %(when)s.", when=t.moment(state.closes_at))
+    until = state.closes_at and t("Voting closes at %(when)s.", when=t.moment(state.closes_at))
     return replace(
         describe_motion(state, t),
         kind="ballot",
-        context=t("Ballot of %(unit)s", unit=line.name),
+        context=t("Ballot for %(unit)s", unit=line.name),
         due=until or "",
         body=join_lines(
             state.criteria and summarize_criteria_changes(state.criteria, t),
@@ -86,7 +86,7 @@ def _describe_repeat(state: BallotState, t: Translator) -> Markup:
     if state.replaced_at is None:
         return Markup()
     repeat = t(
-        "A repeated vote: it may replace the result of %(day)s on “%(title)s”.",
+        "This is a repeat vote. It may replace the result of %(day)s on “%(title)s”.",
         day=t.date(state.replaced_at),
         title=to_plain_text(state.replaced_title, _CITED_LENGTH),
     )
@@ -142,14 +142,14 @@ def list_subject_links(state: BallotState, t: Translator, line: RollLine | None)
     if state.sha256:
         links.append(
             button(
-                t("📎 See the paper"),
+                t("📎 See the document"),
                 "ballot.paper",
                 state.motion_id,
                 *((line.unit_id,) if line else ()),
             )
         )
     if state.secret and line is not None:
-        label = t("ℹ️ What a secret ballot means")
+        label = t("ℹ️ How secret ballots work")
         links.append(button(label, "ballot.about", state.motion_id, line.unit_id))
     return tuple((replace(link, role="link"),) for link in links)
 
@@ -163,7 +163,7 @@ def render_public_ballot(state: BallotState, line: RollLine, t: Translator) -> S
 
 def format_cast_count(done: int, whole: int, t: Translator) -> Markup:
     """Say on how many of their motions the reader has voted."""
-    return t("Voted on %(done)s/%(all)s motions.", done=done, all=whole)
+    return t("You have voted on %(done)s of %(all)s motions.", done=done, all=whole)
 
 
 def shorten_label(sign: str, words: str) -> str:
@@ -203,7 +203,7 @@ def render_receipt(
             Entry(name_joint_vote(number, motion, t), note=_format_check_code(motion, own, t))
             for number, (motion, own) in enumerate(paper, 1)
         )
-        layout = replace(layout, title=t("Choice of honours"), entries=codes)
+        layout = replace(layout, title=t("Vote on honours"), entries=codes)
     rows: list[tuple[Button, ...]] = []
     if following := find_next_vote(state, line, votes):
         number = sum(own.voted for _, own in votes) + 1
@@ -228,12 +228,14 @@ def render_receipt(
 def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Markup:
     """Say that a unit's vote is in, and whether the office has entered it."""
     if state.secret:
-        return t("The ballot of %(unit)s has been recorded.", unit=line.name)
+        return t("Your ballot for %(unit)s has been recorded.", unit=line.name)
     if line.by_hand:
-        return t("The raised hand of %(unit)s has been entered.", unit=line.name)
+        return t("A raised hand has been recorded for %(unit)s.", unit=line.name)
     if line.written:
-        return t("The office has entered the written opinion of %(unit)s.", unit=line.name)
-    return t("The vote of %(unit)s has been recorded.", unit=line.name)
+        return t(
+            "The chair or secretary has recorded the written opinion of %(unit)s.", unit=line.name
+        )
+    return t("Your vote for %(unit)s has been recorded.", unit=line.name)
 
 
 def _describe_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
@@ -242,7 +244,7 @@ def _describe_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
         return _format_check_code(state, line, t)
     if state.method is Method.COMMENT:
         return quote(line.said)
-    heading = t("Present choice:") if state.state is MotionState.OPEN else t("Choice:")
+    heading = t("Your vote:") if state.state is MotionState.OPEN else t("Choice:")
     return join_lines(heading, format_ballot_choice(state, line.marks or (), t))
 
 
@@ -250,7 +252,7 @@ def _format_check_code(state: BallotState, line: RollLine, t: Translator) -> Mar
     if state.receipt is BallotReceipt.NOTHING or not line.fingerprint:
         return Markup("")
     return t(
-        "Check code: <code>%(code)s</code> (it does not reveal the choice)", code=line.fingerprint
+        "Check code: <code>%(code)s</code> (it does not reveal your choice)", code=line.fingerprint
     )
 
 
@@ -259,7 +261,8 @@ def _explain_voting_again(state: BallotState, t: Translator) -> Markup:
         return Markup("")
     when = t.moment(state.closes_at)
     return t(
-        "The unit may vote again until the count, %(when)s at the latest; the last ballot counts.",
+        "You can change your vote until the count (%(when)s at the latest). Only your last ballot "
+        "counts.",
         when=when,
     )
 
@@ -291,7 +294,7 @@ def ask_unit(state: BallotState, votes: Sequence[RollLine], t: Translator) -> Sc
         for line in votes
         if not line.voted
     ]
-    body = t("Each unit has a vote of its own. Please choose the unit.")
+    body = t("Each unit has its own vote. Which unit are you voting for?")
     layout = replace(describe_motion(state, t), body=body, entries=entries)
     return _compose_motion(state, layout, tuple(onward[:1]), t)
 
@@ -299,7 +302,7 @@ def ask_unit(state: BallotState, votes: Sequence[RollLine], t: Translator) -> Sc
 def render_no_vote(state: BallotState, why: Sequence[Markup], t: Translator) -> Screen:
     """Show a motion on which the reader cannot vote, with the reason for each of their units."""
     layout = replace(describe_motion(state, t), body=join_paragraphs(*why))
-    counts = button(t("🧮 Counts of the tellers"), "tellers.show", state.motion_id)
+    counts = button(t("🧮 Tellers' counts"), "tellers.show", state.motion_id)
     is_counted = state.form is VotingForm.PAPER and state.state is MotionState.OPEN
     return _compose_motion(state, layout, ((counts,),) if is_counted else (), t)
 
@@ -332,7 +335,7 @@ def _describe_end(state: BallotState, t: Translator) -> Markup:
         return t("The votes were counted at %(when)s.", when=when)
     if state.is_restored:
         return explain_restored_vote(t)
-    return t("Votes were taken until %(when)s. The result comes after the count.", when=when)
+    return t("Voting closed at %(when)s. The result will follow after the count.", when=when)
 
 
 def _describe_own_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
@@ -368,7 +371,7 @@ def render_ballots(
         title,
         body=_describe_progress(states, votes, t),
         entries=tuple([_describe_row(ballot, now, t) for ballot in open_now] or ended),
-        details=Details(t("Ended motions (%(count)s)", count=len(ended)), folded),
+        details=Details(t("Closed motions (%(count)s)", count=len(ended)), folded),
     )
     onward = [
         (button(t("🗳 Vote"), "ballot.show", state.motion_id, style="primary"),)
@@ -398,11 +401,11 @@ def _describe_own_state(state: BallotState, now: datetime, t: Translator) -> Sta
     if state.form is VotingForm.PAPER:
         return Status(t("paper ballots"))
     if not state.mine:
-        return Status(t("voted on by others"))
+        return Status(t("someone else votes"))
     if not all(line.voted for line in state.mine):
         return Status(t("not voted yet"), "waiting")
     by_hand = any(line.by_hand for line in state.mine)
-    return Status(t("entered by raised hand") if by_hand else t("recorded"), "good")
+    return Status(t("recorded by show of hands") if by_hand else t("recorded"), "good")
 
 
 def _describe_progress(
@@ -411,16 +414,16 @@ def _describe_progress(
     if votes:
         return bold(summarize_own_votes(votes, t))
     if not states:
-        return t("No motion of this session has been opened yet.")
-    return t("There is nothing to vote on just now.")
+        return t("No motion in this session has been opened yet.")
+    return t("There is nothing to vote on right now.")
 
 
 def summarize_own_votes(votes: Sequence[Vote], t: Translator) -> Markup:
     """Say how many votes the reader has cast, and apart from them how many were entered."""
     own = sum(line.has_own_vote for _, line in votes)
     hands = sum(line.by_hand for _, line in votes)
-    by_hand = hands and t("Entered by raised hand: %(count)s.", count=hands)
+    by_hand = hands and t("Recorded by show of hands: %(count)s.", count=hands)
     written = sum(line.written for _, line in votes)
-    in_writing = written and t("Entered as a written opinion: %(count)s.", count=written)
+    in_writing = written and t("Recorded as a written opinion: %(count)s.", count=written)
     cast = (own or not (hands or written)) and format_cast_count(own, len(votes), t)
     return join_lines(cast, by_hand, in_writing)

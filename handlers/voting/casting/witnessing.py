@@ -97,7 +97,7 @@ def ask_for_confirmation(turn: Turn, session_id: int, step: str = "") -> Screen:
     """Ask the hall for one witness of all provisional results."""
     act.ask_to_confirm_results(turn.session, turn.me, session_id, turn.now)
     screen = _show_step(turn, session_id, step) or show_hands_to_witness(turn, session_id)
-    receipt = turn.t("✅ The confirmation of the hands is requested.")
+    receipt = turn.t("✅ A witness has been asked to confirm the show of hands.")
     return screen if turn.by_page else screen.with_notice(receipt)
 
 
@@ -136,7 +136,7 @@ def _show_changed(turn: Turn, session_id: int) -> Screen:
     """Answer a press on lists that have changed, or that another witness was quicker to confirm."""
     notice = HandsChanged().said(turn.t)
     if not list_hand_lists(turn.session, session_id, turn.now):
-        notice = turn.t("Nothing waits for your confirmation any more.")
+        notice = turn.t("There is nothing left for you to confirm.")
     return replace(show_hands_to_witness(turn, session_id), unasked=True).with_notice(notice)
 
 
@@ -160,7 +160,7 @@ def object_to_lists(turn: Turn, session_id: int, checksum: str, motion_id: int =
         act.object_to_hands(turn.session, turn.me, session_id, checksum, turn.now, motion_id)
     except HandsChanged:
         return _show_changed(turn, session_id)
-    notice = turn.t("The chair now sees your objection. Please tell the hall what is wrong.")
+    notice = turn.t("The chair has been notified. Please tell the meeting what is wrong.")
     return show_own_hands(turn, session_id).with_notice(notice)
 
 
@@ -184,7 +184,7 @@ def _show_after_denial(turn: Turn, session_id: int, motion_id: int) -> Screen:
         screen = _render_request(turn, lists, _load_reader(turn, session_id))
     else:
         screen = results.show_result(turn, motion_id)
-    notice = turn.t("That result is annulled. Please tell the hall what was wrong.")
+    notice = turn.t("That result has been annulled. Please tell the meeting what was wrong.")
     return replace(screen, unasked=True).with_notice(notice)
 
 

@@ -84,7 +84,7 @@ def _compose_screen(
 def name_witness_request(lists: Sequence[HandList], t: Translator) -> Markup:
     """Name what a witness is asked for."""
     has_written = any(hand_list.written for hand_list in lists)
-    return t("Confirm the entered votes") if has_written else t("Confirm the hands")
+    return t("Confirm the recorded votes") if has_written else t("Confirm the show of hands")
 
 
 def render_witness_request(
@@ -95,14 +95,14 @@ def render_witness_request(
     notice = (
         t("If nobody answers within 5 minutes, the chair may make the results final.")
         if all(hand_list.is_counted for hand_list in lists)
-        else t("If nobody confirms within 5 minutes, the chair may count without that.")
+        else t("If nobody confirms within 5 minutes, the chair may count without a witness.")
     )
     if all(hand_list.replaces_result for hand_list in lists):
         notice = t(
             "A new vote counts only once another unit confirms the list, or all vote themselves."
         )
     question = (
-        t("Is that what you saw in the hall, and what the papers say?")
+        t("Does that match what you saw in the hall and the written opinions?")
         if any(hand_list.written for hand_list in lists)
         else t("Is that what you saw in the hall?")
     )
@@ -197,9 +197,12 @@ def confirm_denial(
 
 def _explain_denial(dependents: Sequence[str], t: Translator) -> Markup:
     return join_lines(
-        t("The result will be annulled and voted on again. The minutes will name your unit."),
+        t("The result will be annulled and the vote held again. The minutes will name your unit."),
         dependents
-        and t("Voted on again with it: %(titles)s", titles="; ".join(shorten_names(dependents))),
+        and t(
+            "These votes will also be repeated: %(titles)s",
+            titles="; ".join(shorten_names(dependents)),
+        ),
     )
 
 
@@ -207,7 +210,7 @@ def render_confirmed_results(count: int, reader: WitnessReader, t: Translator) -
     """Thank the witness of several provisional results."""
     layout = Layout(
         t("Confirmed. Thank you."),
-        body=t("The results of %(count)s shows of hands are final now.", count=count),
+        body=t("The results of %(count)s shows of hands are now final.", count=count),
         kind="success",
     )
     results = button(t("See the results"), "results.list", reader.session_id)
@@ -231,7 +234,7 @@ def ask_which_list(lists: Sequence[HandList], reader: WitnessReader, t: Translat
         for motion_id, title in _map_titles(lists, t).items()
     ]
     back = button(t("◀️ Back"), "hands.check", reader.session_id, role="link")
-    layout = Layout(t("Which vote was entered wrongly?"), section=name_witness_request(lists, t))
+    layout = Layout(t("Which vote was recorded wrongly?"), section=name_witness_request(lists, t))
     screen = _compose_screen(layout, split_into_rows([*wrong, back], 1), "hands.check", reader, t)
     return replace(screen, is_dialog=True)
 
@@ -239,10 +242,10 @@ def ask_which_list(lists: Sequence[HandList], reader: WitnessReader, t: Translat
 def _lay_out_lists(lists: Sequence[HandList], reader: WitnessReader, t: Translator) -> Layout:
     if any(hand_list.written for hand_list in lists):
         title = t("%(count)s named votes", count=len(lists))
-        context = t("The votes were entered as follows")
+        context = t("The votes were recorded as follows")
     else:
         title = t("%(count)s votes by show of hands", count=len(lists))
-        context = t("The hands were entered as follows")
+        context = t("The hands were recorded as follows")
     layout = Layout(title, context=context, section=name_witness_request(lists, t))
     if len(lists) == 1:
         only = lists[0]
@@ -265,7 +268,7 @@ def _lay_out_lists(lists: Sequence[HandList], reader: WitnessReader, t: Translat
             share = Markup("{}: {}/{}").format(name, progress.done, progress.total)
             if hand_list.own_votes:
                 share += " " + t(
-                    "(hands only, without %(count)s cast by phone)", count=hand_list.own_votes
+                    "(hands only, not counting %(count)s cast by phone)", count=hand_list.own_votes
                 )
             unanimous.append(share)
         else:
@@ -273,7 +276,9 @@ def _lay_out_lists(lists: Sequence[HandList], reader: WitnessReader, t: Translat
             divided.append(join_lines(bold(name), figure and figure.to_text(), details))
     if not unanimous:
         return replace(layout, body=join_paragraphs(*divided))
-    summary = t("<b>All hands agree</b> in the %(count)s votes below.", count=len(unanimous))
+    summary = t(
+        "<b>All hands were in favour</b> in the %(count)s votes below.", count=len(unanimous)
+    )
     if any(reader.units & hand_list.hands.keys() for hand_list in lists) and not divided:
         summary = join_lines(summary, Markup("{}: <b>{}</b>").format(t("Your unit"), t("Agree")))
     # Their titles stand below the buttons, which four honours would push off a phone's screen.
@@ -291,7 +296,9 @@ def _count_agreeing(hand_list: HandList, t: Translator) -> tuple[Figure | None, 
         return None, None
     agreeing = list(hand_list.hands.values()).count((YES,))
     total = len(hand_list.hands)
-    return Figure(str(agreeing), t("/%(all)s hands agree", all=total)), ProgressBar(agreeing, total)
+    return Figure(str(agreeing), t("/%(all)s hands in favour", all=total)), ProgressBar(
+        agreeing, total
+    )
 
 
 def _describe_list(hand_list: HandList, reader: WitnessReader, room: int, t: Translator) -> Markup:
@@ -357,15 +364,15 @@ def _has_written(hands: Sequence[OwnHand]) -> bool:
 
 def _name_counted(hands: Sequence[OwnHand], t: Translator) -> Markup:
     if _has_written(hands):
-        return t("Your unit was counted as the office entered it")
-    return t("Your unit was counted by its raised hand") if hands else t("Named vote")
+        return t("Your unit's vote was counted as recorded on its behalf")
+    return t("Your unit's raised hand was counted") if hands else t("Named vote")
 
 
 def _state_counted(hand: OwnHand, t: Translator) -> Markup:
     answer = _describe_hand(hand, t)
     if hand.is_written:
-        return t("Your unit was counted by its written opinion: <b>%(answer)s</b>.", answer=answer)
-    return t("Your unit was counted by its raised hand: <b>%(answer)s</b>.", answer=answer)
+        return t("Your unit's written opinion was counted: <b>%(answer)s</b>.", answer=answer)
+    return t("Your unit's raised hand was counted: <b>%(answer)s</b>.", answer=answer)
 
 
 def _list_entries(hands: Sequence[OwnHand], reader: WitnessReader, t: Translator) -> list[Entry]:
@@ -393,9 +400,9 @@ def render_entered_hands(hands: Sequence[OwnHand], reader: WitnessReader, t: Tra
         for entry, hand in zip(_list_entries(hands, reader, t), hands, strict=True)
     )
     layout = Layout(
-        t("A written opinion was entered for your unit")
+        t("A written opinion was recorded for your unit")
         if _has_written(hands)
-        else t("Your unit's raised hand was entered"),
+        else t("Your unit's raised hand was recorded"),
         entries=linked,
         footnote=t("If that is wrong, open the vote and cast your own, which replaces this."),
     )
@@ -427,7 +434,7 @@ def render_counted_hands(
     )
     layout = Layout(
         _name_counted(hands, t),
-        body="" if hands else t("No hand is entered for your unit, and none awaits you."),
+        body="" if hands else t("There are no raised hands for your unit to check."),
         entries=linked,
         footnote=t("If one is wrong, choose it before the minutes are issued.")
         if any(entry.to for entry in linked)
@@ -467,10 +474,10 @@ def add_own_hands(
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
         if by_zalo:  # where the buttons of several messages share one menu
             title = _cut_middle(_list_entries(hands, reader, t)[0].label)
-            label = t("Our vote was entered wrongly: %(title)s", title=title)
+            label = t("Our vote was recorded wrongly: %(title)s", title=title)
             dispute = replace(dispute, full_label=label.unescape())
     matter = Markup("{}. {}").format(
-        t("A vote entered for your unit was counted: please check it"), message.matter
+        t("A vote recorded for your unit was counted: please check it"), message.matter
     )
     return compose(layout, (*message.rows, (dispute,)), matter=matter)
 
@@ -483,12 +490,12 @@ def add_void_hands(message: Screen, hands: Sequence[OwnHand], t: Translator) -> 
         Entry(to_plain_text(hand.motion.title, _ANSWER_SHOWN), _describe_hand(hand, t)).to_text()
         for hand in hands[-_HANDS_IN_MESSAGE:]
     )
-    heading = t("Entered for your unit before the vote became void:")
+    heading = t("Recorded for your unit before the vote became void:")
     return extend_letter(message, footnote=join_lines(heading, *lines))
 
 
 def _add_entry_time(entry: Entry, hand: OwnHand, t: Translator) -> Entry:
-    entered = t("entered at %(when)s", when=t.moment(hand.entered_at))
+    entered = t("recorded at %(when)s", when=t.moment(hand.entered_at))
     return replace(entry, note=Markup(" · ").join(filter(None, (entry.note, entered))))
 
 
@@ -534,8 +541,8 @@ def confirm_dispute(
         entries=entries,
         question=t("Tick how your unit voted, then put that on record.")
         if entries
-        else t("Put on record that your unit did not vote like that?"),
-        footnote=t("It will stand in the record and the minutes. The result does not change."),
+        else t("Put on record that your unit did not vote that way?"),
+        footnote=t("It will appear in the record and the minutes. The result does not change."),
         section=t("Named vote"),
     )
     record = button(
@@ -548,7 +555,7 @@ def confirm_dispute(
 def render_last_call(hands: Sequence[OwnHand], reader: WitnessReader, t: Translator) -> Screen:
     """Tell a voter who cannot witness that the results with their hands are about to be final."""
     layout = Layout(
-        t("The shows of hands are about to be final"),
+        t("The shows of hands are about to become final"),
         context=_name_counted(hands, t),
         entries=tuple(_list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)),
         footnote=t("If that is right, there is nothing to do."),
@@ -560,14 +567,14 @@ def render_last_call(hands: Sequence[OwnHand], reader: WitnessReader, t: Transla
 def render_settled_request(reader: WitnessReader, t: Translator) -> Screen:
     """Return what stands in place of a request for a witness that is no longer needed."""
     motions = button(t("🗳 See the motions"), "ballot.list", reader.session_id)
-    layout = Layout(t("Named vote"), body=t("Nothing waits for your confirmation any more."))
+    layout = Layout(t("Named vote"), body=t("There is nothing left for you to confirm."))
     return compose(layout, ((motions,),))
 
 
 def render_dispute_notice(result: Result, reservations: Sequence[Markup], t: Translator) -> Screen:
     """Tell the office of a dispute."""
     layout = Layout(
-        t("A unit disputes the vote entered for it"),
+        t("A unit disputes the vote recorded for it"),
         context=format_title(result.title, result.round, t),
         body=join_lines(*reservations),
     )

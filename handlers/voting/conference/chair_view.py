@@ -106,7 +106,7 @@ def lock_meeting_and_load_step(
 
 def show_moved_on(turn: Turn, meeting_id: int) -> Screen:
     """Answer an outdated button with the current step."""
-    moved_on = turn.t("The meeting has moved on. This is where it stands.")
+    moved_on = turn.t("The meeting has moved on. This is the current step.")
     return show_chair_screen(turn, meeting_id).with_notice(moved_on)
 
 
@@ -134,7 +134,7 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
     context = load_meeting_step(turn, meeting_id)
     t = turn.t
     conference = context.conference
-    hint = t("Choose a step to look at it, take it first or leave it for later.")
+    hint = t("Choose a step to view it, bring it forward or leave it for later.")
     links = as_links(
         context.offer_act(t("Add a vote"), "chair.add", Right.PREPARE),
         button(t("All motions"), "agenda.of", meeting_id) if conference.motions else None,
@@ -264,7 +264,7 @@ def _list_warnings(context: StepContext, panel: Panel) -> Iterator[Entry]:
     names = {unit.unit_id: unit.short_name for unit in conference.units}
     yield from [
         warn(
-            t("%(unit)s: a new representative waits to be confirmed.", unit=names[unit_id]),
+            t("%(unit)s: a new representative is awaiting confirmation.", unit=names[unit_id]),
             t("See the request"),
             pack("consent.show", request.id),
         )
@@ -399,4 +399,4 @@ def _describe_state(context: StepContext, step: Step) -> Status | None:
         is_half_done = is_election and find_last_vacancy(session, context.conference)
         return Status(t("Partly done") if is_half_done else t("Step skipped"))
     is_running = step.open_motions or step is context.conference.current
-    return Status(t("Step running"), "waiting") if is_running else None
+    return Status(t("In progress"), "waiting") if is_running else None

@@ -71,7 +71,7 @@ def _describe_table(context: StepContext) -> str:
         changes = compare_versions(version, find_base_version(session, version))
         return summarize_criteria_changes(changes, t)
     earlier = find_previous_adopted_table(session, *key)
-    return t("The table of %(year)s is kept unchanged.", year=earlier.year) if earlier else ""
+    return t("The %(year)s table is kept unchanged.", year=earlier.year) if earlier else ""
 
 
 def _list_consultations(context: StepContext) -> dict[ConsultedKind, ConsultationState]:

@@ -66,19 +66,21 @@ def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
     office = office_name(OFFICE_OF[kind], context.conference.cluster.kind, t)
     params = {"office": office, "year": meeting.year + 1}
     if not nominees:
-        question = t("Which unit stands for %(office)s of %(year)s?", **params)
+        question = t("Which unit is standing for %(office)s in %(year)s?", **params)
         everybody = button(t("All units stand"), "chair.nominate", meeting.id, kind, EVERYBODY, 1)
         rows = _list_units(context, kind, nominees)
         return Panel(Layout(context.title, question=question), None, (everybody,), nominees=rows)
     links = [offer_rules(context)]
-    layout = Layout(context.title, question=t("Standing for %(office)s of %(year)s:", **params))
+    layout = Layout(context.title, question=t("Standing for %(office)s in %(year)s:", **params))
     rows = _list_units(context, kind, nominees)
     if not context.lists_all_units:
         links.insert(0, button(t("Add or change nominees"), "chair.nominees", meeting.id))
         if len(nominees) > _NOMINEES_AS_BUTTONS:
             rows = ()
             count = t(
-                "%(count)s units stand for %(office)s of %(year)s.", count=len(nominees), **params
+                "%(count)s units are standing for %(office)s in %(year)s.",
+                count=len(nominees),
+                **params,
             )
             layout = Layout(context.title, body=count)
     quorum = context.conference.quorum
@@ -86,8 +88,8 @@ def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
     footnote = join_lines(
         ballot.is_form_binding
         and ballot.secret
-        and t("The criteria table demands a secret ballot."),
-        quorum.present < quorum.units and t("Only the units present vote."),
+        and t("The criteria table requires a secret ballot."),
+        quorum.present < quorum.units and t("Only the units present can vote."),
     )
     layout = replace(layout, footnote=footnote)
     opening = context.offer_act(

@@ -219,8 +219,9 @@ def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) 
         final = row.items[objection.code].final
         points = "" if final is None else t.points(final)
     return join_with_dots(
-        t("Objection of %(unit)s", unit=objection.by_unit),
-        not objection.is_about_own_points and t("On the points of %(unit)s", unit=objection.unit),
+        t("Objection from %(unit)s", unit=objection.by_unit),
+        not objection.is_about_own_points
+        and t("About the points of %(unit)s", unit=objection.unit),
         item,
         bold(f"{points} → {objection.typed}")
         if objection.typed
@@ -242,7 +243,7 @@ def _render_shown_unit(
     context = join_with_dots(
         t("%(points)s points", points=format_points(row.final, t)),
         len(items.rows) < len(row.items)
-        and t("%(shown)s of %(all)s items are shown", shown=len(items.rows), all=len(row.items)),
+        and t("showing %(shown)s of %(all)s items", shown=len(items.rows), all=len(row.items)),
     )
     layout = Layout(row.name, context=context, status=make_rank_status(table, row, t))
     return Slide(layout, step=StepKind.TABLE, table=items)
@@ -259,7 +260,7 @@ def _render_open_votes(
     vote = choose_open_vote(session, on_phones, now)
     number, motion = next(x for x in enumerate(on_phones, 1) if x[1].id == vote.motion_id)
     entitled = [unit for unit in vote.roll if not unit.excluded]
-    place = t("Item %(number)s of %(all)s", number=number, all=len(on_phones))
+    place = t("Motion %(number)s of %(all)s", number=number, all=len(on_phones))
     form = results_words.name_voting_form(vote.form, t)
     has_voted = Status(t("Has voted"), "good")
     criteria = find_voted_changes(session, motion.subject)
@@ -315,7 +316,7 @@ def _list_options(conference: Conference, motion: Motion, t: Translator) -> str:
 def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
     if len(results) > 1:
         entries = tuple(_summarize_result(result, t) for result in results)
-        return Slide(Layout(t("Results of the votes"), entries=entries))
+        return Slide(Layout(t("See the voting results"), entries=entries))
     (result,) = results
     entries = list_votes(result, _MAX_NAME_LENGTH, t)
     body = results_words.describe_outcome(result, t)
@@ -323,7 +324,7 @@ def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
     # The chart says the outcome, except who was elected.
     if entries and result.method in (Method.APPROVE, Method.RANK) and not names_winner:
         needs = Markup("; ").join(results_words.describe_thresholds(result, t))
-        body = needs and t("To pass it takes %(needs)s", needs=needs)
+        body = needs and t("Needed to pass: %(needs)s", needs=needs)
     context = [
         results_words.name_voting_form(result.form, t) + describe_entered_vote_count(result, t)
     ]
@@ -331,7 +332,7 @@ def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
         base = result.count.needs[0].base if result.count.needs else Base.VALID
         size = results_words.get_base_size(result)
         name = results_words.name_threshold_base(base, t)
-        context.append(t("Shares of %(size)s %(base)s", size=size, base=name))
+        context.append(t("Percentages are of %(size)s %(base)s", size=size, base=name))
     layout = Layout(
         results_words.format_result_title(result, t),
         context=Markup(" · ").join(context),
@@ -363,7 +364,7 @@ def _summarize_result(result: Result, t: Translator) -> Entry:
         return entry
     votes = [(result.names[key].short_name, count.votes.get(key, 0)) for key in result.elected]
     note = Markup("; ").join(
-        t("%(verdict)s, %(votes)s/%(size)s votes", verdict=name, votes=number, size=size)
+        t("%(verdict)s, %(votes)s of %(size)s votes", verdict=name, votes=number, size=size)
         for name, number in votes
     )
     return replace(

@@ -79,14 +79,14 @@ def render_honours_panel(context: StepContext) -> Panel:
             *(draft.title for draft in votes.drafts if not draft.subject.get("honour")),
         ),
         entries=(*warn_of_quotas(plan, t, may_edit=may_edit), *ranking.entries),
-        footnote=t("Only the units present vote.") if is_short else "",
+        footnote=t("Only the units present can vote.") if is_short else "",
         confirms_list=votes.can_open and context.turn.by_page,
     )
     links = list_plan_links(plan, meeting_id, t) if may_edit else []
     period = context.conference.period
     if votes.can_open and period and waiting_reopening(context.turn.session, period.id):
         # The suggested honours rest on ranks that are about to change.
-        layout = replace(layout, body=t("The request waits for the second confirmation."))
+        layout = replace(layout, body=t("The request is awaiting confirmation."))
         look = button(t("See the request"), "agreeing.second", period.id)
         panel = replace(panel, action=look, links=(panel.action, *panel.links))
     return replace(panel, layout=layout, links=(*links, *panel.links), table=ranking.table)

@@ -72,7 +72,10 @@ class StepContext:
         steps = self.conference.steps
         name = name_step(self.conference, self.step.kind, t)
         return t(
-            "%(step)s (step %(number)s/%(all)s)", step=name, number=self.step.number, all=len(steps)
+            "%(step)s (step %(number)s of %(all)s)",
+            step=name,
+            number=self.step.number,
+            all=len(steps),
         )
 
     @cached_property
@@ -104,10 +107,10 @@ class StepContext:
             )
             if regulation and regulation.drafts:
                 return t(
-                    "Adoption of the criteria and regulation of %(year)s", year=year
+                    "Adoption of the criteria and regulations for %(year)s", year=year
                 ).unescape()
         if meeting.kind is MeetingKind.MID_YEAR:
-            return t("Approve the mid-year scores of %(year)s", year=meeting.year).unescape()
+            return t("Approval of the %(year)s mid-year scores", year=meeting.year).unescape()
         return make_motion_wording(cluster.locale, cluster.kind, meeting.year)[0](draft)
 
     def may(self, right: Right) -> bool:

@@ -32,7 +32,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
         t("Reopen the meeting"),
         meeting.title,
         consequences=[
-            t("The roll is called again before the meeting goes on"),
+            t("The roll is called again before the meeting continues"),
             *(describe_unfinished_step(turn.session, conference, x.kind, t) for x in unfinished),
             t(
                 "The minutes note the closing at %(time)s and the reopening",

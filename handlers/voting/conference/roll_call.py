@@ -79,5 +79,5 @@ def show_recorded_attendance(turn: Turn, meeting_id: int) -> Screen:
     units = load_meeting_step(turn, meeting_id).conference.units
     away = [unit for unit in units if unit.here is None]
     attendance = describe_attendance(len(units), away, turn.t)
-    receipt = turn.t("✅ The roll is recorded. %(attendance)s", attendance=attendance)
+    receipt = turn.t("✅ Attendance has been recorded. %(attendance)s", attendance=attendance)
     return show_chair_screen(turn, meeting_id, receipt)

@@ -47,7 +47,9 @@ def open_vote_on_change(
     unit = to_plain_text(effect.pair_rows()[0][0].name, 150)
     title = _word_title(effect, unit, ruling.value, t)
     group_title = t(
-        "Change item %(code)s of %(unit)s as the private ballot says", code=item.code, unit=unit
+        "Change item %(code)s of %(unit)s as shown on your private ballot",
+        code=item.code,
+        unit=unit,
     )
     change = ScoreMotion(
         sheet_id,
@@ -56,7 +58,7 @@ def open_vote_on_change(
         ruling.reason,
         exchange_id or None,
         item_name=name_item(item, t, 200),
-        answer_if_declined=t("The meeting's vote did not pass this change.").unescape(),
+        answer_if_declined=t("The meeting did not pass this change.").unescape(),
         group_title=group_title.unescape(),
     )
     motion = draft_score_motion(turn.session, turn.me, change, title, turn.now)
@@ -96,5 +98,5 @@ def _word_title(change: ChangeEffect, unit: str, typed: str, t: Translator) -> s
         new=new,
     )
     if isinstance(change.item.rule, Compared):
-        title += " " + t("(recognised result: %(result)s)", result=typed)
+        title += " " + t("(appraised result: %(result)s)", result=typed)
     return to_plain_text(title, TITLE_LIMIT)

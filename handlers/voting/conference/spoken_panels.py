@@ -47,7 +47,7 @@ def render_discussion_panel(context: StepContext) -> Panel:
     notes = meeting.discussion[-_NOTES_SHOWN:] if context.may(Right.REMIND) else []
     layout = Layout(
         context.title,
-        body=t("The units report and give their opinions. What is noted goes into the minutes."),
+        body=t("The units report and give their views. Your notes will go into the minutes."),
         entries=tuple(Entry(to_plain_text(note, _TEXT_SHOWN)) for note in notes),
     )
     add = context.offer(t("Note the discussion"), "rollcall.notes", meeting.id, right=Right.REMIND)
@@ -80,6 +80,6 @@ def render_tasks_panel(context: StepContext) -> Panel:
     agreed = _offer_going_on(context, t("The tasks are agreed"))
     if not tasks:
         return Panel(
-            Layout(context.title, body=t("No tasks are written down yet.")), edit, (agreed,)
+            Layout(context.title, body=t("No tasks have been written down yet.")), edit, (agreed,)
         )
     return Panel(Layout(context.title, body=tasks), agreed, (edit,))

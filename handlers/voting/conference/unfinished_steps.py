@@ -27,7 +27,7 @@ def describe_unfinished_step(
     agreement = conference.agreement
     if kind is StepKind.AGREEMENT and agreement and kind in conference.meeting.skipped_steps:
         return t(
-            "Agreement: %(signed)s/%(all)s have signed, the others sign later",
+            "Agreement: %(signed)s of %(all)s have signed; the others will sign later",
             signed=agreement.signed,
             all=len(agreement.units),
         )

@@ -26,7 +26,7 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
     if not planned or not context.may(Right.RUN) or conference.meeting.closed_at is not None:
         return ()
     labels = {
-        Manner.HANDS: t("By hands"),
+        Manner.HANDS: t("By show of hands"),
         Manner.PHONES: t("On phones"),
         Manner.PAPER: t("Paper ballots"),
     }
@@ -64,15 +64,18 @@ def explain_voting_method(context: StepContext, panel: Panel) -> Panel:
     notes = []
     if not all(_is_possible(Manner.PHONES, x.kind, context.conference) for x in planned):
         notes.append(
-            t("Phones are not offered: some units have only Zalo, where no vote is secret.")
+            t(
+                "Voting by phone is not available: some units only have Zalo, where votes are not "
+                "secret."
+            )
         )
     if not context.turn.by_page:
         choices = tuple(replace(choice, role="link") for choice in choices)
         if notes:
-            layout = replace(layout, details=Details(t("Form"), notes.pop()))
+            layout = replace(layout, details=Details(t("Method"), notes.pop()))
         unusual = (x for x in choices if x.selected and not x.to.endswith(Manner.PHONES))
         names = (choice.label.removeprefix("✅ ") for choice in unusual)
-        notes = [t("Form of voting: %(form)s.", form=x) for x in names if x not in layout.to_text()]
+        notes = [t("Voting method: %(form)s.", form=x) for x in names if x not in layout.to_text()]
     layout = replace(layout, footnote=join_lines(*notes, layout.footnote))
     return replace(panel, layout=layout, choices=choices)
 

@@ -36,7 +36,7 @@ def describe_attendance(invited: int, away: Sequence[RollUnit], t: Translator) -
     if not away:
         return t("All %(all)s units are present.", all=invited)
     return t(
-        "Present: %(present)s/%(all)s. Absent: %(units)s.",
+        "Present: %(present)s of %(all)s. Absent: %(units)s.",
         present=invited - len(away),
         all=invited,
         units=t.joined(shorten_names([unit.short_name for unit in away])),
@@ -57,11 +57,11 @@ def list_step_names(
         StepKind.REPORT: t("Presentation of the report"),
         StepKind.DISCUSSION: t("Discussion by the units"),
         StepKind.DECISIONS: t("Announcing the preparatory meeting's results"),
-        StepKind.TASKS: t("Tasks of the second half-year"),
+        StepKind.TASKS: t("Tasks for the second half of the year"),
         StepKind.TABLE: t("The scores"),
         StepKind.APPROVAL: t("Approval of the scores"),
         StepKind.CRITERIA: t("Next year's criteria"),
-        StepKind.HONOURS: t("Choice of honours"),
+        StepKind.HONOURS: t("Vote on honours"),
         StepKind.ELECTION: t(
             "Election of %(head)s and %(deputy)s",
             head=office_name(Office.HEAD, cluster, t),

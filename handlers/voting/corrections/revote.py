@@ -127,7 +127,7 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
         vote.result.title,
         body=describe_outcome(vote.result, t),
         question=t("What was wrong?"),
-        footnote=t("For another reason, type it."),
+        footnote=t("Or type another reason."),
         placeholder=t("Type the reason"),
         section=name_revote(vote.motion.kind, t),
     )

@@ -99,7 +99,9 @@ def give_vote_to_attendee(turn: Turn, meeting_id: int, unit_id: int, person_id: 
     name = absent.attendees[person_id]
     if not is_among_guests(name, absent.guests):
         name_guest(turn.session, turn.me, meeting_id, absent.stay_id, name, turn.now, more=True)
-    notice = turn.t("✅ Comrade %(name)s votes for %(unit)s.", name=name, unit=absent.unit_name)
+    notice = turn.t(
+        "✅ %(name)s will vote on behalf of %(unit)s.", name=name, unit=absent.unit_name
+    )
     return _go_back(turn, meeting_id).with_notice(notice)
 
 

@@ -31,7 +31,7 @@ def list_absent_voter_rows(absent: Sequence[AbsentVoter], t: Translator) -> list
 
 def _make_row(absent: AbsentVoter, t: Translator) -> Entry:
     if absent.is_kept:
-        return Entry(t("%(unit)s: the leader votes from afar.", unit=absent.unit_name))
+        return Entry(t("%(unit)s: the leader is voting remotely.", unit=absent.unit_name))
     action = t("Hand over the vote") if absent.attendees else t("See what to do")
     return Entry(
         _describe_absence(absent, t),
@@ -44,16 +44,16 @@ def _make_row(absent: AbsentVoter, t: Translator) -> Entry:
 
 def _describe_absence(absent: AbsentVoter, t: Translator) -> Markup:
     if not absent.voter_name:
-        return t("%(unit)s has nobody who votes.", unit=absent.unit_name)
+        return t("%(unit)s has no voter.", unit=absent.unit_name)
     if not absent.guests:
         return t(
             "%(unit)s is present, but the roll call does not say who has come. Its voter is "
-            "comrade %(name)s.",
+            "%(name)s.",
             unit=absent.unit_name,
             name=absent.voter_name,
         )
     return t(
-        "%(unit)s: its voter, comrade %(name)s, is not on the roll call.",
+        "%(unit)s: its voter, %(name)s, is not on the roll call.",
         unit=absent.unit_name,
         name=absent.voter_name,
     )
@@ -101,7 +101,7 @@ def _lay_out_unit(absent: AbsentVoter, t: Translator) -> Layout:
     if absent.attendees:
         entries.append(Entry(t("Has joined"), t.joined(list(absent.attendees.values()))))
     return Layout(
-        t("Who votes for %(unit)s?", unit=absent.unit_name),
+        t("Who votes on behalf of %(unit)s?", unit=absent.unit_name),
         body=_describe_absence(absent, t),
         entries=tuple(entries),
     )
@@ -115,18 +115,17 @@ def _compose(absent: AbsentVoter, layout: Layout, buttons: Sequence[Button]) -> 
 def render_absent_voter(absent: AbsentVoter, back: Button, t: Translator) -> Screen:
     """Render a unit's remedies: hand the vote over, invite its attendee, or note its voter."""
     actions = list_handover_buttons(absent, t)
-    hint = t("The unit and its leader are told, and the minutes name the proxy.")
+    hint = t("The unit and its leader will be notified, and the minutes will name the proxy.")
     if absent.voter_name and not absent.guests:
         replacement = t(
-            "If you hand over the vote, the roll call names that person instead of comrade "
-            "%(name)s.",
+            "If you hand over the vote, the roll call will name that person instead of %(name)s.",
             name=absent.voter_name,
         )
         hint = Markup(" ").join((replacement, hint))
     if not absent.attendees:
         actions = _list_invitation_buttons(absent, t)
         hint = t(
-            "Whoever attends has not joined. He or she can raise a hand, or scan a code and then "
+            "The person attending has not joined. They can raise a hand, or scan a code and then "
             "be given the vote here."
         )
     if actions:

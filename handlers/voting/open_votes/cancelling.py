@@ -83,7 +83,7 @@ def take_void_reason(turn: Turn, motion_id: int) -> Screen:
     try:
         reason = checked_reason(" ".join(turn.text.split()), WHY_AT_MOST)
     except ReasonNeeded:
-        notice = turn.t("⚠️ Please give the reason in words: all units are told it.")
+        notice = turn.t("⚠️ Please give the reason in words: all units will see it.")
         return _ask_reason(turn, motion_id).with_notice(notice)
     return _preview_cancelling(turn, motion, reason)
 
@@ -99,13 +99,15 @@ def _preview_cancelling(turn: Turn, motion: Motion, reason: str) -> Screen:
         format_title(motion.title, motion.round, t),
         reason,
         [
-            t("So many have voted that another unit must confirm") if needs_consent else None,
-            t("What was cast is not counted; sealed ballots stay unopened"),
-            t("All units are told, and the minutes give the reason"),
+            t("So many units have voted that another unit must confirm this")
+            if needs_consent
+            else None,
+            t("Votes already cast are not counted, and sealed ballots stay unopened"),
+            t("All units are notified, and the minutes give the reason"),
         ],
-        stays=t("The vote goes on until it is confirmed.")
+        stays=t("Voting continues until this is confirmed.")
         if needs_consent
-        else t("This cannot be taken back: a repetition is a new vote."),
+        else t("This cannot be undone: you would have to open a new vote."),
     )
     label = t("Cancel and ask for confirmation") if needs_consent else t("Cancel the vote")
     cancel_all = button(

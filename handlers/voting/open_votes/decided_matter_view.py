@@ -25,7 +25,7 @@ def render_reason_question(turn: Turn, motion_id: int) -> Screen:
         t("The units have already decided this"),
         context=result.title,
         body=describe_outcome(result, t),
-        question=t("Why is it put to the vote again? Type the reason."),
+        question=t("Why is it being put to the vote again? Type the reason."),
         footnote=join_lines(
             t(
                 "A new vote needs at least the quorum and the majority of the first, and is secret "

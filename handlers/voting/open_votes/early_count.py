@@ -29,7 +29,7 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
         return follow_vote(turn, motion_id)
     if vote.is_by_hands and board.remaining_hands:
         return follow_vote(turn, motion_id).with_notice(
-            t("It cannot be counted yet: the hands are not entered.")
+            t("It cannot be counted yet: the show of hands has not been recorded.")
         )
 
     is_today = local_date(vote.closes_at) == turn.today
@@ -39,7 +39,11 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
         context=format_title(vote.title, vote.round, t),
         body=join_lines(
             t("No vote yet from %(units)s.", units=join_unit_names(missing, t)),
-            t("The bot counts at %(when)s. Once all have voted, you can count earlier.", when=when),
+            t(
+                "The bot will count the votes at %(when)s. You can count earlier once everyone "
+                "has voted.",
+                when=when,
+            ),
         ),
         entries=warn_of_doubts(board.doubted, t),
         ends_at=vote.closes_at,
@@ -64,5 +68,5 @@ def _offer_next_step(turn: Turn, board: VoteBoard) -> Button | None:
     if is_reminded or not (board.may_remind and board.missing):
         return None
     return button(
-        turn.t("🔔 Remind who has not voted"), "voting.remind", vote.motion_id, style="primary"
+        turn.t("🔔 Remind those yet to vote"), "voting.remind", vote.motion_id, style="primary"
     )

@@ -38,12 +38,16 @@ def ask_later_closing_time(state: VoteBoard, now: datetime, t: Translator) -> Sc
     layout = replace(
         describe_vote(state, t),
         due=format_deadline(progress.closes_at, now, t),
-        question=t("Until when is it to be open?"),
+        question=t("When should voting close?"),
         placeholder=t("17:00, or 17:00 28/11"),
         footnote=join_lines(
-            t("A closing time can be typed, too: 17:00, or 17:00 28/11."),
-            t("The closing time can only be made later; it is recorded and posted in the group."),
-            progress.form is not VotingForm.PAPER and t("Units that have not voted are told."),
+            t("You can also type a closing time: 17:00, or 17:00 28/11."),
+            t(
+                "Voting can only be extended, not shortened. The change is recorded and posted in "
+                "the group."
+            ),
+            progress.form is not VotingForm.PAPER
+            and t("Units that have not voted will be notified."),
         ),
     )
     choices = tuple(
@@ -74,7 +78,7 @@ def confirm_extension(state: VoteBoard, closes_at: datetime, t: Translator) -> S
     """Read a typed closing time back before the vote is extended."""
     progress = state.progress
     entries = (
-        Entry(t("Closing time until now"), t.moment(progress.closes_at)),
+        Entry(t("Current closing time"), t.moment(progress.closes_at)),
         Entry(t("New closing time"), t.moment(closes_at)),
     )
     args = (progress.motion_id, closes_at)
@@ -93,14 +97,16 @@ def confirm_ending_vote(state: VoteBoard, t: Translator) -> Screen:
     progress = state.progress
     left_out = join_unit_names(state.hands_missing, t)
     by_hand = pack("hands.show", progress.motion_id)
-    missing = [t("⚠️ Present, but no hand entered: %(units)s.", units=left_out)] if left_out else []
-    entries = list_warnings(missing, t("Enter hands"), by_hand) + warn_of_doubts(state.doubted, t)
+    missing = [t("⚠️ Present, but no hand recorded: %(units)s.", units=left_out)] if left_out else []
+    entries = list_warnings(missing, t("Record a show of hands"), by_hand) + warn_of_doubts(
+        state.doubted, t
+    )
     body = NO_WORDS
     if state.has_quorum:
         body = t("All ballots are opened at once; after that nobody can vote or change a vote.")
     else:
         entries += list_warnings(
-            [t("⚠️ Too few units have taken part. Ended now, the vote has no result.")]
+            [t("⚠️ Too few units have voted. If you end the vote now, it will have no result.")]
         )
     question = t("End the vote now and count?") if state.has_quorum else ""
     label = t("⏹ End and count") if state.has_quorum else t("End without a result")
@@ -154,8 +160,8 @@ def ask_void_reason(state: VoteBoard, t: Translator) -> Screen:
     """Ask why a vote is to be cancelled."""
     layout = replace(
         describe_vote(state, t),
-        question=t("Why is this vote to be cancelled?"),
-        footnote=t("For another reason, type it."),
+        question=t("Why are you cancelling this vote?"),
+        footnote=t("Or type another reason."),
         placeholder=t("Type the reason"),
     )
     motion_id = state.progress.motion_id

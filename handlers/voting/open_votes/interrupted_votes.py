@@ -64,7 +64,7 @@ def cancel_restored_votes(turn: Turn, motion_id: int, repeats: bool) -> Screen:
         return follow_vote(turn, motion_id)
 
     t = in_cluster_language(turn, motion.cluster_id).t
-    reason = t("The bot's data were restored from a backup").unescape()
+    reason = t("The bot's data has been restored from a backup").unescape()
     cancel_votes(turn.session, turn.me, restored, reason, turn.now)
     if not repeats:
         return follow_vote(turn, motion_id)

@@ -40,7 +40,7 @@ def render_held_votes(boards: Sequence[VoteBoard], new_end: datetime, t: Transla
     first = votes[0]
     lines = [
         t(
-            "%(title)s (%(voted)s/%(all)s units have voted)",
+            "%(title)s (%(voted)s of %(all)s units have voted)",
             title=format_title(vote.title, vote.round, t, _TITLE_LENGTH),
             voted=vote.voted,
             all=len(vote.roll),
@@ -52,7 +52,7 @@ def render_held_votes(boards: Sequence[VoteBoard], new_end: datetime, t: Transla
         explain_interruption(votes, t),
         lacks_quorum and t("Too few units have voted, so a count now would be void."),
         t(
-            "If you do not choose, the bot counts at %(when)s.",
+            "If you do not choose, the bot will count the votes at %(when)s.",
             when=t.moment(first.held_until or first.closes_at),
         ),
     )

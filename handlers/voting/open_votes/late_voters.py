@@ -19,7 +19,7 @@ def write_admission_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     ballot = ballot_state(turn.session, turn.me, params["motion"], turn.now)
     unit = unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
     layout = Layout(
-        t("%(unit)s has joined and takes part in the open vote", unit=unit), body=ballot.title
+        t("%(unit)s has joined and can take part in the open vote", unit=unit), body=ballot.title
     )
     if ballot.takes(turn.now) and any(line.unit_id == unit_id for line in ballot.mine):
         return compose(layout, ((button(t("See the vote"), "ballot.show", ballot.motion_id),),))

@@ -24,18 +24,18 @@ def list_latecomer_rows(latecomers: Sequence[Latecomer], t: Translator) -> list[
 
 def _make_row(latecomer: Latecomer, t: Translator) -> Entry:
     label = t(
-        "%(unit)s: comrade %(name)s has no ballot in the open vote.",
+        "%(unit)s: %(name)s has no ballot in the open vote.",
         unit=latecomer.unit_name,
         name=latecomer.name,
     )
     if latecomer.can_raise_hand:
-        row = warn(label, t("Enter the hand"), pack("hands.show", latecomer.motion_id))
+        row = warn(label, t("Record the hand"), pack("hands.show", latecomer.motion_id))
     else:
         row = warn(
             label,
-            t("Cancel to open again"),
+            t("Cancel and open again"),
             pack("voting.voiding", latecomer.motion_id, 0, latecomer.unit_id),
-            note=t("Or go on without this unit, which can vote from the next item."),
+            note=t("Or continue without this unit, which can vote from the next motion."),
         )
     return replace(row, short=Markup("{}: {}").format(row.action, latecomer.unit_name))
 
@@ -44,10 +44,10 @@ def advise_latecomer(latecomer: Latecomer, t: Translator) -> Markup:
     """Tell a latecomer how her unit can still vote."""
     if latecomer.can_raise_hand:
         return t(
-            "You were not the unit's voter when this vote was opened. Please raise your hand: "
-            "the chair enters it."
+            "You were not your unit's voter when this vote opened. Please raise your hand, and "
+            "the chair will record it."
         )
     return t(
-        "You were not the unit's voter when this vote was opened. The chair's screen shows "
-        "that: ask the chair to cancel it and open it again, or vote from the next item."
+        "You were not your unit's voter when this vote opened. Ask the chair to cancel it and "
+        "open it again, or vote from the next motion."
     )

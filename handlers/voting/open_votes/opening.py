@@ -279,8 +279,8 @@ def open_votes(
     if warning := open_selected_motions(turn, state, plan, is_warned=is_warned):
         return warning
     notice = turn.t.n(
-        "✅ Voting on %(count)s motion is open; the units are being told.",
-        "✅ Voting on %(count)s motions is open; the units are being told.",
+        "✅ Voting is open on %(count)s motion, and the units are being notified.",
+        "✅ Voting is open on %(count)s motions, and the units are being notified.",
         len(plan.versions),
     )
     if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
@@ -291,8 +291,8 @@ def open_votes(
 def announce_paper(turn: Turn) -> Markup:
     """Say that the votes have moved to paper, and that their ballots must be printed."""
     if turn.by_zalo:
-        return turn.t("Changed to paper. Print the ballots from the page, and hand them out.")
-    return turn.t("Changed to paper. Print the ballots and hand them out.")
+        return turn.t("Switched to paper ballots. Print them from the web app and hand them out.")
+    return turn.t("Switched to paper ballots. Print them and hand them out.")
 
 
 @on.act("voting.hands")
@@ -338,7 +338,9 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     if len(votes) == 1:
         t = turn.t
         heading = (
-            t("Voting has been extended") if "extended" in params else t("Your vote is awaited")
+            t("Voting has been extended")
+            if "extended" in params
+            else t("Your unit has not voted yet")
         )
         ballot = ballot_state(turn.session, turn.me, votes[0].motion_id, turn.now)
         return render_call(turn, ballot, heading) if ballot.mine else None

@@ -37,23 +37,21 @@ def ask_motions(state: Opening, plan: OpeningPlan, page: int, t: Translator) -> 
     session_id = state.session_id
     current_page = select_page(state.drafts, page, PER_PAGE, "voting.choose", session_id)
     layout = Layout(
-        t("Which motions are opened now?"),
+        t("Which motions do you want to open?"),
         context=t(
-            "Chosen: %(count)s/%(all)s motions", count=len(plan.versions), all=len(state.drafts)
+            "Chosen: %(count)s of %(all)s motions", count=len(plan.versions), all=len(state.drafts)
         ),
         entries=tuple(
             _describe_draft(state, plan, draft, current_page.number, t)
             for draft in current_page.rows
         ),
-        footnote=t(
-            "The others stay in preparation and can be opened later, one by one or together."
-        ),
+        footnote=t("The others stay as drafts. You can open them later, one by one or together."),
     )
     rows = (
         *current_page.turning,
         *as_links(
             button(t("All motions"), "voting.all", session_id, 1, current_page.number),
-            button(t("No motion"), "voting.all", session_id, 0, current_page.number),
+            button(t("Clear the selection"), "voting.all", session_id, 0, current_page.number),
         ),
         (button(t("➡️ Continue"), "voting.open", session_id, style="primary"),),
         list_agenda_and_home_links(session_id, t),
@@ -100,7 +98,7 @@ def render_voters(
             _make_voter_row(unit, state.session_id, t, can_change=unit.unit_id in changeable)
             for unit in current_page.rows
         ),
-        footnote=t("The list is fixed when voting is opened. Units without anybody stay on it."),
+        footnote=t("This list is fixed when voting opens. Units without a voter stay on it."),
     )
     exits = list_ways_back(button(t("◀️ Back"), "voting.open", state.session_id), t)
     return compose(

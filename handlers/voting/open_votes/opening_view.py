@@ -103,9 +103,7 @@ def _lay_out_plan(
         entries.append(
             Entry(t.n("… and %(count)s more motion", "… and %(count)s more motions", hidden))
         )
-    voters = t(
-        "%(voting)s/%(all)s units have somebody who votes", voting=state.voters, all=entitled
-    )
+    voters = t("%(voting)s of %(all)s units have a voter", voting=state.voters, all=entitled)
     rules = join_lines(
         *(
             Markup("{}. {}").format(
@@ -118,15 +116,15 @@ def _lay_out_plan(
         not (is_short or _is_all_paper(chosen)) and voters,
     )
     return Layout(
-        t("To be opened: %(count)s/%(all)s motions", count=len(chosen), all=len(state.drafts))
+        t("Motions to open: %(count)s of %(all)s", count=len(chosen), all=len(state.drafts))
         if state.drafts
-        else t("Nothing waits to be opened in this session."),
+        else t("This session has no motions waiting to be opened."),
         context=state.title,
         body=list_voter_lines(state.voter_notes, t),
         entries=(*list_warning_rows(state, chosen, now, t), *entries),
         details=Details(t("Voting rules"), rules),
         question="" if _is_all_paper(chosen) else _describe_closing(plan, now, t),
-        footnote=t("A closing time can be typed, too: 17:00, or 17:00 28/11."),
+        footnote=t("You can also type a closing time: 17:00, or 17:00 28/11."),
     )
 
 
@@ -138,7 +136,10 @@ def _add_warning(
     able = state.count_able(worst)
     missing = state.count_missing_voters(worst)
     if missing:
-        title = t("Opened now, there will be too few votes: %(count)s needed", count=able + missing)
+        title = t(
+            "If you open it now, there will be too few votes: %(count)s needed",
+            count=able + missing,
+        )
     else:
         title = t("Some units in the room cannot vote")
     listed = join_lines(*(entry.to_text() for entry in layout.entries if not entry.warns))
@@ -160,10 +161,10 @@ def _list_remedies(
     handovers = [x for absent in state.absent_voters for x in list_handover_buttons(absent, t)]
     remedies = handovers[:1]
     if any(map(state.needs_paper, short)):
-        remedies.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
+        remedies.append(button(t("Switch to paper and open"), "voting.paper", session_id, 1))
     if all(map(state.needs_hands, short)):
         remedies.append(
-            button(t("Change to hands and open"), "voting.hands", session_id, plan.checksum)
+            button(t("Switch to hands and open"), "voting.hands", session_id, plan.checksum)
         )
     # One remedy for attendance at a time keeps the menu short.
     if state.meeting_id and state.present < len(state.units) and not handovers:

@@ -66,7 +66,7 @@ def list_warning_rows(
     for sentence in list_warnings(state, chosen, now, t):
         row = Entry(sentence.removeprefix("⚠️ "), warns=True)
         if sentence in (*_warn_of_incomplete(state, t), *_warn_of_expired_rules(chosen, now, t)):
-            row = replace(row, to=agenda, action=t("Correct"), short=t("Correct the item"))
+            row = replace(row, to=agenda, action=t("Correct"), short=t("Correct the motion"))
         elif sentence in _ask_for_proxies(state, t):
             row = replace(row, to=voters, action=t("Correct"), short=t("Register a proxy"))
         rows.append(row)
@@ -88,8 +88,8 @@ def _warn_of_incomplete(state: Opening, t: Translator) -> list[Markup]:
 
 def _warn_of_paper(chosen: Sequence[MotionToOpen], t: Translator) -> list[Markup]:
     warning = t(
-        "⚠️ Some units have only Zalo, so the secret vote is held on paper. Tellers enter their "
-        "counts afterwards, in Zalo too."
+        "⚠️ Some units only have Zalo, so this secret ballot will be on paper. The tellers enter "
+        "their counts afterwards, which they can do in Zalo."
     )
     return [warning] if any(draft.is_moved_to_paper for draft in chosen) else []
 
@@ -102,13 +102,13 @@ def _warn_of_roll_call(
         return
     if state.meeting_id is None:
         yield t(
-            "⚠️ These motions count the units present, but the session belongs to no meeting: "
-            "%(places)s. Please change their quorum or their rule for absent units, or leave "
-            "them out.",
+            "⚠️ These motions depend on who is present, but this session is not part of a "
+            "meeting: %(places)s. Please change their quorum or their rule for absent units, or "
+            "leave them out.",
             places=t.joined(places),
         )
     elif not state.roll_called:
-        yield t("⚠️ Roll has not been called; please open the roll call first.")
+        yield t("⚠️ The roll has not been called. Please open the roll call first.")
     else:
         yield t("⚠️ Too few units are present; please continue the roll call.")
 
@@ -126,14 +126,14 @@ def _warn_of_missing_voters(
     named = missing[:UNITS_SHOWN]
     hidden = len(missing) - UNITS_SHOWN
     overflow = [t.n("%(count)s more unit", "%(count)s more units", hidden)] if hidden > 0 else []
-    return [t("⚠️ Nobody votes yet for: %(units)s.", units=t.joined([*named, *overflow]))]
+    return [t("⚠️ No voter yet for: %(units)s.", units=t.joined([*named, *overflow]))]
 
 
 def _ask_for_proxies(state: Opening, t: Translator) -> list[Markup]:
     units = [unit.short_name for unit in state.units if unit.needs_proxy][:UNITS_SHOWN]
     warning = t(
-        "⚠️ One person casts one vote. The leader of %(units)s votes for another unit: register a "
-        "proxy in the session first.",
+        "⚠️ Each person can cast only one vote. The leader of %(units)s already votes for another "
+        "unit, so register a proxy in the session first.",
         units=t.joined(units),
     )
     return [warning] if units else []
@@ -159,8 +159,8 @@ def _warn_of_both_offices(chosen: Sequence[MotionToOpen], t: Translator) -> Iter
     )
     if heads & deputies:
         yield t(
-            "⚠️ Units stand for head and for deputy: the deputy is best elected once the head has "
-            "been."
+            "⚠️ Some units are standing for both head and deputy, so it is best to elect the head "
+            "first."
         )
 
 

@@ -82,11 +82,11 @@ def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     for vote in opened_together(turn.session, params["agenda"], params["opening"], turn.now):
         countable = vote.is_open and is_counted_by_hand(vote.form, vote.method)
         if countable and paper_counts(turn.session, turn.me, vote.motion_id, turn.now).may_count:
-            body = turn.t("You are asked to count the paper ballots. Enter your count here.")
+            body = turn.t("Please count the paper ballots and enter your count here.")
             count = button(
-                turn.t("Count of paper ballots"), "tellers.show", vote.motion_id, style="primary"
+                turn.t("Paper ballot count"), "tellers.show", vote.motion_id, style="primary"
             )
-            return compose(Layout(turn.t("Count of paper ballots"), body=body), ((count,),))
+            return compose(Layout(turn.t("Paper ballot count"), body=body), ((count,),))
     return None
 
 
@@ -101,8 +101,8 @@ def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         return None
     title = agenda.title if votes[1:] else format_title(votes[0].title, votes[0].round, t)
     body = join_lines(
-        t("This motion is voted on with paper ballots, not in the chat."),
-        t("Get a ballot from the unit that chairs, mark it, and hand it to the tellers."),
+        t("This vote is by paper ballot, not in the chat."),
+        t("Get a ballot from the chair, mark it, and hand it to the tellers."),
     )
     link = button(t("Details"), "ballot.list", agenda.id, role="link")
     return compose(Layout(title, body=body), ((link,),))
@@ -117,7 +117,9 @@ def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
         return None
     body = join_lines(t("The tellers' counts agree"), state.lacks_quorum and t("Too few votes"))
     rows = make_rows(
-        button(t("⏹ End the vote by this count"), "voting.count", state.motion_id, style="primary"),
+        button(
+            t("⏹ End the vote with this count"), "voting.count", state.motion_id, style="primary"
+        ),
         button(t("Details"), "tellers.show", state.motion_id, role="link"),
     )
     return compose(

@@ -77,9 +77,9 @@ def render_turnout_board(
     rules = join_lines(
         describe_current_quorum(progress, state.present, t),
         describe_required_majority(progress.method, progress.terms, entitled, t),
-        t("The ballots are counted at the meeting by two tellers of two different units.")
+        t("Two tellers from different units count the ballots at the meeting.")
         if is_paper
-        else t("Nobody sees how anybody votes, nor any numbers, before the end."),
+        else t("Nobody can see any choices or totals until voting ends."),
     )
     layout = replace(
         lay_out_turnout(state, t),
@@ -111,7 +111,7 @@ def explain_wait(state: VoteBoard, now: datetime, t: Translator) -> Markup:
         if hand_list.objectors:
             return NO_WORDS
     if marking := [unit for unit in vote.roll if unit.unit_id in state.marking]:
-        return t("Voting themselves just now: %(units)s.", units=join_unit_names(marking, t))
+        return t("Voting right now: %(units)s.", units=join_unit_names(marking, t))
     return (
         _explain_missing(state, t)
         if vote.form is not VotingForm.PAPER and vote.takes_votes(now)
@@ -133,12 +133,13 @@ def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[
     units = join_unit_names(objectors, t)
     warning = (
         t(
-            "⚠️ %(units)s: a vote was entered wrongly. Correct it, or ask for the count again.",
+            "⚠️ %(units)s: a vote was recorded wrongly. Correct it, or ask for the count again.",
             units=units,
         )
         if hand_list.written
         else t(
-            "⚠️ %(units)s: the hands are not right. Correct them, or ask for the count again.",
+            "⚠️ %(units)s: the hands were recorded wrongly. Correct them, or ask for the count "
+            "again.",
             units=units,
         )
     )
@@ -148,7 +149,8 @@ def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[
 def warn_of_doubts(units: Sequence[OnRoll], t: Translator) -> tuple[Entry, ...]:
     """Name the units whose last message left doubt about their vote, but not their choices."""
     warning = t(
-        "⚠️ %(units)s wrote again after voting, and may want to change. Ask before you count.",
+        "⚠️ %(units)s wrote again after voting, and may want to change their vote. Please ask "
+        "before you count.",
         units=join_unit_names(units, t),
     )
     return list_warnings([warning] if units else [])
@@ -161,16 +163,16 @@ def is_short_of_votes(state: VoteBoard) -> bool:
 
 def _explain_missing(state: VoteBoard, t: Translator) -> Markup:
     if is_short_of_votes(state):
-        return t("Wait for more units, or end this vote and hold it again in another way.")
+        return t("Wait for more units, or end this vote and hold it again another way.")
     if not state.missing:
         return NO_WORDS
     if state.waits_for_absent:
         return t(
-            "Not here, but still entitled to vote: %(units)s. If they do not, the votes are "
-            "counted by themselves when time is up.",
+            "Absent, but still entitled to vote: %(units)s. If they do not vote, the count starts "
+            "automatically when time is up.",
             units=join_unit_names(state.missing, t),
         )
-    return t("It is counted when time is up, or earlier by the chair once all have voted.")
+    return t("Votes are counted when time is up, or earlier by the chair once everyone has voted.")
 
 
 def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup:
@@ -182,11 +184,11 @@ def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup
     if ends_at is None or ends_at <= now:
         return t("Nobody has confirmed the list. If you count now, the minutes will say so.")
     return join_lines(
-        t("Ask a delegate of another unit to press <b>That is right</b> on their phone.")
+        t("Ask a delegate from another unit to press <b>That is right</b> on their phone.")
         if hand_list.witnesses
-        else t("No other unit is here to confirm the list. The units on it have been told."),
+        else t("No other unit is here to confirm the list. The units on it have been notified."),
         bool(find_asked_last([hand_list])) and t("Units that the vote is about are asked last."),
-        t("From %(time)s you can count without that.", time=t.time(ends_at + _ROUND_UP)),
+        t("From %(time)s, you can count without a witness.", time=t.time(ends_at + _ROUND_UP)),
     )
 
 
@@ -235,11 +237,11 @@ def _describe_unit_state(unit: OnRoll, awaited: set[OnRoll], t: Translator) -> M
     if unit.voted:
         return Status(t("has voted"), "good").to_text()
     if unit.excluded:
-        return t("not on its own matter")
+        return t("does not vote on itself")
     if unit in awaited:
         return Status(t("not voted yet"), "waiting").to_text()
     if not unit.voter:
-        return Status(t("nobody votes for it"), "bad").to_text()
+        return Status(t("has no voter"), "bad").to_text()
     return t("not at the meeting")
 
 
@@ -248,13 +250,14 @@ def _describe_deadline(progress: VoteProgress, now: datetime, t: Translator) -> 
         return NO_WORDS
     if progress.form is VotingForm.PAPER:
         return t(
-            "Open since %(when)s; it ends when the count is closed.",
+            "Open since %(when)s; it ends when the count is confirmed.",
             when=t.moment(progress.opened_at),
         )
     if progress.takes_votes(now):
         return t("⏰ Open %(until)s", until=format_deadline(progress.closes_at, now, t))
     return t(
-        "⏰ Its time was over at %(when)s; it is being counted.", when=t.moment(progress.closes_at)
+        "⏰ Voting closed at %(when)s; the votes are being counted.",
+        when=t.moment(progress.closes_at),
     )
 
 
@@ -270,10 +273,10 @@ def is_count_overdue(progress: VoteProgress, now: datetime) -> bool:
 
 def _explain_late_count(vote: VoteProgress, t: Translator) -> Markup:
     if vote.form is not VotingForm.SECRET:
-        return t("⚠️ The count is late. All votes are kept.")
+        return t("⚠️ The count is delayed. No votes have been lost.")
     return t(
-        "⚠️ It could not be counted yet, as the place of the keys cannot be reached. All envelopes "
-        "are kept and nothing is lost. Please inform the administrator."
+        "⚠️ The votes cannot be counted yet, because the key store is unavailable. No ballots "
+        "have been lost. Please tell the administrator."
     )
 
 
@@ -293,9 +296,9 @@ def _describe_missing_units(state: VoteBoard, t: Translator) -> Markup:
         if missing
         else t("All units that can vote have voted."),
         absent and t("Not at the meeting: %(units)s", units=join_unit_names(absent, t)),
-        silent and t("Nobody votes for: %(units)s", units=join_unit_names(silent, t)),
+        silent and t("No voter: %(units)s", units=join_unit_names(silent, t)),
         excluded
-        and t("Not voting on its own matter: %(units)s", units=join_unit_names(excluded, t)),
+        and t("Not voting on a motion about itself: %(units)s", units=join_unit_names(excluded, t)),
     )
 
 
@@ -309,7 +312,7 @@ def list_next_steps(
         decide = button(t("Decide on the vote"), "voting.decide", motion_id, style="primary")
         return ((decide,),) if state.may_run else ()
     if progress.form is VotingForm.PAPER:
-        label = t("🧮 Counts of the tellers")
+        label = t("🧮 Tellers' counts")
         return ((button(label, "tellers.show", motion_id, style="primary"),),)
     return _list_voting_steps(state, now, t, is_reminded=is_reminded)
 
@@ -332,7 +335,7 @@ def _list_voting_steps(
             links += by_hand
 
         if state.may_remind and state.missing:
-            remind = button(t("🔔 Remind who has not voted"), "voting.remind", motion_id)
+            remind = button(t("🔔 Remind those yet to vote"), "voting.remind", motion_id)
             if is_reminded:  # it would be refused, so it is no main button
                 links.append(remind)
             else:
@@ -349,7 +352,7 @@ def _list_counting_steps(state: VoteBoard, now: datetime, t: Translator) -> list
     if hand_list and state.awaits_witness and progress.takes_votes(now):
         if state.may_run and hand_list.is_notice_over(now):
             steps.append(button(t("Count without a witness"), "voting.end", motion_id))
-        label = t("See the entered votes") if hand_list.written else t("See the list of hands")
+        label = t("See the recorded votes") if hand_list.written else t("See the list of hands")
         steps.append(button(label, "hands.check", progress.session_id))
     elif state.may_run and state.can_end and progress.is_quick and not state.at_meeting:
         steps.append(button(t("Count the votes now"), "voting.count", motion_id))
@@ -358,7 +361,7 @@ def _list_counting_steps(state: VoteBoard, now: datetime, t: Translator) -> list
         route = "voting.end" if state.at_meeting else "voting.ending"
         steps.append(button(t("⏹ End and count"), route, motion_id))
     elif state.may_run and is_short_of_votes(state) and progress.takes_votes(now):
-        steps.append(button(t("End it, to vote again"), "voting.ending", motion_id))
+        steps.append(button(t("End it and vote again"), "voting.ending", motion_id))
     return steps
 
 
@@ -370,13 +373,13 @@ def list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
         state.may_prepare and state.at_meeting and allows_hands(progress.form, progress.method)
     ):
         return []
-    by_unit = button(t("Enter hands"), "hands.show", progress.motion_id)
+    by_unit = button(t("Record a show of hands"), "hands.show", progress.motion_id)
     if not state.takes_agreement:
         return [by_unit]
     label = (
-        t("The other %(count)s agree by hand", count=remaining)
+        t("Other %(count)s hands in favour", count=remaining)
         if progress.voted or state.marking
-        else t("All %(count)s agree by hand", count=remaining)
+        else t("All %(count)s hands in favour", count=remaining)
     )
     return [button(label, "hands.all", progress.motion_id), by_unit]
 
@@ -447,9 +450,9 @@ def render_open_votes(
     current_page = select_page(open_now, page, PER_PAGE, "voting.run", session_id)
     ended_count = len(votes) - len(open_now)
     layout = Layout(
-        t("Votes under way"),
+        t("Votes in progress"),
         context=title,
-        body="" if open_now else t("No vote of this session is open at present."),
+        body="" if open_now else t("No votes are open in this session."),
         entries=tuple(_render_entry(vote, now, t) for vote in current_page.rows),
         footnote=t.n("%(count)s motion has ended.", "%(count)s motions have ended.", ended_count)
         if ended_count
@@ -471,7 +474,7 @@ def render_open_votes(
     rows = make_rows(
         end if to_end else None,
         *(
-            button(t("Count of paper ballots"), "tellers.show", vote.motion_id, style=style)
+            button(t("Paper ballot count"), "tellers.show", vote.motion_id, style=style)
             for vote in on_paper[:1]
         ),
         cast if casting else None,

@@ -30,8 +30,8 @@ def render_reminder(
     """Remind a voter of the motions that still wait for their unit's vote."""
     layout = Layout(
         t.n(
-            "%(count)s motion waits for your vote",
-            "%(count)s motions wait for your vote",
+            "%(count)s motion is waiting for your vote",
+            "%(count)s motions are waiting for your vote",
             len(votes),
         ),
         context=f"{title} · {cluster}",

@@ -116,9 +116,9 @@ def follow_code(turn: Turn, meeting_id: int, unit_id: int, mandate_id: int) -> S
     if speaker is None:
         return show_absent_voter(turn, meeting_id, unit_id)
     if speaker.joined:
-        notice = t("✅ Comrade %(name)s has joined.", name=speaker.name)
+        notice = t("✅ %(name)s has joined.", name=speaker.name)
     elif any(x.mandate_id == mandate_id for x in list_waiting(turn.session, cluster_id, turn.now)):
-        notice = t("The code for comrade %(name)s has been used.", name=speaker.name)
+        notice = t("The code for %(name)s has been used.", name=speaker.name)
     else:
         return _render_code_card(turn, cluster_id, meeting_id, unit_id, speaker)
     return show_absent_voter(turn, meeting_id, unit_id).with_notice(notice)

@@ -43,15 +43,15 @@ def ask_unit(state: Roll, page: int, t: Translator) -> Screen:
 def _explain_roll_change(unit: RollUnit, t: Translator) -> Markup:
     """Say what naming somebody does to the unit's line of the roll call."""
     if unit.here is None:
-        return t("The roll call will have the unit as present, with the person whom you name.")
+        return t("The unit will be marked as present, represented by the person you name.")
     if not unit.here.name:
         return t(
-            "The unit is present without a name, which stands for its leader. The roll call will "
-            "have the person whom you name instead."
+            "The unit checked in without a name, which means its leader. The roll call will show "
+            "the person you name instead."
         )
     return t(
-        "The roll call has %(names)s, and the person whom you name is added. A voter who is on "
-        "the roll call keeps the vote.",
+        "The roll call shows %(names)s, and the person you name will be added. A voter who is "
+        "already on it keeps the vote.",
         names=unit.here.name,
     )
 
@@ -60,12 +60,12 @@ def ask_name(meeting_id: int, unit: RollUnit, names: Sequence[str], t: Translato
     """Ask for the substitute's name, and offer those that are known."""
     args = (meeting_id, unit.unit_id)
     layout = Layout(
-        t("Who has come for %(unit)s?", unit=unit.short_name),
+        t("Who is attending for %(unit)s?", unit=unit.short_name),
         body=_explain_roll_change(unit, t),
-        question=t("Press a name, or type it.")
+        question=t("Choose a name, or type it.")
         if names
         else t("Please type the person's full name."),
-        footnote=t("Somebody who has not joined gets a code at once."),
+        footnote=t("Anyone who has not joined gets a code straight away."),
         section=t("Roll call"),
         placeholder=t("Full name"),
     )
@@ -96,9 +96,7 @@ def render_code(
     """
     args = (meeting_id, unit_id)
     name = speaker.name
-    layout = Layout(
-        t("Show this code to comrade %(name)s only.", name=name), section=t("Roll call")
-    )
+    layout = Layout(t("Show this code only to %(name)s.", name=name), section=t("Roll call"))
     rows = make_rows(
         Button(str(t("Continue")), to=back.to, style="primary"),
         button(t("Correct the name"), "standin.rename", *args, hash_person_name(name), role="link"),

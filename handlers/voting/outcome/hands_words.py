@@ -43,7 +43,7 @@ def describe_hands(result: Result, t: Translator) -> Markup:
 def describe_who_witnessed(result: Result, t: Translator) -> Markup:
     """Say which unit confirmed what the office entered."""
     if result.written:
-        return t("%(unit)s confirmed the votes entered for others.", unit=result.witness)
+        return t("%(unit)s confirmed the votes recorded for others.", unit=result.witness)
     return t("%(unit)s confirmed the list of hands.", unit=result.witness)
 
 
@@ -58,18 +58,18 @@ def list_reservations(result: Result, t: Translator) -> list[Markup]:
     """List the reservations about entered votes: no witness so far, objections and denials."""
     objectors = t.joined(result.objections)
     if result.written:
-        unwitnessed = t("No other unit confirmed the votes entered for others.")
-        objected = t("%(units)s called the votes entered for others wrong.", units=objectors)
+        unwitnessed = t("No other unit confirmed the votes recorded for others.")
+        objected = t("%(units)s disputed the votes recorded for others.", units=objectors)
     else:
         unwitnessed = t("No other unit confirmed the list of hands.")
-        objected = t("%(units)s called the list of hands wrong.", units=objectors)
+        objected = t("%(units)s disputed the list of hands.", units=objectors)
     sentences = (
         result.is_provisional
-        and t("The result is provisional until another unit confirms it, when the chair asks."),
+        and t("The result is provisional until the chair asks another unit to confirm it."),
         result.is_unwitnessed and unwitnessed,
         result.objections and objected,
         result.disputes
-        and t("%(units)s denied having voted as entered.", units=t.joined(result.disputes)),
+        and t("%(units)s denied having voted as recorded.", units=t.joined(result.disputes)),
         *(
             t(
                 "%(unit)s says that it voted: %(answer)s.",

@@ -34,7 +34,7 @@ def state_result(result: Result, t: Translator) -> Markup:
         decision = t("%(verdict)s (provisional)", verdict=decision)
     if result.few:
         return t(
-            "<b>%(decision)s</b> (%(voted)s/%(all)s units took part).",
+            "<b>%(decision)s</b> (%(voted)s of %(all)s units took part).",
             decision=decision,
             voted=count.sizes.cast,
             all=count.sizes.entitled,
@@ -97,15 +97,15 @@ def _name_decision(result: Result, count: Count, t: Translator) -> Markup:
     if count.further:
         return t("%(names)s chosen, the rest undecided", names=listed)
     if result.lot:
-        return t("%(names)s chosen after a lot", names=listed)
+        return t("%(names)s chosen by drawing lots", names=listed)
     return t("%(names)s chosen", names=listed)
 
 
 def _list_answers(result: Result, count: Count, t: Translator) -> list[Markup]:
     size = results_words.get_base_size(result)
-    figures = [t("%(votes)s/%(size)s agree", votes=count.votes.get(YES, 0), size=size)]
+    figures = [t("%(votes)s of %(size)s in favour", votes=count.votes.get(YES, 0), size=size)]
     if against := count.votes.get(NO):
-        figures.append(t("%(votes)s disagree", votes=against))
+        figures.append(t("%(votes)s against", votes=against))
     if abstaining := count.votes.get(ABSTAIN):
         figures.append(t("%(votes)s with no opinion", votes=abstaining))
     return figures
@@ -123,7 +123,7 @@ def _list_options(result: Result, count: Count, t: Translator) -> list[Markup]:
         figure = (
             t("%(points)s points", points=votes)
             if result.method is Method.RANK
-            else t("%(votes)s/%(base)s votes", votes=votes, base=size)
+            else t("%(votes)s of %(base)s votes", votes=votes, base=size)
         )
         is_sole_winner = result.elected == (key,) and not count.further
         figures.append(

@@ -43,11 +43,13 @@ def write_meeting_checkpoint(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Give a member in Zalo the checkpoint that covers all results of a meeting."""
     results = session_results(turn.session, turn.me, params["agenda"])
     head = find_chain_head(turn.session, results.cluster_id, results.year)
-    title = turn.t("The meeting is over; please keep this message to check its results")
+    title = turn.t(
+        "The meeting is over. Please keep this message, so that you can verify the results"
+    )
     body = describe_checkpoint(head, turn.t)
     if meeting_for(turn.session, turn.me, params["meeting"]).closed_at:
         # Not a button: of the letters that share a message in Zalo, only the last keeps its own.
-        body = join_lines(body, turn.t("To read what it has decided, send “meeting minutes”."))
+        body = join_lines(body, turn.t("To read what was decided, send “meeting minutes”."))
     return compose(Layout(title, context=results.cluster_name, body=body), matter=title)
 
 

@@ -131,14 +131,17 @@ def render_lot_announcement(result: Result, bot: str, t: Translator) -> Screen |
         return None
     candidates = result.count.candidates if result.count else ()
     layout = Layout(
-        t("Lot announced: %(title)s", title=results_words.format_result_title(result, t)),
+        t(
+            "Drawing of lots announced: %(title)s",
+            title=results_words.format_result_title(result, t),
+        ),
         context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
         body=join_lines(
             t("Public source of the number: %(source)s", source=lot.source),
             t("Commitment: <code>%(mark)s</code>", mark=lot.commitment),
         ),
         footnote=t(
-            "With this mark anyone can show later that neither list nor source was changed."
+            "Anyone can use this code later to show that the list and the source were not changed."
         ),
     )
     return compose(layout, ((bot_button(bot, t),),))
@@ -146,7 +149,7 @@ def render_lot_announcement(result: Result, bot: str, t: Translator) -> Screen |
 
 def _announce_lot_result(result: Result, t: Translator) -> Layout:
     return Layout(
-        t("The lot was drawn: %(title)s", title=results_words.format_result_title(result, t)),
+        t("Lots have been drawn: %(title)s", title=results_words.format_result_title(result, t)),
         context=format_drawn_number(result, t),
         body=results_words.describe_outcome(result, t),
     )
@@ -174,7 +177,7 @@ def render_lot_confirmation_letter(result: Result, mark: str, t: Translator) -> 
             format_drawn_number(result, t),
         ),
     )
-    link = button(t("🎲 The lot"), "lots.show", result.motion_id)
+    link = button(t("🎲 Drawing of lots"), "lots.show", result.motion_id)
     return compose(layout, ((make_confirm_button(result, mark, t),), (link,)))
 
 

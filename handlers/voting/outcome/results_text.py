@@ -25,8 +25,8 @@ def share_results(turn: Turn, session_id: int) -> Screen:
         describe_checkpoint(head, t),
     )
     body = t(
-        "Copy this message into the cluster's Zalo group. With its last line any unit can show "
-        "later that the results were not changed."
+        "Copy this message into the cluster's Zalo group. Any unit can use its last line later to "
+        "show that the results were not changed."
     )
     back = button(t("📊 See the results"), "results.list", session_id, 0)
     layout = Layout(t("Text for the group chat"), context=results.title, body=body)

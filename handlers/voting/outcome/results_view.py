@@ -108,14 +108,14 @@ def _tabulate_results(results: Sequence[Result], reader: ResultsReader, t: Trans
             entry.note,
         )
         rows.append(WideRow(tuple(to_plain_text(cell, SENTENCE) for cell in cells), entry.to))
-    columns = (t("Wording"), t("Form"), t("State"), t("Result of the vote"))
+    columns = (t("Wording"), t("Method"), t("State"), t("Result of the vote"))
     return WideTable(tuple(map(to_plain_text, columns)), tuple(rows))
 
 
 def _list_export_buttons(results: SessionResults, reader: ResultsReader, t: Translator) -> Rows:
     if not results.ended:
         return ()
-    minutes = button(t("📄 Count minutes"), "results.papers", results.session_id)
+    minutes = button(t("📄 Minutes of the count"), "results.papers", results.session_id)
     links = (
         button(t("🖼 Picture"), "results.picture", results.session_id),
         make_share_button(results, t) if reader.prepares else None,
@@ -134,7 +134,7 @@ def offer_minutes(result: Result, t: Translator) -> Rows:
     """Offer the count minutes of a decided vote. A meeting's are made when it closes."""
     if result.has_meeting or result.count is None or result.count.further:
         return ()
-    return as_links(button(t("📄 Count minutes"), "results.minutes", result.motion_id))
+    return as_links(button(t("📄 Minutes of the count"), "results.minutes", result.motion_id))
 
 
 def render_count_minutes(
@@ -153,19 +153,21 @@ def render_count_minutes(
     is_wanted = more and reader.prepares
     may_number = is_wanted and not obstacle
     layout = Layout(
-        t("Count minutes: %(title)s", title=results.title),
-        body=join_lines(not made and t("No minutes have a number yet."), is_wanted and obstacle),
+        t("Minutes of the count: %(title)s", title=results.title),
+        body=join_lines(
+            not made and t("No minutes have been numbered yet."), is_wanted and obstacle
+        ),
         entries=tuple(
-            Entry(t("No. %(n)s, made at %(when)s", n=paper.full, when=t.moment(paper.at)))
+            Entry(t("No. %(n)s, created at %(when)s", n=paper.full, when=t.moment(paper.at)))
             for paper in made
         ),
-        footnote=t("The minutes get the next number of the year when they are made, and keep it.")
+        footnote=t("When you create the minutes, they get the year's next number and keep it.")
         if may_number
         else "",
     )
     rows: list[tuple[Button, ...]] = []
     if may_number:
-        label = t("📄 Make the minutes")
+        label = t("📄 Create the minutes")
         rows.append((button(label, "results.number", results.session_id, style="primary"),))
     for paper in made[-3:]:
         word = button(
@@ -212,8 +214,8 @@ def render_result(result: Result, reader: ResultsReader, t: Translator) -> Scree
 def summarize_result(result: Result, t: Translator) -> Layout:
     """Return what every member may read of a result: the verdict, and a bar for each option."""
     withheld = result.few and t(
-        "Fewer than five valid ballots: the votes are not shown, so that nobody can tell "
-        "who chose what."
+        "There are fewer than five valid ballots, so the totals are hidden to keep each vote "
+        "secret."
     )
     entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
     is_plain = result.kind is MotionKind.QUICK and not result.standing_correction
@@ -241,7 +243,7 @@ def summarize_result(result: Result, t: Translator) -> Layout:
 def name_verdict(result: Result, t: Translator) -> Status:
     """Return the outcome in a word or two."""
     if result.count is None:
-        return Status(t("Without a result"), "bad")
+        return Status(t("No result"), "bad")
     if result.standing_correction:
         return Status(t("No longer stands"), "bad")
     verdict = _name_counted_verdict(result, result.count, t)
@@ -316,7 +318,7 @@ def _describe_terms(result: Result, t: Translator) -> Markup:
 def _format_own_fingerprints(reader: ResultsReader, t: Translator) -> Markup:
     return join_lines(
         *(
-            t("Check mark of %(unit)s: <code>%(mark)s</code>", unit=unit, mark=mark[:PRINT])
+            t("Check code for %(unit)s: <code>%(mark)s</code>", unit=unit, mark=mark[:PRINT])
             for unit, mark in reader.prints
         )
     )
@@ -343,12 +345,12 @@ def _list_buttons(result: Result, reader: ResultsReader, t: Translator) -> Rows:
 def _list_detail_buttons(result: Result, reader: ResultsReader, t: Translator) -> Iterator[Button]:
     if result.count and result.form is VotingForm.OPEN:
         comment = result.method is Method.COMMENT
-        label = t("💬 Opinions by unit") if comment else t("👥 Who voted how")
+        label = t("💬 Opinions by unit") if comment else t("👥 How each unit voted")
         yield button(label, "results.votes", result.motion_id, 0)
     if reader.has_hand:
         yield button(t("How my unit was counted"), "hands.counted", result.session_id)
     if result.count and result.form is VotingForm.SECRET and _has_marks(result):
-        yield button(t("🔎 Check marks of all units"), "results.prints", result.motion_id, 0)
+        yield button(t("🔎 All units' check codes"), "results.prints", result.motion_id, 0)
 
 
 def _has_marks(result: Result) -> bool:
@@ -362,7 +364,7 @@ def _make_next_step_button(result: Result, t: Translator) -> Button | None:
     if result.state is MotionState.VOID:
         return _make_repeat_button(result, t)
     if result.is_provisional and further in ("", "lot"):
-        return button(t("Have the hands confirmed"), "hands.check", result.session_id)
+        return button(t("Ask for a witness"), "hands.check", result.session_id)
     if result.next_drafted:
         label = t("▶️ Open the next round")
         return button(label, "voting.open", result.session_id, style="primary")
@@ -391,7 +393,7 @@ def _make_follow_up_button(result: Result, t: Translator) -> Button | None:
         return button(label, "election.show", result.motion_id, style="primary")
     if result.honour is not None:
         return button(
-            t("🏅 To the proposals"),
+            t("🏅 See the proposals"),
             "honours.show",
             result.cluster_id,
             result.year,
@@ -405,7 +407,7 @@ def _make_lot_button(result: Result, t: Translator) -> Button | None:
     if not needs_lot and result.lot is None:
         return None
     style = "primary" if needs_lot else ""
-    return button(t("🎲 The lot"), "lots.show", result.motion_id, style=style)
+    return button(t("🎲 Drawing of lots"), "lots.show", result.motion_id, style=style)
 
 
 # -- who voted how, and which envelope was whose --------------------------------------------------
@@ -439,7 +441,7 @@ def _split_into_pages(votes: Sequence[Entry]) -> list[list[Entry]]:
 def _describe_named_vote(result: Result, vote: NamedVote, t: Translator) -> Entry:
     how = t("in writing") if vote.written else Markup()
     if vote.hand_by:
-        how = t("by hand, entered by %(name)s", name=vote.hand_by)
+        how = t("by hand, recorded by %(name)s", name=vote.hand_by)
     if result.method is Method.COMMENT:
         return Entry(vote.unit.short_name, note=join_lines(how, vote.said))
     room = NAME if len(vote.marks) <= MANY else NAME // 2
@@ -464,11 +466,12 @@ def render_fingerprints(
     """Render a page with the fingerprint of each unit's opened envelope."""
     current_page = select_page(fingerprints, page, PER_PAGE, "results.prints", result.motion_id)
     layout = Layout(
-        t("Check marks: %(title)s", title=results_words.format_result_title(result, t)),
+        t("Check codes: %(title)s", title=results_words.format_result_title(result, t)),
         entries=tuple(Entry(unit.short_name, mark[:PRINT]) for _, unit, mark in current_page.rows),
         footnote=t(
-            "Each unit compares its line with the mark it was shown when it voted. A mark says "
-            "that the envelope was counted unchanged; it says nothing about the choice."
+            "Each unit can compare its line with the code it was shown when it voted. A matching "
+            "code proves that the ballot was counted unchanged, and reveals nothing about the "
+            "choice."
         ),
     )
     return _render_detail_page(result, layout, current_page, t)

@@ -106,7 +106,7 @@ def describe_thresholds(result: Result, t: Translator) -> list[Markup]:
         for threshold, need in zip(result.terms.thresholds, count.needs, strict=False)
     ]
     if result.terms.min_yes:
-        phrases.append(t("and at least %(count)s votes for it", count=result.terms.min_yes))
+        phrases.append(t("and at least %(count)s votes in favour", count=result.terms.min_yes))
     return phrases
 
 
@@ -138,9 +138,9 @@ def describe_tie_break(result: Result, t: Translator) -> Markup:
     """Say which declared step broke a tie; empty if there was none."""
     step = result.count.decided_by if result.count else ""
     return {
-        TieStep.CRITERIA.value: t("Equals were told apart by the criteria declared beforehand."),
-        TieStep.SHARE.value: t("Equals share the place, as declared beforehand."),
-        TieStep.LOT.value: t("Equals were told apart by a lot in public."),
+        TieStep.CRITERIA.value: t("The tie was broken by the criteria announced beforehand."),
+        TieStep.SHARE.value: t("The tied options share the place, as announced beforehand."),
+        TieStep.LOT.value: t("The tie was broken by drawing lots in public."),
     }.get(step, Markup())
 
 
@@ -154,7 +154,7 @@ def describe_quorum(result: Result, t: Translator) -> Markup:
         count.sizes.present if result.terms.quorum_on is QuorumOn.PRESENCE else count.sizes.cast
     )
     return t(
-        "Quorum: %(took)s/%(all)s units, at least %(least)s needed",
+        "Quorum: %(took)s of %(all)s units, at least %(least)s needed",
         took=turnout,
         all=count.sizes.entitled,
         least=least,
@@ -197,7 +197,7 @@ def describe_outcome(result: Result, t: Translator) -> Markup:
     if result.state is MotionState.VOID:
         return explain_void(result, t)
     if result.state is not MotionState.CLOSED or result.count is None:
-        return t("The vote is still going on.")
+        return t("Voting is still open.")
     if result.method is Method.COMMENT:
         return t.n(
             "%(count)s unit has given its opinion.",
@@ -211,7 +211,9 @@ def describe_outcome(result: Result, t: Translator) -> Markup:
 
 
 def _count_respondents(count: Count, t: Translator) -> Markup:
-    return t("%(voted)s/%(all)s units answered", voted=count.sizes.cast, all=count.sizes.entitled)
+    return t(
+        "%(voted)s of %(all)s units answered", voted=count.sizes.cast, all=count.sizes.entitled
+    )
 
 
 def describe_unheard_units(
@@ -231,29 +233,29 @@ def explain_void(result: Result, t: Translator) -> Markup:
     reason = result.void_why
     if reason.startswith(DENIED):
         return t(
-            "The provisional result is annulled: %(units)s called the list of hands wrong. This "
-            "vote, and any that rested on it, has to be held again.",
+            "The provisional result has been annulled, because %(units)s disputed the list of "
+            "hands. This vote, and any that depended on it, must be held again.",
             units=t.joined(result.objections),
         )
     if reason.startswith(DEPENDED):
         return t(
-            "The vote is void: it rested on a show of hands that was annulled. It has to be held "
-            "again."
+            "The vote is void, because it depended on a show of hands that was annulled. It must "
+            "be held again."
         )
     explanations = {
         "no_quorum": t(
-            "The vote is void: fewer than %(share)s of the units took part. Nothing that was cast "
-            "has been opened.",
+            "The vote is void, because fewer than %(share)s of the units took part. No ballots "
+            "were opened.",
             share=format_share(*result.terms.quorum),
         ),
-        NO_WITNESS: t("The new vote is void: no other unit confirmed the votes that were entered."),
+        NO_WITNESS: t("The new vote is void, because no other unit confirmed the recorded votes."),
         "key_lost": t(
-            "The vote is void: the key that the envelopes were sealed with is gone, so they cannot "
-            "be opened. The vote has to be held again."
+            "The vote is void, because the key to the sealed ballots has been lost. It must be "
+            "held again."
         ),
         RESTORED: t(
-            "The vote is void: the bot's data were restored from a backup, which never holds the "
-            "keys of secret ballots. The vote has to be held again."
+            "The vote is void, because the bot's data was restored from a backup, and backups "
+            "never contain the keys to secret ballots. It must be held again."
         ),
     }
     if reason in explanations:
@@ -285,8 +287,8 @@ def _describe_success(result: Result, t: Translator) -> Markup:
 def _describe_order(result: Result, t: Translator) -> Markup:
     order = format_ranking(result, t)
     if result.is_remote or result.is_preparatory:
-        return t("The units' order: %(order)s.", order=order)
-    return t("The meeting's order: %(order)s.", order=order)
+        return t("The units' ranking: %(order)s.", order=order)
+    return t("The meeting's ranking: %(order)s.", order=order)
 
 
 def _describe_election(result: Result, t: Translator) -> Markup:
@@ -336,14 +338,14 @@ def format_ranking(result: Result, t: Translator) -> str:
 
 def _describe_failure(result: Result, t: Translator) -> Markup:
     if result.method is Method.RANK:
-        return t("There was no valid ballot, so there is no order.")
+        return t("There were no valid ballots, so there is no ranking.")
     if result.method is Method.CHOOSE:
         if result.count is not None and result.count.tied:
             return Markup()
         if _is_among_units(result):
-            return t("Nobody has reached the share that was declared.")
-        return t("No option has reached the share that was declared.")
-    return t("The share that was declared was not reached; it is not adopted.")
+            return t("No candidate reached the required majority.")
+        return t("No option reached the required majority.")
+    return t("The motion did not reach the required majority, and has not passed.")
 
 
 def _is_among_units(result: Result) -> bool:
@@ -378,10 +380,10 @@ def _describe_undecided_options(result: Result, count: Count, names: str, t: Tra
             return t("Options left to choose: %(count)s.", count=count.seats_left)
         return Markup()
     consequence = {
-        TieStep.RUN_OFF.value: t("these options are voted on again."),
-        TieStep.LOT.value: t("a lot in public decides between them."),
-    }.get(count.further, t("no way to decide between them was declared."))
-    return Markup("{} {}").format(t("%(names)s have equally many votes;", names=names), consequence)
+        TieStep.RUN_OFF.value: t("there will be another vote between them."),
+        TieStep.LOT.value: t("lots will be drawn in public."),
+    }.get(count.further, t("no tie-break was set."))
+    return Markup("{} {}").format(t("%(names)s are tied;", names=names), consequence)
 
 
 def _describe_undecided_places(result: Result, count: Count, names: str, t: Translator) -> Markup:
@@ -403,15 +405,15 @@ def _describe_undecided_places(result: Result, count: Count, names: str, t: Tran
     if not count.tied:
         return t("Places left empty: %(count)s.", count=seats) if seats else Markup()
     tie = t.n(
-        "%(names)s have equally many votes for %(count)s place;",
-        "%(names)s have equally many votes for %(count)s places;",
+        "%(names)s are tied for %(count)s place;",
+        "%(names)s are tied for %(count)s places;",
         seats,
         names=names,
     )
     consequence = {
-        TieStep.RUN_OFF.value: t("they are voted on again."),
-        TieStep.LOT.value: t("a lot in public decides between them."),
-    }.get(count.further, t("no way to decide between them was declared."))
+        TieStep.RUN_OFF.value: t("there will be another vote between these units."),
+        TieStep.LOT.value: t("lots will be drawn in public."),
+    }.get(count.further, t("no tie-break was set."))
     return Markup("{} {}").format(tie, consequence)
 
 
@@ -442,7 +444,7 @@ def _abbreviate_choice(result: Result, count: Count, t: Translator) -> Markup:
     further = {
         "run_off": t("run-off needed"),
         "second_round": t("second round needed"),
-        "lot": t("lot needed"),
+        "lot": t("lots must be drawn"),
     }.get(count.further)
     if further and result.next_counted:
         further = t("voted on again in the next round")
@@ -450,7 +452,7 @@ def _abbreviate_choice(result: Result, count: Count, t: Translator) -> Markup:
     if needed := name_missed_majority(result, t):
         others = (votes for key, votes in count.votes.items() if key not in result.elected)
         return t(
-            "%(outcome)s (at most %(votes)s/%(size)s votes, %(needed)s)",
+            "%(outcome)s (highest: %(votes)s of %(size)s votes, %(needed)s)",
             outcome=outcome,
             votes=max(others, default=0),
             size=get_base_size(result),
@@ -472,7 +474,7 @@ def _name_verdict(result: Result, t: Translator) -> Markup:
         return t("%(unit)s is not elected", unit=unit)
     if result.is_unapplied:
         return t("passed, but not applied")
-    return t("adopted") if result.passed else t("not adopted")
+    return t("passed") if result.passed else t("not passed")
 
 
 def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:
@@ -480,7 +482,7 @@ def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:
     if result.few:
         return verdict
     verdict = t(
-        "%(verdict)s, %(votes)s/%(size)s votes",
+        "%(verdict)s, %(votes)s of %(size)s votes",
         verdict=verdict,
         votes=count.votes.get(YES, 0),
         size=get_base_size(result),

@@ -34,7 +34,7 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
         confirm = button(
             t("✅ Confirm my count"), "tellers.slip_put", first.motion_id, style="primary"
         )
-        question = t("Are all numbers right?")
+        question = t("Are all the numbers right?")
         hint = Markup()
         offers = [confirm]
     elif lines:
@@ -42,15 +42,17 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
     else:
         question, hint, offers = _ask_slips(counts, t)
     layout = Layout(
-        t("Count of paper ballots"),
-        context=t.n("%(count)s item on one slip", "%(count)s items on one slip", len(counts)),
+        t("Paper ballot count"),
+        context=t.n(
+            "%(count)s motion on one ballot", "%(count)s motions on one ballot", len(counts)
+        ),
         # Until the end only the last line is repeated, so that the question stays in sight.
         entries=entries if is_complete else entries[-1:],
         question=question,
         footnote=hint,
     )
     undo = button(
-        t("↩️ The line before"), "tellers.slip_undo", first.motion_id, len(lines) - 1, role="link"
+        t("↩️ Previous line"), "tellers.slip_undo", first.motion_id, len(lines) - 1, role="link"
     )
     ballots = button(t("Print the ballots"), "voting.ballots", first.session_id, role="link")
     links = [undo] if lines else [ballots] if first.may_print else []
@@ -88,7 +90,7 @@ def _ask_slips(counts: Sequence[PaperCounts], t: Translator) -> tuple[Markup, Ma
             button(label, "tellers.slip_say", first.motion_id, 0, first.expected, role="choice")
         )
     if first.expected and all(count.method is Method.APPROVE for count in counts):
-        label = t("All %(count)s ballots agree to everything", count=first.expected)
+        label = t("All %(count)s ballots in favour of everything", count=first.expected)
         offers.append(button(label, "tellers.slip_all", first.motion_id, first.expected))
     hint = _describe_order(first, split_count(first.lines)[0], t)
     return t("How many ballots were issued, and how many collected?"), hint, offers
@@ -99,7 +101,7 @@ def _ask_votes(
 ) -> tuple[Markup, Markup, list[Button]]:
     count = counts[len(lines) - 1]
     collected = lines[0][COLLECTED]
-    label = t("All %(count)s ballots agree", count=collected)
+    label = t("All %(count)s ballots in favour", count=collected)
     offers = [
         button(label, "tellers.slip_say", counts[0].motion_id, len(lines), collected, role="choice")
     ]

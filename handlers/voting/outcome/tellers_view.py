@@ -82,8 +82,8 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
     may_correct = is_open and state.mine is not None
     rules = join_lines(
         t(
-            "Two people of two different units count, each by themselves. Only when both "
-            "counts are the same can the head of the cluster end the vote."
+            "Two people from different units count separately. The head of the cluster can only "
+            "end the vote when both counts match."
         )
         if state.needed > 1
         else t(
@@ -127,21 +127,21 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
 
 
 def _lay_out(state: PaperCounts, t: Translator) -> Layout:
-    return Layout(format_title(state.title, state.round, t), context=t("Count of paper ballots"))
+    return Layout(format_title(state.title, state.round, t), context=t("Paper ballot count"))
 
 
 def _describe_state(state: PaperCounts, t: Translator) -> Status:
     if state.state is MotionState.VOID:
-        return Status(t("Without a result"), "bad")
+        return Status(t("No result"), "bad")
     if state.units < state.needed:
-        entered = t("%(count)s/2 counts entered", count=state.units)
+        entered = t("%(count)s of 2 counts entered", count=state.units)
         return Status(entered if state.needed > 1 else t("No count entered yet"), "waiting")
     if state.lacks_quorum:
         return Status(t("Too few votes"), "bad")
     if state.agreed:
         return Status(t("The counts agree") if state.units > 1 else t("Ready to count"), "good")
     if state.counts[0].numbers is None:  # hidden from this reader
-        return Status(t("%(count)s/2 counts entered", count=TELLERS), "waiting")
+        return Status(t("%(count)s of 2 counts entered", count=TELLERS), "waiting")
     return Status(t("The counts differ"), "bad")
 
 
@@ -189,7 +189,7 @@ def _compare_counts(state: PaperCounts, t: Translator) -> tuple[parts.Entry, ...
 
 def _describe_next_step(state: PaperCounts, t: Translator) -> Markup:
     if state.units < state.needed:
-        return t("A person of a second unit is still to count.")
+        return t("A teller from a second unit has yet to count.")
     if state.agreed:
         return Markup()
     return t("Please count the marked lines again; each teller can correct their own count.")
@@ -198,18 +198,18 @@ def _describe_next_step(state: PaperCounts, t: Translator) -> Markup:
 def _list_actions(state: PaperCounts, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
     if state.may_run and state.agreed:
-        close = t("⏹ End the vote by this count")
+        close = t("⏹ End the vote with this count")
         rows.append((button(close, "tellers.close", state.motion_id, style="primary"),))
     if state.may_count and state.mine is None:
         label = t("✍️ Enter my count")
         style = "" if rows else "primary"
         rows.append((button(label, "tellers.enter", state.motion_id, style=style),))
         if state.method is Method.APPROVE and state.expected:
-            label = t("All %(count)s ballots agree", count=state.expected)
+            label = t("All %(count)s ballots in favour", count=state.expected)
             rows.append((button(label, "tellers.unanimous", state.motion_id, state.expected),))
     elif state.mine is not None:
         correct = button(t("✏️ Correct my count"), "tellers.enter", state.motion_id)
-        rows.append((correct, button(t("↩️ Take it back"), "tellers.back", state.motion_id)))
+        rows.append((correct, button(t("↩️ Withdraw my count"), "tellers.back", state.motion_id)))
     return tuple(rows)
 
 
@@ -237,8 +237,8 @@ def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator)
     )
     confirm = button(t("✅ Confirm my count"), "tellers.put", state.motion_id, style="primary")
     undo = (
-        button(t("↩️ The line before"), "tellers.undo", state.motion_id, len(counts) - 1),
-        button(t("🔁 From the beginning"), "tellers.undo", state.motion_id, 0),
+        button(t("↩️ Previous line"), "tellers.undo", state.motion_id, len(counts) - 1),
+        button(t("🔁 Start again"), "tellers.undo", state.motion_id, 0),
     )
     rows = make_rows(
         complete and not find_count_error(state, counts) and confirm,
@@ -272,7 +272,7 @@ def _ask_next_number(state: PaperCounts, numbers: Sequence[int], t: Translator) 
 def _ask_confirmation(state: PaperCounts, numbers: Sequence[int], t: Translator) -> Markup:
     if error := find_count_error(state, numbers):
         return t("⚠️ The numbers do not add up: %(what)s.", what=error.wrong_line(t))
-    return t("Are all numbers right?")
+    return t("Are all the numbers right?")
 
 
 def _offer_numbers(state: PaperCounts, numbers: Sequence[int]) -> tuple[Button, ...]:

@@ -72,14 +72,16 @@ def announce_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
     if not source:
         return show_tiebreak_draw(turn, motion_id)
     act.announce_lot(turn.session, turn.me, motion_id, source, turn.now)
-    return show_tiebreak_draw(turn, motion_id).with_notice(turn.t("✅ The lot has been announced."))
+    return show_tiebreak_draw(turn, motion_id).with_notice(
+        turn.t("✅ The drawing of lots has been announced.")
+    )
 
 
 @on.text("lots.drawn", kind=ForOthers())
 def save_drawn_number(turn: Turn, motion_id: int) -> Screen:
     """Save the number that the source published, for a second person to confirm."""
     act.enter_drawn_number(turn.session, turn.me, motion_id, turn.text, turn.now)
-    notice = turn.t("✅ Noted. Another unit is asked to confirm it.")
+    notice = turn.t("✅ Noted. Another unit has been asked to confirm it.")
     return show_tiebreak_draw(turn, motion_id).with_notice(notice)
 
 
@@ -87,7 +89,7 @@ def save_drawn_number(turn: Turn, motion_id: int) -> Screen:
 def confirm_tiebreak_draw(turn: Turn, motion_id: int, mark: str) -> Screen:
     """Confirm the drawn number that `mark` identifies, so that the lot decides."""
     act.confirm_lot(turn.session, turn.me, motion_id, mark, turn.now)
-    notice = turn.t("✅ Confirmed. The lot has decided.")
+    notice = turn.t("✅ Confirmed. The result of the draw is final.")
     return show_tiebreak_draw(turn, motion_id).with_notice(notice)
 
 

@@ -57,7 +57,7 @@ def render_source_confirmation(result: Result, source: str, t: Translator) -> Sc
         question=t("Once announced, neither the list nor the source can be changed."),
     )
     rows = (
-        (button(t("📣 Announce the lot"), "lots.commit", result.motion_id, style="primary"),),
+        (button(t("📣 Announce the draw"), "lots.commit", result.motion_id, style="primary"),),
         list_ways_back(button(t("◀️ Another source"), "lots.show", result.motion_id), t),
     )
     route = pack("lots.committing", result.motion_id)
@@ -69,7 +69,7 @@ def _describe_lot(result: Result, t: Translator) -> Layout:
     lot = result.lot
     candidates = result.count.candidates if result.count else ()
     layout = Layout(
-        t("Lot: %(title)s", title=results_words.format_result_title(result, t)),
+        t("Drawing of lots: %(title)s", title=results_words.format_result_title(result, t)),
         context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
     )
     if lot is None:
@@ -111,7 +111,7 @@ def _add_next_step(layout: Layout, result: Result, t: Translator, *, runs: bool)
         )
     if lot.drawn:
         question = join_lines(
-            t("Another unit confirms it; the lot decides then."),
+            t("The draw takes effect once another unit confirms it."),
             runs and t("If there is a mistake, please type it again."),
         )
     elif runs:

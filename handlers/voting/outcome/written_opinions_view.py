@@ -87,8 +87,8 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
         t("Written opinions"),
         context=format_title(state.title, state.round, t),
         body=join_lines(
-            t("Heard in writing: %(count)s", count=len(state.opinions)),
-            t("Neither voted nor heard: %(count)s", count=len(state.waiting)),
+            t("Written opinions received: %(count)s", count=len(state.opinions)),
+            t("No vote or written opinion: %(count)s", count=len(state.waiting)),
         ),
         entries=tuple(
             parts.Entry(
@@ -99,7 +99,8 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
             for unit in current_page.rows
         ),
         footnote=t(
-            "An absent unit that has not voted can be heard in writing; its paper is attached."
+            "An absent unit that has not voted can give its opinion in writing. Its document must "
+            "be attached."
         )
         if state.is_open
         else t("The vote is over; nothing can be entered any more."),
@@ -126,12 +127,12 @@ def render_opinion(state: Writing, opinion: Opinion, t: Translator) -> Screen:
     layout = replace(
         _describe_unit(state, opinion.unit, t),
         body=join_lines(
-            t("Heard in writing:"), quote(_format_choices(state, opinion.marks, opinion.said, t))
+            t("Written opinion:"), quote(_format_choices(state, opinion.marks, opinion.said, t))
         ),
-        footnote=t("Paper: %(name)s", name=opinion.paper_name),
+        footnote=t("Document: %(name)s", name=opinion.paper_name),
     )
     links = as_links(
-        button(t("📎 See the paper"), "tellers.paper", *args),
+        button(t("📎 See the document"), "tellers.paper", *args),
         button(t("✏️ Type it again"), "tellers.fill", *args, 0) if state.is_open else None,
     )
     return compose(
@@ -166,9 +167,9 @@ def render_opinion_form(
         _describe_unit(state, unit, t),
         body=_ask_choices(state, entry, t),
         entries=choices,
-        question=t("📎 Paper: %(name)s", name=entry.file[1])
+        question=t("📎 Document: %(name)s", name=entry.file[1])
         if entry.file[0]
-        else t("📎 Please send a picture or a file of the paper."),
+        else t("📎 Please send a photo or file of the document."),
     )
     enter = button(t("✅ Enter the opinion"), "tellers.heard", *args, style="primary")
     is_ready = is_complete(state, entry) and entry.file[0]
@@ -191,7 +192,7 @@ def _ask_choices(state: Writing, entry: OpinionDraft, t: Translator) -> Markup:
     question = {
         Method.APPROVE: t("What has the unit chosen?"),
         Method.CHOOSE: t("Whom has the unit chosen? At most %(seats)s.", seats=state.seats),
-        Method.RANK: t("In which order has the unit put them? Press the best first."),
+        Method.RANK: t("How did the unit rank them? Choose the best first."),
     }[state.method]
     ranked = state.method is Method.RANK and entry.marks
     return join_paragraphs(question, ranked and _format_choices(state, entry.marks, "", t))

@@ -75,7 +75,7 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
     unanimous = is_unanimous(result)
     if count is not None:
         form = name_voting_form_in_sentence(result, t)
-        paper.say(t("Form of voting: %(form)s.", form=form), italic=True)
+        paper.say(t("Voting method: %(form)s.", form=form), italic=True)
         paper.point(t("Numbers:"), _format_turnout(result, t), sticky=True)
         for note in filter(None, (_explain_presence(result, t), _explain_issued(result, t))):
             paper.say(note)

@@ -125,7 +125,7 @@ def add_resolutions(
 ) -> None:
     """Add a paragraph for each question: what was decided, and by how many votes."""
     if form := name_common_form(results, t):
-        paper.say(t("Form of voting: %(form)s.", form=form))
+        paper.say(t("Voting method: %(form)s.", form=form))
     for number, votes in number_questions(results):
         texts = [
             describe_votes(vote, named.get(vote.motion_id, ()), t, with_form=not form)

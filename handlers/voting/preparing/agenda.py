@@ -120,10 +120,10 @@ def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) ->
     )
     state = _build_agenda(turn, review)
     notice = turn.t.n(
-        "✅ %(count)s item is on the agenda.", "✅ %(count)s items are on the agenda.", count
+        "✅ %(count)s motion is on the agenda.", "✅ %(count)s motions are on the agenda.", count
     )
     if not count:
-        notice = turn.t("All the usual items are on the agenda already.")
+        notice = turn.t("All the usual motions are already on the agenda.")
     if not any(item.subject.get("period") for item in state.motions):
         notice = NoAgreedTable().said(turn.t)
     if waiting:
@@ -209,7 +209,7 @@ def ask_nomination_method(turn: Turn, session_id: int) -> Screen:
 def set_nomination_method(turn: Turn, session_id: int, method: Nomination) -> Screen:
     """Nominate the candidates for head and deputy by the chosen method."""
     act.nominate_candidates(turn.session, turn.me, session_id, method, turn.now)
-    notice = turn.t("✅ The list of those who stand has been drawn up.")
+    notice = turn.t("✅ The list of candidates has been drawn up.")
     return ask_nomination_method(turn, session_id).with_notice(notice)
 
 
@@ -236,14 +236,14 @@ def confirm_cancelling_session(turn: Turn, session_id: int) -> Screen:
 def cancel_voting_session(turn: Turn, session_id: int) -> Screen:
     """Give the session up; a second press changes nothing."""
     cluster_id = act.cancel_session(turn.session, turn.me, session_id, turn.now)
-    return list_sessions(turn, cluster_id).with_notice(turn.t("🗑 The session has been given up."))
+    return list_sessions(turn, cluster_id).with_notice(turn.t("🗑 The session has been cancelled."))
 
 
 @on.act("agenda.deleted")
 def delete_motion(turn: Turn, session_id: int, motion_id: int, version: int) -> Screen:
     """Delete a draft from the agenda; a second press changes nothing."""
     motion.delete_motion(turn.session, turn.me, session_id, motion_id, version, turn.now)
-    return show_agenda(turn, session_id).with_notice(turn.t("🗑 The item has been deleted."))
+    return show_agenda(turn, session_id).with_notice(turn.t("🗑 The motion has been deleted."))
 
 
 # -- who votes --------------------------------------------------------------------------------
@@ -275,7 +275,7 @@ def ask_voter(turn: Turn, session_id: int, unit_id: int) -> Screen:
 def register_voter(turn: Turn, session_id: int, unit_id: int, person_id: int) -> Screen:
     """Register who votes for the unit; `person_id` 0 gives the vote back to its leader."""
     act.appoint_proxy(turn.session, turn.me, session_id, unit_id, person_id or None, turn.now)
-    notice = turn.t("✅ Recorded: who votes for the unit.")
+    notice = turn.t("✅ The unit's voter has been recorded.")
     return ask_voter(turn, session_id, unit_id).with_notice(notice)
 
 

@@ -66,7 +66,7 @@ def render_sessions(
     current_page = select_page(sessions, page, SESSIONS_PER_PAGE, "agenda.list", cluster_id)
     layout = Layout(
         t("Votes and results"),
-        body="" if sessions else t("There is no scoring session yet."),
+        body="" if sessions else t("There are no voting sessions yet."),
         entries=tuple(_describe_session(review, t) for review in current_page.rows),
         section=cluster_name,
     )
@@ -119,14 +119,13 @@ def ask_session_kind(
     usual = button(t("📋 Usual session"), "agenda.make", *args, 1, draft_id, style="primary")
     empty = button(t("✍️ Motion by motion"), "agenda.make", *args, 0, draft_id)
     layout = Layout(
-        t("New scoring session"),
+        t("New voting session"),
         context=about,
         body=t(
-            "A usual session takes everything from the agreed score table: its approval, each "
-            "proposal of an honour, a choice among equals, and the election of the head and the "
-            "deputy of the next year."
+            "A usual session is built from the agreed score table: its approval, each proposed "
+            "honour, any tie-breaks, and the election of next year's head and deputy."
         ),
-        footnote=t("Nothing is put to the vote before it is checked and opened."),
+        footnote=t("Nothing goes to the vote until you have checked and opened it."),
     )
     rows = ((usual,), (empty,), _list_ways_to_sessions(cluster_id, t))
     return compose(layout, rows, route=pack("agenda.new", *args))
@@ -155,7 +154,7 @@ def render_office_agenda(
         _describe_agenda(agenda, t),
         body=""
         if agenda.motions
-        else t("Nothing is on the agenda yet. Please take the usual items, or add one."),
+        else t("The agenda is empty. Add the usual motions, or one of your own."),
         entries=(
             *motions,
             *_warn_of_missing_voters(agenda, warned, t),
@@ -167,7 +166,7 @@ def render_office_agenda(
         *_list_main_rows(agenda, t, runs=runs, votes=votes),
         *current_page.turning,
         *as_links(
-            button(t("➕ Add an item"), "agenda.kinds", session_id),
+            button(t("➕ Add a motion"), "agenda.kinds", session_id),
             button(t("👤 Who votes"), "agenda.voters", session_id, 0),
             *_list_secondary_buttons(agenda, t, runs=runs, can_fill=can_fill),
         ),
@@ -179,7 +178,7 @@ def render_office_agenda(
 def _warn_of_missing_voters(agenda: Agenda, warned: Warnings, t: Translator) -> list[Entry]:
     if not (agenda.drafts and warned.silent):
         return []
-    label = t("Nobody can vote here for: %(units)s.", units=t.joined(warned.silent))
+    label = t("No voter for: %(units)s.", units=t.joined(warned.silent))
     warning = warn(label, t("View"), pack("agenda.voters", agenda.session_id, 0))
     return [replace(warning, short=t("Who votes"))]
 
@@ -193,7 +192,7 @@ def _warn_of_rules(agenda: Agenda, warned: Warnings, t: Translator) -> list[Entr
     if warned.no_roll:
         repairs.append((Warnings(no_roll=warned.no_roll), warned.no_roll[0], "quorum"))
     rows = [
-        replace(row, short=t("Correct item %(place)s", place=place))
+        replace(row, short=t("Correct motion %(place)s", place=place))
         for warning, place, part in repairs
         for row in list_warnings(
             [format_warnings(warning, t)],
@@ -207,7 +206,7 @@ def _warn_of_rules(agenda: Agenda, warned: Warnings, t: Translator) -> list[Entr
 
 def _describe_agenda(agenda: Agenda, t: Translator) -> Layout:
     when = (
-        t("At the meeting of %(when)s", when=t.moment(agenda.meeting_at))
+        t("At the meeting at %(when)s", when=t.moment(agenda.meeting_at))
         if agenda.meeting_at
         else ""
     )
@@ -242,7 +241,7 @@ def _list_main_rows(agenda: Agenda, t: Translator, *, runs: bool, votes: bool) -
     session_id = agenda.session_id
     steps = []
     if not agenda.motions:
-        steps.append(button(t("📋 Take the usual items"), "agenda.fill", session_id))
+        steps.append(button(t("📋 Add the usual motions"), "agenda.fill", session_id))
     elif agenda.is_open and votes:
         steps.append(button(t("🗳 Vote"), "ballot.list", session_id))
     if agenda.drafts and runs:
@@ -255,15 +254,15 @@ def _list_secondary_buttons(
 ) -> list[Button]:
     session_id = agenda.session_id
     has_elections = any(draft.kind in OFFICE_OF and draft.round == 1 for draft in agenda.drafts)
-    row = [] if agenda.is_open else [button(t("✏️ Name of the session"), "agenda.name", session_id)]
+    row = [] if agenda.is_open else [button(t("✏️ Rename the session"), "agenda.name", session_id)]
     if has_elections:
-        row.insert(0, button(t("🧭 Who stands"), "agenda.ways", session_id))
+        row.insert(0, button(t("🧭 Candidates"), "agenda.ways", session_id))
     if agenda.openings:
         row.append(button(t("📊 Results"), "results.list", session_id))
     elif runs:
-        row.append(button(t("🗑 Give up"), "agenda.drop", session_id))
+        row.append(button(t("🗑 Cancel the session"), "agenda.drop", session_id))
     if agenda.motions and can_fill:
-        row.append(button(t("📋 Take the usual items"), "agenda.fill", session_id))
+        row.append(button(t("📋 Add the usual motions"), "agenda.fill", session_id))
     return row
 
 
@@ -310,15 +309,15 @@ def ask_nomination_method(agenda: Agenda, t: Translator) -> Screen:
     """Ask how the candidates for head and deputy are nominated."""
     session_id = agenda.session_id
     ways = {
-        Nomination.FREE: (t("Free: all but the present head"), Markup()),
+        Nomination.FREE: (t("Any unit except the current head"), Markup()),
         Nomination.ROTATION: (
             t("Rotation"),
-            t("The unit that has not been head for the longest time; the next for deputy"),
+            t("The unit that has waited longest to be head, and the next as deputy"),
         ),
         Nomination.DEPUTY: (t("The deputy moves up"), t("For deputy, the next by rotation")),
         Nomination.LEADER: (
-            t("The best of the ranking"),
-            t("The next for deputy; equals stand together"),
+            t("The top-ranked unit"),
+            t("The runner-up as deputy; tied units stand together"),
         ),
     }
     layout = Layout(
@@ -329,7 +328,7 @@ def ask_nomination_method(agenda: Agenda, t: Translator) -> Screen:
         ),
         footnote=join_lines(
             *(_list_candidates(draft, t) for draft in agenda.drafts if draft.kind in OFFICE_OF),
-            t("With one unit only, the question is yes or no."),
+            t("With only one candidate, the vote is yes or no."),
         ),
     )
     return compose_agenda_screen(session_id, layout, (), t, route=pack("agenda.ways", session_id))
@@ -359,14 +358,14 @@ def confirm_cancelling_session(agenda: Agenda, t: Translator) -> Screen:
     """Ask before a session is given up."""
     session_id = agenda.session_id
     layout = Layout(
-        t("Give up the session “%(title)s”?", title=agenda.title),
+        t("Cancel the session “%(title)s”?", title=agenda.title),
         body=t.n(
-            "Its %(count)s item goes with it. Nothing of it was opened.",
-            "Its %(count)s items go with it. Nothing of it was opened.",
+            "Its %(count)s motion will be deleted too. It has not been opened.",
+            "Its %(count)s motions will be deleted too. None has been opened.",
             len(agenda.motions),
         ),
     )
-    yes = button(t("🗑 Give up"), "agenda.dropped", session_id, style="danger")
+    yes = button(t("🗑 Cancel the session"), "agenda.dropped", session_id, style="danger")
     return compose_agenda_screen(
         session_id, layout, ((yes,),), t, route=pack("agenda.drop", session_id)
     )
@@ -410,9 +409,9 @@ def _name_voter(unit: VotingUnit, t: Translator) -> Markup:
 
 def _explain_voter_rule(agenda: Agenda, t: Translator) -> Markup:
     if agenda.is_open:
-        return t("A vote is open: who votes cannot be changed until it has ended.")
+        return t("A vote is open, so voters cannot be changed until it ends.")
     return t(
-        "The leader votes, unless somebody else of the unit is registered before the vote opens."
+        "The leader votes, unless someone else from the unit is registered before the vote opens."
     )
 
 
@@ -422,11 +421,11 @@ def ask_voter(
     """Ask which of a unit's people casts its vote; nobody is offered while a vote is open."""
     session_id = agenda.session_id
     layout = Layout(
-        t("Who votes for %(unit)s?", unit=unit.name),
+        t("Who votes on behalf of %(unit)s?", unit=unit.name),
         context=t("Now: %(who)s", who=_name_voter(unit, t)),
         body=""
         if people
-        else t("Nobody of the unit has joined yet; please send invitations first."),
+        else t("Nobody from this unit has joined yet; please send invitations first."),
         entries=tuple(
             Entry(
                 _name_person(person, t),
@@ -451,10 +450,10 @@ def _name_person(person: PossibleVoter, t: Translator) -> Markup:
 def render_voter_change(agenda: Agenda, unit: VotingUnit, t: Translator, *, votes: bool) -> Screen:
     """Tell a person that they vote in the place of a unit's leader, or no longer do."""
     if votes:
-        title = t("You vote for %(unit)s in its leader's place", unit=unit.name)
-        body = t("When a vote is opened, the ballot comes to you here.")
+        title = t("You will vote on behalf of %(unit)s in place of its leader", unit=unit.name)
+        body = t("When a vote opens, your ballot will arrive here.")
     else:
-        title = t("You no longer vote for %(unit)s", unit=unit.name)
+        title = t("You no longer vote on behalf of %(unit)s", unit=unit.name)
         body = t("Now: %(who)s", who=_name_voter(unit, t))
     see_session = button(t("🗳 See the session"), "agenda.show", agenda.session_id)
     return compose(Layout(title, context=agenda.title, body=body), ((see_session,),))
@@ -463,14 +462,14 @@ def render_voter_change(agenda: Agenda, unit: VotingUnit, t: Translator, *, vote
 def render_voter_notice(agenda: Agenda, unit: VotingUnit, by: str, t: Translator) -> Screen:
     """Tell a unit's people of a proxy that was registered or withdrawn."""
     layout = Layout(
-        t("Voting for %(unit)s: %(who)s", unit=unit.name, who=_name_voter(unit, t)),
+        t("Voter for %(unit)s: %(who)s", unit=unit.name, who=_name_voter(unit, t)),
         context=agenda.title,
         body=t("Arranged by %(who)s.", who=address_as_comrade(by, t)),
     )
     return compose(
         layout,
         ((button(t("🗳 See the session"), "agenda.show", agenda.session_id),),),
-        matter=t("Somebody else now votes for your unit: please check who"),
+        matter=t("Your unit's voter has changed: please check"),
     )
 
 

@@ -76,7 +76,7 @@ def _offer_settings(
 
 def ask_title(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
     """Ask for the motion's title."""
-    question = t("Please type the new title as it is to stand in the minutes.")
+    question = t("Please type the new title as it should appear in the minutes.")
     layout = Layout(t("Wording"), question=question, placeholder=t("New title"))
     return _compose_part(item, "title", layout, t, MotionPart.TITLE)
 
@@ -89,7 +89,7 @@ def ask_rule_requiring_majority(
         t("Basis"),
         body=t("Now: %(source)s", source=item.terms.source or t("(none)")),
         question=t(
-            "Please type the rule that asks for this majority; it is printed in the minutes."
+            "Please type the rule that requires this majority. It will appear in the minutes."
         ),
         placeholder=t("Basis"),
     )
@@ -104,8 +104,10 @@ def ask_voting_method(item: MotionItem, _units: int, _today: date, t: Translator
         if not (form is VotingForm.PAPER and item.kind is MotionKind.RANKING)
     }
     entries = _offer_settings(item, MotionPart.FORM, forms, item.form)
-    footnote = t("In a secret ballot nobody sees who chose what; an open vote is listed by name.")
-    return _compose_part(item, "form", Layout(t("Form"), entries=entries, footnote=footnote), t)
+    footnote = t(
+        "In a secret ballot nobody sees who chose what. A named vote lists each unit's choice."
+    )
+    return _compose_part(item, "form", Layout(t("Method"), entries=entries, footnote=footnote), t)
 
 
 def ask_seats(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
@@ -116,7 +118,7 @@ def ask_seats(item: MotionItem, _units: int, _today: date, t: Translator) -> Scr
         for seats in range(1, min(SEATS_OFFERED, max(options - 1, 1)) + 1)
     }
     entries = _offer_settings(item, MotionPart.SEATS, labels, item.terms.seats)
-    footnote = t("Press a number, or type it. There are %(count)s options.", count=options)
+    footnote = t("Choose a number, or type it. There are %(count)s options.", count=options)
     layout = Layout(t("How many are chosen?"), entries=entries, footnote=footnote)
     return _compose_part(item, "seats", layout, t, MotionPart.SEATS)
 
@@ -141,7 +143,7 @@ def ask_majority(item: MotionItem, units: int, today: date, t: Translator) -> Sc
         body=describe_majority_rules(item, units, t),
         entries=entries,
         footnote=t(
-            "Or type a share (2/3, 70%%, &gt; 1/2), or the least number of votes (5 votes)."
+            "Or type a share (2/3, 70%%, &gt; 1/2), or a minimum number of votes (5 votes)."
         ),
     )
     # A minimum of votes otherwise stays with any share.
@@ -184,7 +186,9 @@ def ask_majority_denominator(item: MotionItem, units: int, _today: date, t: Tran
         t("Share of what?"),
         body=describe_majority_rules(item, units, t),
         entries=_offer_settings(item, MotionPart.BASE, bases, current),
-        footnote=t("Of the units entitled to vote, a unit that does not vote counts as against."),
+        footnote=t(
+            "If the share is of the units entitled to vote, not voting counts as voting against."
+        ),
     )
     return _compose_part(item, "base", layout, t)
 
@@ -229,7 +233,7 @@ def ask_quorum(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
         t("Quorum"),
         body=describe_quorum(terms, units, t),
         entries=(*shares, *measures),
-        footnote=t("Another share can be typed: 60%%, 3/5."),
+        footnote=t("Or type another share: 60%%, 3/5."),
     )
     return _compose_part(item, "quorum", layout, t, MotionPart.QUORUM)
 
@@ -247,7 +251,7 @@ def ask_participation(item: MotionItem, _units: int, _today: date, t: Translator
     absent_rules = {rule: name_absent_rule(rule, t) for rule in Absent}
     absent = _offer_settings(item, MotionPart.ABSENT, absent_rules, terms.absent)
     layout = Layout(
-        t("Absent, own unit"),
+        t("Absent and interested units"),
         entries=(*own_unit, *absent),
         footnote=t("A unit that does not vote stays on the list of those entitled to vote."),
     )
@@ -259,7 +263,7 @@ def ask_tie_breaks(item: MotionItem, _units: int, _today: date, t: Translator) -
     taken = item.terms.ties
     is_election = item.kind in OFFICE_OF
     layout = Layout(
-        t("Equal votes at the last place"),
+        t("Tie for the last place"),
         body=describe_tie_steps(item.terms, t),
         entries=tuple(
             Entry(
@@ -269,10 +273,10 @@ def ask_tie_breaks(item: MotionItem, _units: int, _today: date, t: Translator) -
             for step in TieStep
             if step not in taken and not (is_election and step is TieStep.SHARE)
         ),
-        footnote=t("Press the steps in the order in which they are to be tried."),
+        footnote=t("Choose the tie-breaks in the order they should apply."),
     )
     clear = button(
-        t("🗑 Begin anew"), "agenda.set", item.motion_id, item.version, MotionPart.TIES.value, NONE
+        t("🗑 Start again"), "agenda.set", item.motion_id, item.version, MotionPart.TIES.value, NONE
     )
     return _compose_part(item, "ties", layout, t, rows=as_links(clear if taken else None))
 

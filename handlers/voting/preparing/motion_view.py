@@ -75,12 +75,12 @@ def ask_motion_kind(
     entries += tuple(
         Entry(
             t("Criteria table %(year)s", year=year),
-            note=t("If it passes, the table is in force"),
+            note=t("If it passes, the table takes effect"),
             to=pack("criteria.vote", agenda.cluster_id, year, session_id),
         )
         for year in criteria_years
     )
-    layout = Layout(t("What are the units to vote on?"), entries=entries, section=t("Add an item"))
+    layout = Layout(t("What will the units vote on?"), entries=entries, section=t("Add a motion"))
     return compose_agenda_screen(session_id, layout, (), t, route=pack("agenda.kinds", session_id))
 
 
@@ -166,7 +166,7 @@ def _list_contents(item: MotionItem, t: Translator) -> Iterator[Entry]:
         seats = t("Choose %(seats)s of %(count)s", seats=item.terms.seats, count=len(item.options))
         entry = _describe_part(item, "seats", t("How many"), seats)
         yield replace(entry, to="") if item.kind in (MotionKind.HEAD, MotionKind.DEPUTY) else entry
-    form = _describe_part(item, "form", t("Form"), name_voting_form(item.form, t))
+    form = _describe_part(item, "form", t("Method"), name_voting_form(item.form, t))
     yield replace(form, to="") if item.kind is MotionKind.QUESTION else form
 
 
@@ -186,7 +186,9 @@ def _name_options(options: Sequence[Option], t: Translator) -> Markup:
 def _list_rules(item: MotionItem, units: int, t: Translator) -> Iterator[Entry]:
     terms = item.terms
     if terms.is_poll:
-        yield _describe_part(item, "own", t("Absent, own unit"), name_absent_rule(terms.absent, t))
+        yield _describe_part(
+            item, "own", t("Absent and interested units"), name_absent_rule(terms.absent, t)
+        )
         return
     if item.method in (Method.APPROVE, Method.CHOOSE):
         majority = describe_majority_rules(replace(item, terms=replace(terms, source="")), units, t)
@@ -195,10 +197,13 @@ def _list_rules(item: MotionItem, units: int, t: Translator) -> Iterator[Entry]:
     yield _describe_part(item, "quorum", t("Quorum"), describe_quorum(terms, units, t))
     own_unit = item.kind is MotionKind.HONOUR and name_own_unit_rule(terms.own_unit, t)
     yield _describe_part(
-        item, "own", t("Absent, own unit"), join_lines(name_absent_rule(terms.absent, t), own_unit)
+        item,
+        "own",
+        t("Absent and interested units"),
+        join_lines(name_absent_rule(terms.absent, t), own_unit),
     )
     if item.method in (Method.CHOOSE, Method.RANK):
-        yield _describe_part(item, "ties", t("Equal votes"), describe_tie_steps(terms, t))
+        yield _describe_part(item, "ties", t("Tie-break"), describe_tie_steps(terms, t))
 
 
 def _takes_document(item: MotionItem) -> bool:
@@ -208,7 +213,7 @@ def _takes_document(item: MotionItem) -> bool:
 def _describe_document(item: MotionItem, t: Translator) -> Markup:
     """Name the enclosed document, or say that one can be sent."""
     if item.file_name:
-        return t("📎 Paper: %(name)s", name=item.file_name)
+        return t("📎 Document: %(name)s", name=item.file_name)
     return (
         t("📎 Send the document here: the units can then read it before they vote.")
         if _takes_document(item)
@@ -251,7 +256,7 @@ def confirm_delete(item: MotionItem, t: Translator) -> Screen:
         item.version,
         style="danger",
     )
-    layout = Layout(t("Delete item %(place)s?", place=format_vote_number(item)))
+    layout = Layout(t("Delete motion %(place)s?", place=format_vote_number(item)))
     return compose_motion_screen(
         item, layout, ((yes,),), t, route=pack("agenda.delete", item.motion_id)
     )
@@ -260,7 +265,7 @@ def confirm_delete(item: MotionItem, t: Translator) -> Screen:
 def make_back_button(item: MotionItem, t: Translator) -> Button:
     """Return the button back to the motion's overview."""
     return button(
-        t("◀️ Item %(place)s", place=format_vote_number(item)), "agenda.motion", item.motion_id
+        t("◀️ Motion %(place)s", place=format_vote_number(item)), "agenda.motion", item.motion_id
     )
 
 
@@ -297,7 +302,7 @@ def render_options(
             )
             for unit in current_page.rows
         ),
-        footnote=t("Press a unit to mark it. Other options are typed, one a line."),
+        footnote=t("Choose a unit to tick it, or type other options, one per line."),
         placeholder=t("Another option"),
     )
     removal = button(t("🗑 Remove a typed option"), "agenda.others", item.motion_id, 0)
@@ -321,7 +326,7 @@ def ask_option_to_remove(item: MotionItem, page: int, t: Translator) -> Screen:
     )
     back = button(t("◀️ Options"), "agenda.options", item.motion_id, 0)
     return compose(
-        Layout(t("Which option is to be removed?"), context=item.title, entries=entries),
+        Layout(t("Which option do you want to remove?"), context=item.title, entries=entries),
         (*current_page.turning, list_ways_back(back, t)),
         route=current_page.route,
     )
@@ -353,7 +358,9 @@ def ask_proposed_honour(
         for number, honour in enumerate(honours, 1)
     )
     other = Entry(t("Another commendation"), to=pack("agenda.about", *args, 0))
-    layout = Layout(t("For what is %(unit)s proposed?", unit=name), entries=(*entries, other))
+    layout = Layout(
+        t("Which honour is %(unit)s proposed for?", unit=name), entries=(*entries, other)
+    )
     return compose_motion_screen(
         item, layout, (), t, route=pack("agenda.honours", item.motion_id, unit_id)
     )
