@@ -36,7 +36,7 @@ class Advertised:
 SCORE = Advertised(
     "tucham",
     "score",
-    N_("Score the unit's sheet"),
+    N_("Fill in your self-assessment"),
     aliases=("cham",),
     word=Word.SCORE,
     request="tu cham",
@@ -55,11 +55,11 @@ REMIND = Advertised(
     request="nhắc các đơn vị",
 )
 RESULTS = Advertised(
-    "ketqua", "results", N_("Results of the votes"), aliases=("result",), request="ket qua"
+    "ketqua", "results", N_("See the voting results"), aliases=("result",), request="ket qua"
 )
-START = Advertised("start", "start", N_("What is to be done now"))
-TASKS = Advertised("tasks", "tasks", N_("All that the unit has to do"))
-SETTINGS = Advertised("settings", "settings", N_("Language, notices, cluster at hand"))
+START = Advertised("start", "start", N_("What to do now"))
+TASKS = Advertised("tasks", "tasks", N_("Your unit's to-do list"))
+SETTINGS = Advertised("settings", "settings", N_("Language, notifications and current cluster"))
 HELP = Advertised("help", "help", N_("How to use the bot"))
 
 ADVERTISED = (SCORE, VOTE, REMIND, SUBMIT, RESULTS, START, TASKS, SETTINGS, HELP)

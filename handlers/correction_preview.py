@@ -65,4 +65,4 @@ def _list_consequences(
     entries = [Entry(row) if isinstance(row, str) else row for row in consequences if row]
     if not entries:
         return ()
-    return (replace(entries[0], heading=t("What follows from it")), *entries[1:])
+    return (replace(entries[0], heading=t("What this will change")), *entries[1:])

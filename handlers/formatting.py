@@ -85,16 +85,16 @@ def format_deadline(
 ) -> Markup:
     """Format a deadline with the days that are left or overdue; a suggested date is only named."""
     if is_suggested:
-        return t("Suggested day: %(day)s", day=t.day(due_at, now))
+        return t("Expected: %(day)s", day=t.day(due_at, now))
     days = days_between(now, due_at)
     when = t.moment(due_at)
     if now > due_at:
-        return t("Deadline %(when)s (%(late)s)", when=when, late=describe_overdue(due_at, now, t))
+        return t("Due %(when)s (%(late)s)", when=when, late=describe_overdue(due_at, now, t))
     if days == 0:
-        return t("Deadline %(when)s (today)", when=when)
+        return t("Due %(when)s (today)", when=when)
     return t.n(
-        "Deadline %(when)s (%(count)s day left)",
-        "Deadline %(when)s (%(count)s days left)",
+        "Due %(when)s (%(count)s day left)",
+        "Due %(when)s (%(count)s days left)",
         days,
         when=when,
     )
@@ -108,8 +108,8 @@ def format_highest_points(item: Terms | Group, t: Translator) -> str:
 def describe_highest_points(item: Terms, t: Translator) -> Markup:
     """Say “tối đa 10 điểm”, or that the item only takes points away."""
     if not item.highest:
-        return t("only takes points away")
-    return t("at most %(max)s points", max=format_highest_points(item, t))
+        return t("deductions only")
+    return t("up to %(max)s points", max=format_highest_points(item, t))
 
 
 def format_standard_points(item: Terms | Group, t: Translator) -> str:
@@ -139,8 +139,8 @@ def role_name(role: Role, t: Translator) -> Markup:
         Role.LEADER: t("Unit leader"),
         Role.OFFICER: t("Emulation officer"),
         Role.SUBSTITUTE: t("Substitute"),
-        Role.OBSERVER: t("Observer of the standing body"),
-        Role.APPRAISER: t("Scores for a body from outside"),
+        Role.OBSERVER: t("Observer from the standing body"),
+        Role.APPRAISER: t("Scorer for an outside body"),
     }[role]
 
 
@@ -156,7 +156,7 @@ def office_name(office: Office, kind: ClusterKind | str, t: Translator) -> Marku
 
 def address_as_comrade(name: str, t: Translator) -> Markup:
     """Put the officials' form of address before a name."""
-    return t("comrade %(name)s", name=name)
+    return t("%(name)s", name=name)
 
 
 # -- when we have failed people -------------------------------------------------------------------
@@ -165,8 +165,8 @@ def address_as_comrade(name: str, t: Translator) -> Markup:
 def describe_failure(reference: str, t: Translator) -> Markup:
     """Tell a person that their request failed, with a reference for the administrator."""
     return t(
-        "⚠️ The system could not handle this request. What was saved is still there. Please try "
-        "again; if it happens again, give the administrator the reference %(reference)s.",
+        "⚠️ Something went wrong, but nothing you saved has been lost. Please try again. If it "
+        "happens again, give the administrator this reference: %(reference)s.",
         reference=reference,
     )
 
@@ -179,7 +179,7 @@ def describe_unsent_file(t: Translator) -> Markup:
 def describe_absence(t: Translator, since: datetime, until: datetime) -> Markup:
     """Say when the bot could not receive or store anything."""
     return t(
-        "The system was interrupted from %(since)s to %(until)s.",
+        "The system was down from %(since)s to %(until)s.",
         since=t.time(since) if local_date(since) == local_date(until) else t.moment(since),
         until=t.moment(until),
     )
@@ -192,7 +192,10 @@ def explain_extension(t: Translator, since: datetime, until: datetime) -> Markup
 
 def warn_of_lost_input(t: Translator) -> Markup:
     """Say what an absence means for those who answered during it."""
-    return t("What you sent or chose in that time may be lost. Please check, and repeat it.")
+    return t(
+        "Anything you sent or chose during that time may have been lost. Please check, and send "
+        "it again."
+    )
 
 
 def say_not_saved_yet(t: Translator) -> str:
@@ -223,8 +226,8 @@ def explain_lower_grade(held: HeldBack, t: Translator) -> Markup:
 def describe_reminded(sent: Sent, t: Translator) -> Markup:
     """Say how many people are reminded now, and how many after their quiet hours."""
     sentence = t.n(
-        "📨 %(count)s person is being reminded (units: %(units)s).",
-        "📨 %(count)s people are being reminded (units: %(units)s).",
+        "📨 Reminding %(count)s person (units: %(units)s).",
+        "📨 Reminding %(count)s people (units: %(units)s).",
         sent.people,
         units=sent.units,
     )
@@ -233,8 +236,8 @@ def describe_reminded(sent: Sent, t: Translator) -> Markup:
     return join_lines(
         sentence,
         t.n(
-            "%(count)s of them once the quiet hours are over.",
-            "%(count)s of them once the quiet hours are over.",
+            "%(count)s of them will get it after quiet hours.",
+            "%(count)s of them will get it after quiet hours.",
             sent.later,
         ),
     )

@@ -39,7 +39,7 @@ def list_criteria_articles(table: CriteriaTable, t: Translator) -> list[Article]
         heading = f"Phần {part.code}. {t.pick(part.name_vi, part.name_en)}"
         for item in part.items:
             points = to_paper_text(
-                t("At most %(points)s points", points=format_standard_points(item, t))
+                t("Up to %(points)s points", points=format_standard_points(item, t))
             )
             rule = to_paper_text(
                 describe_scoring(item, part.code, t).replace("\n• ", "; ").removeprefix("• ")

@@ -81,7 +81,7 @@ def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Bu
     is_head = may(turn.me, cluster_id, Right.RUN) and speaks_for(turn.me, cluster_id, head_id)
     if not is_head or year + 1 < turn.today.year:
         return None
-    label = turn.t("Calendar of the year %(year)s", year=year + 1)
+    label = turn.t("Calendar for %(year)s", year=year + 1)
     return button(label, "calendar.show", cluster_id, year + 1, style="primary")
 
 

@@ -64,7 +64,7 @@ def is_draft_ended_by_button(key: str, pressed: str) -> bool:
 def offer_discard(screen: Screen, key: str, t: Translator, *, is_intact: bool) -> Screen:
     """Offer to begin anew; say that this is earlier work, unless its handler found it outdated."""
     name, args = unpack(key)
-    discard = button(t("🗑 Discard it, begin anew"), DISCARD, name, *args, style="danger")
+    discard = button(t("🗑 Discard and start again"), DISCARD, name, *args, style="danger")
     screen = replace(screen, rows=(*screen.rows, (discard,)))
     return screen.with_notice(t("📝 This is the unsent draft.")) if is_intact else screen
 
@@ -79,7 +79,7 @@ def offer_to_resume_draft(screen: Screen, keys: Sequence[str], t: Translator) ->
     for key in reversed(keys):
         name, args = unpack(key)
         if route in KINDS[name].offered_on and route_args[0] == args[0]:
-            resume = Button(to_plain_text(t("📝 Go on with the unsent draft")), key)
+            resume = Button(to_plain_text(t("📝 Continue the unsent draft")), key)
             return replace(screen, rows=(*screen.rows[:-1], (resume,), *screen.rows[-1:]))
     return screen
 

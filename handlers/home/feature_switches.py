@@ -33,7 +33,7 @@ _WORDS = {
     Feature.PRACTICES: (N_("Good practices"), N_("Units share what has worked for them.")),
     Feature.REPORTS: (
         N_("Unit reports"),
-        N_("Units hand in a written report at mid-year and at the year's end."),
+        N_("Units submit a written report at mid-year and at year-end."),
     ),
     Feature.CROSS: (
         N_("Cross-scoring"),
@@ -85,7 +85,8 @@ def explain_feature(turn: Turn, cluster_id: int, feature: Feature) -> Screen:
     owing = count_owing_units(turn.session, cluster_id, feature, turn.now)
     body = join_lines(
         t(purpose),
-        on and t("Switching it off deletes nothing: all is back when it is switched on again."),
+        on
+        and t("Switching it off deletes nothing: everything returns when you switch it on again."),
         owing
         and t(
             "Units with unfinished work here: %(count)s. They would no longer be reminded.",
@@ -119,7 +120,7 @@ def set_item_by_item(turn: Turn, cluster_id: int, required: bool) -> Screen:
     """Set whether units must answer each item of their sheets by itself."""
     require_item_by_item(turn.session, turn.me, cluster_id, turn.now, required=required)
     notice = (
-        turn.t("✅ From now on, units answer each item by itself.")
+        turn.t("✅ From now on, units answer each item separately.")
         if required
         else turn.t("✅ Units can confirm a part's items together again.")
     )

@@ -84,20 +84,23 @@ def render_help(
 ) -> Screen:
     """Explain how to use the bot, for this person's role and for a chat or the page."""
     tips = join_paragraphs(
-        t("Every answer is saved at once. It is safe to stop and to go on later, on any device."),
-        t("“Home page” in the menu ☰ always leads home.")
-        if by_page
-        else t("/start always shows the present screen again."),
-        t("Numbers may be written with a comma or a point: 92,5 or 92.5."),
         t(
-            "In the list of a section several answers may be typed at once, a line for each: "
-            "the item's code, an equals sign, the result."
+            "Every answer is saved straight away. You can stop at any time and continue later, on "
+            "any device."
+        ),
+        t("To go back to the start, choose “Home page” in the menu ☰.")
+        if by_page
+        else t("Send /start to see the current screen again."),
+        t("You can write decimals with a point or a comma: 92.5 or 92,5."),
+        t(
+            "In a part's list you can type several answers at once, one per line: the item's "
+            "code, an equals sign and the result."
         ),
         seat is not None
         and Office.HEAD in seat.offices
         and t(
-            "The head of the cluster opens periods, follows the board, reminds and "
-            "invites with the buttons of the home card."
+            "From the home screen, the head of the cluster opens periods, follows progress, and "
+            "sends reminders and invitations."
         ),
     )
     layout = Layout(

@@ -65,7 +65,7 @@ def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:
     runs = has_right(ways.seat, Right.RUN)
     buttons = []
     if ways.sheet_id is not None:
-        buttons.append(button(t("📋 The unit's sheet"), "sheet.show", ways.sheet_id))
+        buttons.append(button(t("📋 Our self-assessment"), "sheet.show", ways.sheet_id))
     if board is not None:
         buttons.append(button(t("📊 Progress board"), "board.show", board.period.period_id))
         if board.may_appraise and has_right(ways.seat, Right.SEE_POINTS, board.period.year):
@@ -106,7 +106,7 @@ def render_more_menu(ways: MenuFacts, t: Translator) -> Screen:
     seat = ways.seat
     news = t("Announcements, activities") + (f" ({ways.unread})" if ways.unread else "")
     buttons = collect(
-        button(t("What is to be done"), "reminders.mine"),
+        button(t("To-do list"), "reminders.mine"),
         button(news, "announce.list", cluster_id),
         button(t("Calendar"), "calendar.show", cluster_id),
         has_right(seat, Right.INVITE) and button(t("👥 Units, people"), "people.show", cluster_id),

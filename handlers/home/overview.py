@@ -73,7 +73,7 @@ def _describe_period(situation: Situation, card: Layout) -> str:
     t = situation.t
     sheet = make_sheet_task(situation, period, situation.sheet).layout if situation.sheet else card
     progress = t(
-        "%(period)s: %(done)s/%(all)s units have submitted.",
+        "%(period)s: %(done)s of %(all)s units have submitted.",
         period=period_name(period.code, period.year, t),
         done=glance.submitted,
         all=glance.units,
@@ -116,7 +116,7 @@ def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> 
         present
         and join_parts(
             t(
-                "Step %(place)s/%(all)s: %(step)s",
+                "Step %(place)s of %(all)s: %(step)s",
                 place=calendar.place(present),
                 all=len(calendar.steps),
                 step=name_calendar_step(present.step, t),
@@ -173,7 +173,7 @@ def describe_next_calendar_step(here: Situation) -> str:
         return ""
     day = t.day(step.at, here.now)
     return t(
-        "Coming: %(what)s, %(when)s",
+        "Coming up: %(what)s, %(when)s",
         what=name_calendar_step(step.step, t),
         when=t("expected %(day)s", day=day) if step.is_suggested else day,
     )

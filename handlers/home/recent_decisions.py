@@ -55,7 +55,7 @@ def offer_repairs(
 ) -> Button:
     """Return the button to the list; with `unit_id`, what concerns that unit comes first."""
     args = (cluster_id, unit_id, 0, 1) if points_first else (cluster_id, unit_id)
-    return button(t("Mend a mistake"), "repairs.list", *args, role="menu")
+    return button(t("Fix a mistake"), "repairs.list", *args, role="menu")
 
 
 @on.show("repairs.list")
@@ -88,19 +88,19 @@ def list_repairs(
     # Only within the page, so that turning it neither skips nor repeats a row.
     shown = sorted(listed.rows, key=lambda repair: not (points_first and repair.is_points))
     layout = Layout(
-        t("What needs mending?"),
+        t("What needs fixing?"),
         entries=tuple(repair.entry for repair in shown),
-        section=t("Mend a mistake"),
+        section=t("Fix a mistake"),
     )
     to_names = offer_name_correction(cluster_id, t)
     if unit_id in names:
-        label = t("Name, people of %(unit)s", unit=names[unit_id])
+        label = t("Name or people of %(unit)s", unit=names[unit_id])
         to_names = button(label, "people.unit", cluster_id, unit_id, role="link")
     restart = button(t("Start again after a trial"), "trial.ask", cluster_id, role="link")
     rows = make_rows(
         *listed.turning,
         to_names,
-        button(t("Change the day of the conference"), "schedule.day", cluster_id, role="link"),
+        button(t("Change the conference date"), "schedule.day", cluster_id, role="link"),
         is_in_office and restart,
         make_home_row(t),
     )
@@ -113,11 +113,11 @@ def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:
     cluster_id = seat.cluster_id
     units = member_units(turn.session, cluster_id, turn.today)
     body = t(
-        "Your term has ended. Please ask the present %(office)s: %(unit)s.",
+        "Your term has ended. Please ask the current %(office)s: %(unit)s.",
         office=office_name(Office.HEAD, seat.cluster_kind, t),
         unit=t.joined([unit.name for unit in units if Office.HEAD in unit.offices]),
     )
-    layout = Layout(t("Mend a mistake"), body=body)
+    layout = Layout(t("Fix a mistake"), body=body)
     route = pack("repairs.list", cluster_id)
     return compose(layout, (make_home_row(t),), route=route, topic=cluster_topic(cluster_id))
 
@@ -194,7 +194,7 @@ def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) ->
     if version := decisions.next_criteria:
         label = t("Criteria table %(year)s", year=version.year)
         to = pack("outline.show", version.id)
-        entry = _make_entry(label, t("A wording or a maximum"), t("Edit"), to)
+        entry = _make_entry(label, t("Wording or maximum points"), t("Edit"), to)
         yield Repair(version.adopted_at or now, entry)
     if change := decisions.unit_change:
         request = UnitRequest.from_json(change.request)
@@ -219,7 +219,7 @@ def _list_period(period: Period, t: Translator) -> Iterator[Repair]:
         to = pack("period.manage", period.id)
         note = t("Its deadline, or the whole period")
         yield Repair(period.opened_at, _make_entry(label, note, t("Edit"), to))
-        note = t("A wording or a maximum")
+        note = t("Wording or maximum points")
         to = pack("criteria.table", period.cluster_id)
         yield Repair(period.opened_at, _make_entry(t("Criteria table"), note, t("Edit"), to))
 

@@ -10,7 +10,7 @@ CHANNEL_NAMES = {
     "telegram": N_("Telegram bot"),
     "zalo-bot": N_("Bot in Zalo"),
     "zalo-oa": N_("Zalo Official Account"),
-    "push": N_("Notifications in browsers"),
+    "push": N_("Browser notifications"),
 }
 _LIMITS = {
     REPLY_REFUSED: N_("Zalo has refused the bot's reply to somebody who had just written."),
@@ -46,5 +46,5 @@ def render_limit_warning(limit: str, t: Translator) -> Screen:
 def write_operator_mail(warning: str, t: Translator) -> tuple[str, str]:
     """Return the subject and text of the operator's warning."""
     subject = t("Thi Đua Bot: please check a connection")
-    step = t("The page Connections and `thidua doctor` say how to test and mend it.")
+    step = t("To test and fix it, see the Connections page or run `thidua doctor`.")
     return subject.unescape(), f"{warning} {step.unescape()}"

@@ -19,12 +19,12 @@ def render_welcome(t: Translator) -> Screen:
     layout = Layout(
         t("Welcome"),
         body=t(
-            "Here the units of an emulation cluster assess their year, are reminded of what is "
-            "due, and vote."
+            "This is where the units of an emulation cluster assess their year, get reminders and "
+            "vote."
         ),
         question=t(
-            "To take part, please enter your unit's invitation code. Who has none asks the "
-            "head of the cluster for it."
+            "To take part, please enter your unit's invitation code. If you do not have one, ask "
+            "the head of the cluster."
         ),
         placeholder=t("Invitation code"),
     )
@@ -42,9 +42,9 @@ def say_no_cluster_exists(t: Translator) -> Markup:
 def confirm_joining(state: InvitationState, t: Translator) -> Screen:
     """Say whom an invitation is for, and ask to confirm before it is used."""
     title = (
-        t("The code is for the representative of this unit")
+        t("This code is for the representative of this unit")
         if state.unit_name and is_placeholder_name(state.person_name)
-        else t("The code is for %(who)s", who=address_as_comrade(state.person_name, t))
+        else t("This code is for %(who)s", who=address_as_comrade(state.person_name, t))
     )
     role = role_name(state.role, t)
     layout = Layout(
@@ -53,7 +53,7 @@ def confirm_joining(state: InvitationState, t: Translator) -> Screen:
         body=Markup("{} · {}").format(role, state.unit_name) if state.unit_name else role,
         question=t("Is this right?"),
     )
-    yes = button(t("Yes, this is right"), "join.accept", state.invitation_id, style="primary")
+    yes = button(t("Yes, that is right"), "join.accept", state.invitation_id, style="primary")
     rows = ((yes,), _make_decline_row(t))
     return compose(layout, rows, route="home.show", kept={"invitation": state.invitation_id})
 
@@ -84,7 +84,10 @@ def confirm_joining_in_zalo(state: InvitationState, t: Translator) -> Screen:
     name = role_name(state.role, t) if is_placeholder_name(state.person_name) else state.person_name
     seat = Markup(", ").join(filter(None, (name, state.unit_name, state.cluster_name)))
     warning = join_lines(
-        t("⚠️ This seat is in use on another device, which loses it if you join here."),
+        t(
+            "⚠️ This seat is in use on another device. If you join here, that device will lose "
+            "access."
+        ),
         _advise_adding_zalo(t),
     )
     yes = button(t("Yes, I agree to join"), "join.accept", state.invitation_id, style="primary")
@@ -100,8 +103,8 @@ def confirm_login_in_zalo(offer: LinkOffer, t: Translator) -> Screen:
 
 def _ask_zalo_consent(who: str, warning: str, yes: Button, t: Translator) -> Screen:
     exposure = t(
-        "Names, points and named votes will pass through Zalo. Whoever uses this Zalo can act in "
-        "your name."
+        "Names, points and named votes will pass through Zalo. Anyone who uses this Zalo account "
+        "can act in your name."
     )
     layout = Layout(t("Are you %(name)s?", name=who), body=join_paragraphs(exposure, warning))
     no = button(t("That is not me"), "join.decline")
@@ -116,14 +119,14 @@ def confirm_login(offer: LinkOffer, t: Translator) -> Screen:
     """Say who made a login code, and ask to confirm before it is used."""
     body = join_paragraphs(
         t(
-            "This code was made by %(who)s. If that is you, you can go on here as well: the same "
-            "seat, the same work, one vote.",
+            "This code was created by %(who)s. If that is you, you can work here as well, with "
+            "the same seat, the same work and one vote.",
             who=address_as_comrade(offer.name, t),
         ),
         offer.former
         and t(
-            "This account took part as %(who)s, who has no seat any more; it will not open that "
-            "any longer.",
+            "This account used to belong to %(who)s, who no longer has a seat. If you continue, "
+            "it will lose access to that earlier work.",
             who=address_as_comrade(offer.former, t),
         ),
     )
@@ -144,7 +147,7 @@ def render_declined_invitation(t: Translator, presented: object = None) -> Scree
     )
     if not presented:
         return compose(layout, route="home.show")
-    again = button(t("Look at the invitation again"), "join.again")
+    again = button(t("View the invitation again"), "join.again")
     layout = replace(layout, question="")
     return compose(layout, ((again,),), route="home.show", kept={"declined": presented})
 
@@ -152,5 +155,5 @@ def render_declined_invitation(t: Translator, presented: object = None) -> Scree
 def say_joined(t: Translator, *, silent: bool) -> Markup:
     """Confirm that the seat is taken. `silent`: notifications are still to be set up."""
     if silent:
-        return t("✅ Confirmed. One step is left.")
-    return t("✅ The representative has been confirmed.")
+        return t("✅ Confirmed. One more step to go.")
+    return t("✅ You have joined as your unit's representative.")

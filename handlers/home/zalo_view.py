@@ -65,19 +65,19 @@ def repeat_receipt(receipt: Markup, at: datetime, t: Translator) -> Markup:
     """Answer a verb that has been sent before with what it got then."""
     time = f"{to_local_time(at):%H:%M}"
     return join_lines(
-        receipt, t("That message came at %(time)s. Nothing more was done.", time=time)
+        receipt, t("That message already arrived at %(time)s, so nothing more was done.", time=time)
     )
 
 
 def ask_to_read_again(t: Translator) -> Markup:
     """Head a question that is put again, because a reply to it could not be taken."""
-    return t("Nothing is done yet. Please look at this again, and then answer:")
+    return t("Nothing has been done yet. Please check this, then reply:")
 
 
 def doubt_repeated_figure(figure: str, t: Translator) -> Markup:
     """Answer the figure that has just opened a question, and would now answer it."""
     return t(
-        "%(figure)s came twice, so it is not saved. If it is your answer, send it again.",
+        "%(figure)s arrived twice, so it was not saved. If it is your answer, send it again.",
         figure=figure,
     )
 
@@ -104,7 +104,7 @@ def ask_for_key(t: Translator, *, has_letters: bool, has_numbers: bool) -> Marku
 def ask_for_codes(codes: Sequence[str], route_name: str, t: Translator) -> Markup:
     """Say how a question is answered whose first answer has this route."""
     if route_name == "ballot.rank":
-        return t("Send all codes in one message, the best first.")
+        return t("Send all the codes in one message, best first.")
     if route_name == "ballot.toggle":
         return t("Send the codes in one message, such as %(codes)s.", codes=" ".join(codes[:2]))
     if len(codes) == 1:
@@ -126,7 +126,7 @@ def refer_to_page(
     title: str, url: str, back: str, t: Translator, seat: Seat | None = None
 ) -> Screen:
     """Say where to do what Zalo cannot; `back` is where the conversation goes on."""
-    way = join_lines(t("Please do this on the page:"), url) if url else _explain_detour(seat, t)
+    way = join_lines(t("Please do this in the web app:"), url) if url else _explain_detour(seat, t)
     rows = ((Button(to_plain_text(t("Go back")), back, role="back"),),)
     return Screen(join_lines(title, way), rows, route=back)
 
@@ -137,13 +137,13 @@ def point_to_page(
     """Name what a screen offers on the page only. `is_due`: it is the reader's next step."""
     names = [re.sub(r"^\W+", "", label) for label in dict.fromkeys(labels)]
     listed = ", ".join(names[:FEW]) + "…" * bool(names[FEW:])
-    what = listed or t("Papers to print")
+    what = listed or t("Documents to print")
     if url:
-        return t("📄 On the page (%(what)s): %(page)s", what=what, page=url)
+        return t("📄 In the web app (%(what)s): %(page)s", what=what, page=url)
     if is_due:
         return join_lines(f"📄 {what}", _explain_detour(seat, t))
     if seat and has_right(seat, Right.PREPARE):
-        return t("📄 At the computer that runs the program: %(what)s", what=what)
+        return t("📄 On the computer that runs the bot: %(what)s", what=what)
     return Markup()
 
 
@@ -151,7 +151,7 @@ def _explain_detour(seat: Seat | None, t: Translator) -> Markup:
     """Say how to get at a page that opens only on the computer that runs the program."""
     if seat and has_right(seat, Right.PREPARE):
         return t(
-            "Please open the page on the computer that runs the program. If it asks for a code, "
+            "Please open the web app on the computer that runs the bot. If it asks for a code, "
             "send <b>sign in</b> here."
         )
     return t("This cannot be done in Zalo. If you need a document, please ask the head for it.")
@@ -166,8 +166,8 @@ def _point_to_secret_ballot(page: str, route: str, t: Translator) -> Markup:
     if page:
         return join_lines(warn_of_secrecy(t), build_screen_url(page, route))
     return t(
-        "🔒 Please do not type a secret choice in Zalo. Vote in Telegram if you use it, or ask the "
-        "head for a vote on paper."
+        "🔒 Please do not type a secret vote in Zalo. Vote in Telegram if you use it, or ask the "
+        "head for a paper ballot."
     )
 
 
@@ -181,7 +181,7 @@ def render_secret_ballot_notice(states: Sequence[BallotState], page: str, t: Tra
     return join_lines(
         *(bold(t("🗳 Secret ballot: %(title)s", title=title)) for title in titles),
         more and t.n("… and %(count)s more motion", "… and %(count)s more motions", more),
-        closes_at and t("Votes are taken until %(when)s.", when=t.moment(closes_at)),
+        closes_at and t("Voting closes at %(when)s.", when=t.moment(closes_at)),
         _point_to_secret_ballot(page, pack("ballot.show", states[0].motion_id), t),
     )
 
@@ -189,7 +189,7 @@ def render_secret_ballot_notice(states: Sequence[BallotState], page: str, t: Tra
 def render_ballot_heading(uncast: int, t: Translator) -> Markup:
     """Head a ballot that comes unasked; `uncast` counts it and those that follow."""
     if uncast > 1:
-        return t("🗳 Please vote (%(count)s motions are left):", count=uncast)
+        return t("🗳 Please vote (%(count)s motions left):", count=uncast)
     return t("🗳 Please vote:")
 
 
@@ -205,12 +205,12 @@ def say_answer_missing(t: Translator) -> Markup:
 
 def postpone_news(t: Translator) -> Markup:
     """End news that have no choices of their own, because another question is open."""
-    return t("When you have finished what you are doing, send <b>MENU</b> to see to this.")
+    return t("When you have finished, send <b>MENU</b> to deal with this.")
 
 
 def say_nothing_done(t: Translator) -> Markup:
     """Answer a plain yes or no to a question that takes a code."""
-    return t("Nothing is done yet.")
+    return t("Nothing has been done yet.")
 
 
 def ask_for_number(t: Translator) -> Markup:
@@ -237,9 +237,9 @@ def introduce_item(line: Markup, t: Translator) -> Markup:
 def say_message_unreadable(t: Translator) -> Markup:
     """Answer a link, a file or a quoted reply where there is no page to link to."""
     return t(
-        "⚠️ This message cannot be read. Send it again without “Reply”; if it has a link, close "
-        "the preview with ✕ first. Send a paper as photos; Word and Excel files go in at the "
-        "computer that runs the program."
+        "⚠️ The bot cannot read this message. Send it again without “Reply”; if it has a link, "
+        "close the preview with ✕ first. Send documents as photos, and upload Word and Excel "
+        "files on the computer that runs the bot."
     )
 
 
@@ -253,17 +253,26 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
     text = join_paragraphs(
         explain_main_jobs(seat, t),
         join_lines(
-            t("• A letter or a number opens its line. MENU leads home, BACK one step back."),
-            t("• A code such as P1 casts a vote, whenever you send it."),
-            t("• Only the word that a message asks for, such as SEND, does what reaches others."),
-            t("• Answer several items at once, a line each: its code, “=” and the result"),
+            t(
+                "• Send a letter or number to open that line. MENU goes home, and BACK goes back "
+                "one step."
+            ),
+            t("• To vote, send a code such as P1 at any time."),
+            t(
+                "• Nothing goes to other people until you send the word that a message asks for, "
+                "such as SEND."
+            ),
+            t("• Answer several items at once, one per line: the code, “=” and the result"),
             t("• Send a photo as evidence, captioned with the code of its item"),
             t("• Send the signed sheet as photos, captioned: signed sheet"),
-            t("• At any item: “change” the last answer, “skip”, “details”, “submit”."),
-            page and t("• Send “sign in” for a code that opens the page."),
+            t(
+                "• At any item you can send “change” (for your last answer), “skip”, “details” or "
+                "“submit”."
+            ),
+            page and t("• Send “sign in” to get a code for the web app."),
         ),
-        page and join_lines(t("Secret ballots and documents are on the page:"), page),
-        not page and t("Documents are printed at the computer that runs the program."),
+        page and join_lines(t("Secret ballots and documents are in the web app:"), page),
+        not page and t("Print documents on the computer that runs the bot."),
         link_guides(seat, page, t),
     )
     return Screen(text, route="help.show")
@@ -282,7 +291,7 @@ def offer_scoring(t: Translator) -> Markup:
 def warn_of_secrecy(t: Translator) -> str:
     """Return the line that goes with every link to a secret ballot."""
     return t(
-        "🔒 Secret ballots are cast on the page only. Please do not type a choice in Zalo."
+        "🔒 Secret ballots are cast only in the web app. Please do not type your choice in Zalo."
     ).unescape()
 
 
@@ -290,7 +299,7 @@ def explain_zalo_chat_consent(page: str, t: Translator) -> str:
     """Tell somebody who is only reminded in Zalo where to agree to more."""
     if not page:
         return t("To work right here in Zalo, ask the head for a new invitation.").unescape()
-    words = t("To work right here in Zalo, agree to it at %(page)s", page=f"{page.rstrip('/')}/may")
+    words = t("To work here in Zalo, give your consent at %(page)s", page=f"{page.rstrip('/')}/may")
     return words.unescape()
 
 
@@ -303,11 +312,11 @@ def say_quota_spent(page: str, t: Translator) -> str:
     """Say that the month's messages for conversations are used up."""
     if not page:
         return t(
-            "This month's Zalo messages are nearly used up, so the rest is kept for reminders. "
-            "Your message was not processed. Please contact the head directly."
+            "This month's Zalo messages are nearly used up, so the rest are reserved for "
+            "reminders. Your message was not processed. Please contact the head directly."
         ).unescape()
     return t(
-        "This month's Zalo messages are nearly used up, so the rest is kept for reminders. Your "
-        "message was not processed. Please go on at %(page)s",
+        "This month's Zalo messages are nearly used up, so the rest are reserved for reminders. "
+        "Your message was not processed. Please continue at %(page)s",
         page=page,
     ).unescape()

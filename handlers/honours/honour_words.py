@@ -40,7 +40,7 @@ def format_vote_count(vote: Vote | None, t: Translator) -> Markup:
         return Markup()
     if vote.votes is None:
         return t("vote passed") if vote.passed else t("vote not passed")
-    return t("%(votes)s/%(base)s votes", votes=vote.votes, base=vote.base)
+    return t("%(votes)s of %(base)s votes", votes=vote.votes, base=vote.base)
 
 
 def cite_vote(vote: Vote | None, t: Translator) -> str:

@@ -123,7 +123,7 @@ def _is_for_screen(turn: Turn, place: TypingPlace, request: ReminderRequest) -> 
 
 def _begin_reminder(turn: Turn, place: TypingPlace, request: ReminderRequest) -> Screen:
     if request.text and _is_secret_ballot(turn, place):
-        notice = turn.t("Nothing was set or done: no words are kept during a secret ballot.")
+        notice = turn.t("Nothing was done, because messages are not kept during a secret ballot.")
         return place.redraw().with_notice(notice)
     draft = _begin_draft(turn, place, request)
     refuse_leftovers((), request.leftovers or (x for x in request.asides if _is_request(turn, x)))

@@ -70,7 +70,7 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
 
 def find_named_repairs(turn: Turn) -> str | None:
     """Return the route of the list of repairs if a head has typed just its name."""
-    name = turn.t("Mend a mistake")
+    name = turn.t("Fix a mistake")
     if extract_meaningful_words(turn.text) != extract_meaningful_words(name):
         return None
     facts = Facts(turn)
@@ -125,7 +125,7 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
     if command.title == MeetingKind.SIGNING:
         return None
 
-    label = facts.turn.t("Change the day of the conference")
+    label = facts.turn.t("Change the conference date")
     if not command.at:
         return ScreenOpening(button(label, "schedule.day", facts.cluster))
     code = choose_review_by_month(command.moment)
@@ -136,7 +136,7 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
 
 def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> ScreenOpening | None:
     """Lead to the calendar's new day for the meeting that she has named, whatever its month."""
-    label = facts.turn.t("Change the day of the conference")
+    label = facts.turn.t("Change the conference date")
     planned = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)
     if not (command.at or command.days):
         question = button(label, "calendar.move", facts.cluster, planned.year, step)

@@ -182,4 +182,4 @@ def point_to_button(turn: Turn, place: TypingPlace, action: Button) -> Screen:
 
 def say_nothing_done(turn: Turn, action: Button) -> Markup:
     """Say that nothing is done before this button is pressed."""
-    return turn.t("Nothing is done yet. To go ahead, press “%(label)s”.", label=action.label)
+    return turn.t("Nothing has been done yet. To go ahead, press “%(label)s”.", label=action.label)

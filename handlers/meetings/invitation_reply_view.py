@@ -158,7 +158,7 @@ def _lay_out_question(
         context=own.name,
         entries=(*list_time_and_place(state, t), *entries),
         question=question,
-        section=t("Answers to invitations"),
+        section=t("Replies to invitations"),
     )
 
 
@@ -216,7 +216,7 @@ def ask_correct_name(state: MeetingState, own: InvitedUnit, t: Translator) -> Sc
         t("Correct the name"),
         context=own.delegate,
         question=t("Please type the person's full name."),
-        section=t("Answers to invitations"),
+        section=t("Replies to invitations"),
         placeholder=t("Full name"),
     )
     return compose(

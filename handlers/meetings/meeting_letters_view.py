@@ -164,7 +164,7 @@ def format_delegate(name: str, title: str, t: Translator) -> Markup:
     """Format the name and title of a unit's substitute."""
     if not title:
         return address_as_comrade(name, t)
-    return t("comrade %(name)s, %(title)s", name=name, title=title)
+    return t("%(name)s, %(title)s", name=name, title=title)
 
 
 def list_answer_entries(invitee: InvitedUnit, t: Translator) -> tuple[Entry, ...]:
@@ -302,7 +302,7 @@ def _render_letter(
         state.starts_at,
         state.answer_by,
     )
-    label = unescape_markup(t("Answer to the invitation: %(title)s", title=state.title))
+    label = unescape_markup(t("Reply to the invitation: %(title)s", title=state.title))
     rows = (*make_answer_rows(state, invitee, t), *make_paper_rows(state, t))
     action = (
         t("Open the meeting") if invitee.stands else t("Please answer the invitation to a meeting")

@@ -368,7 +368,7 @@ def render_preview(
     """Show the exact invitation and who gets it, with the button that calls the meeting."""
     meeting_id = state.meeting_id
     not_joined = shorten_names([unit.short_name for unit in invited if not unit.joined], NAMES_ROOM)
-    invitation = lay_out_invitation(state, t("(name of the unit)"), t)
+    invitation = lay_out_invitation(state, t("(unit name)"), t)
     recipients = t.n(
         "%(units)s units, %(count)s person",
         "%(units)s units, %(count)s people",

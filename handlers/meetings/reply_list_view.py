@@ -43,7 +43,7 @@ def render_invitation_answers(
     answered = sum(invitee.stands for invitee in invited)
     entries = [_make_answer_entry(meeting_id, invitee, t) for invitee in invited]
     layout = Layout(
-        t("Answers to invitations"),
+        t("Replies to invitations"),
         context=state.title,
         due=t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)) if ahead else "",
         figure=count_units(answered, len(invited), t("units have answered")),

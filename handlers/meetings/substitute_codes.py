@@ -37,5 +37,5 @@ def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     links = find_ways_in(turn).links(code)
     message = format_invitation(delegate, unit_name, code, links, turn.now + VALID_FOR, t)
     rows = tuple(row for row in screen.rows if get_route_name(row[0].to) != "invited.code")
-    notice = t("Pass this code on to comrade %(name)s only.", name=delegate.name)
+    notice = t("Forward this code only to %(name)s.", name=delegate.name)
     return replace(screen.with_notice(notice), rows=rows, secrets=(message,), is_dialog=True)

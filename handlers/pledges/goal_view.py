@@ -151,7 +151,7 @@ def render_goal(
         if own and report and not report.file_name
         else "",
     )
-    choices = ((t("✅ It is done"), 1), (t("Still under way"), 0))
+    choices = ((t("✅ Mark as done"), 1), (t("Still under way"), 0))
     rows = make_rows(
         own
         and not is_numeric
@@ -221,7 +221,7 @@ def render_goal_progress_board(
         and button(t("Target by target"), "goal.across", *args, 0, style="primary"),
         *pager.turning,
         runs and bool(silent) and button(remind, "goal.remind", *args, role="link"),
-        runs and button(t("Targets in the self-score sheet"), "goal.items", *args, role="link"),
+        runs and button(t("Targets in the self-assessment"), "goal.items", *args, role="link"),
         home_button(t),
     )
     return compose(layout, rows, route=pager.route, topic=make_topic(goals))

@@ -69,7 +69,7 @@ def render_list(
         ),
         scored_in is not None
         and button(
-            t("Count them in the self-score sheet"),
+            t("Count them in the self-assessment"),
             "goal.items",
             cluster_id,
             scored_in,

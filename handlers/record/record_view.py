@@ -45,7 +45,7 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
         "hands-confirmed": t("The results of the shows of hands became final"),
         "hand-disputed": t("A unit disputes its hand: %(title)s", title=title),
         "vote-corrected": t("Vote corrected: %(title)s", title=title),
-        "lot-committed": t("Lot announced: %(title)s", title=title),
+        "lot-committed": t("Drawing of lots announced: %(title)s", title=title),
         "lot-drawn": t("Lot drawn: %(title)s", title=title),
         "table-agreed": t("Score table agreed, version %(n)s", n=number),
         "table-published": t("Score table published, version %(n)s", n=number),

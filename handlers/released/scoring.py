@@ -133,7 +133,7 @@ def format_item_title(view: SheetView, state: ItemState, t: Translator) -> Marku
     """Return an item's heading for a screen of plain text."""
     return join_lines(
         bold(format_with_code(state.item, t)),
-        t("at most %(max)s points", max=format_highest_points(state.item, t)),
+        t("up to %(max)s points", max=format_highest_points(state.item, t)),
         _qualify_item(view, state, t),
     )
 

@@ -84,7 +84,7 @@ def confirm_void(state: VoteBoard, why: str, t: Translator) -> Screen:
     layout = Layout(
         format_title(state.progress.title, state.progress.round, t),
         body=t("Reason: %(reason)s", reason=why),
-        footnote=t("This cannot be taken back: a repetition is a new vote."),
+        footnote=t("This cannot be undone: you would have to open a new vote."),
     )
     rows = (
         (button(t("Cancel the vote"), "voting.void", motion_id, style="danger"),),

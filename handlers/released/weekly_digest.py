@@ -63,7 +63,7 @@ def render_week_letter(
             *_group(t("Behind"), [_make_behind_entry(pending, t) for pending in state.behind], t),
             *_group(t("Reminders of this week"), [*_list_planned(state.planned, now, t)], t),
         ),
-        footnote=t("Late reminder: it was to come at %(when)s.", when=t.moment(late))
+        footnote=t("This reminder is late: it was due at %(when)s.", when=t.moment(late))
         if late
         else "",
     )

@@ -54,7 +54,7 @@ def format_progress(part: int, whole: int, t: Translator) -> Markup:
 def sheet_title(status: SheetStatus, t: Translator) -> Markup:
     """Format a sheet's heading: its period and unit."""
     return join_lines(
-        bold(t("📋 Self-score sheet · %(period)s", period=period_of(status.period, t))),
+        bold(t("📋 Self-assessment · %(period)s", period=period_of(status.period, t))),
         Markup("{}").format(status.unit_name),
     )
 

@@ -215,13 +215,14 @@ def format_quorum(state: Roll, t: Translator) -> Markup:
     params = {"present": quorum.present, "all": quorum.units, "share": quorum.share}
     return (
         t(
-            "%(present)s/%(all)s units present, quorum reached (at least %(share)s = %(needed)s)",
+            "%(present)s of %(all)s units present, quorum reached (at least %(share)s = "
+            "%(needed)s)",
             needed=quorum.needed,
             **params,
         )
         if quorum.met
         else t(
-            "%(present)s/%(all)s units present, no quorum yet (at least %(share)s = %(needed)s)",
+            "%(present)s of %(all)s units present, no quorum yet (at least %(share)s = %(needed)s)",
             needed=quorum.needed,
             **params,
         )
@@ -270,9 +271,7 @@ def lead_back_to_roll(state: Roll, t: Translator) -> tuple[Button]:
 
 def draw_no_schedule(cluster_id: int, t: Translator, *, runs: bool) -> Screen:
     """Ask the head for the day of the conference; others get only the title."""
-    return (
-        ask_conference_day(cluster_id, t) if runs else compose(Layout(t("Day of the conference")))
-    )
+    return ask_conference_day(cluster_id, t) if runs else compose(Layout(t("Conference date")))
 
 
 def draw_schedule(

@@ -236,7 +236,7 @@ def hand_in_report(
 ) -> Screen:
     """Hand in the written report."""
     act.hand_in(turn.session, turn.me, _check_half(turn, cluster_id, year, code), unit_id, turn.now)
-    notice = turn.t("✅ The report has been handed in.")
+    notice = turn.t("✅ The report has been submitted.")
     return show_report(turn, cluster_id, year, code, unit_id).with_notice(notice)
 
 
@@ -249,7 +249,7 @@ def hand_in_file(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_
         turn.session, turn.me, overview.half, unit_id, upload.sha256, upload.name, turn.now
     )
     notice = join_lines(
-        turn.t("✅ The report has been handed in: %(name)s", name=upload.name),
+        turn.t("✅ The report has been submitted: %(name)s", name=upload.name),
         overview.unit(unit_id).sha256 not in ("", upload.sha256)
         and turn.t("⚠️ It replaces the earlier file: a report is one file, with all its pages."),
     )

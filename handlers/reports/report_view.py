@@ -44,7 +44,7 @@ def list_known_facts(known: UnitFacts, t: Translator) -> list[Markup]:
         done = known.answered
         total = known.countable
         unfinished = t(
-            "Self-scoring: not handed in, %(done)s/%(all)s contents", done=done, all=total
+            "Self-scoring: not submitted, %(done)s of %(all)s items", done=done, all=total
         )
         returned = t("Self-scoring: returned, to be completed")
         fact_lines.append(returned if known.state is SheetState.RETURNED else unfinished)
@@ -161,9 +161,9 @@ def _fold_known_facts(known: UnitFacts, t: Translator) -> Details | None:
 
 def _find_status(overview: Reports, report: ReportState, t: Translator) -> Status:
     if report.handed_in_at is not None:
-        return Status(t("Handed in at %(when)s", when=t.moment(report.handed_in_at)), "good")
+        return Status(t("Submitted at %(when)s", when=t.moment(report.handed_in_at)), "good")
     if overview.sent_on is not None:
-        return Status(t("The unit handed in no report"), "bad")
+        return Status(t("The unit did not submit a report"), "bad")
     return Status(t("Not submitted"), "waiting")
 
 
@@ -298,7 +298,7 @@ def render_report_list(
         name_report(reports.half.code, reports.half.year, t),
         context=reports.cluster_name,
         due="" if reports.sent_on else format_deadline(due_at, now, t, is_suggested=is_suggested),
-        figure=count_units(reports.handed_in, len(entries), t("units have handed it in")),
+        figure=count_units(reports.handed_in, len(entries), t("units have submitted it")),
         progress=ProgressBar(reports.handed_in, len(entries)),
         entries=tuple(pager.rows),
         section=t("Reports of the year"),

@@ -39,7 +39,7 @@ def render_logins(channels: Collection[str], t: Translator, *, may_forget: bool)
     )
     rows = make_rows(
         button(t("Make a code"), "ways.code", style="primary"),
-        may_forget and button(t("Have no PIN any more"), "ways.forget", role="link"),
+        may_forget and button(t("Remove the PIN"), "ways.forget", role="link"),
         (back_button(t, "settings.show"), home_button(t)),
     )
     return compose(layout, rows, route="ways.show")

@@ -19,7 +19,7 @@ from models.people.tables import AddressKind, AddressProblem
 def name_channel(kind: AddressKind, t: Translator) -> Markup:
     """Name a notification channel."""
     return {
-        AddressKind.MAIL: t("E-mail"),
+        AddressKind.MAIL: t("Email"),
         AddressKind.ZALO_BOT: t("Zalo (bot)"),
         AddressKind.ZALO_OA: t("Zalo (official account)"),
     }[kind]
@@ -45,7 +45,7 @@ def render_notification_settings(
     )
     is_in_app = current is not None and _is_in_app(current.kind)
     layout = Layout(
-        t("Being told of news"),
+        t("Notifications"),
         body=t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name.")
         if any(state.signs_in for state in addresses)
         else "",

@@ -48,7 +48,7 @@ def render_settings(
         Entry(t("My data"), to="personal.show"),
     ]
     if offers_notifications:
-        entries.insert(1, Entry(t("Being told of news"), to="bells.show"))
+        entries.insert(1, Entry(t("Notifications"), to="bells.show"))
     if seat and seat.unit_id and not me.body:
         own_unit = pack("seats.show", seat.cluster_id, seat.unit_id)
         entries.append(Entry(t("Representatives of the units"), to=own_unit))
@@ -96,7 +96,7 @@ def render_name_prompt(present: str, t: Translator) -> Screen:
     """Ask for the name that boards, minutes and the bot use for the person."""
     layout = Layout(
         t("Please type your full name."),
-        context="" if is_placeholder_name(present) else t("So far it is: %(name)s", name=present),
+        context="" if is_placeholder_name(present) else t("Current name: %(name)s", name=present),
         body=t("It stands in lists and minutes of the cluster."),
         placeholder=t("Name"),
     )

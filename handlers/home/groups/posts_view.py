@@ -58,7 +58,7 @@ def describe_table(table: PublicTable, page: str, t: Translator) -> Markup:
     if table.stage is Stage.REVIEW and table.review_due_at:
         return join_lines(
             bold(t("📊 The score table of %(period)s can be checked", period=period)),
-            t("Objections are received until %(when)s.", when=t.moment(table.review_due_at)),
+            t("Objections close at %(when)s.", when=t.moment(table.review_due_at)),
             link,
         )
     if table.stage is not Stage.PUBLISHED:
@@ -121,7 +121,7 @@ def explain_questions(page: str, t: Translator, *, is_telegram: bool) -> Markup:
 def say_message_is_no_vote(t: Translator, *, has_card: bool, is_on_paper: bool) -> Markup:
     """Warn whoever has written a choice in the group."""
     if is_on_paper:
-        way = t("Get a ballot from the unit that chairs, mark it, and hand it to the tellers.")
+        way = t("Get a ballot from the chair, mark it, and hand it to the tellers.")
     elif has_card:
         way = t("To vote, press a button below the question.")
     else:

@@ -116,7 +116,7 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
         _list_options(votes[0], t) if len(votes) == 1 else "",
         *dict.fromkeys(forms[vote.form] for vote in votes),
         _join_notes(majorities),
-        t("Votes are taken until %(when)s.", when=t.moment(min(ends))) if ends else "",
+        t("Voting closes at %(when)s.", when=t.moment(min(ends))) if ends else "",
     )
 
 

@@ -98,9 +98,11 @@ def _add_request_task(
         tasks.own.append(make_task_from_button(decide, status=Status(t("New"), "waiting")))
     elif here.leads(period.year):
         look = button(t("See the request"), "agreeing.second", period.id)
-        body = t("The request waits for the second confirmation.")
+        body = t("The request is awaiting confirmation.")
         if units := list_awaited_confirmers(turn.session, period, request, turn.today):
-            body = t("The request waits for %(units)s to confirm it.", units=t(" or ").join(units))
+            body = t(
+                "The request is waiting for %(units)s to confirm it.", units=t(" or ").join(units)
+            )
         task = _make_task(here, period, look, body)
         title = t("Waiting for confirmation")
         tasks.awaited.append(replace(task, layout=replace(task.layout, title=title)))

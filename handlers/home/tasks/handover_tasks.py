@@ -65,7 +65,7 @@ def _name_first_step(situation: Situation, year: int) -> Markup | None:
     succession = outlook.succession
     records = situation.get_records(year)
     if outlook.needs_successor and situation.is_head:
-        return situation.t("🏛 Record the head of %(year)s", year=year + 1)
+        return situation.t("🏛 Record the head for %(year)s", year=year + 1)
     if succession is None or succession.incoming_id is None or not outlook.is_over:
         return None
     # A successor from the roster: a year that was not run here, or long ago, leaves no list.

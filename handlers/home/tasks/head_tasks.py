@@ -121,7 +121,7 @@ def _list_review_tasks(
         and not schedule.get_planned(Milestone.EXPLANATIONS, now)
     ):
         yield make_task_from_button(
-            button(t("➡️ Open the table to the units"), "agreeing.next", period.id)
+            button(t("➡️ Open the table to all units"), "agreeing.next", period.id)
         )
 
 

@@ -61,9 +61,7 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
         and here.survey.has.paper_vote
         and (motion_id := _find_vote_to_count(here.turn))
     ):
-        yield make_task_from_button(
-            button(here.t("Count of paper ballots"), "tellers.show", motion_id)
-        )
+        yield make_task_from_button(button(here.t("Paper ballot count"), "tellers.show", motion_id))
     yield from _list_roll_calls(here)
     if here.chairs and here.survey.has.revote:
         yield from _list_waiting_revote(here)
@@ -89,8 +87,8 @@ def _list_scoring_session(situation: Situation) -> Iterator[Task]:
     if is_in_scoring_session(turn.session, turn.me, period, turn.now):
         is_ranked = sheet and sheet.state == SheetState.SUBMITTED
         place = ("ranking.unit", sheet.id) if sheet and is_ranked else ("ranking.show", period.id)
-        action = button(t("Propose a change of points"), *place, 0)
-        yield Task(Layout(t("The meeting is agreeing the scores")), action)
+        action = button(t("Propose a score change"), *place, 0)
+        yield Task(Layout(t("The meeting is reviewing the scores")), action)
 
 
 def _list_office_tasks(situation: Situation) -> Iterator[Task]:
@@ -158,7 +156,10 @@ def _list_missed_vote(situation: Situation) -> Iterator[Task]:
         missed = [(late.motion_id, late.title, advise_latecomer(late, t)) for late in own]
     elif seat.unit_id and all(duty.kind is not DutyKind.BALLOT for duty in situation.duties):
         vote = find_missed_vote(turn.session, seat.cluster_id, seat.unit_id, turn.now)
-        advice = t("The voters were fixed when it was opened. Ask the head to open it again.")
+        advice = t(
+            "The voter list was fixed when the vote opened. To take part, ask the head to cancel "
+            "it and open it again."
+        )
         missed = [(*vote[:2], advice)] if vote else []
     for motion_id, title, advice in missed[:1]:
         layout = Layout(t("You have no ballot in this vote"), context=title, body=advice)
@@ -201,7 +202,7 @@ def _list_roll_calls(situation: Situation) -> Iterator[Task]:
                 layout = Layout(
                     state.title,
                     status=Status(t("Roll call is open"), "waiting"),
-                    body=t("Once you are at the meeting, please press the button."),
+                    body=t("When you arrive at the meeting, please press the button."),
                 )
                 yield Task(layout, make_present_button(state, unit, t))
 
@@ -224,7 +225,7 @@ def _list_results_to_confirm(situation: Situation) -> Iterator[Task]:
         review = turn.session.get_one(ReviewSession, motion.session_id)
         is_head = situation.leads(review.year)
         if is_head and not find_running_meeting(turn.session, cluster_id, turn.now):
-            action = button(situation.t("Have the hands confirmed"), "hands.check", review.id)
+            action = button(situation.t("Ask for a witness"), "hands.check", review.id)
             yield make_task_from_button(action, body=review.title)
 
 
@@ -233,9 +234,9 @@ def _list_entered_hands(situation: Situation) -> Iterator[Task]:
     hands = list_own_hands(turn.session, turn.me, situation.cluster_id, MotionState.OPEN)
     if hands and not find_session_to_witness(turn.session, turn.me, situation.now):
         label = (
-            situation.t("See the vote entered for my unit")
+            situation.t("See my unit's recorded vote")
             if hands[0].is_written
-            else situation.t("See the hand entered for my unit")
+            else situation.t("See my unit's recorded hand")
         )
         yield make_task_from_button(button(label, "hands.mine", hands[0].motion.session_id))
 
@@ -252,7 +253,7 @@ def _list_votes_to_follow(situation: Situation) -> Iterator[Task]:
             yield make_task_from_button(action, body=vote.title)
         elif is_counted_by_hand(vote.form, vote.method):
             yield make_task_from_button(
-                button(t("Count of paper ballots"), "tellers.show", vote.motion_id)
+                button(t("Paper ballot count"), "tellers.show", vote.motion_id)
             )
         else:
             label = t("🗳 Votes: %(done)s/%(all)s", done=vote.voted, all=len(vote.roll))

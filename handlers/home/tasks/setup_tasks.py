@@ -95,8 +95,8 @@ def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
     t = here.t
     calendar = here.calendar
     year = calendar.year
-    dating = button(t("📅 Set the day of the conference"), "schedule.day", here.cluster_id)
-    steps = [_check_invitations(here), (_has_dates(calendar), t("Day of the conference"), dating)]
+    dating = button(t("📅 Set the conference date"), "schedule.day", here.cluster_id)
+    steps = [_check_invitations(here), (_has_dates(calendar), t("Conference date"), dating)]
     if calendar.scores(PeriodCode.YEAR_END):
         steps.insert(0, _check_table(here))
     if action := next((link for done, _, link in steps if not done), None):
@@ -121,9 +121,9 @@ def _check_invitations(situation: Situation) -> Check:
     are_invited = all(unit.invited for unit in absent)
     return (
         "partly" if 2 * joined >= units and not are_invited else are_invited,
-        t("Codes made for all units (%(done)s/%(all)s have joined)", done=joined, all=units)
+        t("Codes created for all units (%(done)s of %(all)s have joined)", done=joined, all=units)
         if absent and are_invited
-        else t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
+        else t("Representatives: %(done)s of %(all)s units have joined", done=joined, all=units),
         button(t("👥 Invite representatives"), "people.inviting", situation.cluster_id),
     )
 
@@ -161,13 +161,13 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
     sheets = calendar.state(STEP_OF[code])
     conference = calendar.state(REVIEW_OF[code].conference)
-    dating = button(t("📅 Set the day of the conference"), "schedule.day", cluster_id)
+    dating = button(t("📅 Set the conference date"), "schedule.day", cluster_id)
     if conference.source is not DateSource.USUAL and conference.starts_at > turn.now:
         if sheets.source is not DateSource.USUAL:
             schedule = replace(schedule, conference_at=conference.starts_at)
         else:
             dating = button(
-                t("Look at the deadlines"),
+                t("View the deadlines"),
                 "schedule.propose",
                 cluster_id,
                 code.value,
@@ -183,7 +183,7 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
         )
     table = _check_table(here)
     steps = (
-        (schedule.conference_at is not None, t("Day of the conference"), dating),
+        (schedule.conference_at is not None, t("Conference date"), dating),
         table,
         _check_invitations(here),
         (False, t("Self-scoring"), opening),

@@ -47,7 +47,9 @@ def list_consent_requests(here: Situation) -> Iterator[Task]:
             t("👤 See the request (%(count)s)", count=len(requests)), "consent.show", requests[0].id
         )
         status = Status(t("New"), "waiting")
-        yield Task(Layout(t("A request waits for your answer"), status=status, body=body), action)
+        yield Task(
+            Layout(t("A request is waiting for your reply"), status=status, body=body), action
+        )
 
 
 def list_unit_tasks(here: Situation) -> Iterator[Task]:
@@ -137,15 +139,17 @@ def make_board_task(here: Situation, glance: Glance) -> Task:
 def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
     """Make the task of the unit's sheet, in whatever state it is."""
     t = here.t
-    title = t("Do the self-scoring, %(period)s", period=period_name(period.code, period.year, t))
+    title = t(
+        "Fill in the self-assessment, %(period)s", period=period_name(period.code, period.year, t)
+    )
     if is_of_periods(period):
-        figure = Figure(t.points(sheet.points), t("points, from the periods of the year"))
+        figure = Figure(t.points(sheet.points), t("points, from the year's other periods"))
         layout = Layout(period_name(period.code, period.year, t), figure=figure)
-        return Task(layout, button(t("📋 The unit's sheet"), "sheet.show", sheet.id))
+        return Task(layout, button(t("📋 Our self-assessment"), "sheet.show", sheet.id))
     if sheet.state == SheetState.SUBMITTED:
         layout = Layout(
             title,
-            status=Status(t("Entered for the unit"))
+            status=Status(t("Entered on the unit's behalf"))
             if here.proxy
             else Status(t("Submitted"), "good"),
             figure=Figure(t.points(sheet.points), t("self-scored points")),
@@ -154,7 +158,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
         return Task(layout, button(t("📋 See the submitted sheet"), "sheet.show", sheet.id))
     due_at = sheet_due(sheet, period)
     returned = sheet.state == SheetState.RETURNED
-    state = t("Returned to be corrected") if returned else t("Not handed in")
+    state = t("Returned for correction") if returned else t("Not submitted")
     caption = t(
         "/%(all)s items · %(points)s points", all=sheet.countable, points=t.points(sheet.points)
     )
@@ -166,7 +170,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
         progress=ProgressBar(sheet.answered, sheet.countable),
         body=join_lines(
             0 < sheet.countable <= sheet.answered
-            and t("Everything is scored, but NOT SUBMITTED yet."),
+            and t("All items are scored, but the sheet is NOT SUBMITTED yet."),
             t("Due: %(when)s", when=t.moment(due_at)),
         ),
     )
@@ -180,10 +184,10 @@ def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> 
             return button(t("⏳ Give more time"), "extension.date", sheet.id)
         if period.stage.is_running:
             return button(t("⏳ Ask for more time"), "extension.ask", sheet.id)
-        return button(t("📋 The unit's sheet"), "sheet.show", sheet.id)
+        return button(t("📋 Our self-assessment"), "sheet.show", sheet.id)
     if 0 < sheet.countable <= sheet.answered:
         return button(t("📤 Check and submit"), "sheet.check", sheet.id)
-    words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Begin self-scoring")
+    words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Start self-scoring")
     return button(words, "sheet.next", sheet.id)
 
 
@@ -192,7 +196,7 @@ def describe_objection_deadline(period: Period, t: Translator, now: datetime | N
     due_at = period.review_due_at
     if period.stage is not Stage.REVIEW or due_at is None or (now and now > due_at):
         return ""
-    return t("Objections are received until %(when)s.", when=t.moment(due_at))
+    return t("Objections close at %(when)s.", when=t.moment(due_at))
 
 
 def describe_appraisal(told: AppraisalSummary | None, t: Translator) -> Markup | str:
@@ -200,7 +204,7 @@ def describe_appraisal(told: AppraisalSummary | None, t: Translator) -> Markup |
     if told is None or not told.told:
         return ""
     if not told.differing:
-        return t("⚖️ Appraisal: every item as the unit declared it.")
+        return t("⚖️ Appraisal: all self-scores were accepted.")
     if not told.changes:
         return ""
     shown = [
@@ -212,9 +216,11 @@ def describe_appraisal(told: AppraisalSummary | None, t: Translator) -> Markup |
     change = sum((after - before for _, before, after in told.changes), Decimal(0))
     params = {"points": t.points(abs(change)), "items": "; ".join(shown)}
     return join_lines(
-        t("⚖️ Appraisal: %(points)s points less (%(items)s).", **params)
+        t("⚖️ Appraisal: total lowered by %(points)s (%(items)s).", **params)
         if change < 0
-        else t("⚖️ Appraisal: %(points)s points more (%(items)s).", **params),
+        else t("⚖️ Appraisal: total raised by %(points)s (%(items)s).", **params),
         told.explain_until
-        and t("Explanations are taken until <b>%(when)s</b>.", when=t.moment(told.explain_until)),
+        and t(
+            "Explanations are accepted until <b>%(when)s</b>.", when=t.moment(told.explain_until)
+        ),
     )

@@ -194,14 +194,14 @@ def _say_no_scoring(facts: Facts) -> Answer:
 
 def _describe_sheet(status: SheetStatus, t: Translator) -> Markup:
     if status.state == SheetState.SUBMITTED:
-        return t("The unit has handed in its sheet.")
+        return t("The unit has submitted its sheet.")
     if status.state == SheetState.RETURNED:
         return join_lines(
-            t("The sheet was returned to be corrected, and is not handed in again yet."),
+            t("The sheet was returned for correction, and has not been resubmitted yet."),
             status.returned_why and t("Reason: %(reason)s", reason=status.returned_why),
         )
     return t(
-        "The unit has scored %(done)s/%(all)s items and has not handed in.",
+        "The unit has scored %(done)s of %(all)s items and has not submitted.",
         done=status.answered,
         all=status.countable,
     )
@@ -367,7 +367,7 @@ def _tell_late(facts: Facts) -> Answer:
     if facts.named_units:
         return _tell_progress_of_units(facts)
     done = [row.short_name for row in progress.rows if progress.owing and row not in progress.owing]
-    others = done and t("These have handed in: %(names)s.", names=join_first_names(done, t))
+    others = done and t("These units have submitted: %(names)s.", names=join_first_names(done, t))
     link = button(t("Progress board"), "board.show", facts.period)
     return join_lines(name_missing_units(facts), others), link
 
@@ -408,9 +408,9 @@ def _tell_progress_of_units(facts: Facts) -> Answer:
 
 def _describe_progress(row: UnitRow, t: Translator) -> Markup:
     return join_lines(
-        t("%(unit)s <b>has handed in</b>.", unit=row.short_name)
+        t("%(unit)s <b>has submitted</b>.", unit=row.short_name)
         if row.standing is BoardStatus.SUBMITTED
-        else t("%(unit)s <b>has not handed in</b>.", unit=row.short_name),
+        else t("%(unit)s <b>has not submitted</b>.", unit=row.short_name),
         row.standing is BoardStatus.UNDER_WAY
         and t("It has scored %(done)s/%(all)s items.", done=row.answered, all=row.countable),
         row.points is not None

@@ -61,9 +61,9 @@ def tell_explanation_deadline(facts: Facts, sheet_id: int) -> Answer:
     t = facts.turn.t
     until = load_own_appraisal(turn.session, turn.me, sheet_id, turn.now).explain_until or turn.now
     sentence = (
-        t("Explanations are taken until <b>%(when)s</b>.", when=t.moment(until))
+        t("Explanations are accepted until <b>%(when)s</b>.", when=t.moment(until))
         if until > turn.now
-        else t("Explanations were received until %(when)s.", when=t.moment(until))
+        else t("Explanations closed at %(when)s.", when=t.moment(until))
     )
     return sentence, button(t("Appraisal and explanations"), "explaining.show", sheet_id)
 

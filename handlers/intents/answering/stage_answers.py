@@ -17,8 +17,8 @@ def describe_stage(facts: Facts) -> Markup:
     if period.stage is Stage.SCORING:
         return join_lines(
             t("The units are still scoring themselves."),
-            facts.sent and t("The unit has handed in its sheet."),
-            facts.unsent and t("Your unit has not handed in yet."),
+            facts.sent and t("The unit has submitted its sheet."),
+            facts.unsent and t("Your unit has not submitted yet."),
         )
     if period.stage is Stage.APPRAISAL:
         return t("Self-scoring is closed, and the sheets are being appraised.")
@@ -32,9 +32,9 @@ def name_missing_units(facts: Facts) -> Markup:
     t = facts.turn.t
     late = [row.short_name for row in facts.rows if row.unit_id in facts.owing]
     if not late:
-        return t("All units have handed in.")
+        return t("All units have submitted.")
     return t(
-        "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
+        "<b>%(count)s of %(all)s</b> units have not submitted: %(names)s.",
         count=len(late),
         all=len(facts.rows),
         names=join_first_names(late, t),
@@ -67,6 +67,6 @@ def tell_when_sheet_can_change(facts: Facts) -> Answer:
             "A submitted sheet can be withdrawn and changed until the deadline, unless "
             "self-scoring has been closed."
         ),
-        t("Your unit has not handed in yet."),
+        t("Your unit has not submitted yet."),
     )
     return sentence, button(t("Open the sheet"), "sheet.show", facts.sheet)

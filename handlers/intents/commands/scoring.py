@@ -71,13 +71,13 @@ def _keep_units(facts: Facts, command: Command, possible: list[int]) -> Command:
         if row is None:
             why = t("%(unit)s has no sheet in this period.", unit=name)
         elif unit_id not in facts.owing:
-            why = t("%(unit)s <b>has handed in</b>.", unit=name)
+            why = t("%(unit)s <b>has submitted</b>.", unit=name)
         elif row.reminded_today:
-            why = t("%(unit)s has not handed in, and was reminded today.", unit=name)
+            why = t("%(unit)s has not submitted, and was reminded today.", unit=name)
         elif facts.board and row in facts.board.unheard:
-            why = t("%(unit)s has not handed in, and nobody of it has joined.", unit=name)
+            why = t("%(unit)s has not submitted, and nobody from it has joined.", unit=name)
         else:
-            why = t("%(unit)s <b>has not handed in</b>.", unit=name)
+            why = t("%(unit)s <b>has not submitted</b>.", unit=name)
         command = command.remark(why)
     return replace(command, units=tuple(unit for unit in command.units if unit in possible))
 
@@ -260,9 +260,7 @@ class Remind(_OfPeriod):
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
         t = facts.turn.t
         count = len(command.units)
-        title = t.n(
-            "Remind %(count)s unit to hand in?", "Remind %(count)s units to hand in?", count
-        )
+        title = t.n("Remind %(count)s unit to submit?", "Remind %(count)s units to submit?", count)
         lines = (name_units(facts, command.units), _name_period(facts, command))
         return CommandProposal(title, lines, self.name(facts))
 
@@ -285,7 +283,8 @@ class Remind(_OfPeriod):
         unreached = sum(row.is_unreached for row in owing if row.unit_id in reminded)
         receipt = join_lines(
             turn.t("🔔 Reminded: %(names)s.", names=name_units(facts, tuple(reminded))),
-            missed and turn.t("⚠️ No alert reaches: %(units)s.", units=name_units(facts, missed)),
+            missed
+            and turn.t("⚠️ Notifications do not reach: %(units)s.", units=name_units(facts, missed)),
             mention_quiet_hours(turn, "reminder"),
             unreached and mention_unreached(turn, unreached),
         )
@@ -330,7 +329,7 @@ class Return(_OfPeriod):
         lines = (
             bold(name_units(facts, command.units)) if command.units else "",
             describe_reason(facts, command),
-            t("To be handed in again by <b>%(when)s</b>", when=format_when(facts, command.moment)),
+            t("Resubmit by <b>%(when)s</b>", when=format_when(facts, command.moment)),
             _name_period(facts, command),
         )
         return CommandProposal(t("Return the sheet for correction?"), lines, self.name(facts))
@@ -385,5 +384,5 @@ class Object(_OfPeriod):
         if item is None or sheet_id is None:
             raise StaleCard
         propose_change(turn.session, turn.me, sheet_id, item.code, "", command.text, turn.now)
-        receipt = t("📨 The objection has been received; its answer comes as a message.")
+        receipt = t("📨 Your objection has been received. You will get the reply by message.")
         return receipt, button(t("See the objections"), "objections.objections", command.subject)

@@ -346,7 +346,7 @@ def _propose(
         if links[1:]:
             return add_reply(place.redraw(), turn.t("Did you mean one of these?"), links)
         is_lost = unread[0].words and not links[0].to.startswith(PROPOSING)
-        notice = turn.t("I am not sure of a result in that, so nothing was saved.")
+        notice = turn.t("The result in that message was not clear, so nothing was saved.")
         return ScreenOpening(links[0], notice if is_lost else NO_WORDS, is_explicit=True)
     refuse_leftovers((), (*(clause.text for clause in unread), _name_other_units(turn)))
     if has_rest and figures:

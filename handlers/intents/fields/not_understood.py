@@ -44,7 +44,7 @@ def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen
     name, args = unpack(place.asks)
     if name == "appraisal.typed" and args[1:2] not in ((), ("0",)):
         return offer_as_reason(screen, turn.text, t)
-    sentence = t("I am not sure of a result in that, so nothing was saved.")
+    sentence = t("The result in that message was not clear, so nothing was saved.")
     if not place.is_at_item:
         return screen.with_notice(sentence)
     note = TextProposal(pack("sheet.note", *args[:2]), pack("sheet.noted", *args[:2]), turn.text)

@@ -107,7 +107,7 @@ def _describe_answer(facts: Facts, state: ItemState) -> Markup | None:
     is_counted = state.complete and not state.unproven
     return join_lines(
         facts.appraised_sheet and bold(name_units(facts, (facts.named_unit,))),
-        t("Declared: <b>%(answer)s</b>", answer=answer)
+        t("Self-assessed: <b>%(answer)s</b>", answer=answer)
         if facts.appraised_sheet
         else t("Saved: <b>%(answer)s</b>", answer=answer),
         is_counted and format_calculation(item, working, t, state.answer),
@@ -122,7 +122,7 @@ def _list_evidence(facts: Facts, table: CriteriaTable, item: Item) -> Markup:
     if not kinds:
         return t("The table asks for no evidence here.")
     return join_lines(
-        t("Evidence asked for: %(kinds)s", kinds="; ".join(kinds[:LINES_AT_MOST])),
+        t("Evidence required: %(kinds)s", kinds="; ".join(kinds[:LINES_AT_MOST])),
         item.evidence_required and t("Without evidence the item brings no points."),
     )
 
@@ -375,8 +375,8 @@ def _explain_sheet(facts: Facts, topic: RuleTopic) -> Answer:
     is_public = facts.session.get_one(Cluster, facts.cluster).points_visible is PointsVisible.ALWAYS
     return join_lines(
         t(
-            "Your unit, the units that run the cluster and its observers see the sheet and its "
-            "evidence at any time; whoever is asked to score it, once it is handed in."
+            "Your unit, the units that run the cluster and its observers can see the sheet and "
+            "its evidence at any time. Anyone asked to score it can see it once it is submitted."
         ),
         t("In this cluster the other units, too, see the self-scores at any time.")
         if is_public
