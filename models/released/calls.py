@@ -21,7 +21,7 @@ from models.people.actions.channels.silent_channels import enqueue_channel_warni
 from models.people.actions.channels.zalo_group import _hash_codes
 from models.people.rules.unit_change import SHORT_NAME_LIMIT
 from models.people.tables import NotificationAddress
-from models.scoring.actions.sheets.sheet import Saved, _answer, lock_sheet_for_editing
+from models.scoring.actions.sheets.sheet import Saved, lock_sheet_for_editing, record_answer
 from models.scoring.queries.sheets.evidence import count_evidence, find_items_lacking_evidence
 from models.scoring.rules.score_column import list_columns
 from models.scoring.tables import Exchange, ExchangeKind
@@ -248,7 +248,7 @@ def answer_if_plausible(
     item = desk.loaded.find(key)
     if item and find_doubt(item, text, desk.targets.get(item.code)):
         return None
-    return _answer(desk, key, text, expected_version)
+    return record_answer(session, me, sheet_id, key, text, expected_version, now)
 
 
 def list_unnamed_columns(rows: Sequence[FileRow]) -> Iterator[tuple[str, str]]:

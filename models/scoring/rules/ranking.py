@@ -70,25 +70,31 @@ def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
     takes none from the others.
     """
     scored = [(unit, _score_unit(unit.collapsed or table, unit)) for unit in units]
-    outside = {ground.code for ground in table.ineligibility if ground.effect == "unranked"}
-    candidates = sorted(
-        (
-            Candidate(unit, standing.sums, standing.final, standing.grade)
-            for unit, standing in scored
-            if standing.final is not None and not unit.unranked and outside.isdisjoint(unit.grounds)
-        ),
-        key=lambda candidate: candidate.final,
-        reverse=True,
-    )
-    ranks = _ranks([unit.final for unit in candidates])
+    candidates = _list_candidates(table, scored)
+
+    ranks = _map_ranks([candidate.final for candidate in candidates])
+    places = {candidate.scores.unit_id: ranks[candidate.final] for candidate in candidates}
     proposals = propose_honours(table, candidates)
-    ranked = {candidate.scores.unit_id: ranks[candidate.final] for candidate in candidates}
+
     standings = [
-        _place_unit(table, unit, standing, ranked.get(unit.unit_id), proposals)
+        _place_unit(table, unit, standing, places.get(unit.unit_id), proposals)
         for unit, standing in scored
     ]
     standings.sort(key=lambda standing: standing.rank or len(units) + 1)
     return Ranking(tuple(standings), tuple(proposals.undecided))
+
+
+def _list_candidates(
+    table: CriteriaTable, scored: Sequence[tuple[UnitScores, Standing]]
+) -> list[Candidate]:
+    """Return the units that get a rank, best first."""
+    excluding = {ground.code for ground in table.ineligibility if ground.effect == "unranked"}
+    candidates = [
+        Candidate(unit, standing.sums, standing.final, standing.grade)
+        for unit, standing in scored
+        if standing.final is not None and not unit.unranked and excluding.isdisjoint(unit.grounds)
+    ]
+    return sorted(candidates, key=lambda candidate: candidate.final, reverse=True)
 
 
 def _place_unit(
@@ -100,8 +106,8 @@ def _place_unit(
 ) -> Standing:
     rank, tied = place or (None, False)
     honour, decided_by = proposals.given.get(scores.unit_id, ("", ""))
-    passed = tuple((code, GRADE) for code in proposals.passed.get(scores.unit_id, ()))
-    blocked = find_barred_honours(table, scores.grounds) + passed
+    passed_over = tuple((code, GRADE) for code in proposals.passed.get(scores.unit_id, ()))
+    blocked = find_barred_honours(table, scores.grounds) + passed_over
     return replace(
         standing, rank=rank, tied=tied, honour=honour, decided_by=decided_by, blocked=blocked
     )
@@ -113,15 +119,16 @@ def _score_unit(table: CriteriaTable, scores: UnitScores) -> Standing:
     sums = add_up_points(table, scores, points)
     if missing or not scores.submitted:
         return Standing(scores.unit_id, points, missing, sums, None, "")
+
     final = round_points(max(sums.final - scores.late_points, table.scale.final_min))
-    blank = (part.codes for part in table.sections if part.code in scores.blank_parts)
-    shares = item_shares(table, points, scores.not_assigned.union(*blank))
+    blank_codes = (part.codes for part in table.sections if part.code in scores.blank_parts)
+    shares = item_shares(table, points, scores.not_assigned.union(*blank_codes))
     grade = find_grade(table, sums, final, shares)
     held_back = find_grade_obstacle(table, sums, final, shares)
     return Standing(scores.unit_id, points, missing, sums, final, grade, held_back=held_back)
 
 
-def _ranks(finals: Sequence[Decimal]) -> dict[Decimal, tuple[int, bool]]:
+def _map_ranks(finals: Sequence[Decimal]) -> dict[Decimal, tuple[int, bool]]:
     """Map each final score to (rank, whether it is shared). `finals` must be sorted best first."""
-    shared = Counter(finals)
-    return {final: (finals.index(final) + 1, count > 1) for final, count in shared.items()}
+    counts = Counter(finals)
+    return {final: (finals.index(final) + 1, count > 1) for final, count in counts.items()}

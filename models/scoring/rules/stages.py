@@ -108,20 +108,23 @@ def may_see_layer(relations: frozenset[Relation], layer: Layer, moment: Moment) 
     """
     if relations == {Relation.OUTSIDE}:
         return moment.submitted and layer in (Layer.SELF, Layer.STANDING)
-    if not relations or moment.stage.is_open:
-        return bool(relations)
+    if not relations:
+        return False
+    if moment.stage.is_open:
+        return True
     if Relation.OWN in relations:
         return layer is Layer.SELF or (layer is Layer.STANDING and moment.told)
-    inside = not relations.isdisjoint(INSIDERS)
+
+    is_insider = not relations.isdisjoint(INSIDERS)
     return {
-        Layer.SELF: _sees_declared(relations - {Relation.PEER}, moment) or moment.always,
-        Layer.STANDING: inside,
-        Layer.CROSS: inside and moment.cross_closed and moment.own_cross_done,
+        Layer.SELF: _may_see_self_scores(relations - {Relation.PEER}, moment) or moment.always,
+        Layer.STANDING: is_insider,
+        Layer.CROSS: is_insider and moment.cross_closed and moment.own_cross_done,
         Layer.AGREED: False,
     }[layer]
 
 
-def _sees_declared(relations: frozenset[Relation], moment: Moment) -> bool:
+def _may_see_self_scores(relations: frozenset[Relation], moment: Moment) -> bool:
     """Show self-scores to offices and observers at once, to appraisers and peers once submitted."""
     if not relations.isdisjoint({Relation.OFFICE, Relation.OBSERVER}):
         return True
@@ -136,7 +139,7 @@ def sees_evidence(relations: frozenset[Relation], moment: Moment) -> bool:
         return moment.submitted
     if moment.stage.is_open or Relation.OWN in relations:
         return True
-    return _sees_declared(relations, moment)
+    return _may_see_self_scores(relations, moment)
 
 
 # -- a sheet's stamp -------------------------------------------------------------------------------
@@ -170,17 +173,17 @@ def hash_sheet_inputs(
 # -- typed verdicts --------------------------------------------------------------------------------
 
 
-_WORDS = r"(?:vì|vi|do|bởi|because|since|lý do|reason)"
-_BECAUSE = re.compile(rf"\s+{_WORDS}(?:\s*:)?\s+", re.IGNORECASE)
+_BECAUSE_WORDS = r"(?:vì|vi|do|bởi|because|since|lý do|reason)"
+_BECAUSE = re.compile(rf"\s+{_BECAUSE_WORDS}(?:\s*:)?\s+", re.IGNORECASE)
 _POINTS = r"(?:\s*(?:điểm|diem|đ|points?|pts?)(?!\w))?"
-_ALONE = re.compile(rf"(?P<value>\S+?){_POINTS}\s*[:;,.–-]?", re.IGNORECASE)
+_BARE_VALUE = re.compile(rf"(?P<value>\S+?){_POINTS}\s*[:;,.–-]?", re.IGNORECASE)
 _NUMBER = r"[0-9０-９]+(?:[.,][0-9]+)*"
 # Only a word or a sign that joins them makes a figure and a text points with their reason:
 # “2 phiếu thu nộp sau ngày chốt” begins with a figure and is a reason. A digit behind the sign is
 # more of the number, such as "1, 050".
-_LEADING = re.compile(
+_VALUE_AND_REASON = re.compile(
     rf"(?P<value>{_NUMBER}(?:\s?/\s?{_NUMBER})?\s?%?){_POINTS}"
-    rf"(?:\s*[:;,–-]\s*(?:{_WORDS}(?:\s*:|\s)\s*)?|\s+{_WORDS}(?:\s*:|\s)\s*)"
+    rf"(?:\s*[:;,–-]\s*(?:{_BECAUSE_WORDS}(?:\s*:|\s)\s*)?|\s+{_BECAUSE_WORDS}(?:\s*:|\s)\s*)"
     r"(?P<reason>[^\d\s].*)",
     re.IGNORECASE | re.DOTALL,
 )
@@ -207,12 +210,14 @@ def read_verdict(text: str) -> TypedVerdict:
     value can quote it in its refusal.
     """
     reply = unicodedata.normalize("NFC", text).strip()
-    alone = _ALONE.fullmatch(reply)
-    if alone:
-        return TypedVerdict(alone["value"], "")
-    match = _LEADING.fullmatch(reply)
+    bare_value = _BARE_VALUE.fullmatch(reply)
+    if bare_value:
+        return TypedVerdict(bare_value["value"], "")
+
+    match = _VALUE_AND_REASON.fullmatch(reply)
     if match:
         return TypedVerdict(match["value"].strip(), match["reason"].strip())
+
     value, *reason = _BECAUSE.split(reply, maxsplit=1)
     return TypedVerdict(value.strip(), " ".join(reason).strip())
 

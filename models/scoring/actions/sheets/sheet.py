@@ -96,7 +96,7 @@ class LockedSheet:
 def lock_sheet_for_editing(
     session: Session, me: Actor, sheet_id: int, now: datetime
 ) -> LockedSheet:
-    """Lock a sheet for changing, so that its totals stay correct, and return its desk.
+    """Lock a sheet for changing, so that its totals stay correct.
 
     Who: anybody who speaks for the unit. When: it is not handed in and still accepted. Refuses:
     NotYourUnit, SheetHandedIn, PeriodOver.
@@ -108,7 +108,7 @@ def lock_sheet_for_editing(
 def require_editable_sheet(
     session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
 ) -> LockedSheet:
-    """Return the desk for a sheet that is locked already, if it can still be changed.
+    """Return a sheet that is locked already with its table, if it can still be changed.
 
     Raises SheetHandedIn, EnteredByProxy, PeriodOver.
     """
@@ -119,6 +119,7 @@ def require_editable_sheet(
             raise EnteredByProxy if open_sheet.entry else SheetHandedIn
     elif is_sheet_closed(sheet, period, now):
         raise PeriodOver(sheet_closes_at(sheet, period))
+
     loaded = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash)
     return LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now)
 
@@ -136,7 +137,9 @@ def sum_up(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:
         sheet.computed,
         find_items_lacking_evidence(desk.loaded, rows.proofs),
     )
-    if not (desk.found.entry and sheet.state == SheetState.SUBMITTED):  # else the proxy's stay
+
+    has_proxy_totals = desk.found.entry and sheet.state == SheetState.SUBMITTED
+    if not has_proxy_totals:
         sheet.answered = totals.answered
         sheet.countable = totals.countable
         sheet.points = totals.final
@@ -166,7 +169,8 @@ def write_entry(
     """
     if desk.found.entry is None:  # the unit may correct every item that was entered for it
         check_item_due(desk.loaded.items.get(code), desk.sheet, desk.period, desk.now)
-    old = None if entry is None else _kept(entry)
+
+    old = None if entry is None else _serialize_entry(entry)
     if entry is None:
         entry = Entry(sheet_id=desk.sheet.id, code=code, by=desk.me.person_id, at=desk.now)
         desk.session.add(entry)
@@ -178,13 +182,25 @@ def write_entry(
     entry.version += 1
     entry.by = desk.me.person_id
     entry.at = desk.now
-    desk.log(verb, part=code, old=old, new=_kept(entry))
+
+    desk.log(verb, part=code, old=old, new=_serialize_entry(entry))
     return entry
 
 
-def _kept(entry: Entry) -> dict[str, Any]:
-    kept = {"answer": entry.answer, "note": entry.note, "version": entry.version}
-    return kept | ({"batch": entry.batch} if entry.batch else {})
+def _serialize_entry(entry: Entry) -> dict[str, Any]:
+    """Return what the audit log keeps of an entry."""
+    fields = {"answer": entry.answer, "note": entry.note, "version": entry.version}
+    if entry.batch:
+        fields["batch"] = entry.batch
+    return fields
+
+
+def _get_answer(entry: Entry | None) -> Stored | None:
+    return entry.answer if entry else None
+
+
+def _get_note(entry: Entry | None) -> str:
+    return entry.note if entry else ""
 
 
 # -- answers and notes -----------------------------------------------------------------------------
@@ -221,7 +237,12 @@ def record_answer(
     `expected_version` the entry's version that was on screen. Refuses: NotYourUnit, SheetHandedIn,
     PeriodOver, UnknownItem, ChangedMeanwhile, what `parse_answer` refuses.
     """
-    return _answer(lock_sheet_for_editing(session, me, sheet_id, now), key, text, expected_version)
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    item = _find_item(locked, key)
+    answer = parse_answer(item, text, locked.targets.get(item.code))
+
+    entry = session.get(Entry, (sheet_id, item.code))
+    return _store_answer(locked, item, entry, _keep_counts(entry, answer), expected_version)
 
 
 def answer_if_clear(
@@ -240,36 +261,31 @@ def answer_if_clear(
     on screen, so it also does if it lowers the points, or if `key` also fits an item in the part of
     the one numbered `beside`.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    item = _find_item(desk, key)
-    target = desk.targets.get(item.code)
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    item = _find_item(locked, key)
+    target = locked.targets.get(item.code)
     is_asked = expected_version is not None
-    reading, *others = list_readings(item, text, target, is_asked=is_asked)
-    rivals = desk.loaded.list_meant(key, beside, may_be_running=True)[1:]
-    if others or rivals or find_doubt(item, reading, target):
+    reading, *other_readings = list_readings(item, text, target, is_asked=is_asked)
+    other_items = locked.loaded.list_meant(key, beside, may_be_running=True)[1:]
+    if other_readings or other_items or find_doubt(item, reading, target):
         return None
-    given = parse_answer(item, reading, target)
+
+    answer = parse_answer(item, reading, target)
     # The question asked for a result, so a bare number that cannot be one may be a slip.
-    if is_asked and reading != text and given.points is not None:
+    if is_asked and reading != text and answer.points is not None:
         return None
+
     entry = session.get(Entry, (sheet_id, item.code))
-    if entry and not is_asked and _loss(desk, {item.code: entry}, key, reading):
+    if entry and not is_asked and _find_loss(locked, {item.code: entry}, key, reading):
         return None
-    return _record(desk, item, entry, _with_counts(entry, given), expected_version)
+    return _store_answer(locked, item, entry, _keep_counts(entry, answer), expected_version)
 
 
-def _find_item(desk: LockedSheet, key: str) -> Item:
-    item = desk.loaded.find(key)
+def _find_item(locked: LockedSheet, key: str) -> Item:
+    item = locked.loaded.find(key)
     if item is None:
         raise UnknownItem(key)
     return item
-
-
-def _answer(desk: LockedSheet, key: str, text: str, expected_version: int | None) -> Saved:
-    item = _find_item(desk, key)
-    given = parse_answer(item, text, desk.targets.get(item.code))
-    entry = desk.session.get(Entry, (desk.sheet.id, item.code))
-    return _record(desk, item, entry, _with_counts(entry, given), expected_version)
 
 
 def answer_many(
@@ -277,26 +293,27 @@ def answer_many(
 ) -> list[tuple[str, str, Refusal]]:
     """Record (number or code, text) answers, and return the refused ones with their refusals.
 
-    Works as `answer` for each, but adds the sheet up once. Raises NotYourUnit, SheetHandedIn,
-    PeriodOver.
+    Works as `record_answer` for each, but adds the sheet up once. Raises NotYourUnit,
+    SheetHandedIn, PeriodOver.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    entries = _load_entries(desk)
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    entries = _load_entries(locked)
+
     refused = []
     for key, text in pairs:
         try:
-            item = _find_item(desk, key)
-            given = parse_answer(item, text, desk.targets.get(item.code))
+            item = _find_item(locked, key)
+            answer = parse_answer(item, text, locked.targets.get(item.code))
             entry = entries.get(item.code)
-            stored = to_json(_with_counts(entry, given))
+            stored = to_json(_keep_counts(entry, answer))
             if entry is None or entry.answer != stored:
-                remark = entry.note if entry else ""
                 entries[item.code] = write_entry(
-                    desk, item.code, entry, stored, remark, audit_verbs.ANSWERED
+                    locked, item.code, entry, stored, _get_note(entry), audit_verbs.ANSWERED
                 )
         except Refusal as refusal:  # raised before anything is written
             refused.append((key, text, refusal))
-    finish_entering(desk)
+
+    finish_entering(locked)
     return refused
 
 
@@ -312,11 +329,12 @@ def enter_answer(desk: LockedSheet, item: Item, text: str) -> bool:
     entry = desk.session.scalar(_ENTRY, {"sheet": desk.sheet.id, "code": item.code})
     stored = None
     if text:
-        given = parse_answer(item, text, desk.targets.get(item.code))
-        stored = to_json(_with_counts(entry, given))
-    if stored == (entry.answer if entry else None):
+        answer = parse_answer(item, text, desk.targets.get(item.code))
+        stored = to_json(_keep_counts(entry, answer))
+    if stored == _get_answer(entry):
         return False
-    write_entry(desk, item.code, entry, stored, entry.note if entry else "", audit_verbs.ANSWERED)
+
+    write_entry(desk, item.code, entry, stored, _get_note(entry), audit_verbs.ANSWERED)
     return True
 
 
@@ -327,11 +345,10 @@ def enter_note(desk: LockedSheet, item: Item, text: str) -> bool:
     """
     text = many_lines(text, NOTE_LIMIT) if text.strip() else ""
     entry = desk.session.get(Entry, (desk.sheet.id, item.code))
-    if text == (entry.note if entry else ""):
+    if text == _get_note(entry):
         return False
-    write_entry(
-        desk, item.code, entry, entry.answer if entry else None, text, audit_verbs.ANNOTATED
-    )
+
+    write_entry(desk, item.code, entry, _get_answer(entry), text, audit_verbs.ANNOTATED)
     return True
 
 
@@ -345,19 +362,19 @@ def finish_entering(desk: LockedSheet) -> SheetRows:
     return rows
 
 
-def _load_entries(desk: LockedSheet) -> dict[str, Entry]:
-    rows = desk.session.exec(select(Entry).where(Entry.sheet_id == desk.sheet.id))
+def _load_entries(locked: LockedSheet) -> dict[str, Entry]:
+    rows = locked.session.exec(select(Entry).where(Entry.sheet_id == locked.sheet.id))
     return {entry.code: entry for entry in rows}
 
 
-def _with_counts(entry: Entry | None, given: Answer) -> Answer:
+def _keep_counts(entry: Entry | None, answer: Answer) -> Answer:
     """Keep the item's earlier deduction counts if the new answer gives only a result.
 
     Typing "95; 0" clears them.
     """
-    if given.actual is None or given.counts or entry is None or entry.answer is None:
-        return given
-    return replace(given, counts=from_json(entry.answer).counts)
+    if answer.actual is None or answer.counts or entry is None or entry.answer is None:
+        return answer
+    return replace(answer, counts=from_json(entry.answer).counts)
 
 
 def list_losses(
@@ -368,26 +385,28 @@ def list_losses(
     Saves nothing, and skips answers that cannot be parsed. Raises NotYourUnit, SheetHandedIn,
     PeriodOver.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    entries = _load_entries(desk)
-    possible_losses = (_loss(desk, entries, key, text) for key, text in pairs)
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    entries = _load_entries(locked)
+    possible_losses = (_find_loss(locked, entries, key, text) for key, text in pairs)
     return tuple(loss for loss in possible_losses if loss is not None)
 
 
-def _loss(desk: LockedSheet, entries: Mapping[str, Entry], key: str, text: str) -> Loss | None:
-    item = desk.loaded.find(key)
+def _find_loss(
+    locked: LockedSheet, entries: Mapping[str, Entry], key: str, text: str
+) -> Loss | None:
+    item = locked.loaded.find(key)
     entry = entries.get(item.code) if item else None
     if item is None or entry is None or entry.answer is None:
         return None
-    target = desk.targets.get(item.code)
+
+    target = locked.targets.get(item.code)
     try:
-        given = _with_counts(entry, parse_answer(item, text, target))
+        answer = _keep_counts(entry, parse_answer(item, text, target))
     except Refusal:
         return None
-    before, after = (
-        compute_item_points(item, compared_answer, assigned_target=target).points
-        for compared_answer in (from_json(entry.answer), given)
-    )
+
+    before = compute_item_points(item, from_json(entry.answer), assigned_target=target).points
+    after = compute_item_points(item, answer, assigned_target=target).points
     if before is None or after is None:  # the points depend on comparing all units
         return None
     return Loss(item.code, before, after) if after < before else None
@@ -402,33 +421,41 @@ def record_parsed_answer(
     now: datetime,
     expected_version: int | None = None,
 ) -> Saved:
-    """Record an already parsed answer, from a file or the demo, as `answer` does a typed one.
+    """Record an already parsed answer, from a file or the demo, as `record_answer` does.
 
     Raises what `lock_sheet_for_editing` and `check_answer` raise, UnknownItem.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    item = _find_item(desk, code)
-    check_answer(item, given, desk.targets.get(item.code))
-    return _record(desk, item, session.get(Entry, (sheet_id, item.code)), given, expected_version)
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    item = _find_item(locked, code)
+    check_answer(item, given, locked.targets.get(item.code))
+
+    entry = session.get(Entry, (sheet_id, item.code))
+    return _store_answer(locked, item, entry, given, expected_version)
 
 
-def _record(
-    desk: LockedSheet, item: Item, entry: Entry | None, given: Answer, expected_version: int | None
+def _store_answer(
+    locked: LockedSheet,
+    item: Item,
+    entry: Entry | None,
+    answer: Answer,
+    expected_version: int | None,
 ) -> Saved:
-    stored = to_json(given)
+    stored = to_json(answer)
     saved = Saved(item.code, had_one=False)
     if entry is not None and entry.answer is not None:
-        last = find_last_answer(desk.session, desk.sheet.id, desk.me.person_id, desk.now)
+        last = find_last_answer(locked.session, locked.sheet.id, locked.me.person_id, locked.now)
         is_last = last is not None and last.part == item.code and not entry.batch
         saved = Saved(
             item.code, had_one=True, replaced=from_json(entry.answer), corrects_last=is_last
         )
+
     if entry is not None and entry.answer == stored:
         # A repeated press must lead to the same screen as the first.
         return replace(saved, had_one=expected_version != 0)
-    access.check_expected_version(desk.session, desk.me, entry, expected_version)
-    write_entry(desk, item.code, entry, stored, entry.note if entry else "", audit_verbs.ANSWERED)
-    return replace(saved, rows=finish_entering(desk))
+    access.check_expected_version(locked.session, locked.me, entry, expected_version)
+
+    write_entry(locked, item.code, entry, stored, _get_note(entry), audit_verbs.ANSWERED)
+    return replace(saved, rows=finish_entering(locked))
 
 
 def set_note(
@@ -439,13 +466,14 @@ def set_note(
     Who: anybody who speaks for the unit. When: the sheet can be changed. Does: replaces the note,
     logs the change. Refuses: NotYourUnit, SheetHandedIn, PeriodOver, UnknownItem, TextTooLong.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    if code not in desk.loaded.items:
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    if code not in locked.loaded.items:
         raise UnknownItem(code)
     text = many_lines(text, NOTE_LIMIT) if text.strip() else ""
-    entry = session.get(Entry, (desk.sheet.id, code))
-    write_entry(desk, code, entry, entry.answer if entry else None, text, audit_verbs.ANNOTATED)
-    invalidate_screens(session, sheet_topic(sheet_id), board_topic(desk.period.id), but=me.chat)
+
+    entry = session.get(Entry, (locked.sheet.id, code))
+    write_entry(locked, code, entry, _get_answer(entry), text, audit_verbs.ANNOTATED)
+    invalidate_screens(session, sheet_topic(sheet_id), board_topic(locked.period.id), but=me.chat)
 
 
 def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: datetime) -> str:
@@ -455,7 +483,7 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
     changed. Does: restores the earlier answer as a new change. Refuses: NotYourUnit, SheetHandedIn,
     PeriodOver, NothingToUndo.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
     change = session.get(Audit, audit_id)
     if (
         change is None
@@ -464,12 +492,13 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
         or change.person_id != me.person_id
     ):
         raise NothingToUndo
-    entry = session.get(Entry, (desk.sheet.id, change.part))
+    entry = session.get(Entry, (locked.sheet.id, change.part))
     if entry is None or entry.version != change.new["version"]:
         raise NothingToUndo
+
     old = change.old or {}
     write_entry(
-        desk,
+        locked,
         change.part,
         entry,
         old.get("answer"),
@@ -477,7 +506,7 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
         audit_verbs.UNDONE,
         old.get("batch"),
     )
-    finish_entering(desk)
+    finish_entering(locked)
     return change.part
 
 
@@ -513,49 +542,50 @@ def apply_workbook(
     SheetHandedIn, PeriodOver, WorkbookAgain, UnknownItem, ResultNeeded, TextTooLong, what
     `check_answer` refuses.
     """
-    desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    entries = _load_entries(desk)
-    new = {code: change for code, change in changes.items() if _differs(entries.get(code), change)}
-    if not new:
+    locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    entries = _load_entries(locked)
+    changed = {
+        code: change for code, change in changes.items() if _differs(entries.get(code), change)
+    }
+    if not changed:
         return 0
-    if stamp != _stamp(desk, entries):
+    if stamp != _hash_sheet(locked, entries):
         raise WorkbookAgain
-    for code, wanted in new.items():
-        _take(desk, code, entries.get(code), wanted)
-    finish_entering(desk)
-    return len(new)
+
+    for code, wanted in changed.items():
+        _apply_change(locked, code, entries.get(code), wanted)
+    finish_entering(locked)
+    return len(changed)
 
 
 def _differs(entry: Entry | None, wanted: Wanted) -> bool:
-    present = (None, "") if entry is None else (entry.answer, entry.note)
-    return present != (wanted.stored, wanted.note)
+    return _get_answer(entry) != wanted.stored or _get_note(entry) != wanted.note
 
 
-def _stamp(desk: LockedSheet, entries: Mapping[str, Entry]) -> str:
-    items = desk.loaded.items
+def _hash_sheet(locked: LockedSheet, entries: Mapping[str, Entry]) -> str:
+    items = locked.loaded.items
     return hash_sheet_inputs(
-        desk.sheet.id,
-        desk.loaded.content_hash,
+        locked.sheet.id,
+        locked.loaded.content_hash,
         {code: entry.version for code, entry in entries.items() if code in items},
-        {code: target for code, target in desk.targets.items() if code in items},
+        {code: target for code, target in locked.targets.items() if code in items},
     )
 
 
-def _take(desk: LockedSheet, code: str, entry: Entry | None, wanted: Wanted) -> None:
-    item = desk.loaded.items.get(code)
+def _apply_change(locked: LockedSheet, code: str, entry: Entry | None, wanted: Wanted) -> None:
+    item = locked.loaded.items.get(code)
     if item is None:
         raise UnknownItem(code)
     if wanted.answer is not None:
-        check_answer(item, wanted.answer, desk.targets.get(code))
+        check_answer(item, wanted.answer, locked.targets.get(code))
         if needs_result(item, wanted.answer):
             raise ResultNeeded
     if wanted.note:
         many_lines(wanted.note, NOTE_LIMIT)  # called only to validate the note
-    if wanted.stored != (entry.answer if entry else None):
+
+    if wanted.stored != _get_answer(entry):
         entry = write_entry(
-            desk, code, entry, wanted.stored, entry.note if entry else "", audit_verbs.ANSWERED
+            locked, code, entry, wanted.stored, _get_note(entry), audit_verbs.ANSWERED
         )
-    if wanted.note != (entry.note if entry else ""):
-        write_entry(
-            desk, code, entry, entry.answer if entry else None, wanted.note, audit_verbs.ANNOTATED
-        )
+    if wanted.note != _get_note(entry):
+        write_entry(locked, code, entry, _get_answer(entry), wanted.note, audit_verbs.ANNOTATED)

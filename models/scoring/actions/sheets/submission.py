@@ -56,25 +56,26 @@ def compute_leaders(session: Session, period: Period, now: datetime) -> None:
     computed: dict[int, dict[str, str]] = {sheet.unit_id: {} for sheet in sheets.handed_in}
     for item in sheets.loaded.items.values():
         if isinstance(item.rule, Compared):
-            for unit, points in _compared(sheets, item, item.rule).items():
-                computed[unit][item.code] = str(points)
+            for unit_id, points in _compare_units(sheets, item, item.rule).items():
+                computed[unit_id][item.code] = str(points)
+
     for sheet in sheets.handed_in:
-        _note(session, period, sheet, computed[sheet.unit_id], now)
+        _log_computed_points(session, period, sheet, computed[sheet.unit_id], now)
         sheet.computed = computed[sheet.unit_id]
         final = sheets.totals(sheet).final - sheets.fine(sheet)
         sheet.points = max(final, Decimal(0))
 
 
-def _compared(sheets: PeriodSheets, item: Item, rule: Compared) -> dict[int, Decimal]:
-    given = {
+def _compare_units(sheets: PeriodSheets, item: Item, rule: Compared) -> dict[int, Decimal]:
+    answers = {
         sheet.unit_id: sheets.answers_of(sheet)[item.code]
         for sheet in sheets.handed_in
         if item.code in sheets.answers_of(sheet) and item.code not in sheets.unproven_of(sheet)
     }
-    return dict(rule.compare(item, given, sheets.map_targets(item.code)))
+    return dict(rule.compare(item, answers, sheets.map_targets(item.code)))
 
 
-def _note(
+def _log_computed_points(
     session: Session, period: Period, sheet: Sheet, computed: dict[str, str], now: datetime
 ) -> None:
     for code, points in computed.items():
@@ -110,37 +111,53 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
-    standing = _standing_submission(session, sheet)
+    standing = _find_current_submission(session, sheet)
     if standing is not None and open_sheet.entry is None:
         return standing.receipt
+
     require_approval(session, me, open_sheet, now)
-    desk = require_editable_sheet(session, me, open_sheet, now)
-    totals = sum_up(desk)
+    locked = require_editable_sheet(session, me, open_sheet, now)
+    totals = sum_up(locked)
     if totals.answered == 0:
         raise SheetEmpty
-    entries = _handed_in(desk, totals)
+
+    entries = _copy_entries(locked, totals)
     if open_sheet.entry:
-        retire_entry(session, me, open_sheet, entries, desk.loaded.items, now)
-        people = {open_sheet.entry.proxy.person_id, *list_period_heads(session, period, now)}
-        key = f"{sheet_id}:{open_sheet.entry_number}"
-        enqueue_letters(
-            session, now, "proxy-replaced", key, sorted(people - {me.person_id}), sheet=sheet_id
-        )
-    submission = keep_submission(desk, totals, entries, desk.days)
+        retire_entry(session, me, open_sheet, entries, locked.loaded.items, now)
+        _announce_replacement(locked, open_sheet.entry.proxy.person_id)
+    submission = keep_submission(locked, totals, entries, locked.days)
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
-        _to_be_told_again(session, sheet)
+        _reopen_changed_appraisal(session, sheet)
+
     receipt = submission.receipt
-    others = _list_colleagues(session, me, open_sheet, now)
-    facts = {"points": str(submission.points), "late_days": submission.late_days}
-    desk.log("submitted", new={"receipt": receipt, **facts})
-    enqueue_letters(session, now, "receipt", receipt, others, sheet=sheet_id, receipt=receipt)
+    locked.log(
+        "submitted",
+        new={
+            "receipt": receipt,
+            "points": str(submission.points),
+            "late_days": submission.late_days,
+        },
+    )
+
+    colleagues = _list_colleagues(session, me, open_sheet, now)
+    enqueue_letters(session, now, "receipt", receipt, colleagues, sheet=sheet_id, receipt=receipt)
     invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
     return receipt
 
 
-def _to_be_told_again(session: Session, sheet: Sheet) -> None:
+def _announce_replacement(locked: LockedSheet, proxy_id: int) -> None:
+    """Tell the heads, and whoever entered the sheet for the unit, that it has sent its own."""
+    heads = list_period_heads(locked.session, locked.period, locked.now)
+    people = sorted({proxy_id, *heads} - {locked.me.person_id})
+    key = f"{locked.sheet.id}:{locked.found.entry_number}"
+    enqueue_letters(
+        locked.session, locked.now, "proxy-replaced", key, people, sheet=locked.sheet.id
+    )
+
+
+def _reopen_changed_appraisal(session: Session, sheet: Sheet) -> None:
     """Mark the appraisal as not sent if the unit has changed an item since it was appraised."""
     changed = (
         select_columns(Appraisal.code)
@@ -154,7 +171,7 @@ def _to_be_told_again(session: Session, sheet: Sheet) -> None:
         sheet.appraised_at = None
 
 
-def _standing_submission(session: Session, sheet: Sheet) -> Submission | None:
+def _find_current_submission(session: Session, sheet: Sheet) -> Submission | None:
     if sheet.state != SheetState.SUBMITTED:
         return None
     return session.exec(
@@ -171,14 +188,13 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
     """
     sheet = desk.sheet
     period = desk.period
-    earlier = select(func.count(col(Submission.id))).where(Submission.sheet_id == sheet.id)
-    number = desk.session.exec(earlier).one() + 1
-    fine = late_points(days, period.late_per_day, period.late_cap)
-    final = (
-        totals.final
-        if has_lateness_deduction(desk.loaded)
-        else max(totals.final - fine, Decimal(0))
-    )
+    count_earlier = select(func.count(col(Submission.id))).where(Submission.sheet_id == sheet.id)
+    number = desk.session.exec(count_earlier).one() + 1
+    penalty = late_points(days, period.late_per_day, period.late_cap)
+    final = totals.final
+    if not has_lateness_deduction(desk.loaded):
+        final = max(final - penalty, Decimal(0))
+
     submission = Submission(
         sheet_id=desk.sheet.id,
         number=number,
@@ -187,9 +203,10 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
         receipt=f"{period.code}{period.year % 100}-{desk.sheet.id:05}-{number}",
         points=final,
         late_days=days,
-        late_points=fine,
+        late_points=penalty,
         entries=json.dumps(entries, ensure_ascii=False, sort_keys=True),
     )
+
     sheet.points = final
     sheet.late_days = days
     sheet.answered = totals.answered
@@ -198,31 +215,32 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
     sheet.returned_why = ""
     sheet.handed_up_at = None
     sheet.handed_back_why = ""
-    _freeze(desk.session, period, desk.now)
+    _freeze_criteria(desk.session, period, desk.now)
     desk.session.add(submission)
     return submission
 
 
-def _handed_in(desk: LockedSheet, totals: Totals) -> dict[str, dict[str, Any]]:
+def _copy_entries(locked: LockedSheet, totals: Totals) -> dict[str, dict[str, Any]]:
     """Map item codes to the answer, note, points and evidence that a submission stores."""
-    rows = desk.session.exec(select(Entry).where(Entry.sheet_id == desk.sheet.id)).all()
+    rows = locked.session.exec(select(Entry).where(Entry.sheet_id == locked.sheet.id)).all()
     answered = {row.code: (row.answer, row.note) for row in rows}
-    proofs: dict[str, list[dict[str, Any]]] = {}
-    for piece in list_evidence_pieces(desk.session, desk.sheet.id):
-        proofs.setdefault(piece.code, []).append(_proof(piece))
+    evidence: dict[str, list[dict[str, Any]]] = {}
+    for piece in list_evidence_pieces(locked.session, locked.sheet.id):
+        evidence.setdefault(piece.code, []).append(_describe_evidence(piece))
+
     entries: dict[str, dict[str, Any]] = {}
-    for code in sorted({*answered, *proofs} & totals.workings.keys()):
-        answer, text = answered.get(code, (None, ""))
+    for code in sorted({*answered, *evidence} & totals.workings.keys()):
+        answer, note = answered.get(code, (None, ""))
         points = str(totals.workings[code].points)
-        entries[code] = {"answer": answer, "note": text, "points": points}
-        if code in proofs:
-            entries[code]["evidence"] = proofs[code]
+        entries[code] = {"answer": answer, "note": note, "points": points}
+        if code in evidence:
+            entries[code]["evidence"] = evidence[code]
     return entries
 
 
-def _proof(piece: Piece) -> dict[str, Any]:
+def _describe_evidence(piece: Piece) -> dict[str, Any]:
     """Return the details by which a submission identifies a piece of evidence."""
-    kept = {
+    details = {
         "sha256": piece.sha256 if piece.is_file else "",
         "url": piece.url,
         "name": piece.name,
@@ -230,10 +248,10 @@ def _proof(piece: Piece) -> dict[str, Any]:
         "date": piece.on.isoformat() if piece.on else "",
         "issuer": piece.issuer,
     }
-    return {name: value for name, value in kept.items() if value}
+    return {name: value for name, value in details.items() if value}
 
 
-def _freeze(session: Session, period: Period, now: datetime) -> None:
+def _freeze_criteria(session: Session, period: Period, now: datetime) -> None:
     criteria = session.get_one(CriteriaSet, period.criteria_set_id)
     if criteria.state == SetState.ADOPTED:
         criteria.state = SetState.FROZEN
@@ -251,7 +269,8 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
-    submission = _standing_submission(session, sheet)
+    submission = _find_current_submission(session, sheet)
+
     if submission is None:
         raise SheetNotHandedIn
     if open_sheet.entry:
@@ -261,13 +280,15 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     due = sheet_due(sheet, period)
     if now > due:
         raise TooLateToWithdraw(due)
+
     submission.withdrawn_at = now
     sheet.state = SheetState.DRAFT
     include_late_evidence(session, sheet_id)
-    log_change(session, me, period, "withdrew", now, sheet, old={"receipt": submission.receipt})
     receipt = submission.receipt
-    others = _list_colleagues(session, me, open_sheet, now)
-    enqueue_letters(session, now, "withdrawn", receipt, others, sheet=sheet_id, receipt=receipt)
+    log_change(session, me, period, "withdrew", now, sheet, old={"receipt": receipt})
+
+    colleagues = _list_colleagues(session, me, open_sheet, now)
+    enqueue_letters(session, now, "withdrawn", receipt, colleagues, sheet=sheet_id, receipt=receipt)
     invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
 
