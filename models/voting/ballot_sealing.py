@@ -85,6 +85,7 @@ def seal_envelope(public_key: str, marks: Sequence[str], rng: Random) -> bytes:
     plain = json.dumps(content, separators=(",", ":")).encode()
     if len(plain) > PLAIN:
         raise ValueError("these marks fit into no envelope")
+
     key = PublicKey(public_key.encode(), HexEncoder)
     return SealedBox(key).encrypt(plain.ljust(PLAIN))
 
@@ -97,9 +98,10 @@ def read_ballot(plain: bytes) -> tuple[str, tuple[str, ...]]:
         marks = tuple(content["marks"])
     except (ValueError, KeyError, TypeError) as error:
         raise ValueError("no ballot") from error
-    if not (isinstance(rid, str) and _RID.fullmatch(rid)) or not all(
-        isinstance(mark, str) for mark in marks
-    ):
+
+    if not (isinstance(rid, str) and _RID.fullmatch(rid)):
+        raise ValueError("no ballot")
+    if not all(isinstance(mark, str) for mark in marks):
         raise ValueError("no ballot")
     return rid, marks
 

@@ -52,18 +52,22 @@ def cast_vote(
     """
     motion, terms = check_casting(session, me, motion_id, unit_id, now)
     _check_marks(motion, terms, marks)
-    if motion.form is VotingForm.SECRET:
+    is_secret = motion.form is VotingForm.SECRET
+    if is_secret and not informed and not has_read(session, me):
+        raise ReadFirst
+
+    if is_secret:
         if informed:
             acknowledge_secrecy(session, me, now)
-        elif not has_read(session, me):
-            raise ReadFirst
         sealed = seal_envelope(motion.public_key, marks, rng)
         put_row(session, Envelope, motion_id=motion_id, unit_id=unit_id, sealed=sealed)
+        fingerprint = fingerprint_envelope(sealed)
     else:
-        sealed = b""
-        _put_open(session, me, motion_id, unit_id, marks, "", now)
-    _changed(session, me, motion, now)
-    return fingerprint_envelope(sealed) if sealed else ""
+        _store_named_vote(session, me, motion_id, unit_id, marks, "", now)
+        fingerprint = ""
+
+    _announce_turnout(session, me, motion, now)
+    return fingerprint
 
 
 def store_named_answer(
@@ -76,8 +80,10 @@ def store_named_answer(
     motion, _ = check_casting(session, me, motion_id, unit_id, now)
     if choose_method(motion.kind, read_options(motion.options)) is not Method.COMMENT:
         raise MarksInvalid
-    _put_open(session, me, motion_id, unit_id, (), many_lines(text), now)
-    _changed(session, me, motion, now)
+
+    _store_named_vote(session, me, motion_id, unit_id, (), many_lines(text), now)
+
+    _announce_turnout(session, me, motion, now)
 
 
 def flag_doubted_vote(
@@ -88,9 +94,10 @@ def flag_doubted_vote(
     Who and when: as `cast_vote`, and casting again clears the flag. Refuses: as `cast_vote`.
     """
     motion, _ = check_casting(session, me, motion_id, unit_id, now)
+
     if vote := session.get(OpenVote, (motion_id, unit_id)):
         vote.is_doubted = True
-        _changed(session, me, motion, now)
+        _announce_turnout(session, me, motion, now)
 
 
 def acknowledge_secrecy(session: Session, me: Actor, now: datetime) -> None:
@@ -112,7 +119,7 @@ def _check_marks(motion: Row[Any], terms: MotionTerms, marks: Sequence[str]) -> 
 # -- what is kept ---------------------------------------------------------------------------------
 
 
-def _put_open(
+def _store_named_vote(
     session: Session,
     me: Actor,
     motion_id: int,
@@ -138,7 +145,7 @@ def _put_open(
     )
 
 
-def _changed(session: Session, me: Actor, motion: Row[Any], now: datetime) -> None:
+def _announce_turnout(session: Session, me: Actor, motion: Row[Any], now: datetime) -> None:
     """Invalidate the turnout counters and the voter's other screens after a vote.
 
     Other voters' screens show nothing of it and stay as they are. A whole hall votes at once, so

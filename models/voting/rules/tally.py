@@ -140,12 +140,14 @@ def read_count(stored: Mapping[str, Any]) -> Count:
 
 def quorum_met(quorum: tuple[int, int], entitled: int, counted: int) -> bool:
     """Return whether `counted` units make a quorum; never if no unit is entitled."""
-    return entitled > 0 and counted * quorum[1] >= quorum[0] * entitled
+    numerator, denominator = quorum
+    return entitled > 0 and counted * denominator >= numerator * entitled
 
 
 def quorum_needed(quorum: tuple[int, int], entitled: int) -> int:
     """Return the fewest units that make a quorum."""
-    return -(-quorum[0] * entitled // quorum[1])
+    numerator, denominator = quorum
+    return -(-numerator * entitled // denominator)  # rounds up, without floating point
 
 
 def count_ballots(
@@ -159,28 +161,30 @@ def count_ballots(
     """Count opened ballots."""
     keys = list_choices(method, options)
     valid = [marks for marks in ballots if is_valid(method, keys, terms.seats, marks)]
-    counted = Count(
+    count = Count(
         Sizes(entitled, present, len(ballots)),
         invalid=len(ballots) - len(valid),
         valid=len(valid),
-        abstain=_abstentions(method, valid),
-        votes=_votes(method, keys, valid),
+        abstain=_count_abstentions(method, valid),
+        votes=_add_up_votes(method, keys, valid),
     )
-    return _decide(method, terms, counted)
+    return _decide(method, terms, count)
 
 
-def _abstentions(method: Method, valid: Sequence[Marks]) -> int:
+def _count_abstentions(method: Method, valid: Sequence[Marks]) -> int:
     if method is Method.APPROVE:
         return sum(marks[0] == ABSTAIN for marks in valid)
-    return sum(not marks for marks in valid) if method is Method.CHOOSE else 0
+    if method is Method.CHOOSE:
+        return sum(not marks for marks in valid)
+    return 0
 
 
-def _votes(method: Method, keys: Keys, valid: Sequence[Marks]) -> dict[str, int]:
+def _add_up_votes(method: Method, keys: Keys, valid: Sequence[Marks]) -> dict[str, int]:
     """Add up each key's votes; a ranking gives a key one point per option ranked below it."""
     votes: Counter[str] = Counter()
     for marks in valid:
-        for behind, key in enumerate(reversed(marks)):
-            votes[key] += behind if method is Method.RANK else 1
+        for ranked_below, key in enumerate(reversed(marks)):
+            votes[key] += ranked_below if method is Method.RANK else 1
     return {key: votes[key] for key in sorted(keys)}
 
 
@@ -202,22 +206,30 @@ def tally_sums(
     """
     listed = {key: votes.get(key, 0) for key in sorted(list_choices(method, options))}
     valid = collected - invalid
-    empty = max(blank, valid - sum(listed.values())) if method is Method.CHOOSE else 0
-    abstain = listed[ABSTAIN] if method is Method.APPROVE else empty
+    if method is Method.APPROVE:
+        abstain = listed[ABSTAIN]
+    elif method is Method.CHOOSE:
+        abstain = max(blank, valid - sum(listed.values()))
+    else:
+        abstain = 0
+
     sizes = Sizes(entitled, present, collected)
     return _decide(method, terms, Count(sizes, invalid, valid, abstain, listed))
 
 
-def _decide(method: Method, terms: MotionTerms, counted: Count) -> Count:
+def _decide(method: Method, terms: MotionTerms, count: Count) -> Count:
     if method is Method.RANK:
-        return _rank(terms, counted)
+        return _rank_options(terms, count)
     if method is Method.COMMENT or terms.is_poll:
-        return counted
-    counted = replace(counted, needs=_needs(terms, counted))
-    least = count_votes_needed(terms, counted)
+        return count
+
+    count = replace(count, needs=_list_needs(terms, count))
+    needed = count_votes_needed(terms, count)
     if method is Method.APPROVE:
-        return replace(counted, elected=(YES,) if counted.votes[YES] >= least else ())
-    return _choose(terms, counted, [key for key, votes in counted.votes.items() if votes >= least])
+        return replace(count, elected=(YES,) if count.votes[YES] >= needed else ())
+
+    qualified = [key for key, votes in count.votes.items() if votes >= needed]
+    return _fill_seats(terms, count, qualified)
 
 
 def count_votes_needed(terms: MotionTerms, count: Count) -> int:
@@ -225,102 +237,110 @@ def count_votes_needed(terms: MotionTerms, count: Count) -> int:
     return max(1, terms.min_yes, *(need.votes for need in count.needs))
 
 
-def _needs(terms: MotionTerms, counted: Count) -> tuple[Need, ...]:
+def _list_needs(terms: MotionTerms, count: Count) -> tuple[Need, ...]:
     sizes = {
-        Base.ENTITLED: counted.sizes.entitled,
-        Base.PRESENT: counted.sizes.present,
-        Base.CAST: counted.sizes.cast,
-        Base.VALID: counted.valid,
-        Base.YES_NO: counted.valid - counted.abstain,
+        Base.ENTITLED: count.sizes.entitled,
+        Base.PRESENT: count.sizes.present,
+        Base.CAST: count.sizes.cast,
+        Base.VALID: count.valid,
+        Base.YES_NO: count.valid - count.abstain,
     }
-    return tuple(
-        Need(threshold.base, sizes[threshold.base], max(1, threshold.needed(sizes[threshold.base])))
-        for threshold in terms.thresholds
-    )
+    needs = []
+    for threshold in terms.thresholds:
+        size = sizes[threshold.base]
+        needs.append(Need(threshold.base, size, votes=max(1, threshold.needed(size))))
+    return tuple(needs)
 
 
-def _choose(terms: MotionTerms, counted: Count, able: Sequence[str]) -> Count:
+def _fill_seats(terms: MotionTerms, count: Count, qualified: Sequence[str]) -> Count:
     """Fill the seats from the options that reached the required majority."""
-    if len(able) < terms.seats:
-        elected = best_first(able, counted.votes)
-        return _second_round(terms, replace(counted, elected=elected))
-    clear, tied = split_at_last_seat(able, terms.seats, counted.votes)
-    left = terms.seats - len(clear)
-    return _break_tie(terms, replace(counted, elected=clear, tied=tied, seats_left=left))
+    if len(qualified) < terms.seats:
+        elected = best_first(qualified, count.votes)
+        return _call_second_round(terms, replace(count, elected=elected))
+
+    winners, tied = split_at_last_seat(qualified, terms.seats, count.votes)
+    seats_left = terms.seats - len(winners)
+    return _break_tie(terms, replace(count, elected=winners, tied=tied, seats_left=seats_left))
 
 
-def _break_tie(terms: MotionTerms, counted: Count) -> Count:
+def _break_tie(terms: MotionTerms, count: Count) -> Count:
     """Apply the declared tie steps in order, until the tie is broken or needs a vote or lot."""
-    for step in terms.ties if counted.tied else ():
-        if step is TieStep.SHARE:
-            everybody = counted.elected + counted.tied
-            return replace(counted, elected=everybody, tied=(), seats_left=0, decided_by=step.value)
-        if step is not TieStep.CRITERIA:
-            return replace(counted, further=step.value, candidates=counted.tied)
-        counted = _by_merits(terms, counted)
-        if not counted.tied:
+    for step in terms.ties:
+        if not count.tied:
             break
-    return counted
+        if step is TieStep.SHARE:
+            everybody = count.elected + count.tied
+            return replace(count, elected=everybody, tied=(), seats_left=0, decided_by=step.value)
+        if step is not TieStep.CRITERIA:
+            return replace(count, further=step.value, candidates=count.tied)
+        count = _narrow_tie_by_merits(terms, count)
+    return count
 
 
-def _by_merits(terms: MotionTerms, counted: Count) -> Count:
+def _narrow_tie_by_merits(terms: MotionTerms, count: Count) -> Count:
     """Narrow a tie by merits: seat those above the cut, drop those below, keep the rest."""
-    merits = parse_merits(terms.merits, counted.tied)
-    clear, tied = split_at_last_seat(counted.tied, counted.seats_left, merits)
-    if tied == counted.tied:
-        return counted
+    merits = parse_merits(terms.merits, count.tied)
+    winners, tied = split_at_last_seat(count.tied, count.seats_left, merits)
+    if tied == count.tied:
+        return count
     return replace(
-        counted,
-        elected=counted.elected + clear,
+        count,
+        elected=count.elected + winners,
         tied=tied,
-        seats_left=counted.seats_left - len(clear),
+        seats_left=count.seats_left - len(winners),
         decided_by=TieStep.CRITERIA.value,
     )
 
 
-def _second_round(terms: MotionTerms, counted: Count) -> Count:
+def _call_second_round(terms: MotionTerms, count: Count) -> Count:
     """Choose the candidates of a second round: the best two for each seat that is left.
 
     All that are tied at the cut are included. In a vote for one seat, options without votes are
     left out, unless none has any.
     """
-    votes = counted.votes
-    left = terms.seats - len(counted.elected)
-    others = [key for key in votes if key not in counted.elected]
+    votes = count.votes
+    seats_left = terms.seats - len(count.elected)
+    others = [key for key in votes if key not in count.elected]
     if terms.seats == 1:
         others = [key for key in others if votes[key]] or others
-    behind = sorted((votes[key] for key in others), reverse=True)[: 2 * left]
-    again = tuple(sorted(key for key in others if votes[key] >= behind[-1]))
-    further = SECOND_ROUND if again else ""
-    return replace(counted, seats_left=left, further=further, candidates=again)
+
+    best_votes = sorted((votes[key] for key in others), reverse=True)[: 2 * seats_left]
+    candidates = tuple(sorted(key for key in others if votes[key] >= best_votes[-1]))
+    further = SECOND_ROUND if candidates else ""
+    return replace(count, seats_left=seats_left, further=further, candidates=candidates)
 
 
-def _rank(terms: MotionTerms, counted: Count) -> Count:
+def _rank_options(terms: MotionTerms, count: Count) -> Count:
     """Rank the options by points (1, 2, 2, 4); merits break ties if the terms say so."""
-    if not counted.valid:
-        return counted
-    plain = {key: find_rank(key, counted.votes) for key in counted.votes}
-    places = plain
+    if not count.valid:
+        return count
+
+    by_points = {key: find_rank(key, count.votes) for key in count.votes}
+    places = by_points
     if TieStep.CRITERIA in terms.ties:
-        places = {key: shared + _before(terms, key, plain) for key, shared in plain.items()}
+        places = {
+            key: place + _count_better_equals(terms, key, by_points)
+            for key, place in by_points.items()
+        }
+
     return replace(
-        counted,
+        count,
         elected=tuple(sorted(places, key=lambda key: (places[key], key))),
         places=places,
-        decided_by=TieStep.CRITERIA.value if places != plain else "",
+        decided_by=TieStep.CRITERIA.value if places != by_points else "",
     )
 
 
-def _before(terms: MotionTerms, key: str, plain: Mapping[str, int]) -> int:
+def _count_better_equals(terms: MotionTerms, key: str, by_points: Mapping[str, int]) -> int:
     """Count the options that are tied with this key and have better merits."""
-    equals = [other for other, shared in plain.items() if shared == plain[key]]
+    equals = [other for other, place in by_points.items() if place == by_points[key]]
     return find_rank(key, parse_merits(terms.merits, equals)) - 1
 
 
 # -- recorded -------------------------------------------------------------------------------------
 
 
-_UNTOLD: dict[str, Any] = {"votes": {}, "places": {}, "needs": [], "decided_by": ""}
+_WITHHELD: dict[str, Any] = {"votes": {}, "places": {}, "needs": [], "decided_by": ""}
 
 
 def serialize_result(form: VotingForm, count: Count) -> dict[str, Any]:
@@ -334,7 +354,8 @@ def serialize_result(form: VotingForm, count: Count) -> dict[str, Any]:
     # hide any totals by calling some invalid. The two differ only if an envelope was tampered with.
     if form is not VotingForm.SECRET or count.sizes.cast >= SHOWN_FROM:
         return result
+
     # The winners' order would reveal who got more votes; only a ranking keeps it, as its decision.
     elected = sorted(count.elected, key=lambda key: (count.places.get(key, 0), key))
     unknown = {"invalid": None, "valid": None, "abstain": None}
-    return {**result, **unknown, **_UNTOLD, "elected": elected}
+    return {**result, **unknown, **_WITHHELD, "elected": elected}

@@ -160,7 +160,7 @@ def envelopes_of_a_void_vote_are_kept():
 
 
 def the_head_closes_too_soon():
-    return patch.object(counting, "_missing", lambda *_: 0)
+    return patch.object(counting, "_count_missing", lambda *_: 0)
 
 
 def the_list_tells_another_envelope():
