@@ -48,34 +48,33 @@ class ReminderJobs:
 
     async def enqueue_due_reminders(self) -> int:
         """Put due reminders into the outbox; return how many clusters were checked."""
-        looked = 0
+        checked = 0
         while count := await self._check_some_clusters():
-            looked += count
-        return looked
+            checked += count
+        return checked
 
     async def _check_some_clusters(self) -> int:
         """Check several clusters in one transaction; after a bug, each in its own."""
         now = self._clock()
-        aside = [
+        postponed = [
             cluster_id
             for cluster_id, until in self._retry_at.items()
             if now < until <= now + RETRY_AFTER
         ]
         try:
             return await self._database.run(
-                partial(queue_due_reminders, now=now, most=AT_ONCE, but=aside)
+                partial(queue_due_reminders, now=now, most=AT_ONCE, but=postponed)
             )
         except TRANSIENT:
             raise
         except Exception as error:  # noqa: BLE001 - one bad cluster must not hold up the others
             log_error("remind", error)
-        find_clusters = partial(due_clusters, now=now, most=AT_ONCE, but=aside)
-        return sum(
-            [
-                await self._check_cluster(cluster_id, now)
-                for cluster_id in await self._database.run(find_clusters)
-            ]
-        )
+
+        checked = 0
+        find_clusters = partial(due_clusters, now=now, most=AT_ONCE, but=postponed)
+        for cluster_id in await self._database.run(find_clusters):
+            checked += await self._check_cluster(cluster_id, now)
+        return checked
 
     async def _check_cluster(self, cluster_id: int, now: datetime) -> int:
         """Check one cluster; after a bug its reminders wait for the next attempt."""
@@ -92,12 +91,14 @@ class ReminderJobs:
         """Edit sent letters that mention a duty which is done; return how many."""
         if self._is_rate_limited():
             return 0
-        letters = await self._database.run(self._claim_outdated)
-        done = [
-            letter
-            for letter in letters
-            if not self._is_rate_limited() and await self._edit_letter(letter)
-        ]
+
+        done = []
+        for letter in await self._database.run(self._claim_outdated):
+            if self._is_rate_limited():
+                break
+            if await self._edit_letter(letter):
+                done.append(letter)
+
         if done:
             await self._database.run(partial(record_letter_edits, letters=done, now=self._clock()))
         return len(done)
@@ -113,6 +114,7 @@ class ReminderJobs:
         if letter.on_page:
             with suppress(ChannelError):
                 await self._channel.edit(letter.page_id, letter.on_page, letter.stored)
+
         try:
             await self._channel.edit(letter.chat_id, letter.message_id, letter.stored)
             if identify_channel(letter.chat_id) != "page":

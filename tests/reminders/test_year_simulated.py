@@ -55,12 +55,12 @@ def _again_and_again(monkeypatch):
         engine, "find_latest_reminders", lambda book, _since, now: real(book, AUTUMN, now)
     )
     monkeypatch.setattr(engine, "STAMP", "%f")
-    real_letter = engine._letter
+    real_letter = engine._make_letter_row
 
     def letter(kind, key, person, slot, now, **params):
         return real_letter(kind, f"{key}{now.timestamp()}", person, slot, now, **params)
 
-    monkeypatch.setattr(engine, "_letter", letter)
+    monkeypatch.setattr(engine, "_make_letter_row", letter)
 
 
 def _at_night(monkeypatch):

@@ -57,8 +57,8 @@ def set_alarms(session: Session, now: datetime) -> None:
 
     Called when the bot starts.
     """
-    known = exists().where(col(Alarm.cluster_id) == col(Cluster.id))
-    missing = select(col(Cluster.id)).where(~known)
+    has_alarm = exists().where(col(Alarm.cluster_id) == col(Cluster.id))
+    missing = select(col(Cluster.id)).where(~has_alarm)
     rows = [
         {"cluster_id": cluster_id, "at": now, "ran_until": now}
         for cluster_id in session.execute(missing).scalars()
@@ -72,56 +72,82 @@ def queue_due_reminders(
     """Queue the due reminders of clusters whose alarm is due, and return how many clusters.
 
     Each person gets one letter, keyed by step and person, for the latest step since the cluster was
-    last checked. The head is told whom to remind by hand; a linked group
-    gets its posts. Sent letters about finished duties are marked stale, and the next alarm is set.
+    last checked. The head is told whom to remind by hand; a linked group gets its posts. Sent
+    letters about finished duties are marked stale, and the next alarm is set.
+
     Several processes may run this at once, as each locks its own clusters. `but` excludes clusters,
     and `only` selects one.
     """
+    alarms = _lock_due_alarms(session, now, most, but, only)
+    if not alarms:
+        return 0
+    snapshots = load_snapshots(session, [alarm.cluster_id for alarm in alarms], now)
+    clusters_with_group = list_clusters_with_group(session, list(snapshots))
+
+    due: dict[Recipient, datetime] = {}
+    pass_on_letters: list[dict[str, Any]] = []
+    for alarm in alarms:
+        snapshot = snapshots[alarm.cluster_id]
+        since = _find_unchecked_since(alarm, now)
+        reminded = find_latest_reminders(snapshot, since, now)
+        pass_on_letters += _make_pass_on_letters(snapshot, since, now, reminded)
+        for person, slot in reminded.items():
+            due[person] = max(slot, due.get(person, slot))
+        if alarm.cluster_id in clusters_with_group:
+            _queue_group_posts(session, snapshot, since, now)
+        alarm.ran_until = now
+        alarm.at = find_next_check_time(snapshot, now)
+
+    letters = _merge_letters(_make_reminder_letters(due, now), pass_on_letters)
+    insert_all_new(session, Letter, sorted(letters, key=_rank_for_queue))
+
+    _mark_done(session, snapshots)
+    follow_reviews(session, list(snapshots), now)
+    return len(alarms)
+
+
+def _lock_due_alarms(
+    session: Session, now: datetime, most: int, but: Collection[int], only: int
+) -> Sequence[Alarm]:
     query = select_rows(Alarm).where(is_due(now), col(Alarm.cluster_id).not_in(but))
     if only:
         query = query.where(col(Alarm.cluster_id) == only)
     query = query.order_by(col(Alarm.at), col(Alarm.cluster_id)).limit(most)
-    alarms = session.exec(query.with_for_update(skip_locked=True)).all()
-    if not alarms:
-        return 0
-    cluster_books = load_snapshots(session, [alarm.cluster_id for alarm in alarms], now)
-    due: dict[Recipient, datetime] = {}
-    others: list[dict[str, Any]] = []
-    linked = list_clusters_with_group(session, [*cluster_books])
-    for alarm in alarms:
-        book = cluster_books[alarm.cluster_id]
-        since = min(alarm.ran_until, now)  # if the clock stepped back, keys prevent duplicates
-        if alarm.at <= now:  # skip the steps from before a duty arose by the passing of time
-            since = max(since, alarm.at - timedelta.resolution)
-        step = find_latest_reminders(book, since, now)
-        others += _to_pass_on(book, since, now, step)
-        for person, slot in step.items():
-            due[person] = max(slot, due.get(person, slot))
-        for post in plan_posts(book, since, now) if alarm.cluster_id in linked else ():
-            enqueue_group_news(
-                session, post.at, post.kind, post.key, book.cluster_id, **post.params
-            )
-        alarm.ran_until = now
-        alarm.at = find_next_check_time(book, now)
-    letters = _merge_letters(_reminders(due, now), others)
-    insert_all_new(session, Letter, sorted(letters, key=_rank_for_queue))
-    _mark_done(session, cluster_books)
-    follow_reviews(session, list(cluster_books), now)
-    return len(alarms)
+    return session.exec(query.with_for_update(skip_locked=True)).all()
 
 
-def _reminders(due: Mapping[Recipient, datetime], now: datetime) -> Iterable[dict[str, Any]]:
+def _find_unchecked_since(alarm: Alarm, now: datetime) -> datetime:
+    """Return the time after which a cluster's steps have not been looked at."""
+    since = min(alarm.ran_until, now)  # if the clock stepped back, keys prevent duplicates
+    if alarm.at <= now:  # skip the steps from before a duty arose by the passing of time
+        since = max(since, alarm.at - timedelta.resolution)
+    return since
+
+
+def _queue_group_posts(
+    session: Session, snapshot: ReminderSnapshot, since: datetime, now: datetime
+) -> None:
+    for post in plan_posts(snapshot, since, now):
+        enqueue_group_news(
+            session, post.at, post.kind, post.key, snapshot.cluster_id, **post.params
+        )
+
+
+def _make_reminder_letters(
+    due: Mapping[Recipient, datetime], now: datetime
+) -> Iterable[dict[str, Any]]:
     """Yield one letter per person; it lists whatever is due when it is sent."""
-    slots: dict[int, tuple[datetime, Recipient]] = {}
+    latest: dict[int, tuple[datetime, Recipient]] = {}
     for person, slot in due.items():
-        if person.person_id not in slots or slot > slots[person.person_id][0]:
-            slots[person.person_id] = slot, person
-    for slot, person in slots.values():
-        yield _letter("remind", slot.strftime(STAMP), person, slot, now)
+        if person.person_id not in latest or slot > latest[person.person_id][0]:
+            latest[person.person_id] = slot, person
+
+    for slot, person in latest.values():
+        yield _make_letter_row("remind", slot.strftime(STAMP), person, slot, now)
 
 
 def _merge_letters(
-    reminders: Iterable[dict[str, Any]], others: Iterable[dict[str, Any]]
+    reminders: Iterable[dict[str, Any]], pass_on_letters: Iterable[dict[str, Any]]
 ) -> list[dict[str, Any]]:
     """Let a person's reminder carry the list of whom to tell by hand.
 
@@ -130,7 +156,7 @@ def _merge_letters(
     """
     by_person = {letter["person_id"]: letter for letter in reminders}
     letters = list(by_person.values())
-    for letter in others:
+    for letter in pass_on_letters:
         reminder = by_person.get(letter["person_id"])
         if reminder is None:
             letters.append(letter)
@@ -149,40 +175,48 @@ def _rank_for_queue(letter: Mapping[str, Any]) -> tuple[bool, str]:
     return not key.startswith("pass-on:"), key
 
 
-def _to_pass_on(
-    book: ReminderSnapshot, since: datetime, now: datetime, reminded: dict[Recipient, datetime]
+def _make_pass_on_letters(
+    snapshot: ReminderSnapshot, since: datetime, now: datetime, reminded: dict[Recipient, datetime]
 ) -> Iterable[dict[str, Any]]:
     """Yield letters that tell the head's and secretary's people which units to remind by hand.
 
     A day's list and reminder come together at the earlier hour, which may add to `reminded`.
     """
-    for person in list_office_recipients(book):
-        duties = tuple(duty for duty in book.duties if duty.unit_id != person.unit_id)
-        others = replace(book, duties=duties)
-        slot = find_step_to_pass_on(others, since, now)
+    for person in list_office_recipients(snapshot):
+        duties = tuple(duty for duty in snapshot.duties if duty.unit_id != person.unit_id)
+        other_units = replace(snapshot, duties=duties)
+        slot = find_step_to_pass_on(other_units, since, now)
         if not (slot or person in reminded):
             continue
-        later = (book.list_later_today(duty, person.zone, now) for duty in book.duties)
-        for at in sorted({step.at for steps in later for step in steps}):
-            if slot is None and find_step_to_pass_on(others, now, at):
+
+        later_today = {
+            step.at
+            for duty in snapshot.duties
+            for step in snapshot.list_later_today(duty, person.zone, now)
+        }
+        for at in sorted(later_today):
+            if slot is None and find_step_to_pass_on(other_units, now, at):
                 slot = now
-            if slot and person in find_latest_reminders(book, now, at):
+            if slot and person in find_latest_reminders(snapshot, now, at):
                 reminded.setdefault(person, slot)
+
         if slot:
-            key = f"{book.cluster_id}:{local_date(slot)}"
-            yield _letter("pass-on", key, person, slot, now, cluster=book.cluster_id, people=[])
+            key = f"{snapshot.cluster_id}:{local_date(slot)}"
+            yield _make_letter_row(
+                "pass-on", key, person, slot, now, cluster=snapshot.cluster_id, people=[]
+            )
 
 
-def _letter(
+def _make_letter_row(
     kind: str, key: str, person: Recipient, slot: datetime, now: datetime, **params: Any
 ) -> dict[str, Any]:
     """Build the row of a letter that waits until the person's quiet hours are over."""
-    meant = person.skip_quiet_hours(slot)
+    intended_at = person.skip_quiet_hours(slot)
     return {
         "key": f"{kind}:{key}:{person.person_id}",
         "kind": kind,
         "person_id": person.person_id,
-        "params": {"slot": slot.isoformat(), "meant": meant.isoformat(), **params},
+        "params": {"slot": slot.isoformat(), "meant": intended_at.isoformat(), **params},
         "made_at": now,
         "not_before": person.skip_quiet_hours(max(slot, now)),
         "attempts": 0,
@@ -199,26 +233,26 @@ def mark_reminders_stale(session: Session, cluster_ids: Sequence[int], now: date
         _mark_done(session, load_snapshots(session, cluster_ids, now))
 
 
-def _mark_done(session: Session, cluster_books: Mapping[int, ReminderSnapshot]) -> None:
+def _mark_done(session: Session, snapshots: Mapping[int, ReminderSnapshot]) -> None:
     """Mark letters as stale if they mention a duty that is no longer open."""
-    rows = fetch_prepared(session, _OPEN, clusters=list(cluster_books))
+    rows = fetch_prepared(session, _OPEN, clusters=list(snapshots))
     if not rows:
         return
-    finished = _select_finished(
-        session, cluster_books, (key for row in rows for key, _ in row.tells)
-    )
+
+    mentioned = (key for row in rows for key, _ in row.tells)
+    finished = _select_finished(session, snapshots, mentioned)
     stale = [row.id for row in rows if any(key in finished for key, _ in row.tells)]
     if stale:
         session.execute(update(Letter).where(col(Letter.id).in_(stale)).values(stale=True))
 
 
 def _select_finished(
-    session: Session, cluster_books: Mapping[int, ReminderSnapshot], keys: Iterable[str]
+    session: Session, snapshots: Mapping[int, ReminderSnapshot], keys: Iterable[str]
 ) -> set[str]:
     """Keep the keys of these clusters' duties that are no longer open."""
-    owed = {duty.key for book in cluster_books.values() for duty in book.duties}
-    owed |= find_missing_confirmations(session, list(cluster_books))
-    return {key for key in keys if int(key.partition("/")[0]) in cluster_books} - owed
+    owed = {duty.key for snapshot in snapshots.values() for duty in snapshot.duties}
+    owed |= find_missing_confirmations(session, list(snapshots))
+    return {key for key in keys if int(key.partition("/")[0]) in snapshots} - owed
 
 
 def find_finished_duties(session: Session, keys: Collection[str], now: datetime) -> set[str]:

@@ -93,74 +93,91 @@ def list_duties(
 ) -> list[Duty]:
     """List the duties to hand in sheets, appraise them, answer exchanges and score peers."""
     survey = survey or Survey(session, cluster_ids, now)
-    sheets = _sheets(session, cluster_ids, now) if survey.has.open_sheet else ()
-    tasks = fetch_prepared(session, _TASKS, clusters=cluster_ids) if survey.has.cross_round else ()
-    return [*sheets, *appraisal.list_duties(session, cluster_ids, now, survey), *map(_task, tasks)]
+
+    duties: list[Duty] = []
+    if survey.has.open_sheet:
+        duties += _list_sheet_duties(session, cluster_ids, now)
+    duties += appraisal.list_duties(session, cluster_ids, now, survey)
+    if survey.has.cross_round:
+        tasks = fetch_prepared(session, _TASKS, clusters=cluster_ids)
+        duties += map(_make_cross_duty, tasks)
+    return duties
 
 
-def _sheets(session: Session, cluster_ids: Sequence[int], now: datetime) -> Iterator[Duty]:
+def _list_sheet_duties(
+    session: Session, cluster_ids: Sequence[int], now: datetime
+) -> Iterator[Duty]:
     """Yield the duties for the sheets and early items that can still be handed in."""
     rows = fetch_prepared(session, _SHEETS, clusters=cluster_ids)
-    yield from _early_items(session, rows, now)
+    yield from _list_item_duties(session, rows, now)
+
     for row in rows:
         due_at = max(row.own_due, row.due_at) if row.own_due else row.due_at
         until = accepted_until(due_at, row.grace_days, row.late_until)
-        about = _period(row) | {"done": row.answered, "all": row.countable}
-        if row.late_per_day and until > due_at and row.state != SheetState.RETURNED:
-            about["late_cost"] = row.late_per_day, row.late_cap
-        if now <= until:
-            yield Duty(
-                kind=DutyKind.SHEET,
-                thing=f"sheet:{row.id}",
-                ref=str(row.sheet_id),
-                cluster_id=row.cluster_id,
-                unit_id=row.unit_id,
-                due_at=due_at,
-                until=until,
-                about=about,
-                since=row.opened_at,
-            )
-
-
-def _early_items(session: Session, rows: Sequence[Row[Any]], now: datetime) -> Iterator[Duty]:
-    """Yield one duty per sheet for the next unanswered items that are due before the sheet."""
-    due = {(row.id, code): at for row in rows for code, at in _own_dues(session, row, now).items()}
-    if not due:
-        return
-    asked = {"sheets": [row.sheet_id for row in rows], "codes": [code for _, code in due]}
-    answered = {(row.sheet_id, row.code) for row in fetch_prepared(session, _ANSWERED, **asked)}
-    for row in rows:
-        left = {
-            code: at
-            for (period_id, code), at in due.items()
-            if period_id == row.id and (row.sheet_id, code) not in answered
-        }
-        if not left or row.own_due:
+        if now > until:
             continue
-        first = min(left.values())
-        codes = [code for code, at in left.items() if at == first]
-        numbers = get_cached_table(session, row.criteria_set_id, row.content_hash).number_of
+
+        about = _describe_period(row) | {"done": row.answered, "all": row.countable}
+        if row.late_per_day and until > due_at and row.state != SheetState.RETURNED:
+            about["late_cost"] = (row.late_per_day, row.late_cap)
         yield Duty(
             kind=DutyKind.SHEET,
-            thing=f"items:{row.id}:{local_date(first)}",
+            thing=f"sheet:{row.id}",
             ref=str(row.sheet_id),
             cluster_id=row.cluster_id,
             unit_id=row.unit_id,
-            due_at=first,
-            until=first,
-            about=_period(row) | {"items": codes, "number": numbers[codes[0]]},
+            due_at=due_at,
+            until=until,
+            about=about,
             since=row.opened_at,
         )
 
 
-def _own_dues(session: Session, row: Row[Any], now: datetime) -> dict[str, datetime]:
+def _list_item_duties(session: Session, rows: Sequence[Row[Any]], now: datetime) -> Iterator[Duty]:
+    """Yield one duty per sheet for the next unanswered items that are due before the sheet."""
+    deadlines_by_period = {row.id: _map_item_deadlines(session, row, now) for row in rows}
+    dated_codes = [code for deadlines in deadlines_by_period.values() for code in deadlines]
+    if not dated_codes:
+        return
+
+    entries = fetch_prepared(
+        session, _ANSWERED, sheets=[row.sheet_id for row in rows], codes=dated_codes
+    )
+    answered = {(entry.sheet_id, entry.code) for entry in entries}
+
+    for row in rows:
+        unanswered = {
+            code: at
+            for code, at in deadlines_by_period[row.id].items()
+            if (row.sheet_id, code) not in answered
+        }
+        if not unanswered or row.own_due:
+            continue
+
+        due_at = min(unanswered.values())
+        codes = [code for code, at in unanswered.items() if at == due_at]
+        numbers = get_cached_table(session, row.criteria_set_id, row.content_hash).number_of
+        yield Duty(
+            kind=DutyKind.SHEET,
+            thing=f"items:{row.id}:{local_date(due_at)}",
+            ref=str(row.sheet_id),
+            cluster_id=row.cluster_id,
+            unit_id=row.unit_id,
+            due_at=due_at,
+            until=due_at,
+            about=_describe_period(row) | {"items": codes, "number": numbers[codes[0]]},
+            since=row.opened_at,
+        )
+
+
+def _map_item_deadlines(session: Session, row: Row[Any], now: datetime) -> dict[str, datetime]:
     """Map item codes to their own deadlines, where these lie ahead and before the sheet's."""
     items = get_cached_table(session, row.criteria_set_id, row.content_hash).table.dated
     deadlines = {item.code: item_due(item, row.opened_at) for item in items}
     return {code: at for code, at in deadlines.items() if at and now <= at < row.due_at}
 
 
-def _task(row: Row[Any]) -> Duty:
+def _make_cross_duty(row: Row[Any]) -> Duty:
     return Duty(
         kind=DutyKind.CROSS,
         thing=f"cross:{row.id}",
@@ -169,10 +186,10 @@ def _task(row: Row[Any]) -> Duty:
         unit_id=row.rater_unit_id,
         due_at=row.due_at,
         until=None,
-        about=_period(row) | {"unit": row.unit_id},
+        about=_describe_period(row) | {"unit": row.unit_id},
         since=row.opened_at,
     )
 
 
-def _period(row: Row[Any]) -> dict[str, Any]:
+def _describe_period(row: Row[Any]) -> dict[str, Any]:
     return {"code": row.code.value, "year": row.year}

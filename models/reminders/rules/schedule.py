@@ -90,19 +90,12 @@ def parse_reminder_schedule(
     steps: Sequence[Mapping[str, Any]], after_days: int, *, daily: bool = False
 ) -> ReminderSchedule:
     """Rebuild a schedule from the steps that `ReminderSchedule.stored` serialized."""
-    return ReminderSchedule(
-        tuple(
-            ReminderStep(
-                step["days"],
-                step["hour"],
-                Tone(step["tone"]),
-                frozenset(Audience(name) for name in step["audience"]),
-            )
-            for step in steps
-        ),
-        after_days,
-        daily,
-    )
+    return ReminderSchedule(tuple(map(_parse_step, steps)), after_days, daily)
+
+
+def _parse_step(stored: Mapping[str, Any]) -> ReminderStep:
+    audience = frozenset(Audience(name) for name in stored["audience"])
+    return ReminderStep(stored["days"], stored["hour"], Tone(stored["tone"]), audience)
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,11 +159,13 @@ def list_reminder_times(
 
     A step before or on the deadline's day is dropped if it would not come before the deadline.
     """
-    slots_by_time = {slot.at: slot for slot in _steps(schedule, due_at, ZoneInfo(zone))}
+    slots_by_time = {slot.at: slot for slot in _compute_times(schedule, due_at, ZoneInfo(zone))}
     return tuple(slots_by_time[at] for at in sorted(slots_by_time))
 
 
-def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iterator[ReminderTime]:
+def _compute_times(
+    schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo
+) -> Iterator[ReminderTime]:
     due_on = due_at.astimezone(zone).date()
     for step in sorted(schedule.steps, key=lambda step: -step.days):
         day = working_day_by(due_on - timedelta(days=step.days))
@@ -179,12 +174,13 @@ def _steps(schedule: ReminderSchedule, due_at: datetime, zone: ZoneInfo) -> Iter
             yield ReminderTime(at, step.days, step.tone, step.audience)
     if not schedule.steps:
         return
+
     last = schedule.steps[-1]
     day = due_on
-    chosen = list_overdue_days(schedule.after_days, daily=schedule.daily)
+    overdue_days = list_overdue_days(schedule.after_days, daily=schedule.daily)
     for count in range(1, schedule.after_days + 1):
         day = working_day_from(day + timedelta(days=1))
-        if count in chosen:
+        if count in overdue_days:
             at = local_moment(day, last.hour, zone)
             yield ReminderTime(at, (due_on - day).days, last.tone, last.audience)
 
@@ -202,26 +198,39 @@ def fit_to_vote(
     It falls within office hours, unless that would be just after the opening.
     """
     margin = min((closes_at - opened_at) / 4, TIME_TO_ACT)
-    there = ZoneInfo(zone)
     at = (closes_at - margin).replace(second=0, microsecond=0)
     if steps and steps[-1].days == 0 and steps[-1].at <= at:
         return tuple(steps)
-    local = at.astimezone(there)
-    day = working_day_by(local.date() - timedelta(days=local.hour < _OFFICE_HOURS.start))
-    if day != local.date() or local.hour not in _OFFICE_HOURS:
-        afternoon = local_moment(day, _OFFICE_HOURS[-1], there)
-        is_fresh = afternoon < opened_at + margin
-        at = skip_quiet_hours(at, zone, LATEST_HOUR + 1, EARLIEST_HOUR) if is_fresh else afternoon
-    last = ReminderTime(at, days_between(at, closes_at), Tone.URGENT, EVERYBODY)
-    earlier = (step for step in steps if days_between(step.at, at) > 0)
-    return (*earlier, last) if at + TIME_TO_VOTE <= closes_at else tuple(earlier)
+
+    at = _move_into_office_hours(at, zone, not_before=opened_at + margin)
+    earlier = tuple(step for step in steps if days_between(step.at, at) > 0)
+    if at + TIME_TO_VOTE > closes_at:
+        return earlier
+    return (*earlier, ReminderTime(at, days_between(at, closes_at), Tone.URGENT, EVERYBODY))
+
+
+def _move_into_office_hours(at: datetime, zone: str, not_before: datetime) -> datetime:
+    """Move a time back to the last office hour; if that is too early, only out of the night."""
+    time_zone = ZoneInfo(zone)
+    local = at.astimezone(time_zone)
+    day = local.date()
+    if local.hour < _OFFICE_HOURS.start:
+        day -= timedelta(days=1)
+    day = working_day_by(day)
+    if day == local.date() and local.hour in _OFFICE_HOURS:
+        return at
+
+    afternoon = local_moment(day, _OFFICE_HOURS[-1], time_zone)
+    if afternoon < not_before:
+        return skip_quiet_hours(at, zone, LATEST_HOUR + 1, EARLIEST_HOUR)
+    return afternoon
 
 
 def find_next_morning(now: datetime, zone: str) -> datetime:
     """Return the morning of the next working day, on which a snooze ends."""
-    there = ZoneInfo(zone)
-    day = working_day_from(now.astimezone(there).date() + timedelta(days=1))
-    return local_moment(day, MORNING_HOUR, there)
+    time_zone = ZoneInfo(zone)
+    day = working_day_from(now.astimezone(time_zone).date() + timedelta(days=1))
+    return local_moment(day, MORNING_HOUR, time_zone)
 
 
 def list_overdue_days(after_days: int, *, daily: bool = False) -> tuple[int, ...]:
@@ -246,7 +255,7 @@ def next_after(steps: Sequence[ReminderTime], now: datetime) -> datetime | None:
 # -- schedule edits --------------------------------------------------------------------------------
 
 
-_BETWEEN = re.compile(r"[\s,;.]+")
+_SEPARATOR = re.compile(r"[\s,;.]+")
 _DAYS = re.compile(r"[0-9]{1,3}")
 
 
@@ -256,11 +265,12 @@ def read_days(text: str) -> tuple[int, ...]:
     Raises ScheduleEmpty if nothing was typed, and ScheduleLimits for anything but numbers, too many
     of them, or one that is too large.
     """
-    words = [word for word in _BETWEEN.split(text) if word]
+    words = [word for word in _SEPARATOR.split(text) if word]
     if not words:
         raise ScheduleEmpty
     if not all(_DAYS.fullmatch(word) for word in words):
         raise ScheduleLimits(MOST_STEPS, LONGEST_AHEAD)
+
     days = sorted({int(word) for word in words}, reverse=True)
     if len(days) > MOST_STEPS or days[0] > LONGEST_AHEAD:
         raise ScheduleLimits(MOST_STEPS, LONGEST_AHEAD)
@@ -269,12 +279,8 @@ def read_days(text: str) -> tuple[int, ...]:
 
 def with_days(schedule: ReminderSchedule, days: Collection[int]) -> ReminderSchedule:
     """Return the schedule with steps on these days; a new step copies the nearest old one."""
-    return replace(
-        schedule,
-        steps=tuple(
-            _copy_nearest_step(schedule, day_count) for day_count in sorted(days, reverse=True)
-        ),
-    )
+    steps = (_copy_nearest_step(schedule, day_count) for day_count in sorted(days, reverse=True))
+    return replace(schedule, steps=tuple(steps))
 
 
 def _copy_nearest_step(schedule: ReminderSchedule, days: int) -> ReminderStep:
@@ -306,7 +312,7 @@ def with_daily(schedule: ReminderSchedule, *, daily: bool) -> ReminderSchedule:
 
 def with_tone(schedule: ReminderSchedule, days: int, tone: Tone) -> ReminderSchedule:
     """Return the schedule with one step's tone changed; raise StaleCard if that step is gone."""
-    return _with_step(schedule, replace(_step(schedule, days), tone=tone))
+    return _replace_step(schedule, replace(_get_step(schedule, days), tone=tone))
 
 
 def with_audience(
@@ -315,16 +321,16 @@ def with_audience(
     """Return the schedule with one step's audience changed. Raises ScheduleEmpty, StaleCard."""
     if not audience:
         raise ScheduleEmpty
-    return _with_step(schedule, replace(_step(schedule, days), audience=audience))
+    return _replace_step(schedule, replace(_get_step(schedule, days), audience=audience))
 
 
-def _step(schedule: ReminderSchedule, days: int) -> ReminderStep:
+def _get_step(schedule: ReminderSchedule, days: int) -> ReminderStep:
     step = next((other for other in schedule.steps if other.days == days), None)
     if step is None:
         raise StaleCard
     return step
 
 
-def _with_step(schedule: ReminderSchedule, changed: ReminderStep) -> ReminderSchedule:
+def _replace_step(schedule: ReminderSchedule, changed: ReminderStep) -> ReminderSchedule:
     steps = (changed if step.days == changed.days else step for step in schedule.steps)
     return replace(schedule, steps=tuple(steps))
