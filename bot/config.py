@@ -45,7 +45,7 @@ class Config(BaseSettings):
 
     telegram_token: SecretStr | None = Field(
         default=None,
-        description="The bot's token from @BotFather; without it, people come by the page.",
+        description="The bot's token from @BotFather; without it, people use the web app or Zalo.",
     )
     telegram_api_url: str = Field(
         default=TELEGRAM, description="Another Bot API server, if you run one."
@@ -73,7 +73,9 @@ class Config(BaseSettings):
         default=7, ge=0, description="How many nightly backups are kept. 0: none are made."
     )
     language: Literal["vi", "en"] = Field(
-        default="vi", description="The language of this program's own messages on the command line."
+        default="vi",
+        description="The language of the command line, and of sign-in, set-up and new clusters "
+        "until a visitor chooses another.",
     )
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field(
         default="INFO", description="How much is logged; no texts, names or tokens at any level."

@@ -49,7 +49,7 @@ from bot.zalo.service import (
     receive_zalo_messages,
     select_webhook_channels,
 )
-from handlers.i18n import translator
+from handlers.i18n import set_default_language, translator
 from handlers.intents.preloading import preload_indexes
 from models.people.tables import AddressKind
 from models.shared.dates import local_date
@@ -156,6 +156,7 @@ async def serve_until_stopped(config: Config, webhook: str | None = None) -> Non
 
 
 async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind: Bind) -> None:
+    set_default_language(config.language)
     token = config.telegram_token
     hook = (
         WebhookEndpoint(webhook, bind_socket(config.webhook_listen)) if webhook and token else None

@@ -13,7 +13,7 @@ from decimal import Decimal
 from functools import cache, lru_cache
 from gettext import NullTranslations, c2py
 from pathlib import Path
-from typing import BinaryIO
+from typing import BinaryIO, Protocol
 
 from babel import Locale
 from babel.dates import format_date, format_time
@@ -35,6 +35,7 @@ When = datetime | date
 _CATALOGUES = Path(__file__).parent / "locales"
 _CLDR_NAMES = {"vi": "vi", "en": "en_GB"}
 """British English puts the day first, and no comma before "and"."""
+_default_locale = LOCALES[0]
 _LAST_PADDED_MONTH = 2
 _TITLED_NAME = re.compile(r"(?:đ/c|đồng chí|comrade|Mr/Ms) (%\((\w+)\)s)", re.IGNORECASE)
 
@@ -105,6 +106,10 @@ class Translator:
         """Return a translator that takes other message ids in place of some."""
         return Translator(self.locale, _Substituting(self._translations, substitutes))
 
+    def keep_dates_numeric(self) -> "Translator":
+        """Return a translator that writes 15/11/2026 in either language, as scripts expect it."""
+        return _NumericDates(self.locale, self._translations)
+
     def pick(self, vi: str | None, en: str | None) -> str:
         """Choose the name in this language, or else the other one."""
         first, second = (vi, en) if self.locale == "vi" else (en, vi)
@@ -124,15 +129,18 @@ class Translator:
         return f"{share}%"
 
     def date(self, moment: When) -> str:
-        """Format the local day: "15/11/2026"."""
-        return _format_day(_day_of(moment), "dd/MM/y", self.locale)
+        """Format the local day: "15/11/2026", "15 Nov 2026".
+
+        English names the month, because its readers disagree about what 05/11 is.
+        """
+        return _format_day(_day_of(moment), self.pick("dd/MM/y", "d MMM y"), self.locale)
 
     def short_date(self, moment: When) -> str:
-        """Format the local day without its year: "15/11"."""
-        return _format_day(_day_of(moment), "dd/MM", self.locale)
+        """Format the local day without its year: "15/11", "15 Nov"."""
+        return _format_day(_day_of(moment), self.pick("dd/MM", "d MMM"), self.locale)
 
     def day(self, moment: When, now: When | None = None) -> str:
-        """Format the local day as people say it: "thứ Sáu 28/11", "Fri 28/11".
+        """Format the local day as people say it: "thứ Sáu 28/11", "Fri 28 Nov".
 
         The year is added if it is not that of `now`.
         """
@@ -156,7 +164,7 @@ class Translator:
         return _format_minute(there.hour, there.minute, self.locale)
 
     def moment(self, moment: datetime) -> str:
-        """Format hour and day: "17:00 ngày 15/11/2026", "17:00 on 15/11/2026"."""
+        """Format hour and day: "17:00 ngày 15/11/2026", "17:00 on 15 Nov 2026"."""
         return f"{self.time(moment)} {self.pick('ngày', 'on')} {self.date(moment)}"
 
     def long_date(self, moment: When) -> str:
@@ -187,6 +195,13 @@ class Translator:
         """Format a number rounded half up, like all points; Babel would round half to even."""
         unsigned_zero = round_points(value) + 0
         return _format_number(unsigned_zero, pattern, self.locale)
+
+
+class _NumericDates(Translator):
+    __slots__ = ()
+
+    def date(self, moment: When) -> str:
+        return _format_day(_day_of(moment), "dd/MM/y", self.locale)
 
 
 @lru_cache(maxsize=4096)
@@ -236,6 +251,37 @@ def translator(locale: str | None) -> Translator:
     """Return the translator for "vi", "en-GB" and the like; Vietnamese for any other."""
     language = (locale or "").replace("_", "-").partition("-")[0].lower()
     return _translator(language if language in LOCALES else LOCALES[0])
+
+
+class HasLocale(Protocol):
+    """A person or a cluster."""
+
+    @property
+    def locale(self) -> str:
+        """The stored language: "vi" or "en"."""
+
+
+def choose_translator(
+    *, visitor: str = "", person: HasLocale | None = None, cluster: HasLocale | None = None
+) -> Translator:
+    """Choose a reader's language: the visitor's choice, the person's, the cluster's, or LANGUAGE.
+
+    Callers pass what they know. A browser's Accept-Language is no choice, since many officials'
+    browsers are installed in English.
+    """
+    if visitor in LOCALES:
+        return translator(visitor)
+    if person is not None:
+        return translator(person.locale)
+    if cluster is not None:
+        return translator(cluster.locale)
+    return translator(_default_locale)
+
+
+def set_default_language(locale: str) -> None:
+    """Set this process's language for readers of whom nothing is known, from LANGUAGE."""
+    global _default_locale  # noqa: PLW0603 - a setting of the whole process
+    _default_locale = locale
 
 
 @cache

@@ -77,6 +77,8 @@ class Turn:
     """For a press in a group: when the person's later updates arrived, if they came first."""
     sent_at: int = 0
     """When the text was written, in milliseconds of its channel's clock; 0 if unknown."""
+    chosen_language: str = ""
+    """The language that somebody who has not joined yet has chosen; empty if none."""
 
     def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.

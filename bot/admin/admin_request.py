@@ -18,9 +18,10 @@ from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
 from bot.page.forms import read_form
+from bot.page.signing_in.language_choice import remember_language
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.templating import render_template
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator
 from models.admin.actions.sign_in import find_role
 from models.admin.refusals import AdministratorsOnly
 from models.admin.tables import AdminRole
@@ -97,12 +98,16 @@ class Visit:
             "role": self.role,
             "now": self.now,
             "path": self.request.url.path,
+            "switch_to": self._link_in_language,
             "typed": self.typed,
             "error": self.error,
             "form_id": secrets.token_hex(16),
         }
         text = render_template(f"admin/{template}.html", self.t, **common | values)
         return respond_with_html(text, REFUSED if self.error else 200)
+
+    def _link_in_language(self, language: str) -> str:
+        return f"?{self.request.url.include_query_params(lang=language).query}"
 
 
 Handler = Callable[[Visit], Awaitable[Response]]
@@ -146,11 +151,12 @@ class AdminPage:
             return redirect_to(SIGN_IN)
         if self.needs is AdminRole.ADMIN and role is not AdminRole.ADMIN:
             raise AdministratorsOnly
-        visit = Visit(request, services, role, now, translator(services.config.language))
+        visit = Visit(request, services, role, now, services.visits.words(request))
         if self.act is None or request.method != "POST":
             response = await self._show(visit)
             if role:
                 services.visits.renew(request, response)
+            remember_language(request, response)
             return response
         posted = await read_form(request, small=role is None)
         visit.typed = posted.filled

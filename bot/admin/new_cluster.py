@@ -29,14 +29,12 @@ from models.shared.refusals import UnknownButton
 from models.shared.text import one_line
 from models.year.rules.steps import review_year
 
-COUNCIL = "Hội đồng Thi đua - Khen thưởng"
-
 
 async def show_form(visit: Visit) -> Response:
     """Show the first step; after a refusal, the step that was refused, as it was typed."""
     if visit.get("step") == "create":
         return _show_units(visit, UnitForm.restore(visit.typed))
-    return visit.page("new_cluster", council=COUNCIL)
+    return visit.page("new_cluster", council=visit.t("Emulation and Commendation Council"))
 
 
 def _read_year(visit: Visit) -> int:

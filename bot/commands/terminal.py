@@ -41,7 +41,7 @@ def get_translator() -> "Translator":
     """Return the translator for the language of the command line."""
     from handlers.i18n import translator as of
 
-    return of(choose_language())
+    return of(choose_language()).keep_dates_numeric()
 
 
 def load_config_or_exit(*, storage_only: bool = False) -> "Config":

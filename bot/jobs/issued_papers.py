@@ -14,7 +14,7 @@ from bot.files.store import Store
 from bot.logs import log_error
 from bot.sending.paper_rendering import store_paper
 from handlers.dossier.dossier_files import store_missing_sent_edition
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.pledges.agreement_files import store_signed_agreement_edition
 from handlers.turn import Turn
 from handlers.voting.papers.count_files import issue_count_minutes
@@ -80,7 +80,7 @@ class PaperKeeper:
 def _issue_paper(session: Session, paper: Unstored, now: datetime) -> None:
     """Store a paper's edition as its issuer could see it on the day of issue."""
     issuer = load_person_as_actor(session, paper.by, local_date(paper.at))
-    turn = Turn(session, now, translator("vi"), SystemRandom(), "", 0, person=issuer)
+    turn = Turn(session, now, choose_translator(), SystemRandom(), "", 0, person=issuer)
     with suppress(Refusal):  # the issuer lost the seat that day: the first reader stores it
         ISSUERS[paper.kind](turn, *paper.key)
 

@@ -15,7 +15,7 @@ from bot.notifications.queue import make_reader_turn
 from bot.sending.paper_rendering import load_content
 from handlers.home.papers.mailing import load_paper
 from handlers.home.papers.mailing_view import write_mail
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.screen import File
 from handlers.turn import Turn
 from models.people.actions.channels.paper_mails import (
@@ -73,7 +73,7 @@ class PaperSender:
 
     def _word_mail(self, session: Session, mail: PaperMail) -> tuple[str, str, File]:
         """Return subject, text and file. Raises a Refusal if the asker may no longer read it."""
-        blank = Turn(session, self._clock(), translator("vi"), SystemRandom(), "", 0)
+        blank = Turn(session, self._clock(), choose_translator(), SystemRandom(), "", 0)
         turn = make_reader_turn(blank, mail.person_id)
         paper = load_paper(turn, mail.paper, mail.subject_id)
         subject, text = write_mail(paper, turn.me.name, turn.t)

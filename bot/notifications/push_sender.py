@@ -20,7 +20,7 @@ from bot.database import Database
 from bot.logs import LOG, log_error
 from bot.notifications import push_queue
 from bot.notifications.sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.turn import Turn
 from models.shared.channel_status import record_send_error
 
@@ -63,7 +63,7 @@ class PushSender:
         return len(batch)
 
     def _claim_batch(self, session: Session) -> list[push_queue.OutgoingPush]:
-        t = translator("vi")
+        t = choose_translator()
         blank = Turn(session, self._clock(), t, self._rng, "", 0, page=self._address)
         return push_queue.claim_due_pushes(blank)
 

@@ -18,7 +18,7 @@ from bot.database import TRANSIENT
 from bot.logs import log_error
 from bot.sending.outbox import waits_for_daytime
 from handlers.home.account import logins_view, notifications_view
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.meetings.invitation_reply import make_public_calendar_file
 from handlers.reminders import notification_text
 from handlers.routing_tables import FAREWELL_LETTERS
@@ -108,7 +108,7 @@ class NotificationQueue:
             .with_for_update(skip_locked=True)
         ).all()
         blank = Turn(
-            session, now, translator("vi"), self.rng, self.get_bot_name(), 0, page=self.page
+            session, now, choose_translator(), self.rng, self.get_bot_name(), 0, page=self.page
         )
         own = [self._prepare_code_or_test(blank, address_row) for address_row in rows]
         alerts = [
@@ -209,7 +209,7 @@ class NotificationQueue:
 def make_reader_turn(blank: Turn, person_id: int) -> Turn:
     """Return the turn in which a text is rendered for this person, in their language."""
     person = access.load_person_as_actor(blank.session, person_id, local_date(blank.now))
-    return replace(blank, t=translator(person.locale if person else "vi"), person=person)
+    return replace(blank, t=choose_translator(person=person), person=person)
 
 
 def load_letters(session: Session, ids: Collection[int]) -> Sequence[Letter]:

@@ -25,6 +25,7 @@ from bot.page.polling_tickets import Watch
 from bot.page.read_only_requests import PageReader
 from bot.page.rendering import chat_html
 from bot.page.screens import Screens, TabDelivery, TabVersion, name_person
+from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.sign_in import Door
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.vote_auto_open import TabFollower
@@ -112,7 +113,7 @@ class Talk:
         browser = {"device": self._visits.device(request), "reply_key": key.public}
         put = partial(self._page.came.put, now=self._clock())
         file_keys = [await asyncio.to_thread(put, content) for _, content in posted.files]
-        updates = to_updates(posted, chat, browser, file_keys)
+        updates = to_updates(posted, chat, browser, file_keys, read_chosen_language(request))
         ids = [update["update_id"] for update in updates]
 
         def read(turn: Turn) -> tuple[Replies, TabDelivery | str]:

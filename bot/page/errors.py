@@ -8,8 +8,9 @@ from starlette.responses import PlainTextResponse, Response
 from bot.database import TRANSIENT
 from bot.logs import log_error, new_reference
 from bot.page.rendering import chat_html
+from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.visitor_cookies import respond_with_html
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, choose_translator
 from models.shared.refusals import FileTooLarge, Refusal, UnknownButton
 
 FRAGMENT = "X-Fragment"
@@ -31,8 +32,7 @@ class ExpiredFileError(Exception):
 
 def answer_error(request: Request, error: Exception) -> Response:
     """Return the error's page, or its bare sentence for the page's script."""
-    # Not by Accept-Language: many officers' browsers are installed in English.
-    t = translator("vi")
+    t = choose_translator(visitor=read_chosen_language(request))
     status, sentence = _describe(error, t)
     response: Response = PlainTextResponse(sentence.striptags(), status)
     if FRAGMENT not in request.headers:

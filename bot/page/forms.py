@@ -120,7 +120,11 @@ def _read_fields(sent: Iterable[tuple[str, object]]) -> dict[str, str]:
 
 
 def to_updates(
-    posted: Posted, chat: int, browser: Mapping[str, str], file_keys: Sequence[str]
+    posted: Posted,
+    chat: int,
+    browser: Mapping[str, str],
+    file_keys: Sequence[str],
+    language: str = "",
 ) -> list[Mapping[str, Any]]:
     """Return the form's parts in Telegram's shape. The same form always gets the same ids."""
     marks = posted.marks
@@ -134,7 +138,7 @@ def to_updates(
         page["tab"] = {"state": marks["state"], "asks": marks.get("asks", "")}
     if "queued" in marks:
         page["is_queued"] = True
-    sender = {"from": {"id": chat, "first_name": "", "language_code": "vi"}}
+    sender = {"from": {"id": chat, "first_name": "", "language_code": language}}
     number = marks.get("message", "")
     place = {
         "chat": {"id": chat, "type": "private"},

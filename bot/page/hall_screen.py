@@ -19,7 +19,7 @@ from bot.page.signing_in.rate_limit import WrongTries
 from bot.page.signing_in.sign_in_view import render_missing_cookie_page
 from bot.page.signing_in.visitor_cookies import Visits, get_client_address, respond_with_html
 from bot.page.templating import render_template
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.voting.conference.hall_codes import PATH
 from handlers.voting.conference.hall_slides import list_agenda, render_hall_slide
 from models.shared.topic_versions import count_changes
@@ -59,7 +59,7 @@ class Hall:
         """Answer with the screen, or ask for its code."""
         code = self._visits.get_hall_code(request)
         page = await self._database.run(partial(self._render, code=code, template="hall/page.html"))
-        return respond_with_html(page) if page else self._ask(is_wrong=bool(code))
+        return respond_with_html(page) if page else self._ask(request, is_wrong=bool(code))
 
     async def enter(self, request: Request) -> Response:
         """Check a posted hall code, and store it in a cookie if it is valid."""
@@ -70,10 +70,10 @@ class Hall:
         )
         if await self._database.run(partial(self._find_topics, code=code)) is None:
             waited = await self._tries.wrong(get_client_address(request))
-            return self._ask(is_wrong=True, typed=typed, status=422 if waited else 429)
+            return self._ask(request, is_wrong=True, typed=typed, status=422 if waited else 429)
         if self._visits.is_insecure(request):
             return respond_with_html(
-                render_missing_cookie_page(translator("vi"), Arrival(), insecure=True)
+                render_missing_cookie_page(self._visits.words(request), Arrival(), insecure=True)
             )
         response = RedirectResponse(PATH, 303)
         self._visits.hand_hall_code(request, response, code)
@@ -98,8 +98,10 @@ class Hall:
         response.headers.update(headers)
         return response
 
-    def _ask(self, *, is_wrong: bool, typed: str = "", status: int = 200) -> Response:
-        t = translator("vi")
+    def _ask(
+        self, request: Request, *, is_wrong: bool, typed: str = "", status: int = 200
+    ) -> Response:
+        t = self._visits.words(request)
         error = t("This code is wrong, expired or revoked.") if is_wrong else ""
         return respond_with_html(
             render_template("hall/entry.html", t, path=PATH, error=error, typed=typed), status
@@ -118,7 +120,7 @@ class Hall:
         # Counted first: a change that comes while drawing is then fetched once more, never missed.
         seen = count_changes(session, list_topics(session, meeting))
         conference = load_conference(session, meeting, now)
-        t = translator(conference.cluster.locale)
+        t = choose_translator(cluster=conference.cluster)
         slide = render_hall_slide(session, conference, now, t)
         return render_template(
             template,

@@ -13,6 +13,7 @@ from bot.clock import Clock
 from bot.database import Database
 from bot.page.channel import PageChannel
 from bot.page.errors import SignedOutError
+from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.visitor_cookies import Visits
 from bot.turns.events import Event
 from handlers.turn import Turn
@@ -69,7 +70,8 @@ class PageReader:
         """Return the turn of the browser's person; `chat` is given if it is identified already."""
         who = chat or self.identify(session, request)
         device = self._visits.device(request)
-        event = Event("tap", who, private=True, user_id=who, device=device)
+        language = read_chosen_language(request)
+        event = Event("tap", who, private=True, user_id=who, language=language, device=device)
         return self._page.dispatcher.make_read_only_turn(session, event, now or self._clock())
 
     async def run(self, request: Request, work: Callable[[Turn], T], chat: int = 0) -> T:

@@ -110,9 +110,9 @@ class Site:
             return RedirectResponse("/", 303)
         return await self._door.entry(request)
 
-    async def _said(self, chat: int, text: str) -> None:
+    async def _said(self, chat: int, text: str, language: str) -> None:
         """Submit the first text of a person who is signing in and has no cookie yet."""
-        await self._talk.take(to_updates(Posted({}, text), chat, {}, ()))
+        await self._talk.take(to_updates(Posted({}, text), chat, {}, (), language))
 
     async def _pressed(self, request: Request, chat: int, marks: Mapping[str, str]) -> Response:
         """Submit the press that had to wait for a PIN."""

@@ -16,7 +16,7 @@ from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
 from bot.sending.screen_json import serialize_screen
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.reminders.letters import write_letter
 from handlers.routing_tables import (
     DAYTIME_LETTERS,
@@ -138,7 +138,7 @@ def claim_due_letters(
         col(Letter.id).not_in(but),
     )
     rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
-    blank = Turn(session, now, translator("vi"), rng, bot_name, 0, page=page)
+    blank = Turn(session, now, choose_translator(), rng, bot_name, 0, page=page)
     letters = [_prepare_letter(blank, due) for row in rows if (due := _carry_out(blank, row))]
     return [outgoing for outgoing in letters if outgoing]
 
@@ -255,7 +255,7 @@ def claim_outdated_letters(
 ) -> list[OutgoingLetter]:
     """Hold and render again the sent letters that mention a duty which is done by now."""
     rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, most)
-    blank = Turn(session, now, translator("vi"), rng, bot_name, 0)
+    blank = Turn(session, now, choose_translator(), rng, bot_name, 0)
     edits = [edit for edit in (_prepare_edit(blank, letter) for letter in rows) if edit]
     keys = {key for edit in edits for key, _ in edit.tells}
     if not keys:
@@ -367,7 +367,7 @@ def _make_reader_turn(blank: Turn, letter: Letter, chats: Sequence[int]) -> Turn
     if not chats:
         return None
     person = access.load_person_as_actor(blank.session, letter.person_id, local_date(blank.now))
-    words = translator(person.locale if person else "vi")
+    words = choose_translator(person=person)
     return replace(blank, t=words, chat_id=chats[0], user_id=chats[0], person=person)
 
 
@@ -376,7 +376,7 @@ def _make_group_turn(blank: Turn, letter: Letter) -> Turn | None:
     cluster = blank.session.get_one(Cluster, letter.cluster_id, populate_existing=True)
     if cluster.group_chat_id is None:
         return None
-    words = translator(cluster.locale)
+    words = choose_translator(cluster=cluster)
     return replace(blank, t=words, chat_id=cluster.group_chat_id, private=False)
 
 

@@ -14,7 +14,7 @@ from bot.database import TRANSIENT
 from bot.turns.connection_trial import TrialRunner
 from bot.turns.events import parse_event
 from handlers.formatting import say_not_saved_yet
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from models.shared.connection_trial import BUTTON, TrialMessage, TrialStep
 
 STEPS = (TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.BUTTON, TrialStep.GROUP)
@@ -47,7 +47,7 @@ class TelegramTrial(TrialRunner):
     async def _say_not_saved(self, raw: Mapping[str, Any]) -> None:
         """Answer a press without the database. Telegram shows only the first answer."""
         if (event := parse_event(raw)) and event.callback_id:
-            text = say_not_saved_yet(translator("vi"))
+            text = say_not_saved_yet(choose_translator())
             await self._app.ways.answer_callback(event.chat_id, event.callback_id, text, loud=True)
 
     async def _take_update(self, raw: Mapping[str, Any]) -> bool:

@@ -15,7 +15,7 @@ from bot.logs import log_error
 from bot.sending.paced_queue import LONGEST_WAIT
 from handlers.home.connection_trial_view import ask_trial_step, write_long_text
 from handlers.home.zalo_view import say_connection_works
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from models.shared.channel_status import record_traffic
 from models.shared.connection_trial import (
     PASSED,
@@ -80,7 +80,7 @@ class TrialRunner(ABC):
         return move
 
     async def _answer(self, message: TrialMessage, move: TrialMove) -> None:
-        t = translator("vi")
+        t = choose_translator()
         if move.before is TrialStep.CODE:
             await self._try_sending(message.writer, *write_long_text(t))
         elif move.before is TrialStep.PHOTO and message.photo:

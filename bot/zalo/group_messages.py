@@ -11,7 +11,7 @@ from sqlmodel import Session
 from bot.turns.group_requests import pass_to_private_chat, read_question
 from bot.zalo.incoming_messages import ZaloMessage
 from handlers.home.groups.posts_view import explain_linking
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.people.exposed_codes import say_code_spent
 from models.people import access
 from models.people.actions.channels.zalo_group import link_group
@@ -42,7 +42,7 @@ def handle_group_message(
     session: Session, message: ZaloMessage, now: datetime, *, may_reply: bool
 ) -> Heard:
     """Link the group, spend exposed codes, or else, with `may_reply`, answer a question."""
-    t = translator("vi")
+    t = choose_translator()
     try:
         linking = Heard() if link_group(session, message.group, message.text, now) else None
     except GroupTaken as refusal:

@@ -25,7 +25,7 @@ from handlers.home.account.notifications_view import (
     write_reply_to_unreadable_message,
     write_zalo_reply,
 )
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from models.people.actions.channels.notification_addresses import (
     link_zalo_address,
     unlink_zalo_address,
@@ -131,7 +131,7 @@ class Doorway:
         """Return the update for the inbox, or else the reply."""
         kind = message.kind
         address = message.address
-        t = translator("vi")
+        t = choose_translator()
         if link_zalo_address(session, kind, address, message.text, now):
             reply = write_zalo_reply(self._page, t, bound=True)
             return _ration_reply(session, message, reply, f"bound {message.number or now}", now)
@@ -153,7 +153,7 @@ class Doorway:
         self, session: Session, message: ZaloMessage, now: datetime
     ) -> Mapping[str, Any] | str:
         """Return the update for the inbox, or the reply that says why the message is not served."""
-        t = translator("vi")
+        t = choose_translator()
         if self.quota.allows_reply(session, message.kind, now):
             if message.is_voice:
                 advice = t("The bot cannot listen to voice messages. Please type it.")
@@ -172,14 +172,14 @@ class Doorway:
             period = f"wrong {message.number or now}"  # the limit on guessing rations these
         if not self._may_answer(session, message, now):
             return ""
-        reply = welcome_view.explain_code_refused_in_zalo(refusal, translator("vi"))
+        reply = welcome_view.explain_code_refused_in_zalo(refusal, choose_translator())
         return _ration_reply(session, message, reply, period, now)
 
     def _answer_outsider(self, session: Session, message: ZaloMessage, now: datetime) -> str:
         """Return the reply to a stranger, or to somebody who is only reminded in Zalo."""
         if not self._may_answer(session, message, now):
             return ""
-        t = translator("vi")
+        t = choose_translator()
         period = f"minute {now:%F %R}"
         is_known = is_bound(session, message.kind, message.address)
         if not (is_known or message.text or message.photo):
@@ -206,7 +206,7 @@ class Doorway:
     def _answer_trial(self, session: Session, message: ZaloMessage, now: datetime) -> str:
         if not self.quota.allows_reply(session, message.kind, now):
             return ""
-        reply = zalo_view.say_connection_works(translator("vi"))
+        reply = zalo_view.say_connection_works(choose_translator())
         return _ration_reply(session, message, reply, f"trial {now:%F %R}", now)
 
 

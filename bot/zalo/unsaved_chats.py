@@ -5,7 +5,7 @@ from bot.logs import log_error
 from bot.sending.paced_queue import PacedQueue, Urgency
 from bot.zalo.incoming_messages import ZaloMessage
 from handlers.formatting import say_not_saved_yet
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 
 
 class UnsavedChats:
@@ -31,6 +31,6 @@ class UnsavedChats:
             self._is_told[untold[0]] = True
             try:
                 await self._queue.wait_for_turn(Urgency.REPLY, self._messenger.pause)
-                await self._messenger.write(untold[0], say_not_saved_yet(translator("vi")))
+                await self._messenger.write(untold[0], say_not_saved_yet(choose_translator()))
             except ChannelError as error:
                 log_error("zalo-bot", error)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from handlers.documents.list_workbook.layout import DAY, ListColumn, Listing
 from handlers.documents.list_workbook.writing import Writer
 from handlers.formatting import role_name
-from handlers.i18n import translator
+from handlers.i18n import choose_translator
 from handlers.people.invitation_view import (
     format_invitation,
     format_invitee_name,
@@ -30,10 +30,14 @@ class WaysIn:
     bot_name: str = ""
     zalo: str = ""
     """The link that opens the chat in Zalo. It cannot carry a code."""
+    language: str = ""
+    """The language of the invitations, where they all have the same."""
 
-    def links(self, code: str) -> list[str]:
-        """Return the links that open the invitation with this code."""
-        return list_invitation_links(code, self.page, self.bot_name, self.zalo)
+    def links(self, code: str, language: str = "") -> list[str]:
+        """Return the links that open the invitation with this code, in its language."""
+        return list_invitation_links(
+            code, self.page, self.bot_name, self.zalo, language or self.language
+        )
 
 
 def get_zalo_link(contacts: Mapping[str, str]) -> str:
@@ -43,12 +47,12 @@ def get_zalo_link(contacts: Mapping[str, str]) -> str:
 
 def find_ways_in(turn: Turn) -> WaysIn:
     """Return where the codes that are made in this turn can be used."""
-    return WaysIn(turn.page, turn.bot_name, get_zalo_link(turn.notifier_contacts))
+    return WaysIn(turn.page, turn.bot_name, get_zalo_link(turn.notifier_contacts), turn.t.locale)
 
 
 def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> bytes:
     """Build a workbook with a row for each person, in the language of their cluster."""
-    t = translator(made[0].locale if made else None)
+    t = choose_translator(cluster=made[0] if made else None)
     columns = (
         ListColumn(str(t("Cluster")), "cluster", width=30),
         ListColumn(str(t("Unit")), "unit", width=34),
@@ -70,7 +74,7 @@ def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> b
             "role": str(role_name(invitee.speaker.role, t)),
             "code": invitee.code,
             "until": last_day(invitee.until),
-            "link": "\n".join(ways.links(invitee.code)),
+            "link": "\n".join(ways.links(invitee.code, invitee.locale)),
             "message": format_plain_invitation(invitee, ways),
         }
         for invitee in made
@@ -92,10 +96,9 @@ def build_invitations_text(made: Sequence[InvitedPerson], ways: WaysIn) -> bytes
 
 def format_plain_invitation(person: InvitedPerson, ways: WaysIn) -> str:
     """Format the message that is forwarded to one person, without markup."""
-    t = translator(person.locale)
-    text = format_invitation(
-        person.speaker, person.place, person.code, ways.links(person.code), person.until, t
-    )
+    t = choose_translator(cluster=person)
+    links = ways.links(person.code, person.locale)
+    text = format_invitation(person.speaker, person.place, person.code, links, person.until, t)
     purpose = t(
         "%(cluster)s invites you to its online self-scoring and voting.",
         cluster=person.cluster_name,

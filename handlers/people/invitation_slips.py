@@ -10,7 +10,7 @@ from markupsafe import Markup
 
 from handlers.documents.paper.typesetting import Data, typeset_pdf
 from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, choose_translator
 from handlers.people.invitation_files import WaysIn
 from handlers.people.invitation_view import format_invitee_name, is_unnamed
 from models.people.actions.bulk_invitations import InvitedPerson
@@ -22,7 +22,7 @@ MASK = 3
 
 def build_invitation_slips(made: Sequence[InvitedPerson], ways: WaysIn, now: datetime) -> bytes:
     """Build the PDF, eight slips a page. Each cluster starts a page, so its head gets one pile."""
-    t = translator(made[0].locale if made else None)
+    t = choose_translator(cluster=made[0] if made else None)
     clusters = [
         {"name": name, "slips": [_make_slip(invitee, ways) for invitee in group]}
         for name, group in groupby(made, key=lambda invitee: invitee.cluster_name)
@@ -32,8 +32,8 @@ def build_invitation_slips(made: Sequence[InvitedPerson], ways: WaysIn, now: dat
 
 
 def _make_slip(invitee: InvitedPerson, ways: WaysIn) -> Data:
-    t = translator(invitee.locale)
-    links = ways.links(invitee.code)
+    t = choose_translator(cluster=invitee)
+    links = ways.links(invitee.code, invitee.locale)
     name = invitee.speaker.name
     return {
         "place": invitee.place,

@@ -6,7 +6,7 @@ from datetime import datetime
 from markupsafe import Markup, escape
 
 from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator
+from handlers.i18n import Translator, choose_translator
 from handlers.screen import join_lines, join_paragraphs
 from models.people.queries.members import Speaker
 from models.people.rules.invitation_expiry import last_day
@@ -16,9 +16,15 @@ _TELEGRAM = "https://t.me/"
 _ZALO = "https://zalo.me/"
 
 
-def list_invitation_links(code: str, page: str, bot_name: str, zalo: str = "") -> list[str]:
-    """List where a code is used: on the page at the address `page`, in Zalo, and in Telegram."""
-    links = [f"{page}/vao#{code}"] if page else []
+def list_invitation_links(
+    code: str, page: str, bot_name: str, zalo: str = "", language: str = ""
+) -> list[str]:
+    """List where a code is used: on the page at the address `page`, in Zalo, and in Telegram.
+
+    The page's link names the invitation's `language`, unless the page opens in that anyway.
+    """
+    query = "" if language in ("", choose_translator().locale) else f"?lang={language}"
+    links = [f"{page}/vao{query}#{code}"] if page else []
     if zalo:
         links.append(zalo)
     if bot_name:

@@ -77,8 +77,8 @@ def test_an_offer_says_its_name_and_gives_back_what_would_be_typed():
         ("The sea", "Sầm Sơn")
     ]
     assert list_suggested_answers(OUTING.field("day"), Outing(), TODAY, t) == [
-        ("Mon 09/11", "2026-11-09"),
-        ("Tue 10/11", "2026-11-10"),
+        ("Mon 9 Nov", "2026-11-09"),
+        ("Tue 10 Nov", "2026-11-10"),
     ]
 
 

@@ -102,7 +102,7 @@ def test_percent_is_a_hundred_only_when_all_is_done(vi, part, whole, share):
 def test_moments_are_shown_as_on_vietnams_clocks(vi, en):
     assert vi.time(FIVE_IN_THE_AFTERNOON) == "17:00"
     assert vi.moment(FIVE_IN_THE_AFTERNOON) == "17:00 ngày 27/11/2026"
-    assert en.moment(FIVE_IN_THE_AFTERNOON) == "17:00 on 27/11/2026"
+    assert en.moment(FIVE_IN_THE_AFTERNOON) == "17:00 on 27 Nov 2026"
     assert vi.date(datetime(2026, 12, 31, 17, tzinfo=UTC)) == "01/01/2027"
     assert vi.date(date(2026, 11, 5)) == "05/11/2026"
     assert vi.short_date(datetime(2026, 11, 4, 17, tzinfo=UTC)) == "05/11"
@@ -122,7 +122,7 @@ def test_a_moment_without_its_zone_is_a_mistake(vi):
 
 def test_a_day_is_said_with_its_weekday_and_a_year_only_when_it_is_another(vi, en):
     assert vi.day(FIVE_IN_THE_AFTERNOON) == "thứ Sáu 27/11"
-    assert en.day(FIVE_IN_THE_AFTERNOON) == "Fri 27/11"
+    assert en.day(FIVE_IN_THE_AFTERNOON) == "Fri 27 Nov"
     assert vi.day(date(2026, 11, 29)) == "Chủ nhật 29/11"
     assert vi.day(date(2027, 1, 8), FIVE_IN_THE_AFTERNOON) == "thứ Sáu 08/01/2027"
     assert vi.day(date(2027, 1, 1), datetime(2026, 12, 31, 17, tzinfo=UTC)) == "thứ Sáu 01/01"

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from starlette.requests import Request
 
-from handlers.i18n import LOCALES
+from bot.page.signing_in.language_choice import read_switch
 
 HOME = "/"
 DOOR = ("/vao", "/vao/xong", "/mat")
@@ -35,11 +35,14 @@ class Arrival:
         wanted = f"{url.path}?{url.query}".removesuffix("?")
         if url.path in DOOR:
             wanted = query.get("next", HOME)
-        language = query.get("lang", "")
-        return cls(restrict_to_local_path(wanted), language if language in LOCALES else "")
+        return cls(restrict_to_local_path(wanted), read_switch(request))
 
     def link(self, path: str, language: str = "") -> str:
         """Build the URL of a sign-in step that passes on the destination and language."""
         carried = {"next": self.destination, "lang": language or self.language}
         query = urlencode({key: value for key, value in carried.items() if value not in ("", HOME)})
         return f"{path}?{query}" if query else path
+
+    def link_in_language(self, language: str) -> str:
+        """Build the URL of the first sign-in step in another language."""
+        return self.link("/vao", language)

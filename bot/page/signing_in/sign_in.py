@@ -23,6 +23,7 @@ from bot.database import Database
 from bot.page.forms import open_form
 from bot.page.signing_in import sign_in_view as drawing
 from bot.page.signing_in.destination import Arrival, restrict_to_local_path
+from bot.page.signing_in.language_choice import read_chosen_language, remember_language
 from bot.page.signing_in.rate_limit import WrongTries
 from bot.page.signing_in.visitor_cookies import (
     Visits,
@@ -32,9 +33,10 @@ from bot.page.signing_in.visitor_cookies import (
     respond_with_html,
 )
 from handlers.home.home import JOINED
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, choose_translator
 from handlers.route import get_route_name, unpack, url_of
 from models.people import access
+from models.people.actions import preferences
 from models.people.actions.channels import notification_addresses, zalo_consent
 from models.people.actions.signing_in import devices, invitation_codes, logins, pins
 from models.people.queries.logins import (
@@ -53,8 +55,8 @@ from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal, UnknownButton
 from models.voting.queries.motion import secret_since
 
-Say = Callable[[int, str], Awaitable[None]]
-"""Submits a text to a page's chat, as if its person had typed it."""
+Say = Callable[[int, str, str], Awaitable[None]]
+"""Submits a text to a page's chat, as if typed by a visitor who has chosen a language or none."""
 Press = Callable[[Request, int, Mapping[str, str]], Awaitable[Response]]
 PAPERS = re.compile(r"ballot\.(?:show|vote|pick|toggle|rank|page|sure|cast)")
 """The routes that lead to a ballot paper or act on it. Their first argument is the motion."""
@@ -117,7 +119,9 @@ class Door:
             in_zalo=in_zalo(request),
             was_signed_out=not signed_in and bool(self._visits.token(request)),
         )
-        return respond_with_html(page, status)
+        response = respond_with_html(page, status)
+        remember_language(request, response)
+        return response
 
     def _admit(self, request: Request, token: str, arrival: Arrival) -> Response:
         """Set the sign-in cookie, and redirect to the step that checks whether it was kept."""
@@ -126,7 +130,22 @@ class Door:
             url = url.include_query_params(http=1)
         response = RedirectResponse(url, 303)
         self._visits.hand(request, response, token)
+        remember_language(request, response)
         return response
+
+    async def _store_language(self, request: Request, chat: int) -> None:
+        """Give a returning person the language that they have chosen while signing in.
+
+        A choice that is only in the cookie is older, and may be somebody else's.
+        """
+        language = Arrival.read(request).language
+
+        def store(session: Session) -> None:
+            if me := access.find_actor(session, chat, local_date(self._clock())):
+                preferences.choose_language(session, me, language)
+
+        if language:
+            await self._database.run(store)
 
     async def check_cookie(self, request: Request) -> Response:
         """Redirect to the destination after signing in, or explain why the cookie is missing."""
@@ -160,8 +179,10 @@ class Door:
             waited = await self._tries.wrong(get_client_address(request))
             return await self.entry(request, typed, 422 if waited else 429)
         number, opens, fresh = admission
+        if not code:
+            await self._store_language(request, number)
         if opens:
-            await self._say(number, opens)
+            await self._say(number, opens, read_chosen_language(request))
         arrival = Arrival.read(request)
         if not fresh:
             return RedirectResponse("/" if opens else url_of("home.show"), 303)
@@ -256,7 +277,8 @@ class Door:
             number = await self._database.run(work)
         except Refusal:  # used meanwhile
             return await self.entry(request, code, 422)
-        await self._say(number, f"/start {JOINED}")
+        await self._store_language(request, number)
+        await self._say(number, f"/start {JOINED}", read_chosen_language(request))
         return self._admit(request, token, Arrival.read(request))
 
     async def _refuse_pin(self, request: Request, people: Sequence[int]) -> NoReturn:
@@ -319,7 +341,7 @@ class Door:
             return self._visits.words(request)
         work = partial(access.find_actor, user_id=who, today=local_date(self._clock()))
         person = await self._database.run(work)
-        return translator(person.locale) if person else self._visits.words(request)
+        return choose_translator(person=person) if person else self._visits.words(request)
 
     async def pin(self, request: Request) -> Response:
         """Show the form to set, change or remove the PIN."""

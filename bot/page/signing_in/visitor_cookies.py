@@ -9,8 +9,8 @@ from starlette.responses import Response
 
 from bot.clock import Clock
 from bot.database import Database
-from bot.page.signing_in.destination import Arrival
-from handlers.i18n import Translator, translator
+from bot.page.signing_in.language_choice import read_chosen_language
+from handlers.i18n import Translator, choose_translator
 from models.people.actions.signing_in import devices
 from models.people.queries.logins import SHOWN
 
@@ -154,9 +154,8 @@ class Visits:
         )
 
     def words(self, request: Request) -> Translator:
-        """Return a visitor's translator: Vietnamese, unless they have chosen English."""
-        # Not by Accept-Language: many officers' browsers are installed in English.
-        return translator(Arrival.read(request).language or "vi")
+        """Return a visitor's translator, for a page that knows no person."""
+        return choose_translator(visitor=read_chosen_language(request))
 
 
 def respond_with_html(text: str, status: int = 200) -> Response:

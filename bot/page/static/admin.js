@@ -4,6 +4,7 @@ function takeSecretFromLink() {
   if (!/^#\w+$/.test(location.hash)) return;
   document.getElementById("link").value = location.hash.slice(1);
   document.getElementById("paste").hidden = true;
+  document.getElementById("language").hash = location.hash;
   history.replaceState(null, "", location.pathname);
 }
 

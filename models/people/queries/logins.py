@@ -44,6 +44,8 @@ class InvitationState:
     cluster_name: str
     is_held: bool = False
     """The seat's person has joined already."""
+    locale: str = "vi"
+    """The cluster's language."""
 
 
 def invitation_state(
@@ -83,6 +85,7 @@ def _load_invitation(
             Mandate.unit_id,
             Cluster.name,
             has_account(Mandate.person_id),
+            Cluster.locale,
         )
         .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
         .join(Person, col(Person.id) == Mandate.person_id)
@@ -91,11 +94,11 @@ def _load_invitation(
     ).first()
     if row is None:
         return None
-    invitation_id, used, revoked, expires, name, role, unit_id, cluster, is_held = row
+    invitation_id, used, revoked, expires, name, role, unit_id, cluster, is_held, locale = row
     names = unit_names(session, [unit_id], today) if unit_id else {}
     unit = names.get(unit_id, ("", ""))[0]
     good = used is None and revoked is None and now < expires
-    return InvitationState(invitation_id, name, role, unit, cluster, is_held), good
+    return InvitationState(invitation_id, name, role, unit, cluster, is_held, locale), good
 
 
 def is_own_invitation(session: Session, code_hash: str, user_id: int) -> bool:
