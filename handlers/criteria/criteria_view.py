@@ -96,7 +96,7 @@ def render_table(state: CriteriaScreenState, t: Translator) -> Screen:
     outdated = []
     for period_id, code in state.outdated:
         period = period_name(code, state.year, t)
-        label = t("%(period)s is still scored by an earlier version.", period=period)
+        label = t("%(period)s still uses an earlier version.", period=period)
         outdated.append(warn(label, t("Switch the table"), pack("swap.show", period_id)))
     layout = Layout(
         t("Criteria table %(year)s", year=state.year),
@@ -104,8 +104,8 @@ def render_table(state: CriteriaScreenState, t: Translator) -> Screen:
         entries=(*outdated, *_offer_rule_repairs(state, t)),
         details=Details(t("Versions"), _list_versions(state, t)),
         footnote=t(
-            "Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
-            "its text. Nothing changes until it is adopted.",
+            "Send the cluster's %(year)s table here as it is (Word, Excel or PDF), or paste its "
+            "text. Nothing changes until it is adopted.",
             year=state.year,
         ),
         placeholder=t("Paste the table's text"),
@@ -168,7 +168,7 @@ def _explain_missing_table(state: CriteriaScreenState, t: Translator) -> Markup:
     if state.before is None:
         return t("There is no adopted table yet.")
     return t(
-        "There is no adopted table yet. The table of %(before)s can be used again.",
+        "There is no adopted table yet. You can reuse the %(before)s table.",
         before=state.before,
     )
 
@@ -195,7 +195,7 @@ def _describe_state(version: Version, t: Translator, *, lacks_vote: bool) -> Mar
     if lacks_vote:
         return t("in force since %(day)s, not passed by a vote", day=when)
     if version.state == SetState.FROZEN:
-        return t("adopted on %(day)s, sheets are scored by it", day=when)
+        return t("adopted on %(day)s, in use for scoring", day=when)
     return t("adopted on %(day)s", day=when)
 
 
@@ -205,7 +205,7 @@ def _list_buttons(state: CriteriaScreenState, t: Translator) -> Rows:
         label = t("🔁 Use it for %(period)s", period=period_name(code, state.year, t))
         steps.append(button(label, "swap.show", period_id, style="primary"))
     if state.waiting is not None:
-        label = t("📄 Go on with the file that was read")
+        label = t("📄 Continue with the uploaded file")
         steps.append(button(label, "transcript.show", state.waiting, style="primary"))
     draft = _find_waiting_draft(state)
     if draft is not None:
@@ -213,7 +213,7 @@ def _list_buttons(state: CriteriaScreenState, t: Translator) -> Rows:
         steps.append(button(label, "criteria.preview", draft.set_id, style="primary"))
     args = (state.cluster_id, state.year)
     if state.before is not None:
-        label = t("📋 Use the table of %(year)s again", year=state.before)
+        label = t("📋 Reuse the %(year)s table", year=state.before)
         steps.append(
             button(label, "criteria.reuse", *args, style="" if state.current else "primary")
         )
@@ -222,7 +222,7 @@ def _list_buttons(state: CriteriaScreenState, t: Translator) -> Rows:
         set_id = state.current.version.set_id
         menu += [_make_read_button(set_id, t), *_edit_buttons(set_id, t)]
     if state.current or state.before is not None:
-        menu.append(button(t("Fetch the Excel workbook"), "criteria.file", *args, role="menu"))
+        menu.append(button(t("Download the Excel workbook"), "criteria.file", *args, role="menu"))
     years = [
         button(t("Year %(year)s", year=year), "criteria.show", state.cluster_id, year, role="link")
         for year in state.years
@@ -237,7 +237,7 @@ def _list_buttons(state: CriteriaScreenState, t: Translator) -> Rows:
 
 
 def _make_read_button(set_id: int, t: Translator) -> Button:
-    return button(t("Read it by part"), "criteria.read", set_id, 0, 0, role="menu")
+    return button(t("Read it part by part"), "criteria.read", set_id, 0, 0, role="menu")
 
 
 def _edit_buttons(set_id: int, t: Translator) -> tuple[Button, Button]:
@@ -300,8 +300,8 @@ def _render_fault_page(
     rest = int(stored["all"]) - len(faults) if paging.number == paging.last else 0
     layout = Layout(
         t.n(
-            "“%(name)s” has %(count)s fault; the table is unchanged.",
-            "“%(name)s” has %(count)s faults; the table is unchanged.",
+            "“%(name)s” has %(count)s error, so the table is unchanged.",
+            "“%(name)s” has %(count)s errors, so the table is unchanged.",
             int(stored["all"]),
             name=stored["name"],
         ),
@@ -315,8 +315,8 @@ def _render_fault_page(
             pages > 1 and t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=pages),
             rest > 0
             and t.n(
-                "%(count)s more fault will be told once these are corrected.",
-                "%(count)s more faults will be told once these are corrected.",
+                "%(count)s more error will be shown once these are corrected.",
+                "%(count)s more errors will be shown once these are corrected.",
                 rest,
             ),
         ),
@@ -332,14 +332,14 @@ def _render_fault_page(
 
 def describe_unchanged(version: int, t: Translator) -> Markup:
     """Say that the uploaded file equals the version in force."""
-    return t("The file says the same as version %(number)s, which is in force.", number=version)
+    return t("The file is the same as version %(number)s, which is in force.", number=version)
 
 
 def describe_adoption(version: int, year: int, t: Translator) -> Markup:
     """Say that a version has been adopted."""
     return t(
-        "✅ Version %(number)s has been adopted for %(year)s. Periods opened from now on are "
-        "scored by it.",
+        "✅ Version %(number)s has been adopted for %(year)s. It applies to all periods opened "
+        "from now on.",
         number=version,
         year=year,
     )
@@ -377,8 +377,8 @@ def render_draft(
             state.opened
             and not for_period
             and t(
-                "Opened already: %(periods)s. They keep the version that they were opened with, "
-                "also in their papers.",
+                "Already opened: %(periods)s. These keep the version they were opened with, in "
+                "their documents too.",
                 periods=t.joined(
                     [str(period_name(code, outline.year, t)) for code in state.opened]
                 ),
@@ -400,7 +400,7 @@ def render_draft(
         *(replace(other, role="menu", style="") for other in others),
         edit_rules,
         _make_read_button(set_id, t),
-        button(t("To print and sign"), "criteria.paper", set_id, role="menu"),
+        button(t("Version to print and sign"), "criteria.paper", set_id, role="menu"),
         button(t("Correct in Excel"), "criteria.drafted", set_id, role="menu"),
     )
     return compose(
@@ -432,7 +432,7 @@ def confirm_adoption(
     )
     layout = Layout(
         t(
-            "Have the members agreed to the criteria table of %(year)s, version %(number)s?",
+            "Have the members agreed to version %(number)s of the %(year)s criteria table?",
             year=state.year,
             number=state.version.version,
         ),
@@ -440,7 +440,7 @@ def confirm_adoption(
             warning,
             table.differences and describe_sums(table, t),
             t(
-                "Periods opened from now on are scored by it. It cannot be taken back, only "
+                "It applies to all periods opened from now on. It cannot be withdrawn, only "
                 "replaced."
             ),
         ),
@@ -450,8 +450,8 @@ def confirm_adoption(
             *list_scoring_entries(list_proposals(table.data), set_id, t),
         ),
         footnote=t.n(
-            "%(count)s representative is told and can read it.",
-            "%(count)s representatives are told and can read it.",
+            "%(count)s representative will be notified and can read it.",
+            "%(count)s representatives will be notified and can read it.",
             people,
         ),
     )
@@ -472,13 +472,15 @@ def _list_change_entries(state: SentTable, t: Translator) -> list[Entry]:
     if state.changes is None:
         return []
     heading = (
-        t("Against version %(number)s, which is in force:", number=state.current)
+        t("Compared with version %(number)s, which is in force:", number=state.current)
         if state.before is None
-        else t("Against the table of %(year)s:", year=state.before)
+        else t("Compared with the %(year)s table:", year=state.before)
     )
     if len(state.changes.added) >= state.outline.items:
         return [Entry(t("All items are new."), heading=heading)]
-    changes = [*_describe_differences(state.changes, t)] or [t("Nothing that counts is different.")]
+    changes = [*_describe_differences(state.changes, t)] or [
+        t("There are no differences that affect scoring.")
+    ]
     lines = [to_plain_text(change, _CHANGE_SHOWN) for change in changes[:MOST_ITEMS]]
     if more := changes[MOST_ITEMS:]:
         lines.append(t("Further changes: %(count)s.", count=len(more)))
@@ -488,7 +490,7 @@ def _list_change_entries(state: SentTable, t: Translator) -> list[Entry]:
 def list_table_differences(comparison: Comparison, t: Translator) -> Iterable[Markup | bool]:
     """Yield a line for each difference between two tables."""
     if comparison.nothing:
-        yield t("Nothing that counts is different.")
+        yield t("There are no differences that affect scoring.")
     yield from map(Markup("• {}").format, _describe_differences(comparison, t))
 
 

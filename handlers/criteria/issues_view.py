@@ -17,12 +17,12 @@ from models.criteria.rules.transcript.model import BonusPlace, Direction, RowKin
 from models.criteria.rules.transcript.review import Review
 
 DIRECTIONS: Mapping[str, str] = {
-    Direction.MINUS: N_("Take off"),
-    Direction.PLUS: N_("Add on"),
+    Direction.MINUS: N_("Deduct"),
+    Direction.PLUS: N_("Add them"),
     **{rule: MENUS["rule"][rule] for rule in ITEM_RULES},
     Direction.READ: N_("Leave it as it is"),
 }
-TIMES: Mapping[str, str] = {Times.ONCE: N_("Only once"), Times.EACH: N_("For each occasion")}
+TIMES: Mapping[str, str] = {Times.ONCE: N_("Only once"), Times.EACH: N_("Each time")}
 BONUS_PLACES: Mapping[str, str] = {
     BonusPlace.INSIDE: N_("Count the bonuses in it"),
     BonusPlace.OUTSIDE: N_("Add the bonuses on top"),
@@ -40,7 +40,7 @@ _KINDS: Mapping[str, str] = {
     RowKind.SKIP: N_("Leave it out"),
 }
 _SHARED: Mapping[str, str] = {
-    RowKind.CEILING: N_("Count up to the ceiling"),
+    RowKind.CEILING: N_("Count up to the cap"),
     RowKind.SUM: N_("Take the sum"),
 }
 _ROLES: Mapping[str, str] = {
@@ -59,20 +59,22 @@ _QUESTIONS: Mapping[IssueCause, str] = {
     IssueCause.NAMELESS: N_(
         "Please choose the columns that hold the items' names and their points."
     ),
-    IssueCause.START: N_("The file only lists faults. From how many points are they taken?"),
+    IssueCause.START: N_(
+        "The file only lists deductions. How many points does each unit start with?"
+    ),
     IssueCause.SUM: N_("It says %(given)s; its rows add up to %(found)s."),
     IssueCause.TOTAL: N_("It says %(given)s; the parts add up to %(found)s."),
     IssueCause.EXCESS: N_("The total is %(given)s without this row. What is it?"),
     IssueCause.OVERSIZED: N_("This row is worth as much as the whole table. What is it?"),
     IssueCause.NO_POINTS: N_("This row has no points."),
-    IssueCause.LOST: N_("These points count nowhere."),
+    IssueCause.LOST: N_("These points are not counted anywhere."),
     IssueCause.PRICE: N_("Are these points deducted or added?"),
-    IssueCause.DEDUCTION: N_("This deduction is not worked out."),
-    IssueCause.FIGURE: N_("The %(given)s points in this row are not worked out."),
+    IssueCause.DEDUCTION: N_("This deduction is not calculated."),
+    IssueCause.FIGURE: N_("The %(given)s points in this row are not calculated."),
     IssueCause.PROVISO: N_("“%(words)s” cannot be worked out automatically."),
-    IssueCause.WORDS: N_("“%(words)s” is not in the scoring as it is read."),
+    IssueCause.WORDS: N_("“%(words)s” is not part of the scoring rule as it was read."),
     IssueCause.BONUS: N_("Do its bonuses count within its %(given)s points, or on top?"),
-    IssueCause.TIMES: N_("“%(words)s”: does it count only once, or for each occasion?"),
+    IssueCause.TIMES: N_("“%(words)s”: does it count only once, or each time?"),
     IssueCause.PERCENT: N_("Is it scored by the percentage that the unit has reached?"),
 }
 _TERMS: Mapping[str, str] = {
@@ -88,7 +90,7 @@ _LABELS: Mapping[str, Mapping[str, str]] = {
     "bonus": BONUS_PLACES,
     "proviso": {WAIVE: N_("Count without it")},
     "keep": {ACCEPT: N_("Leave it as it is")},
-    "total": {ACCEPT: N_("Bonuses do not pass the total")},
+    "total": {ACCEPT: N_("Bonuses cannot exceed the total")},
 }
 _LIMITS: Mapping[tuple[str, bool], str] = {
     ("takes", True): N_("%(name)s: deduct at most %(points)s"),
@@ -123,9 +125,9 @@ def _word_question(issue: Issue, t: Translator) -> Markup:
         return t(_TERMS.get(issue.words, QUESTIONS[RowEdit.POINTS]))
     offered = {remedy.value for remedy in issue.remedies if remedy.rows == 1}
     if issue.cause is IssueCause.PRICE and Direction.MINUS not in offered:
-        return t("Does it start from 0 and add for each time?")
+        return t("Does it start at 0, with points added each time?")
     if issue.cause is IssueCause.DEDUCTION and Times.ONCE in offered:
-        return t("Is it taken off only once, or for each occasion?")
+        return t("Is it deducted only once, or each time?")
     step = issue.cause is not IssueCause.PERCENT and _STEP.search(issue.words)
     if step and Times.EACH in offered and Times.ONCE not in offered:
         return t("Does each %(step)s count as one occasion?", step=step[1])
@@ -144,7 +146,7 @@ def _label_remedy(issue: Issue, remedy: Remedy, review: Review, t: Translator) -
         heading = next((x.number or shorten_cell(x.name, GLIMPSE // 2) for x in lines), "")
         return t(words, name=heading, points=t.points(Decimal(remedy.value)))
     if issue.cause is IssueCause.PAGE or not remedy.value:
-        return t("Go on without this page") if remedy.value else t("Correct the points")
+        return t("Continue without this page") if remedy.value else t("Correct the points")
     if name == "points" and issue.cause in (IssueCause.TOTAL, IssueCause.EXCESS):
         return t(_KINDS[RowKind.SUM], **_write_sums(issue, t))
     if name in ("points", "start"):

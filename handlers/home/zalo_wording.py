@@ -67,8 +67,8 @@ REWORDED = {
     "Please paste the whole new text, or send it as a Word file.": N_(
         "Please paste the whole new text here."
     ),
-    "Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
-    "its text. Nothing changes until it is adopted.": N_(
+    "Send the cluster's %(year)s table here as it is (Word, Excel or PDF), or paste its text. "
+    "Nothing changes until it is adopted.": N_(
         "Paste the table for %(year)s here, or upload a Word, Excel or PDF file in the web app."
     ),
     "To use a paper of your own instead of the draft, send its file here.": N_(

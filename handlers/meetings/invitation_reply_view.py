@@ -124,8 +124,7 @@ def _lay_out_summary(
 
 def _lay_out_open_invitation(state: MeetingState, own: InvitedUnit, t: Translator) -> Layout:
     hints = join_lines(
-        own.stands
-        and t("The answer can be changed until the meeting begins; the last one counts."),
+        own.stands and t("You can change your reply until the meeting begins."),
         own.reply is Reply.SUBSTITUTE and not own.proof and _ask_for_proof(t),
     )
     return replace(lay_out_own_invitation(state, own, t), footnote=hints)

@@ -73,7 +73,7 @@ def ask_duration(turn: Turn, meeting_id: int) -> Screen:
 def open_roll_call(turn: Turn, meeting_id: int, until: datetime) -> Screen:
     """Open the roll call. Opening it again until the same time changes nothing."""
     act.open_roll(turn.session, turn.me, meeting_id, until, turn.now)
-    notice = turn.t("🟢 Roll call is open; the units are being told.")
+    notice = turn.t("🟢 Roll call is open, and the units are being notified.")
     return show_attendance(turn, meeting_id).with_notice(notice)
 
 
@@ -99,7 +99,7 @@ def confirm_ending_meeting(turn: Turn, meeting_id: int) -> Screen:
 def end_meeting(turn: Turn, meeting_id: int) -> Screen:
     """End the meeting, which fixes its attendance list."""
     act.end_meeting(turn.session, turn.me, meeting_id, turn.now)
-    notice = turn.t("🏁 The meeting has ended; the list is fixed.")
+    notice = turn.t("🏁 The meeting has ended, and the attendance list is final.")
     return show_attendance(turn, meeting_id).with_notice(notice)
 
 
@@ -118,12 +118,12 @@ def report_presence(turn: Turn, meeting_id: int, unit_id: int, earlier_stays: in
 def _describe_arrival(turn: Turn, state: Roll, unit: RollUnit, stay: Noted) -> Markup:
     came = view.format_hour(stay.came_at, state, turn.t)
     if stay.new:
-        return turn.t("✅ Noted: %(unit)s is there from %(when)s.", unit=unit.name, when=came)
+        return turn.t("✅ %(unit)s checked in at %(when)s.", unit=unit.name, when=came)
     if stay.is_named:
-        return turn.t("✅ Noted: you attend for %(unit)s.", unit=unit.name)
+        return turn.t("✅ You have checked in for %(unit)s.", unit=unit.name)
     if stay.left_at is None:
         return turn.t(
-            "%(unit)s is on the list already, from %(when)s (%(who)s). Nothing has changed.",
+            "%(unit)s already checked in at %(when)s (%(who)s). Nothing has changed.",
             unit=unit.name,
             when=came,
             who=stay.name or turn.t("no name given"),

@@ -60,7 +60,8 @@ def format_roll_call_status(state: Roll, now: datetime, t: Translator) -> Markup
         return t("This meeting has been cancelled.")
     if state.closed_at is not None:
         return t(
-            "The meeting ended at %(when)s; the list is fixed.", when=t.moment(state.closed_at)
+            "The meeting ended at %(when)s, and the attendance list is final.",
+            when=t.moment(state.closed_at),
         )
     if state.until is None:
         earliest = t.moment(compute_roll_call_start(state.starts_at))
@@ -68,7 +69,7 @@ def format_roll_call_status(state: Roll, now: datetime, t: Translator) -> Markup
     if now < state.until:
         return t("Roll call is open until %(when)s.", when=format_hour(state.until, state, t))
     return t(
-        "Roll call was closed at %(when)s. Who comes later is noted by the secretary or the head.",
+        "Roll call closed at %(when)s. The secretary or the head can check in latecomers.",
         when=format_hour(state.until, state, t),
     )
 
@@ -97,7 +98,7 @@ def describe_unit_attendance(unit: RollUnit, state: Roll, t: Translator) -> Entr
     if not unit.stays:
         return Entry(
             unit.short_name,
-            status=Status(t("Not there yet"), "waiting"),
+            status=Status(t("Not here yet"), "waiting"),
             note=format_invitation_answer(unit, t),
         )
     stays = [unit.here] if unit.here else unit.stays
@@ -118,7 +119,7 @@ def format_invitation_answer(unit: RollUnit, t: Translator) -> Markup:
     if unit.reply is Reply.SUBSTITUTE:
         return t("sends %(who)s", who=unit.delegate)
     if unit.reply is Reply.COMES:
-        return t("said that it comes")
+        return t("said it would attend")
     return t("has not answered")
 
 
@@ -214,7 +215,7 @@ def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
         rows.append((button(label, "rollcall.open", state.meeting_id, style=style),))
     if state.may_tick and state.opened_at:
         waiting = len(state.units) - state.quorum.present
-        tick_label = t("☑️ Tick in (%(count)s)", count=waiting)
+        tick_label = t("☑️ Check units in (%(count)s)", count=waiting)
         present_label = t("👥 Present (%(count)s)", count=state.quorum.present)
         present_button = button(present_label, "rollcall.there", state.meeting_id, 0)
         rows.append((button(tick_label, "rollcall.tick", state.meeting_id, 0), present_button))
@@ -252,11 +253,11 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
         t("Note the discussion"),
         context=state.title,
         entries=tuple(Entry(to_plain_text(note, MAX_NOTE_SHOWN)) for note in current.rows),
-        question=t("Who says what? Please type it; it stands in the minutes."),
+        question=t("Who said what? Type it here, and it will appear in the minutes."),
         placeholder=t("Unit: what it says"),
     )
     drop = button(
-        t("🗑 Without the last one"),
+        t("🗑 Remove the last one"),
         "rollcall.unsaid",
         state.meeting_id,
         len(state.said),
@@ -294,22 +295,22 @@ def ask_duration(
     body = join_lines(
         told
         and t.n(
-            "Everybody of the %(count)s unit that is not there is told, with a button to press.",
-            "Everybody of the %(count)s units that are not there is told, with a button to press.",
+            "Everyone in the %(count)s absent unit will be asked to check in.",
+            "Everyone in the %(count)s absent units will be asked to check in.",
             told,
         ),
         others
         and t.n(
-            "%(count)s unit gets no message: please tick it in.",
-            "%(count)s units get no message: please tick them in.",
+            "%(count)s unit gets no messages: please check it in yourself.",
+            "%(count)s units get no messages: please check them in yourself.",
             others,
         ),
     )
     layout = replace(
         _describe_roll(state, t),
         body=body,
-        question=t("For how long can people report themselves?"),
-        footnote=t("It can be closed at any time. Who comes later is ticked in by hand."),
+        question=t("How long should check-in stay open?"),
+        footnote=t("You can close it at any time, and check in latecomers yourself."),
     )
     rows = [_make_duration_row(state, minutes, until, t) for minutes, until in offers]
     return compose(
@@ -336,10 +337,10 @@ def confirm_ending_meeting(state: Roll, t: Translator) -> Screen:
     names = [unit.short_name for unit in state.absent]
     layout = replace(
         _describe_turnout(state, t),
-        body=t("Never there: %(units)s.", units=t.joined(names)) if names else "",
+        body=t("Did not attend: %(units)s.", units=t.joined(names)) if names else "",
         question=t(
-            "Ending the meeting fixes the list: nobody is ticked in or out any more. Units that "
-            "are present now count as present until the end."
+            "Ending the meeting makes the attendance list final. Units that are present now count "
+            "as present until the end."
         ),
     )
     rows = (
@@ -390,9 +391,7 @@ def render_absent_units(state: Roll, page: int, t: Translator) -> Screen:
     layout = replace(
         _describe_turnout(state, t),
         context="",
-        body=t("Press a unit to note that it is there now.")
-        if waiting
-        else t("Every unit that is invited is there."),
+        body=t("Choose a unit to check it in.") if waiting else t("All invited units are here."),
         entries=tuple(
             Entry(
                 unit.short_name,
@@ -418,9 +417,9 @@ def render_attended_units(state: Roll, page: int, t: Translator) -> Screen:
         for unit in current.rows
     )
     body = (
-        t("Open a unit to say who stands for it, or that it leaves.")
+        t("Choose a unit to record who represents it, or that it has left.")
         if entries
-        else t("No unit is there yet.")
+        else t("No unit has checked in yet.")
     )
     layout = replace(_describe_roll(state, t), body=body, entries=entries)
     rows = (*current.turning, make_back_row(t, "rollcall.show", state.meeting_id))

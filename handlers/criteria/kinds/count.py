@@ -76,9 +76,9 @@ class CountView(KindView):
             )
         unit = item.unit or t("occurrence")
         if item.highest == UNCAPPED:
-            return t("%(points)s points each %(unit)s, without a limit.", points=points, unit=unit)
+            return t("%(points)s points per %(unit)s, with no limit.", points=points, unit=unit)
         return t(
-            "%(points)s points each %(unit)s, at most %(max)s.",
+            "%(points)s points per %(unit)s, up to %(max)s.",
             points=points,
             unit=unit,
             max=highest,
@@ -145,7 +145,7 @@ class DeductionView(CountView):
             price = t("%(points)s points off for each full %(every)s", points=points, every=every)
         else:
             unit = item.unit or t("occurrence")
-            price = t("%(points)s points off each %(unit)s", points=points, unit=unit)
+            price = t("%(points)s points off per %(unit)s", points=points, unit=unit)
         if item.highest == UNCAPPED:
             return t("%(price)s, without a limit.", price=price)
         return t("%(price)s, at most %(max)s off.", price=price, max=format_highest_points(item, t))

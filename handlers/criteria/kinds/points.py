@@ -41,10 +41,8 @@ class PointsView(KindView):
 
     def basis(self, state: ItemState, t: Translator) -> Markup:
         if state.item.highest == UNCAPPED:
-            return t("Any number of points, without a limit.")
-        return t(
-            "Any number of points from 0 to %(max)s.", max=format_highest_points(state.item, t)
-        )
+            return t("Any score, with no limit.")
+        return t("Any score from 0 to %(max)s.", max=format_highest_points(state.item, t))
 
     def question(self, state: ItemState, t: Translator) -> Markup:
         return t("How many points?")

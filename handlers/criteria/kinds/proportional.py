@@ -66,14 +66,14 @@ class ProportionalView(MeasuredView):
     def question(self, state: ItemState, t: Translator) -> Markup:
         item = state.item
         if item.unit == PERCENT:
-            return t("How many per cent were reached?")
+            return t("What percentage was reached?")
         return ask_result(item, t)
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
         if get_target(state) is None:
             return t("Type the number, for example 120")
         if state.item.unit == PERCENT:
-            return t("Another number, such as 92,5")
+            return t("Another number, such as 92.5")
         return t("Or type another number")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:

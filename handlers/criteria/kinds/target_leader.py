@@ -27,7 +27,7 @@ class TargetLeaderView(MeasuredView):
     def basis(self, state: ItemState, t: Translator) -> Markup:
         return join_lines(
             t(
-                "Points are computed for the whole cluster after the deadline, by how far "
+                "Points are calculated across the cluster after the deadline, based on how far "
                 "each unit exceeds its target."
             ),
             state.target and t("Unit's target: %(target)s", target=t.points(state.target)),

@@ -37,7 +37,7 @@ def describe_meeting(
     title = {
         "called": t("📅 Invitation: %(title)s", title=notice.title),
         "changed": t("📅 Meeting changed: %(title)s", title=notice.title),
-        "near": t("📅 Meeting ahead: %(title)s", title=notice.title),
+        "near": t("📅 Upcoming meeting: %(title)s", title=notice.title),
     }[news]
     invited = ", ".join(shorten_names(notice.only_units, NAMES_ROOM // 2))
     return join_lines(
@@ -57,7 +57,7 @@ def describe_table(table: PublicTable, page: str, t: Translator) -> Markup:
     link = format_link(page, pack("ranking.show", table.period_id), t)
     if table.stage is Stage.REVIEW and table.review_due_at:
         return join_lines(
-            bold(t("📊 The score table of %(period)s can be checked", period=period)),
+            bold(t("📊 The score table for %(period)s is ready to check", period=period)),
             t("Objections close at %(when)s.", when=t.moment(table.review_due_at)),
             link,
         )
@@ -68,7 +68,7 @@ def describe_table(table: PublicTable, page: str, t: Translator) -> Markup:
         f"{f'{place.rank}.' if place.rank else '•'} {name}: {t.points(place.points)}"
         for place, name in zip(table.places, names, strict=True)
     )
-    return join_lines(bold(t("🏆 Results of %(period)s", period=period)), *lines, link)
+    return join_lines(bold(t("🏆 Results for %(period)s", period=period)), *lines, link)
 
 
 def say_period_cancelled(table: PublicTable, t: Translator) -> Markup:

@@ -151,16 +151,13 @@ def _describe_vote(vote: VoteProgress, now: datetime, t: Translator) -> Markup:
 
 def render_idle_status(cluster_id: int, cluster_name: str, t: Translator) -> Screen:
     """Render the card of a linked group before any period is open."""
-    layout = Layout(cluster_name, body=t("No self-scoring period is open at present."))
+    layout = Layout(cluster_name, body=t("No self-scoring period is open."))
     return compose(layout, route="group.status", topic=group_topic(cluster_id))
 
 
 def render_link_offer(added_by: int, t: Translator) -> Screen:
     """Offer to link a group that belongs to no cluster, without revealing anything to it."""
-    text = t(
-        "If this is the group of an emulation cluster, the head of the cluster is asked to "
-        "press the button below."
-    )
+    text = t("If this is an emulation cluster's group, its head should press the button below.")
     return compose(
         Layout("", body=text),
         ((button(t("🔗 Link this group to the cluster"), "group.link", style="primary"),),),

@@ -93,7 +93,9 @@ def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
         route = several if votes[1:] else pack("ballot.show", first.motion_id)
         return format_link(turn.page, route, turn.t)
     if VotingForm.SECRET in forms:
-        return turn.t("Zalo takes no secret ballot. Use Telegram, or ask the head where to vote.")
+        return turn.t(
+            "Secret ballots cannot be cast in Zalo. Use Telegram, or ask the head where to vote."
+        )
     return turn.t("To vote, answer the bot's private message.")
 
 

@@ -96,8 +96,8 @@ def acknowledge_press(
 def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) -> Markup:
     """Give the questions of votes that were opened together, their terms and their deadline."""
     forms = {
-        VotingForm.OPEN: t("A named vote, one for each unit."),
-        VotingForm.SECRET: t("A secret ballot, one for each unit."),
+        VotingForm.OPEN: t("Named vote: one vote per unit."),
+        VotingForm.SECRET: t("Secret ballot: one vote per unit."),
         VotingForm.PAPER: t("The vote is on paper."),
     }
     majorities = [

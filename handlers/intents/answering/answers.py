@@ -84,7 +84,7 @@ def _tell_extensions(facts: Facts) -> Answer:
         return _say_no_scoring(facts)
     rows = [row for row in facts.rows if row.unit_id in (facts.named_units or (row.unit_id,))]
     lines = [
-        t("%(unit)s has asked for more time, and waits for the answer.", unit=row.short_name)
+        t("%(unit)s has asked for more time, and is waiting for a reply.", unit=row.short_name)
         if row.asks_time
         else t(
             "%(unit)s: due at <b>%(when)s</b>.",
@@ -212,7 +212,7 @@ def _make_sheet_button(status: SheetStatus, t: Translator) -> Button:
         return button(t("Open the sheet"), "sheet.show", status.sheet_id)
     if status.answered >= status.countable:
         return button(t("Check and submit"), "sheet.check", status.sheet_id)
-    return button(t("Go on scoring"), "sheet.next", status.sheet_id)
+    return button(t("Continue scoring"), "sheet.next", status.sheet_id)
 
 
 def _tell_status(facts: Facts) -> Answer:
@@ -245,7 +245,7 @@ def _tell_missing(facts: Facts) -> Answer:
     )
     if not missing:
         return sentence, _make_sheet_button(status, t)
-    return sentence, button(t("Go on scoring"), "sheet.item", status.sheet_id, missing[0].number)
+    return sentence, button(t("Continue scoring"), "sheet.item", status.sheet_id, missing[0].number)
 
 
 def _tell_of_evidence(facts: Facts) -> Answer:

@@ -100,7 +100,7 @@ def tell_meeting(facts: Facts) -> Answer:
             time=t.time(meeting.starts_at),
             day=t.day(meeting.starts_at, turn.now),
         ),
-        meeting.place and t("It is held at %(place)s.", place=meeting.place),
+        meeting.place and t("It will be held at %(place)s.", place=meeting.place),
     )
     return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
 

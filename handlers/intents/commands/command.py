@@ -174,7 +174,9 @@ def explain_unknown_name(facts: Facts, name: str) -> Markup:
     """Say that a name fits no unit, or ask which of several is meant."""
     t = facts.turn.t
     if namesakes := name_units(facts, list_namesakes(name, facts.units)):
-        return t("“%(name)s” fits several units: %(names)s. Which one?", name=name, names=namesakes)
+        return t(
+            "“%(name)s” matches several units: %(names)s. Which one?", name=name, names=namesakes
+        )
     return t("The cluster has no unit “%(name)s”.", name=name)
 
 

@@ -38,7 +38,7 @@ from models.year.rules.steps import at_hour
 
 
 def _describe_place(facts: Facts, place: str) -> Markup | str:
-    return place and facts.turn.t("It is held at %(place)s.", place=place)
+    return place and facts.turn.t("It will be held at %(place)s.", place=place)
 
 
 def _find_end(command: Command) -> datetime | None:
@@ -152,7 +152,7 @@ class MoveMeeting(_OfMeeting):
         return "" if named and named.starts_at > facts.turn.now else "ahead"
 
     def name(self, facts: Facts) -> Markup:
-        return facts.turn.t("Change it and tell the units")
+        return facts.turn.t("Change it and notify the units")
 
     def list_required(self, command: Command) -> tuple[CommandSlot, ...]:
         return () if command.place else (CommandSlot.AT,)
@@ -182,7 +182,7 @@ class MoveMeeting(_OfMeeting):
         meeting.change_meeting(
             turn.session, turn.me, command.subject, changes, command.version, turn.now
         )
-        receipt = turn.t("✅ The meeting has been changed. The units are being told.")
+        receipt = turn.t("✅ The meeting has been changed. The units are being notified.")
         return receipt, _link_meeting(facts, command.subject)
 
 

@@ -148,7 +148,7 @@ class Extend(_OfPeriod):
             describe_reason(facts, command),
             *(
                 t(
-                    "%(unit)s has asked for more time, and waits for the answer.",
+                    "%(unit)s has asked for more time, and is waiting for a reply.",
                     unit=row.short_name,
                 )
                 for row in _list_rows(facts, command)
@@ -189,7 +189,7 @@ class MoveDeadline(_OfPeriod):
         latest = _get_period(facts, command)
         lines = (
             _describe_deadline(facts, command),
-            t("At present: %(when)s", when=format_when(facts, latest.due_at)),
+            t("Current deadline: %(when)s", when=format_when(facts, latest.due_at)),
             _name_period(facts, command),
             command.at and warn_of_date(facts.turn, latest, Milestone.LATE, command.moment),
         )
@@ -199,7 +199,9 @@ class MoveDeadline(_OfPeriod):
         turn = facts.turn
         when = format_when(facts, command.moment)
         period.move_deadline(turn.session, turn.me, command.subject, command.moment, turn.now)
-        receipt = turn.t("✅ The deadline is now %(when)s. All units are being told.", when=when)
+        receipt = turn.t(
+            "✅ The deadline is now %(when)s. All units are being notified.", when=when
+        )
         return receipt, _link_board(facts, command)
 
 
@@ -238,8 +240,8 @@ class AskTime(_OfPeriod):
             when = format_when(facts, command.moment)
             reason = t("%(why)s (asks for time until %(when)s)", why=reason, when=when).unescape()
         deadline_extension.ask_for_time(turn.session, turn.me, facts.sheet or 0, reason, turn.now)
-        receipt = t("✅ The request has been sent. The answer comes as a message.")
-        return receipt, button(t("Go on scoring"), "sheet.next", facts.sheet)
+        receipt = t("✅ Your request has been sent. You will get the reply by message.")
+        return receipt, button(t("Continue scoring"), "sheet.next", facts.sheet)
 
 
 class Remind(_OfPeriod):
@@ -318,7 +320,9 @@ class Return(_OfPeriod):
             return command
         if command.at:
             when = format_when(facts, command.moment)
-            remark = turn.t("%(when)s is before the present deadline, which stays.", when=when)
+            remark = turn.t(
+                "%(when)s is before the current deadline, which still applies.", when=when
+            )
             return replace(command, at=due_at.isoformat()).remark(remark)
         usual = end_of_day(turn.today + timedelta(days=DAYS_TO_CORRECT))
         (fitting,) = cap_deadlines_to_schedule(turn, latest, Milestone.APPRAISAL, [usual])
