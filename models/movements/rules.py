@@ -14,6 +14,7 @@ from models.movements.refusals import (
     TooManyReportDays,
 )
 from models.shared.dates import end_of_day, local_date, parse_moment
+from models.shared.month_names import write_months_as_numbers
 from models.shared.refusals import DateInPast
 
 COMES_NEAR = timedelta(days=14)
@@ -85,7 +86,8 @@ def parse_days(text: str, now: datetime, starts_on: date, ends_on: date) -> tupl
 
     Raises what `parse_moment` raises, DayOutsideMovement, TooManyReportDays.
     """
-    parts = [part for part in re.split(r"[,;\n]| và | and ", text) if part.strip()]
+    numeric = write_months_as_numbers(text)  # the comma in “Jan 20, 2027” parts nothing
+    parts = [part for part in re.split(r"[,;\n]| và | and ", numeric) if part.strip()]
     if not 1 <= len(parts) <= REPORTS_AT_MOST:
         raise TooManyReportDays(REPORTS_AT_MOST)
     days = sorted({_day_from(part, now, starts_on) for part in parts})

@@ -11,6 +11,7 @@ from functools import cache
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
+from models.shared.month_names import write_months_as_numbers
 from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInFuture, DateInPast, DateTooFar, NoSuchDay, NotADate
 from models.shared.text import fold_text
@@ -51,7 +52,8 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
     `thứ 6 tới`, `cuối tuần`, `ngày mai`, `+7`, `7 ngày nữa`, `cuối tháng`), an hour (`17:00`,
     `17h30`, `17 giờ 30`, `5h chiều`), or both in either order, with or without diacritics.
     Courtesies and lead-ins (`dạ`, `hạn chót là`, `nhé`) are ignored. `2h` is in the afternoon;
-    `2h sáng` and `02:00` are at night.
+    `2h sáng` and `02:00` are at night. An English month may stand before or after its day
+    (`January 20`, `20 Jan 2027`); among numbers the day is always first.
 
     Without a year it is the next such day, today included; without a day, today. A weekday beside
     a date must be right. "24h" is the end of its day. Without an hour it is the end of the
@@ -140,7 +142,8 @@ _REWORDINGS = (
 
 def _reword(shown: str) -> str:
     """Fold a typed moment, drop its courtesies, and write “năm giờ rưỡi” as 5:30."""
-    wording = fold_text(_ONLY_WITH_DIACRITICS.sub(_write_digits, shown.lower()))
+    wording = write_months_as_numbers(shown.lower())
+    wording = fold_text(_ONLY_WITH_DIACRITICS.sub(_write_digits, wording))
     wording = _IN_WORDS.sub(_write_digits, _LEAD_IN.sub("", _COURTESY.sub("", wording, count=1)))
     for pattern, plain in _REWORDINGS:
         wording = pattern.sub(plain, wording)

@@ -2,9 +2,11 @@
 
 import re
 from datetime import date, datetime, time, timedelta
+from functools import partial
 
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.shared.dates import ZONE, local_date, parse_moment, read_hour, to_local_time
+from models.shared.month_names import MONTHS, write_months_as_numbers
 from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
@@ -38,6 +40,11 @@ _DAYS = (
     r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?|tomorrow"
     rf"|{ENGLISH_WEEKDAY}"
 )
+_MONTH = f"(?P<month>{'|'.join(MONTHS)})"
+_ORDINAL = r"(?:the )?[0-9]{1,2}(?: (?:st|nd|rd|th))?"
+_YEAR = r"(?:(?: ,)? 20[0-9]{2})?"
+_ENGLISH_DATES = (f"{_ORDINAL}(?: of)? {_MONTH}{_YEAR}", f"{_MONTH} {_ORDINAL}{_YEAR}")
+_ENGLISH_LEAD = re.compile(r"\b(?:on|by|to|until|before|for|is) $", re.IGNORECASE)
 _HOURS = (
     r"(?:[0-9]{1,2}[hg:](?:[0-9]{2})?"
     rf"|(?:{NUMBER})(?: giờ(?: [0-5][05](?: phút)?(?! tháng))?"
@@ -56,7 +63,7 @@ _WEEK_DAYS = 7
 
 def mark_times(sentence: Sentence) -> Sentence:
     """Put slots in place of the days, hours and durations."""
-    timed = sentence.mark(_HOURS, HOUR, lambda match: read_hour(match[0]))
+    timed = _mark_english_dates(sentence).mark(_HOURS, HOUR, lambda match: read_hour(match[0]))
     timed = timed.mark(rf"(?:(?:{WEEKDAY}) )?tuần (?:sau|tới) nữa", VAGUE, str)
     named = timed.mark(_DAYS, DAY, lambda match: _quote_day(timed, match))
     return (
@@ -70,6 +77,21 @@ def mark_times(sentence: Sentence) -> Sentence:
         .mark(r"(?:tuần|tháng) (?:sau|tới)|(?:vài|ít|dăm) (?:ba )?(?:ngày|hôm)", VAGUE, str)
         .mark(_OF_OTHER_CALENDAR, VAGUE, lambda _: _OF_OTHER_CALENDAR)
     )
+
+
+def _mark_english_dates(sentence: Sentence) -> Sentence:
+    for pattern in _ENGLISH_DATES:
+        sentence = sentence.mark(pattern, DAY, partial(_read_english_date, sentence))
+    return sentence
+
+
+def _read_english_date(sentence: Sentence, match: re.Match[str]) -> str | None:
+    """Return a date in numbers; None where “may” or “sep” is likely to be “mấy” or “sếp”."""
+    is_also_vietnamese = fold_text(match["month"]) in ("may", "sep")
+    if is_also_vietnamese and not _ENGLISH_LEAD.search(match.string[: match.start()]):
+        return None
+    numeric = write_months_as_numbers(sentence.extract(match).typed)
+    return numeric if re.fullmatch(_DATE, numeric) else None
 
 
 def list_other_days(sentence: Sentence) -> list[str]:
@@ -202,6 +224,7 @@ _AMOUNT = f"(?:{SPAN}|{MINUTES})"
 
 def mark_reminder_times(sentence: Sentence) -> Sentence:
     """Do what `mark_times` does, and also mark what is a time only beside “remind me”."""
+    sentence = _mark_english_dates(sentence)  # before “20th” is taken for a day of this month
     for pattern in _DELAYS:
         sentence = sentence.mark(pattern, MINUTES, _count_delay)
     sentence = (

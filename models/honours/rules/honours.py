@@ -17,6 +17,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.honours.refusals import BallotNeeded, QuotaFull, UnitIneligible
 from models.scoring.rules.ties_and_honours import find_barred_honours
 from models.shared.dates import resolve_past_day
+from models.shared.month_names import write_months_as_numbers
 from models.shared.refusals import NotADate
 
 QUOTA_AT_MOST = 99
@@ -75,7 +76,7 @@ def parse_past_day(text: str, today: date) -> date:
     Without a year, the latest such day is meant. Raises NotADate, NoSuchDay, DateInFuture.
     """
     typed_day = " ".join(text.split())
-    match = _DAY.fullmatch(typed_day.lower()[:SHOWN])
+    match = _DAY.fullmatch(write_months_as_numbers(typed_day.lower()[:SHOWN]))
     if match is None:
         raise NotADate(typed_day[:SHOWN])
     return resolve_past_day(match, typed_day[:SHOWN], today)

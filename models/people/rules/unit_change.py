@@ -8,6 +8,7 @@ from hashlib import sha256
 from typing import Any
 
 from models.shared.dates import local_date, parse_moment
+from models.shared.month_names import write_months_as_numbers
 from models.shared.refusals import DateInPast
 from models.shared.text import fold_text, one_line
 
@@ -121,7 +122,8 @@ def read_unit_names(text: str) -> tuple[str, str]:
 
 def read_effective_day(text: str, now: datetime) -> date:
     """Read a day, past or future. Without a year it is at most nine months back or three ahead."""
-    since = now - _LOOK_BACK if _DAY_AND_MONTH.search(fold_text(text)) else now
+    names_month = _DAY_AND_MONTH.search(fold_text(write_months_as_numbers(text)))
+    since = now - _LOOK_BACK if names_month else now
     try:
         return local_date(parse_moment(text, since))
     except DateInPast as past:
