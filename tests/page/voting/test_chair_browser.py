@@ -39,6 +39,8 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
             await page.get_by_role("button", name="Kiểm phiếu").click()
             # The election comes next, and begins with the choice of a nominee.
             await check(f"counted-{together}", ".notice", "h1", "[value^='chair.nominate']")
+            step = await page.locator("#card .current").bounding_box()
+            assert 0 <= step["y"] - (await page.locator("#log").bounding_box())["y"] <= 12
 
         await page.goto(f"{url}/s/hall.link:{room.meeting_id}")
         await page.get_by_role("button", name="Mở màn chiếu").click()

@@ -37,6 +37,12 @@ async def test_a_change_is_struck_out_and_a_proposal_shows_its_effect(stage, tmp
             await expect(last.locator("del").first).to_have_text("590")
             await expect(last.locator(".status")).to_have_text("đã sửa")
 
+        await page.set_viewport_size(PHONE)
+        await page.reload()
+        await page.screenshot(path=tmp_path / "changed-phone.png")
+        await expect(page.locator("#card .current h1 ~ .notice")).to_be_in_viewport(ratio=0.99)
+        await page.set_viewport_size(PC)
+
         cancelled = room.draft("99")
         room.open(cancelled)
         room.by(void_vote, cancelled, "Mở nhầm")
