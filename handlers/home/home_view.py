@@ -1,5 +1,6 @@
 """The home screen: the most pressing task as a card, then a short menu."""
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
@@ -38,7 +39,16 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
 from handlers.reminders.duty_view import QUESTION_SHOWN
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.voting.casting.ballot_call import fits_other_message, list_choice_buttons
 from handlers.voting.words import name_voting_form
 from handlers.year.review_deadlines_view import make_edit_button
@@ -67,6 +77,7 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
         unique.setdefault(task.action.to, task)
     first, *others = [*unique.values()] or [_make_idle_task(here)]
     others.sort(key=lambda task: task is not news)
+    others = _name_like_tasks(first, others)
     links = [restyle_button(link, "link") for link in _list_links(here, first)]
     sections = list_section_buttons(here.cluster_id, t)
     shortcuts = [switch for row in offer_seat_switch(seats, t) for switch in row]
@@ -112,6 +123,17 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
         layout = replace(layout, footnote=name_voting_form(VotingForm.OPEN, t))
     layout = _add_overview(here, layout, write_overview(here, first.layout, others))
     return compose(layout, rows, route="home.show", topic=cluster_topic(here.cluster_id))
+
+
+def _name_like_tasks(first: Task, others: Sequence[Task]) -> list[Task]:
+    """Put a task's title on its button where another one has the same label, as two votes do."""
+    labels = Counter(task.action.label for task in (first, *others))
+    return [_name_by_title(task) if labels[task.action.label] > 1 else task for task in others]
+
+
+def _name_by_title(task: Task) -> Task:
+    action = replace(task.action, label=to_plain_text(task.layout.title), full_label="")
+    return replace(task, action=action)
 
 
 def _list_quick_choices(situation: Situation, task: Task) -> Rows:

@@ -7,6 +7,7 @@ from handlers import on
 from handlers.layout import Layout
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
+from handlers.voting.casting.opening_letter_view import render_ended_letter
 from handlers.voting.open_votes.opening import confirm_end, end_vote
 from handlers.voting.open_votes.progress_view import warn_of_doubts
 from handlers.voting.words import format_title
@@ -45,6 +46,22 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
     count = button(label, "voting.count", vote.motion_id, style="primary")
     link = button(label, "voting.show", vote.motion_id, style="primary")
     return compose(layout, ((count,),), link=link)
+
+
+@on.follow_up("ballot-complete")
+def update_full_turnout_letter(
+    turn: Turn, params: Mapping[str, Any], _told: object
+) -> Screen | None:
+    """Rewrite a sent offer of the count, without its button once the votes have ended."""
+    agenda = session_for(turn.session, turn.me, params["agenda"], Right.RUN)
+    opened = opened_together(turn.session, agenda.id, params["opening"], turn.now)
+    if any(vote.is_open for vote in opened):
+        return write_full_turnout_letter(turn, params)
+
+    title = agenda.title
+    if len(opened) == 1:
+        title = format_title(opened[0].title, opened[0].round, turn.t)
+    return render_ended_letter(title, agenda.id, turn.t)
 
 
 def _has_count_on_screen(turn: Turn) -> bool:

@@ -34,6 +34,7 @@ from models.voting.actions.vote_messages import (
     make_checkpoint_params,
     make_result_params,
     outdate_opening_letters,
+    outdate_turnout_letters,
     outdate_witness_requests,
     schedule_checkpoint,
 )
@@ -312,6 +313,7 @@ def announce_result(
     invalidate_motion_screens(session, [motion], by=None)
     recheck_reminders(session, motion.cluster_id, now)
     drop_requests_to_cancel(session, motion.cluster_id, motion.id, now)
+    outdate_turnout_letters(session, motion)
     if motion.form is VotingForm.OPEN:
         outdate_witness_requests(session, motion)
     if not _others_open(session, motion):

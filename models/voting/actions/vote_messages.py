@@ -198,6 +198,18 @@ def outdate_witness_requests(session: Session, motion: Motion) -> None:
     )
 
 
+def outdate_turnout_letters(session: Session, motion: Motion) -> None:
+    """Have the sent messages rewritten that offer to count a motion."""
+    members = select(Mandate.person_id).where(Mandate.cluster_id == motion.cluster_id)
+    _outdate_sent(
+        session,
+        col(Letter.person_id).in_(members),
+        col(Letter.kind) == "ballot-complete",
+        col(Letter.params)["agenda"].as_integer() == motion.session_id,
+        col(Letter.params)["opening"].as_integer() == motion.opening,
+    )
+
+
 def outdate_result_letters(session: Session, motions: Sequence[Motion]) -> None:
     """Have the sent results of these motions rewritten, once they are final or annulled."""
     members = select(Mandate.person_id).where(Mandate.cluster_id == motions[0].cluster_id)
