@@ -34,10 +34,12 @@ from handlers.home import zalo_view as view
 from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
+from handlers.route import pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
 from models.voting.queries.motion import motion_for
+from models.voting.queries.score_table_votes import find_voted_period
 
 AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
@@ -180,10 +182,13 @@ def _is_other_matter(item: News) -> bool:
 
 def _presents_voted_table(turn: Turn, item: News, question: Screen) -> bool:
     """Say whether news present the score table, and the question is the ballot on that table."""
-    if not item.route.startswith("ranking.own:"):
-        return False
     vote = next(filter(None, (read_vote(link.to) for link in question.buttons)), None)
-    return vote is not None and bool(motion_for(turn.session, turn.me, vote[0]).ranking)
+    if vote is None:
+        return False
+
+    motion_id, _ = vote
+    period = find_voted_period(turn.session, motion_for(turn.session, turn.me, motion_id))
+    return period is not None and item.route == pack("ranking.own", period.id)
 
 
 def _ask_question(
