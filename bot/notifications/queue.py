@@ -224,7 +224,7 @@ def render_alert(turn: Turn, letters: Sequence[Letter]) -> notification_text.Ale
 
     After a bug the alert has no details, so that the person still hears of the letters.
     """
-    if turn.person is None or not turn.person.everywhere:
+    if not turn.is_seated:
         letters = [letter for letter in letters if letter.kind in FAREWELL_LETTERS]
         if not letters:
             return None

@@ -48,7 +48,7 @@ def list_letters(turn: Turn, last_act: datetime | None) -> list[LetterView]:
 
     Somebody without a seat sees only those that would still be sent to them.
     """
-    letters = _LETTERS if turn.person and turn.person.everywhere else _FAREWELLS
+    letters = _LETTERS if turn.is_seated else _FAREWELLS
     return [
         LetterView(number, screen, at, unread=last_act is None or at > last_act)
         for number, screen, at in reversed(fetch_prepared(turn.session, letters, chat=turn.chat_id))
@@ -114,7 +114,7 @@ def _to_bubbles(contents: list[dict[str, Any]]) -> list[Bubble]:
 
 def _list_exchanges(turn: Turn, replies: Replies, key: BrowserKey) -> list[Bubble]:
     """Return today's latest answers and their replies, oldest first; none from around a ballot."""
-    if turn.person and not turn.person.everywhere:  # they may tell of a former unit's work
+    if turn.person and not turn.is_seated:  # they may tell of a former unit's work
         return []
     todays = [
         reply

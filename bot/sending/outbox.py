@@ -278,7 +278,7 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
     turn = _make_reader_turn(blank, letter, chats)
     follow = FOLLOW_UPS.get(letter.kind)
     screen = None
-    if turn and turn.person and turn.person.everywhere and follow and letter.message_id:
+    if turn and turn.is_seated and follow and letter.message_id:
         try:
             screen = follow(turn, letter.params, [(key, words) for key, words in letter.tells])
         except TRANSIENT:
@@ -323,8 +323,7 @@ def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now
 
 def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
     """Call the letter's writer; None if it is no longer true or no longer concerns the reader."""
-    seated = turn.person is not None and bool(turn.person.everywhere)
-    if turn.private and not seated and letter.kind not in FAREWELL_LETTERS:
+    if turn.private and not turn.is_seated and letter.kind not in FAREWELL_LETTERS:
         return None
     if turn.private:
         return write_letter(turn, letter.kind, letter.params)

@@ -15,6 +15,7 @@ from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.advertised import find_advertised
+from handlers.arguments import with_args
 from handlers.home import home
 from handlers.home.concerned_seat import name_concerned_seat, select_seat_of_sheet
 from handlers.home.groups import telegram_group
@@ -206,7 +207,7 @@ def _has_handler(event: Event) -> bool:
 
 def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
     """Serve a text that asks for something; None for a code or the answer to the open question."""
-    if turn.person is None or not turn.person.everywhere:
+    if not turn.is_seated:
         return None
     may_be_secret_choice = not card.asks and is_encrypted(_get_screen(event, card))
     if may_be_secret_choice:  # never read it
@@ -255,8 +256,7 @@ def _interpret_reply(turn: Turn, place: TypingPlace) -> Reply | TypedPress:
 
 def _handle_command_as_request(turn: Turn, event: Event, card: Card) -> HandlerResult | None:
     """Serve a member's private command as a typed request; None if it has a handler or a code."""
-    is_member = turn.person is not None and turn.person.everywhere
-    if not (event.private and is_member) or _has_handler(event):
+    if not (event.private and turn.is_seated) or _has_handler(event):
         return None
     if home.looks_like_invitation_code(event.text):
         return None
@@ -320,7 +320,7 @@ def _describe_place(turn: Turn, event: Event, card: Card) -> TypingPlace:
 
 
 def _handle_text(turn: Turn, event: Event, card: Card) -> HandlerResult:
-    if turn.person is None or not turn.person.everywhere or not card.asks:
+    if not turn.is_seated or not card.asks:
         return HandlerResult(
             home.preview_invitation_code(replace(turn, text=event.text)), below=True
         )
@@ -342,7 +342,7 @@ def _handle_form(turn: Turn, event: Event, card: Card) -> HandlerResult:
 
 def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Pass a file to its handler. It is downloaded only if expected, and only from a member."""
-    if turn.person is None or not turn.person.everywhere:
+    if not turn.is_seated:
         raise FileNotExpected
     if not turn.by_zalo:  # which has read the caption already
         event = direct_by_caption(turn, event, card) or event
@@ -361,7 +361,7 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if name and name not in _SHEET_HANDLERS:
         return HandlerResult(take(), below=False, taken=True)
 
-    sheet_id = _find_sheet_at_hand(turn, card)
+    sheet_id = with_args(partial(_find_sheet_at_hand, topic=card.topic))(turn)
     screen = batch.sort_upload(
         turn,
         sheet_id,
@@ -377,11 +377,9 @@ def _may_be_sheet(turn: Turn, file: FileRef, card: Card) -> bool:
     return file.kind == "document" and not card.asks and batch.find_batch_period(turn) is not None
 
 
-def _find_sheet_at_hand(turn: Turn, card: Card) -> int:
+def _find_sheet_at_hand(turn: Turn, sheet_id: int = 0, *, topic: str) -> int:
     """Return the id of the sheet that a file's handler would fill in; 0 if there is none."""
-    if turn.args:
-        return turn.number(0)
-    return unassigned_files.find_open_sheet(turn, card.topic) or 0
+    return sheet_id or unassigned_files.find_open_sheet(turn, topic) or 0
 
 
 def _pass_upload(turn: Turn, name: str, card: Card) -> Screen:
