@@ -7,6 +7,8 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from markupsafe import Markup
+
 from handlers.turn import Turn
 from models.criteria.rules.spoken_answers import strip_wording
 from models.shared.dates import parse_moment
@@ -64,6 +66,8 @@ class OwnDraft:
     """A question is a usual text here, and is not meant for the bot."""
     is_bare: Callable[..., bool] | None = None
     """As for an `OwnValue`, if the field also takes times or figures."""
+    doubt: Callable[..., Markup] | None = None
+    """Returns what is asked first about a text that does not look like an answer; else nothing."""
 
 
 @dataclass(frozen=True, slots=True)

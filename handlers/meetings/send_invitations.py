@@ -1,17 +1,25 @@
 """The short way from a meeting's day to its invitations: the place, then one confirmation."""
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.field_kinds import OwnDraft
 from handlers.meetings.meeting import preview_invitation
-from handlers.screen import Screen
+from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
 from models.meetings.actions import meeting as act
 from models.meetings.queries.meeting import lock_editable_meeting
 from models.meetings.refusals import MeetingChanged
 from models.meetings.rules import MeetingField, read_part
+from models.meetings.venues import resembles_venue
 
 
-@on.text("meeting.place", kind=OwnDraft(is_stored=True))
+def doubt_venue(turn: Turn) -> Markup:
+    """Ask whether a text is the venue, unless it looks like one: it may be an order."""
+    return NO_WORDS if resembles_venue(turn.text) else turn.t("Is this the venue of the meeting?")
+
+
+@on.text("meeting.place", kind=OwnDraft(is_stored=True, doubt=doubt_venue))
 def save_meeting_venue(turn: Turn, meeting_id: int) -> Screen:
     """Put the typed place into the draft, and show the invitation that would go out."""
     meeting = lock_editable_meeting(turn.session, turn.me, meeting_id, turn.now)

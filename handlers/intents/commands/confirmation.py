@@ -16,6 +16,7 @@ from handlers.intents.conversation_keys import COMMAND
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
 from handlers.layout import Layout
+from handlers.meetings.send_invitations import doubt_venue
 from handlers.route import decode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.turn import Turn
@@ -225,7 +226,11 @@ def ask_what_to_change(turn: Turn) -> Screen:
     return compose(layout, rows, route="ask.edit", kept=store_command(command))
 
 
-@on.text("ask.slot", kind=OwnDraft())
+def _doubt_slot_value(turn: Turn, slot: CommandSlot) -> Markup:
+    return doubt_venue(turn) if slot is CommandSlot.PLACE else Markup()
+
+
+@on.text("ask.slot", kind=OwnDraft(doubt=_doubt_slot_value))
 def read_slot(turn: Turn, slot: CommandSlot) -> Screen:
     """Fill the slot that was asked for with the typed text."""
     facts, command = load_command(turn)

@@ -26,8 +26,11 @@ from handlers.intents.fields.unconfirmed_text import (
     read_draft,
     submit_text,
     try_text,
+    word_doubt,
 )
+from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
+from handlers.intents.open_command import may_replace_confirmation
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.grammar import ControlWord
 from handlers.intents.parsing.sentence import Sentence
@@ -45,6 +48,8 @@ from models.criteria.rules.sentence_answers.sentences import is_remark
 
 _LONGEST_ANSWER = 5
 """A question of more words, without a figure, is no hesitant answer."""
+_ABOUT_MEETING = (Verb.CALL_MEETING, Verb.MOVE_MEETING)
+"""At a meeting's draft, these orders may be about that draft."""
 
 
 def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None:
@@ -60,6 +65,8 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
     kind = get_kind(place.asks)
     if not is_asked and isinstance(kind, ForOthers) and kind.claims and kind.claims(text):
         return None
+    if not is_asked and (reply := _serve_new_order(turn, place)):
+        return reply
     corrects = place.is_at_sheet and is_correction(sentence)
     requests = read_message(turn, text, place.exchange, "correct" if corrects else "")
     first = requests[0]
@@ -76,6 +83,19 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         ):
             return _offer_both_items(turn, place, saved)
     return _weigh_against_field(turn, place, [first, *requests[1:]], is_asked=is_asked)
+
+
+def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Serve a clear order on another matter, if the field doubts that the text is its answer."""
+    if not word_doubt(turn, place.asks):
+        return None
+
+    requests = read_message(turn, turn.text, LastQuestion())
+    first = requests[0]
+    if first.command is None or first.command.verb in _ABOUT_MEETING:
+        return None
+    is_clear = first.certainty >= CLEAR and may_replace_confirmation(Facts(turn), first)
+    return serve_requests(turn, requests) if is_clear else None
 
 
 def _ask_about_item(turn: Turn, place: TypingPlace, sentence: Sentence, unsure: Request) -> Request:

@@ -11,6 +11,8 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import NamedTuple
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.arguments import with_args
 from handlers.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
@@ -20,7 +22,7 @@ from handlers.intents.disputed_proposals import keep_dispute
 from handlers.intents.fields import unconfirmed_text_view as view
 from handlers.intents.fields.read_back import keep_guess
 from handlers.route import get_route_name, unpack
-from handlers.screen import Screen
+from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import strip_return_route
 from models.scoring.access import forget_sheets
@@ -69,6 +71,14 @@ def is_bare_value(turn: Turn, asks: str) -> bool:
     return with_args(kind.is_bare)(_address(turn, asks))
 
 
+def word_doubt(turn: Turn, asks: str) -> Markup:
+    """Return what a field asks about a text that does not look like its answer; else nothing."""
+    kind = get_kind(asks)
+    if not isinstance(kind, OwnDraft) or kind.doubt is None:
+        return NO_WORDS
+    return with_args(kind.doubt)(_address(turn, asks))
+
+
 def read_draft(turn: Turn, asks: str) -> str:
     """Return the text that a further one would replace; empty if there is none."""
     kind = get_kind(asks)
@@ -103,10 +113,15 @@ def submit_text(turn: Turn, route: str, asks: str, *, is_doubtful: bool = False)
 
     With `is_doubtful` the text may not be meant for this field, so not even a bare one is saved.
     """
+    proposal = TextProposal(route, asks, turn.text)
+    if word_doubt(turn, asks) and is_readable(turn, asks):
+        question = render_question(turn, route)
+        return _show_proposal(turn, question, proposal._replace(route=question.route))
+
     kind = get_kind(asks)
     is_stored_draft = isinstance(kind, OwnDraft) and kind.is_stored
     may_write = not is_doubtful and (is_stored_draft or is_bare_value(turn, asks))
-    return _run_or_propose(turn, TextProposal(route, asks, turn.text), may_write=may_write)
+    return _run_or_propose(turn, proposal, may_write=may_write)
 
 
 def submit_chosen_text(turn: Turn, proposal: TextProposal) -> Screen:
@@ -178,7 +193,8 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
         screen = view.offer_replace_or_append(question, text, digest, main, turn.t)
     else:
         is_own = not isinstance(get_kind(proposal.asks), ForOthers)
-        screen = view.propose_text(question, text, digest, turn.t, is_own=is_own)
+        doubt = word_doubt(replace(turn, text=text), proposal.asks)
+        screen = view.propose_text(question, text, digest, turn.t, is_own=is_own, doubt=doubt)
     # The proposal takes the place of a guess, and of a text that was set aside.
     kept = {key: value for key, value in turn.kept.items() if key not in (GUESSED, SET_ASIDE)}
     kept |= {**question.kept, PROPOSAL: list(proposal)}

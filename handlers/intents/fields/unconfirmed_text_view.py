@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.formatting import bold, quote
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines, to_plain_text
 
 CONFIRM = "ask.confirm"
 APPEND = "ask.append"
@@ -15,7 +15,13 @@ _TEXT_SHOWN = 1200
 
 
 def propose_text(
-    question: Screen, text: str, digest: str, t: Translator, *, is_own: bool
+    question: Screen,
+    text: str,
+    digest: str,
+    t: Translator,
+    *,
+    is_own: bool,
+    doubt: Markup = NO_WORDS,
 ) -> Screen:
     """Ask whether a text is to be saved or, if it concerns somebody else, to take effect."""
     label, prompt = (
@@ -24,7 +30,7 @@ def propose_text(
         else (t("Confirm"), t("Is this what you mean? It counts once you confirm."))
     )
     choices = (button(label, CONFIRM, digest, style="primary"), button(t("No"), DROP, digest))
-    return _cover_question(question, text, prompt, choices, t)
+    return _cover_question(question, text, doubt or prompt, choices, t)
 
 
 def offer_replace_or_append(
