@@ -44,16 +44,19 @@ def answer_error(request: Request, error: Exception) -> Response:
 def _describe(error: Exception, t: Translator) -> tuple[int, Markup]:
     match error:
         case HTTPException(status_code=403):
-            description = 403, t("This did not come from our page, so nothing was saved.")
+            description = 403, t("This request came from another site, so nothing was saved.")
         case HTTPException(status_code=404 | 405) | UnknownButton():
-            description = getattr(error, "status_code", 404), t("There is no such page.")
+            description = getattr(error, "status_code", 404), t("Page not found.")
         case HTTPException() | ClientDisconnect():
             words = t("Nothing was saved: this is too much to send at once. Send it in parts.")
             description = getattr(error, "status_code", 400), words
         case ExpiredFileError():
-            description = 404, t("This link has expired; press the file's button once more.")
+            description = 404, t("This link has expired. Please press the download button again.")
         case SlowTurnError():
-            description = UNAVAILABLE, t("Received and still in progress; reload in a moment.")
+            description = (
+                UNAVAILABLE,
+                t("Your request is still being processed. Please reload in a moment."),
+            )
         case Refusal():
             description = 413 if isinstance(error, FileTooLarge) else 403, error.said(t)
         case _:
@@ -64,7 +67,11 @@ def _describe(error: Exception, t: Translator) -> tuple[int, Markup]:
 def _report(error: Exception, t: Translator) -> tuple[int, Markup]:
     if isinstance(error, TRANSIENT):
         log_error("page", error)  # without a reference, so that the log can fold its repeats
-        return UNAVAILABLE, t("The server cannot do this just now; reload in a few minutes.")
+        return UNAVAILABLE, t(
+            "The server is temporarily unavailable. Please reload in a few minutes."
+        )
     reference = new_reference()
     log_error("page", error, reference)
-    return 500, t("Something went wrong; give the administrator the code %(code)s.", code=reference)
+    return 500, t(
+        "Something went wrong. Please give the administrator this code: %(code)s.", code=reference
+    )

@@ -212,7 +212,7 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
     may_be_secret_choice = not card.asks and is_encrypted(_get_screen(event, card))
     if may_be_secret_choice:  # never read it
         sentence = Markup("⚠️ ") + turn.t("On a secret ballot, use the buttons.")
-        undone = turn.t("Nothing was set or done: no words are kept during a secret ballot.")
+        undone = turn.t("Nothing was done, because messages are not kept during a secret ballot.")
         screen = render_card_route(turn, card).with_notice(sentence + " " + undone)
         return HandlerResult(screen, below=False, taken=True)
     if not card.asks and home.looks_like_invitation_code(event.text):

@@ -156,7 +156,7 @@ class Doorway:
         t = choose_translator()
         if self.quota.allows_reply(session, message.kind, now):
             if message.is_voice:
-                advice = t("The bot cannot listen to voice messages. Please type it.")
+                advice = t("The bot cannot listen to voice messages. Please type your message.")
                 return _ration_reply(session, message, advice.unescape(), f"voice {now:%F %R}", now)
             return _to_update(session, message, _identify_message(message, now), now)
         reply = zalo_view.say_quota_spent(self._page, t)

@@ -184,7 +184,7 @@ def _add_overview(situation: Situation, layout: Layout, overview: Markup) -> Lay
     if not situation.turn.by_page:
         blank_line = 1
         lines = lines[: max(CHAT_LINES - len(layout.to_text().splitlines()) - blank_line, 0)]
-    return replace(layout, details=Details(situation.t("How things stand"), join_lines(*lines)))
+    return replace(layout, details=Details(situation.t("Overview"), join_lines(*lines)))
 
 
 def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
@@ -223,7 +223,7 @@ def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
 
 def _make_idle_task(situation: Situation) -> Task:
     layout = Layout(
-        situation.t("Nothing to do just now"), body=describe_next_calendar_step(situation)
+        situation.t("Nothing to do right now"), body=describe_next_calendar_step(situation)
     )
     return Task(layout, button(situation.t("Calendar"), "calendar.show", situation.cluster_id))
 

@@ -106,7 +106,7 @@ def _ask_zalo_consent(who: str, warning: str, yes: Button, t: Translator) -> Scr
         "Names, points and named votes will pass through Zalo. Anyone who uses this Zalo account "
         "can act in your name."
     )
-    layout = Layout(t("Are you %(name)s?", name=who), body=join_paragraphs(exposure, warning))
+    layout = Layout(t("Is this you: %(name)s?", name=who), body=join_paragraphs(exposure, warning))
     no = button(t("That is not me"), "join.decline")
     return compose(layout, ((yes,), (no,)), route="home.show")
 
@@ -130,7 +130,7 @@ def confirm_login(offer: LinkOffer, t: Translator) -> Screen:
             who=address_as_comrade(offer.former, t),
         ),
     )
-    layout = Layout(t("Are you %(name)s?", name=offer.name), body=body)
+    layout = Layout(t("Is this you: %(name)s?", name=offer.name), body=body)
     rows = ((button(t("Yes, that is me"), "join.way", style="primary"),), _make_decline_row(t))
     return compose(layout, rows, route="home.show", kept={"way": offer.code_hash})
 

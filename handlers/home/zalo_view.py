@@ -280,7 +280,7 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
 
 def offer_task(letter: str, t: Translator) -> str:
     """Return the line below a reminder by which its task is begun in the chat."""
-    return t("Send %(letter)s to do it right here.", letter=letter).unescape()
+    return t("Send %(letter)s to do it now.", letter=letter).unescape()
 
 
 def offer_scoring(t: Translator) -> Markup:

@@ -173,8 +173,8 @@ def _serve_exceptions(
         if report is None or not any(report.states.values()):
             return None
         notice = turn.t(
-            "⚠️ Nothing is entered: in this vote each unit votes on its own phone. "
-            "For a unit that cannot, choose “Enter hands”."
+            "⚠️ Nothing was recorded: in this vote, each unit votes on its own phone. For a unit "
+            "that cannot, choose “Record a show of hands”."
         )
         return place.redraw().with_notice(notice)
     if report is None:

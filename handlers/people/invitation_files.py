@@ -57,14 +57,15 @@ def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> b
         ListColumn(str(t("Cluster")), "cluster", width=30),
         ListColumn(str(t("Unit")), "unit", width=34),
         ListColumn(str(t("Name")), "name", width=26),
-        ListColumn(str(t("Takes part as")), "role", width=20),
+        ListColumn(str(t("Role")), "role", width=20),
         ListColumn(str(t("Code")), "code", width=15),
-        ListColumn(str(t("Good until the end of")), "until", DAY, width=14),
+        ListColumn(str(t("Valid until the end of")), "until", DAY, width=14),
         ListColumn(str(t("Link")), "link", width=44),
         ListColumn(str(t("Message to forward")), "message", width=60, printed=False),
     )
     guide = t(
-        "Each code is good once, for the person in its line only. Codes are kept nowhere else."
+        "Each code works once, and only for the person in its row. The codes are not stored "
+        "anywhere else."
     )
     entries = [
         {
@@ -100,7 +101,7 @@ def format_plain_invitation(person: InvitedPerson, ways: WaysIn) -> str:
     links = ways.links(person.code, person.locale)
     text = format_invitation(person.speaker, person.place, person.code, links, person.until, t)
     purpose = t(
-        "%(cluster)s invites you to its online self-scoring and voting.",
+        "%(cluster)s invites you to take part in self-scoring and voting online.",
         cluster=person.cluster_name,
     )
     return "\n".join(line.striptags() for line in join_paragraphs(purpose, text).split("\n"))

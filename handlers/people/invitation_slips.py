@@ -43,7 +43,7 @@ def _make_slip(invitee: InvitedPerson, ways: WaysIn) -> Data:
         "code": invitee.code,
         "how": _explain_slip(ways, t),
         "until": t(
-            "Valid once, until the end of %(day)s. For this person only.",
+            "Valid for one use, until the end of %(day)s. For this person only.",
             day=t.date(last_day(invitee.until)),
         ),
         "qr": make_qr_code(links[0]) if links else None,

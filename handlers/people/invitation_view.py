@@ -57,18 +57,18 @@ def _format_addressee(speaker: Speaker, place: str, t: Translator) -> Markup:
 def _explain_code(links: Sequence[str], t: Translator) -> Markup:
     """Say what to do with a code at the first of its links."""
     if not links:
-        return t("The code is:")
+        return t("Your code is:")
     if links[0].startswith(_ZALO):
         return t("Open the link in Zalo, and send the bot only this code, not the whole message:")
     if links[0].startswith(_TELEGRAM):
         return t("Press the link, or send this code to the bot:")
-    return t("Open the link in any browser. The code is:")
+    return t("Open the link in any browser. Your code is:")
 
 
 def _offer_other_link(link: str, t: Translator) -> Markup:
     if link.startswith(_ZALO):
         return join_lines(t("Or send only the code to this bot in Zalo:"), escape(link))
-    return join_lines(t("Who uses Telegram can press this link instead:"), escape(link))
+    return join_lines(t("If you use Telegram, open this link instead:"), escape(link))
 
 
 def format_invitation(
@@ -82,8 +82,8 @@ def format_invitation(
         *(_offer_other_link(link, t) for link in links[1:]),
         (
             t(
-                "Valid once, until the end of %(day)s. Please pass this message on to that person "
-                "only.",
+                "Valid for one use, until the end of %(day)s. Please forward this message to that "
+                "person only.",
                 day=t.date(last_day(until)),
             )
         ),

@@ -124,7 +124,7 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     what = card.title
     if "done" in duty.about and "items" not in duty.about:
         what = t(
-            "%(unit)s has not submitted its self-assessment, %(period)s",
+            "%(unit)s has not submitted its self-assessment for %(period)s",
             unit=names.units.get(duty.unit_id, ""),
             period=period_name(duty.about["code"], duty.about["year"], t),
         )

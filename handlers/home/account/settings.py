@@ -78,7 +78,7 @@ def ask_name(turn: Turn) -> Screen:
 def save_name(turn: Turn) -> Screen:
     """Save the typed name."""
     correct_own_name(turn.session, turn.me, turn.text, turn.now)
-    return show_home(_reload_person(turn)).with_notice(turn.t("✅ The name has been saved."))
+    return show_home(_reload_person(turn)).with_notice(turn.t("✅ Name saved."))
 
 
 @on.show("settings.quiet")

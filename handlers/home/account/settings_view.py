@@ -97,7 +97,7 @@ def render_name_prompt(present: str, t: Translator) -> Screen:
     layout = Layout(
         t("Please type your full name."),
         context="" if is_placeholder_name(present) else t("Current name: %(name)s", name=present),
-        body=t("It stands in lists and minutes of the cluster."),
+        body=t("It will appear in the cluster's lists and minutes."),
         placeholder=t("Name"),
     )
     rows = ((button(t("Leave it as it is"), "home.show", role="link"),),)

@@ -140,7 +140,8 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
     """Make the task of the unit's sheet, in whatever state it is."""
     t = here.t
     title = t(
-        "Fill in the self-assessment, %(period)s", period=period_name(period.code, period.year, t)
+        "Fill in the self-assessment for %(period)s",
+        period=period_name(period.code, period.year, t),
     )
     if is_of_periods(period):
         figure = Figure(t.points(sheet.points), t("points, from the year's other periods"))

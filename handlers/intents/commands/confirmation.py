@@ -96,7 +96,7 @@ def render_command(facts: Facts, command: Command, slot: CommandSlot | None = No
         and not command.units
         and (had_units or not kind.list_units(facts))
     ):
-        sentence = join_lines(*command.remarks, t("So there is no unit for which to do that."))
+        sentence = join_lines(*command.remarks, t("There is no unit that this applies to."))
         link = button(t("Progress board"), "board.show", command.subject)
         return render_reply(sentence, [link], t, route="ask.offer")
     proposal = kind.propose(facts, command)
@@ -150,10 +150,10 @@ def _ask_for_slot(facts: Facts, command: Command, slot: CommandSlot) -> Markup:
             "For when? Choose a day, or type one, such as “Friday” or “14:00 20/11”."
         ),
         CommandSlot.TEXT: KINDS[command.verb].ask_text(facts),
-        CommandSlot.PLACE: t("Where is the meeting held?"),
+        CommandSlot.PLACE: t("Where is the meeting?"),
         CommandSlot.NAME: KINDS[command.verb].ask_name(facts),
         CommandSlot.ITEM: t("Which item? Type its code or its subject."),
-        CommandSlot.HOURS: t("From when to when? For example “21h to 7h”."),
+        CommandSlot.HOURS: t("From when to when? For example “21:00 to 7:00”."),
     }[slot]
 
 

@@ -72,7 +72,7 @@ def render_sheet(
     body = (
         not view.items
         and t("Your items have no points of their own here; the head appraises the total."),
-        together and t("Items confirmed a part at a time: %(count)s", count=together),
+        together and t("Items confirmed in bulk: %(count)s", count=together),
         not view.from_outside and describe_lateness(status, t),
         _describe_delivery(view, t),
         _describe_awaited(view, t),

@@ -218,7 +218,7 @@ def render_preview(
         "Nobody has joined yet from: %(units)s. You can still invite them after opening.",
         units=t.joined(plan.missing),
     )
-    grace = t("Days of grace: %(days)s", days=plan.grace_days)
+    grace = t("Grace period in days: %(days)s", days=plan.grace_days)
     change = t("Change it")
     recipients = t.n(
         "%(units)s units; %(count)s person will receive this message:",

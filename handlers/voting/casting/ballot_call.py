@@ -27,7 +27,9 @@ def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
     layout = replace(
         view.describe_ballot(state, state.mine[0], t),
         kind="card",
-        context=t("Ballot for %(unit)s", unit=t.joined([line.name for line in state.mine])),
+        context=t(
+            "Voting on behalf of %(unit)s", unit=t.joined([line.name for line in state.mine])
+        ),
         status=Status(heading),
         ends_at=None,
     )
@@ -66,7 +68,9 @@ def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
     elif not has_voted and turn.by_zalo and state.is_poll and len(state.mine) == 1:
         # Codes cast several answers at once, so they need no screen of their own.
         paper = BallotPaper(turn, state, state.mine[0]).choosing()
-        layout = replace(layout, question=t("Ballot for %(unit)s", unit=state.mine[0].name))
+        layout = replace(
+            layout, question=t("Voting on behalf of %(unit)s", unit=state.mine[0].name)
+        )
         rows = (*((option,) for option in paper.buttons if option.role == "option"), *rows)
     elif not has_voted:
         rows = ((_make_vote_button(turn, state),), *rows)
@@ -81,7 +85,7 @@ def ask_for_own_choice(turn: Turn, state: BallotState) -> Markup:
     """Say whose ballot the choices on the head's screen are."""
     cuts_labels = not (turn.by_page or turn.by_zalo)
     return join_lines(
-        turn.t("Ballot for %(unit)s", unit=state.mine[0].name),
+        turn.t("Voting on behalf of %(unit)s", unit=state.mine[0].name),
         choice_view.ask_for_one(state, turn.t),
         cuts_labels and choice_view.list_long_names(list_choice_buttons(turn, state)),
     )

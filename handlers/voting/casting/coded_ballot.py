@@ -81,7 +81,7 @@ class CodedBallot:
             turn.session, turn.me, state.motion_id, self.line.unit_id, marks, turn.now, turn.rng
         )
         recorded = t(
-            "✅ %(choice)s: your vote for %(unit)s has been recorded.",
+            "✅ Vote recorded: %(choice)s, on behalf of %(unit)s.",
             choice=self._name_marks(marks),
             unit=self.line.name,
         )

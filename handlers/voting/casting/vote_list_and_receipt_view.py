@@ -68,7 +68,7 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
     return replace(
         describe_motion(state, t),
         kind="ballot",
-        context=t("Ballot for %(unit)s", unit=line.name),
+        context=t("Voting on behalf of %(unit)s", unit=line.name),
         due=until or "",
         body=join_lines(
             state.criteria and summarize_criteria_changes(state.criteria, t),
@@ -228,14 +228,14 @@ def render_receipt(
 def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Markup:
     """Say that a unit's vote is in, and whether the office has entered it."""
     if state.secret:
-        return t("Your ballot for %(unit)s has been recorded.", unit=line.name)
+        return t("Your ballot has been recorded on behalf of %(unit)s.", unit=line.name)
     if line.by_hand:
         return t("A raised hand has been recorded for %(unit)s.", unit=line.name)
     if line.written:
         return t(
             "The chair or secretary has recorded the written opinion of %(unit)s.", unit=line.name
         )
-    return t("Your vote for %(unit)s has been recorded.", unit=line.name)
+    return t("Your vote has been recorded on behalf of %(unit)s.", unit=line.name)
 
 
 def _describe_vote(state: BallotState, line: RollLine, t: Translator) -> Markup:
@@ -294,7 +294,7 @@ def ask_unit(state: BallotState, votes: Sequence[RollLine], t: Translator) -> Sc
         for line in votes
         if not line.voted
     ]
-    body = t("Each unit has its own vote. Which unit are you voting for?")
+    body = t("Each unit has its own vote. Which unit are you representing?")
     layout = replace(describe_motion(state, t), body=body, entries=entries)
     return _compose_motion(state, layout, tuple(onward[:1]), t)
 
