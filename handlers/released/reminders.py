@@ -39,8 +39,8 @@ EVENTS = {
     "week": "The cluster has deadlines this week",
 }
 ASKED = {
-    "Self-score sheet": (DutyKind.SHEET,),
-    "Appraisal of the scores": (DutyKind.APPRAISAL, DutyKind.ANSWER),
+    "Self-assessment sheet": (DutyKind.SHEET,),
+    "Score appraisal": (DutyKind.APPRAISAL, DutyKind.ANSWER),
     "Cross-scoring": (DutyKind.CROSS,),
     "Meeting": (DutyKind.INVITATION, DutyKind.MEETING),
     "Emulation movement": (DutyKind.MOVEMENT,),

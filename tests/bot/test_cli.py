@@ -540,7 +540,7 @@ async def test_a_token_that_telegram_does_not_know_is_said_and_never_printed(pla
         findings = await run_checks()
 
     (token,) = (finding for finding in findings if finding.what == "token")
-    assert "Telegram does not know this token" in token.said
+    assert "Telegram does not recognise this token" in token.said
     assert DEFAULT_TOKEN not in str(findings)
 
 

@@ -28,7 +28,7 @@ async def test_the_language_changes_cards_and_letters_and_back(stage):
 
     await phone.send("/start")
 
-    assert "Not handed in" in phone.card
+    assert "Not submitted" in phone.card
 
     await phone.tap("More")
     await phone.tap("Settings")

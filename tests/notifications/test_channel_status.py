@@ -191,11 +191,11 @@ async def test_the_doctor_asks_for_a_contact_until_push_has_a_public_one(doctor,
     monkeypatch.setenv("PUBLIC_URL", "https://192.168.1.10")
     monkeypatch.setattr("bot.commands.doctor._is_listening", lambda _: False)
 
-    assert "PUSH_CONTACT" in (await doctor())["Notifications in browsers"].mend
+    assert "PUSH_CONTACT" in (await doctor())["Browser notifications"].mend
 
     monkeypatch.setenv("PUSH_CONTACT", "it@tinh.gov.vn")
 
-    assert "Notifications in browsers" not in await doctor()
+    assert "Browser notifications" not in await doctor()
 
 
 async def test_the_doctor_says_that_a_bot_has_fallen_back_or_silent(stage, doctor, monkeypatch):

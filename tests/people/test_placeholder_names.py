@@ -17,9 +17,7 @@ def test_a_placeholder_gets_no_title_in_any_language(reader, writer):
 
 def test_a_title_inside_a_sentence_stays_only_before_a_name():
     t = translator("vi")
-    message = (
-        "The vote of this unit is cast by %(name)s. Who votes was fixed when voting was opened."
-    )
+    message = "This unit's voter is %(name)s. The voter list was fixed when voting opened."
 
     assert "là Đại diện Sở Y tế." in t(message, name="Đại diện Sở Y tế")
     assert "là đồng chí Lê Văn An." in t(message, name="Lê Văn An")

@@ -372,7 +372,7 @@ class Planned:
 
     @property
     def units(self) -> tuple[int, ...]:
-        """The ids of the units that have the duty."""
+        """The ids of the units that are reminded or reported; others may have the duty too."""
         return _units(self.duties)
 
 
