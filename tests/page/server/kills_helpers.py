@@ -5,6 +5,7 @@ import asyncio
 import httpx
 from sqlmodel import select
 
+from bot.files.import_export import import_criteria, read_sample_criteria
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
 from models.people.actions.signing_in import devices
 from models.people.queries.members import member_units
@@ -17,8 +18,16 @@ from tests.page.visitor import plain_client
 ANSWERS = 8
 
 
+def adopt_this_years_table(stage):
+    """The real program lives in today's year, which need not be the sample's."""
+    now = stage.clock()
+    table = read_sample_criteria() | {"year": local_date(now).year}
+    stage.do(lambda session: import_criteria(session, CLUSTER, table, now, adopted=True))
+
+
 def seated(stage):
     """Every unit's leader with the page open: token by sheet."""
+    adopt_this_years_table(stage)
     stage.open_period()
 
     def work(session):
