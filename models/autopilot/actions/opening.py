@@ -1,6 +1,5 @@
 """Announce, postpone and open a review's self-scoring."""
 
-from dataclasses import replace
 from datetime import datetime
 
 from sqlmodel import Session
@@ -113,7 +112,8 @@ def postpone_opening(
         new=at.isoformat(),
     )
 
-    announce_opening(replace(review), me)
+    postponed = Review(session, review.calendar, code, now)
+    announce_opening(postponed, me)
     invalidate_year_screens(session, me, cluster_id)
 
 
