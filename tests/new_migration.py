@@ -1,5 +1,6 @@
 """Draft the next migration from the tables of the code: `make migration NAME="Add a caption"`."""
 
+import subprocess
 import sys
 import tempfile
 from pathlib import Path
@@ -48,7 +49,11 @@ def draft_migration(name, folder=None):
             rev_id=f"{int(NEWEST) + 1:04}",
             process_revision_directives=complete_draft,
         )
-    return Path(script.path) if script else None
+    if not script:
+        return None
+    # The formatter's settings leave the folder out, so the file is named.
+    subprocess.run([sys.executable, "-m", "ruff", "format", "--quiet", script.path], check=True)
+    return Path(script.path)
 
 
 if __name__ == "__main__":

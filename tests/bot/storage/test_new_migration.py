@@ -1,6 +1,8 @@
 """`make migration` drafts what the schema lacks, and nothing otherwise."""
 
 import shutil
+import subprocess
+import sys
 
 import pytest
 from sqlalchemy import Column, Integer
@@ -25,8 +27,11 @@ def test_a_missing_column_is_drafted_and_then_nothing_is_left(tmp_path):
     drafted = draft_migration("Add a caption", folder)
 
     assert drafted.name == f"{int(NEWEST) + 1:04}_add_a_caption.py"
-    assert "add_column(sa.Column('caption'" in drafted.read_text("utf-8")
-    assert "server_default='2/3', nullable=False" in drafted.read_text("utf-8")
+    source = "".join(drafted.read_text("utf-8").split())
+    assert 'add_column(sa.Column("caption"' in source
+    assert 'server_default="2/3",nullable=False' in source
+    check = [sys.executable, "-m", "ruff", "format", "--check", drafted]
+    assert subprocess.run(check, check=False).returncode == 0
 
 
 def test_a_required_column_without_a_default_is_not_drafted():
