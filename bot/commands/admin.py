@@ -30,7 +30,9 @@ def admin(
     ] = False,
 ) -> None:
     """Print a one-time link that signs a browser in to the administrator's pages."""
-    config = load_config_or_exit()
+    from bot.commands.listening_address import use_listening_address  # keeps --help quick
+
+    config = use_listening_address(load_config_or_exit())
     t = get_translator()
     if not config.web_listen:
         print_line(t("WEB_LISTEN is empty, so there is no page to sign in to."), to=err)

@@ -2,9 +2,10 @@
 
 import sys
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 import typer
@@ -13,9 +14,15 @@ from markupsafe import Markup
 from bot.commands.cluster_import_preview import format_seat, left_out_line, people_lines, unit_line
 from bot.commands.terminal import get_translator, print_line
 from bot.database import Database
-from bot.files.import_export import import_cluster, list_renamed_or_shared_units
+from bot.files.import_export import (
+    find_stored_roster,
+    import_cluster,
+    list_renamed_or_shared_units,
+    read_cluster,
+)
 from bot.refusals import FaultyFileError
 from handlers.i18n import Translator
+from models.admin.rules.roster_defaults import RosterDefaults
 from models.people.actions.roster_people import people_changes
 from models.people.actions.roster_units import KnownUnit, refuse_outdated, units_left_out
 from models.people.rules.roster import read_roster
@@ -61,6 +68,14 @@ class Take:
                 continue
             taken = database.do(partial(import_cluster, data=data, now=now, same_people=same))
             print_line(f"{taken.code}: {taken.units} units")  # scripts parse this wording of 0.1.0
+
+
+def read_again_if_stored(
+    database: Database, path: Path, data: Data, t: Translator, defaults: RosterDefaults
+) -> Data:
+    """Return a file's roster; for a cluster that exists, stored values replace the defaults."""
+    stored = database.do(partial(find_stored_roster, data=data))
+    return read_cluster(path, t, replace(defaults, stored=stored)) if stored else data
 
 
 def _asked(question: Markup) -> bool:

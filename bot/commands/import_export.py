@@ -70,15 +70,6 @@ def _write(path: Path, content: bytes) -> None:
     print_line(t("%(path)s: written", path=path).unescape())
 
 
-def _make_template(path: Path, sample: Path, make: Make) -> None:
-    import yaml
-
-    from bot.files.import_export import is_workbook
-
-    content = sample.read_bytes()
-    _write(path, make(yaml.safe_load(content)) if is_workbook(path) else content)
-
-
 @clusters.command("import")
 def cluster_import(
     paths: Annotated[
@@ -109,19 +100,29 @@ def cluster_import(
     config = load_config_or_exit()
     now = system_clock()
     with exit_on_error():
-        from bot.commands.cluster_import import Take
-        from bot.files.import_export import expand_document_paths, read_cluster
+        from bot.commands.cluster_import import Take, read_again_if_stored
+        from bot.files.import_export import (
+            expand_document_paths,
+            make_roster_defaults,
+            read_cluster,
+        )
         from handlers.i18n import translator
 
         files = expand_document_paths(paths)
         t = terminal.get_translator()
         file_language = translator(config.language)
+        defaults = make_roster_defaults(file_language, local_date(now))
         read = list[dict[str, Any]]()
         with show_progress(t("Checking")) as told_to:
             for path in files:
                 told_to(len(read), len(files))
-                read.append(read_cluster(path, file_language))
+                read.append(read_cluster(path, file_language, defaults))
+
         with open_migrated_database(config, begin=True, read_only=check) as database:
+            read = [
+                read_again_if_stored(database, path, data, file_language, defaults)
+                for path, data in zip(files, read, strict=True)
+            ]
             take = Take(yes=yes, check=check, same_people=same_people, same_units=same_units)
             take.files(database, read, now)
 
@@ -146,11 +147,12 @@ def cluster_export(
 @clusters.command("template")
 def cluster_template(path: Template) -> None:
     """Make a file to start a cluster from: a sample, with instructions."""
+    language = load_config_or_exit(storage_only=True).language
     with exit_on_error():
-        from bot.files.import_export import CLUSTER_SAMPLE
-        from handlers.people.roster_workbook import build_roster_workbook
+        from bot.files.import_export import is_workbook
+        from bot.files.templates import make_cluster_template
 
-        _make_template(path, CLUSTER_SAMPLE, build_roster_workbook)
+        _write(path, make_cluster_template(language, as_workbook=is_workbook(path)))
 
 
 @criteria.command("check")
@@ -190,7 +192,12 @@ def criteria_import(
     now = system_clock()
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
-        from bot.files.import_export import import_criteria, load_latest_criteria, read_criteria
+        from bot.files.import_export import (
+            find_cluster_year,
+            import_criteria,
+            load_latest_criteria,
+            read_criteria,
+        )
         from handlers.i18n import translator
 
         t = translator(config.language)
@@ -198,7 +205,8 @@ def criteria_import(
         ask = _choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
             before = database.do(lambda session: load_latest_criteria(session, cluster, today.year))
-            data = read_criteria(path, t, today, before, ask)
+            year = database.do(lambda session: find_cluster_year(session, cluster, today))
+            data = read_criteria(path, t, today, before, ask, year)
             row = database.do(
                 lambda session: import_criteria(session, cluster, data, now, adopted=adopt)
             )
@@ -247,11 +255,13 @@ def criteria_export(
 @criteria.command("template")
 def criteria_template(path: Template) -> None:
     """Make a file to start a criteria table from: a sample, with instructions."""
+    language = load_config_or_exit(storage_only=True).language
     with exit_on_error():
-        from bot.files.import_export import CRITERIA_SAMPLE
-        from handlers.criteria.criteria_workbook import write_criteria_workbook
+        from bot.files.import_export import is_workbook
+        from bot.files.templates import make_criteria_template
 
-        _make_template(path, CRITERIA_SAMPLE, write_criteria_workbook)
+        year = local_date(system_clock()).year
+        _write(path, make_criteria_template(language, year, as_workbook=is_workbook(path)))
 
 
 @criteria.command("copy")

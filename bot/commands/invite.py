@@ -55,7 +55,9 @@ def invite(
     Codes that are out stay good, unless you end them. Of several codes for one person the first
     that is used counts.
     """
-    config = load_config_or_exit()
+    from bot.commands.listening_address import use_listening_address  # keeps --help quick
+
+    config = use_listening_address(load_config_or_exit())
     with exit_on_error(), open_migrated_database(config) as database:
         from bot.commands.invitation_codes import InviteOptions, create_invitations
 

@@ -1,6 +1,7 @@
 """Reads a criteria table in the cluster's own layout, asking about what is ambiguous."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -43,20 +44,28 @@ def convert_own_table(
     before: Mapping[str, Any],
     ask: Ask | None,
     file_name: str = "",
+    default_year: int | None = None,
 ) -> dict[str, Any]:
     """Convert a cluster's own table into a criteria document. Raises UnsettledError, Refusal.
 
     Without `ask`, an item whose price has no direction is scored freely, and reported. So is each
-    row with points or words on scoring that no rule applies.
+    row with points or words on scoring that no rule applies. The table is for `default_year`, or
+    else this year, unless its heading names this year or the next.
     """
     rows, transcripts = Workers().run(read_file, content, kind, False)
-    tables = tuple(transcripts)
+    default_year = default_year or today.year
+    years = sorted({default_year, today.year, today.year + 1})
+    tables = tuple(
+        table if table.year in years else replace(table, sent_for=default_year)
+        for table in transcripts
+    )
+
     answers: tuple[DoubtAnswer, ...] = ()
     while True:
-        transcript = apply_transcript_answers(tables, answers, (today.year, today.year + 1))
+        transcript = apply_transcript_answers(tables, answers, years)
         doubt = transcript.doubt
         if doubt is None and transcript.table and transcript.draft:
-            year = transcript.draft.year or today.year
+            year = transcript.draft.year or default_year
             written = write_document(
                 transcript.draft, transcript.table.title, year, before, file_name
             )

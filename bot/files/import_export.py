@@ -3,8 +3,9 @@
 import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +24,10 @@ from handlers.documents.list_workbook.grids import MOST_BYTES
 from handlers.documents.list_workbook.reading import WorkbookDocument
 from handlers.documents.unsupported_formats import is_legacy_office_file, refuse_other_kinds
 from handlers.i18n import Translator, translator
+from handlers.people.representatives_view import make_placeholder_name
 from handlers.people.roster_workbook import read_roster_workbook
+from models.admin.queries.clusters import find_year
+from models.admin.rules.roster_defaults import RosterDefaults, complete_roster
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.queries import current_set, latest_content, read_table_document
 from models.criteria.refusals import NoCriteria
@@ -85,8 +89,13 @@ def is_workbook(path: Path) -> bool:
     return path.suffix.lower() == WORKBOOK
 
 
-def read_cluster(path: Path, t: Translator) -> dict[str, Any]:
-    """Read and validate a cluster's roster. Raises FaultyFileError."""
+def read_cluster(
+    path: Path, t: Translator, defaults: RosterDefaults | None = None
+) -> dict[str, Any]:
+    """Read and validate a cluster's roster. Raises FaultyFileError.
+
+    With `defaults`, a roster may leave out all but the cluster's name, its units and its head.
+    """
     with _naming_file(path, t):
         content = _read_limited(path)
         refuse_other_kinds(content)
@@ -96,9 +105,31 @@ def read_cluster(path: Path, t: Translator) -> dict[str, Any]:
             "list.xlsx”, copy the rows into it, and import that."
         )
         raise FaultyFileError([f"{path}: {words}"])
+
+    complete = partial(_complete_if_needed, defaults=defaults)
     if is_workbook(path):
-        return _from_workbook(path, read_roster_workbook, check_roster, t)
-    return _from_yaml(path, check_roster, t)
+        return _from_workbook(path, read_roster_workbook, check_roster, t, complete)
+    return _from_yaml(path, check_roster, t, complete)
+
+
+def _complete_if_needed(data: Any, defaults: RosterDefaults | None) -> Any:
+    """Complete a roster, unless it is complete: then what it leaves out is meant to be empty."""
+    if defaults is None or not isinstance(data, Mapping) or not check_roster(data):
+        return data
+    return complete_roster(data, defaults)
+
+
+def make_roster_defaults(t: Translator, today: date) -> RosterDefaults:
+    """Return the values that the set-up pages would give a new cluster."""
+    council = t("Emulation and Commendation Council").striptags()
+    return RosterDefaults(today.year, t.locale, council, partial(make_placeholder_name, t=t))
+
+
+def find_stored_roster(session: Session, data: Mapping[str, Any]) -> dict[str, Any] | None:
+    """Return what is stored of a roster's cluster and year; None for a new cluster."""
+    code = data["cluster"]["code"]
+    cluster = session.exec(select(Cluster).where(Cluster.code == code)).first()
+    return None if cluster is None else build_roster(session, cluster, data["cluster"]["year"])
 
 
 def read_criteria(
@@ -107,16 +138,18 @@ def read_criteria(
     today: date | None = None,
     before: Mapping[str, Any] = NOTHING,
     ask: Ask | None = None,
+    year: int | None = None,
 ) -> dict[str, Any]:
     """Read and validate a criteria table. Raises FaultyFileError, UnsettledError.
 
     If `today` is given, a table in the cluster's own layout (Word, Excel, PDF, text) is accepted,
     too: `ask` resolves its ambiguities, and its grades and honours come from the table `before`.
+    It is for `year`, or else this year, unless its heading names this year or the next.
     """
     with _naming_file(path, t):
         content = _read_limited(path)
         if today and (kind := find_own_kind(content, path.suffix.lower())):
-            data = convert_own_table(content, kind, t, today, before, ask, path.name)
+            data = convert_own_table(content, kind, t, today, before, ask, path.name, year)
             if faults := check_table(data):
                 raise FaultyFileError(
                     [f"{path}: {describe_fault(x, t).striptags()}" for x in faults]
@@ -182,9 +215,15 @@ def _from_yaml(
 
 
 def _from_workbook(
-    path: Path, read: Callable[[bytes], WorkbookDocument], check: Check, t: Translator
+    path: Path,
+    read: Callable[[bytes], WorkbookDocument],
+    check: Check,
+    t: Translator,
+    ready: Callable[[Any], Any] = lambda data: data,
 ) -> dict[str, Any]:
+    """Read a workbook, transform its data with `ready`, and validate it with `check`."""
     document = read(_read_limited(path))
+    document = replace(document, data=ready(document.data))
     faults = document.every_fault(check)
     if faults:
         lines = [
@@ -223,6 +262,11 @@ def import_criteria(
 def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
     """Return the cluster's table of this or the latest earlier year; empty if there is none."""
     return latest_content(session, cluster_by_code(session, code).id, year)
+
+
+def find_cluster_year(session: Session, code: str, today: date) -> int:
+    """Return the year on which the cluster is working."""
+    return find_year(session, cluster_by_code(session, code).id, today)
 
 
 def adopt_newest(session: Session, code: str, year: int, now: datetime) -> CriteriaSet:

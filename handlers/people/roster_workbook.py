@@ -23,6 +23,7 @@ from handlers.documents.list_workbook.reading import (
     read_form,
 )
 from handlers.documents.list_workbook.writing import WorkbookContent, Writer
+from handlers.people.plain_roster import PLAIN_ROSTER, read_plain_roster
 from models.shared.document_validation import as_list, as_mapping, get_at_path
 
 # -- roster layout --------------------------------------------------------------------------------
@@ -80,12 +81,10 @@ UNITS = Listing(
     "Đơn vị",
     "Các đơn vị thành viên, theo thứ tự hiển thị.",
     (
-        ListColumn(
-            "Mã", "code", width=34, needed=True, hint="Không dấu, gạch nối: thanh-hoa-cuc-thue"
-        ),
+        ListColumn("Mã", "code", width=34, hint="Không dấu, gạch nối: thanh-hoa-cuc-thue"),
         ListColumn("Tên đơn vị", "name", width=48, needed=True),
-        ListColumn("Tên ngắn", "short_name", width=26, needed=True, hint="Nên trong 24 ký tự"),
-        ListColumn("Từ ngày", "from", DAY, 13, needed=True, hint="Ngày vào cụm, khối"),
+        ListColumn("Tên ngắn", "short_name", width=26, hint="Nên trong 24 ký tự"),
+        ListColumn("Từ ngày", "from", DAY, 13, hint="Ngày vào cụm, khối"),
         ListColumn("Đến ngày", "to", DAY, 13, hint="Để trống nếu còn là thành viên"),
         ListColumn("Sáp nhập vào", "merged_into", width=34, hint="Mã đơn vị nhận"),
     ),
@@ -105,8 +104,8 @@ OFFICES = Listing(
     (
         ListColumn("Mã đơn vị", "unit", width=34, needed=True, hint="Mã ở trang Đơn vị"),
         ListColumn("Chức vụ", "office", make_choice_kind(OFFICE_WORDS), 26, needed=True),
-        ListColumn("Từ ngày", "from", DAY, 13, needed=True),
-        ListColumn("Đến ngày", "to", DAY, 13, needed=True),
+        ListColumn("Từ ngày", "from", DAY, 13),
+        ListColumn("Đến ngày", "to", DAY, 13),
     ),
 )
 PEOPLE = Listing(
@@ -206,9 +205,12 @@ def build_roster_workbook(data: Mapping[str, Any]) -> bytes:
 
 def read_roster_workbook(content: bytes) -> WorkbookDocument:
     """Read the roster from a workbook. Errors in the file are reported, never raised."""
-    reader = open_document(content, MARK, [CLUSTER.title, UNITS.title])
+    reader = open_document(content, MARK, [CLUSTER.title, UNITS.title, PLAIN_ROSTER.title])
     if isinstance(reader, WorkbookDocument):
         return reader
+    if PLAIN_ROSTER.title in reader.grids and UNITS.title not in reader.grids:
+        return read_plain_roster(reader)
+
     data: dict[str, Any] = {}
     read_form(reader, CLUSTER, data)
     data["units"] = reader.entries(UNITS, ("units",))

@@ -1,0 +1,41 @@
+"""The plain roster: one English sheet with a cluster's name, its units, offices and people."""
+
+from typing import Any
+
+from handlers.documents.list_workbook.layout import ListColumn, Listing, make_choice_kind
+from handlers.documents.list_workbook.reading import WorkbookDocument, WorkbookReader
+
+_OFFICE_WORDS = {"head": "Head", "deputy": "Deputy", "secretary": "Secretary"}
+PLAIN_ROSTER = Listing(
+    "Roster",
+    "One unit on each row. Name the cluster once, and mark one unit as Head. The rest is optional.",
+    (
+        ListColumn("Cluster", "cluster", width=28),
+        ListColumn("Unit", "name", width=36),
+        ListColumn("Office", "office", make_choice_kind(_OFFICE_WORDS), later=True),
+        ListColumn("Representative", "person", width=28, later=True),
+    ),
+)
+
+
+def read_plain_roster(reader: WorkbookReader) -> WorkbookDocument:
+    """Read the sheet into a roster that `complete_roster` can complete."""
+    data: dict[str, Any] = {"cluster": {}, "units": [], "offices": [], "people": []}
+    for row in reader.rows(PLAIN_ROSTER, ("units",)):
+        values = row.values
+        if "cluster" in values:
+            name = data["cluster"].setdefault("name", values["cluster"])
+            if name != values["cluster"]:
+                reader.lost(PLAIN_ROSTER, row, "cluster", "xlsx_line_twice", "Cluster")
+        if values.keys() == {"cluster"}:
+            continue
+
+        unit = values.get("name")
+        reader.row(PLAIN_ROSTER, row, ("units", len(data["units"])))
+        data["units"].append({"name": unit})
+        if "office" in values:
+            reader.row(PLAIN_ROSTER, row, ("offices", len(data["offices"])))
+            data["offices"].append({"unit": unit, "office": values["office"]})
+        if "person" in values:
+            data["people"].append({"unit": unit, "name": values["person"]})
+    return reader.document(data, _OFFICE_WORDS)
