@@ -40,13 +40,17 @@ FEATURES := practices movements announcements consultation pledges reports meeti
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
 
 .DEFAULT_GOAL := help
-.PHONY: help demo run install test test-ci test-all test-slow test-install test-windows pages release-check bench screenshots lint lock words intents migration clean
+.PHONY: help demo demo-text run install test test-ci test-all test-slow test-install test-windows pages release-check bench screenshots lint lock words intents migration clean
 
 help: ## this list
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 15
 
 demo: $(BIN)/thidua ## a tour and three clusters in the browser, without a token (PORT=8080)
 	$(BIN)/thidua demo --port $(PORT)
+
+# Systems set LANGUAGE too, so it is an option only if it was typed here.
+demo-text: $(BIN)/thidua ## the tour in this terminal, without a browser (LANGUAGE=en or vi)
+	@$(BIN)/thidua demo --text$(if $(filter command line,$(origin LANGUAGE)), --language $(LANGUAGE))
 
 run: $(BIN)/thidua ## the bot itself: the page, and Telegram if .env has a TELEGRAM_TOKEN
 	$(if $(filter command line,$(origin PORT)),WEB_LISTEN=127.0.0.1:$(PORT) )$(BIN)/thidua run

@@ -48,6 +48,7 @@ BEFORE_RELEASE = {
         "documents/workbooks": "documents_workbook workbook workbook_recalculated",
     },
     "long stories and simulations": {
+        "bot": "demo_detours",
         "home": "demo_statements repair_list",
         "kills": "kills outages",
         "late_starter": "late_starter late_starter_screens",

@@ -67,6 +67,13 @@ class ServerFile(StrEnum):
     GUIDE = "operations.md"
 
 
+class TourLanguage(StrEnum):
+    """The languages of the demo's tour."""
+
+    VIETNAMESE = "vi"
+    ENGLISH = "en"
+
+
 def _say_version(wanted: bool) -> None:
     if wanted:
         print_line(f"thidua {__version__}")
@@ -100,17 +107,32 @@ def demo(
     keep: Annotated[
         Path | None, typer.Option(help="Keep the demo's database in this file.")
     ] = None,
+    text: Annotated[
+        bool, typer.Option("--text", help="Play the tour in this terminal, without a browser.")
+    ] = False,
+    language: Annotated[
+        TourLanguage | None, typer.Option(help="The language of --text; otherwise LANGUAGE.")
+    ] = None,
 ) -> None:
-    """Play three clusters in the browser: no token, no database, nothing to prepare."""
+    """Take a tour of the real bot: a reminder, a score sheet and a vote. It needs no token."""
     from bot.commands.startup_checks import require_free_port
     from bot.logs import set_up
     from bot.system.event_loop import run_server
 
+    if text and keep:
+        raise typer.BadParameter(get_translator()("--text keeps nothing."), param_hint="--keep")
+    if language and not text:
+        problem = get_translator()("Add --text, or choose the language in the browser.")
+        raise typer.BadParameter(problem, param_hint="--language")
+
     set_up("WARNING")
     with exit_on_error():
-        require_free_port(f"127.0.0.1:{port}", "--port")
-        from bot.demo.startup import run_demo
+        from bot.demo.startup import run_demo, run_text_demo
 
+        if text:
+            run_server(run_text_demo(language or get_translator().locale, print_line))
+            return
+        require_free_port(f"127.0.0.1:{port}", "--port")
         run_server(run_demo(port, keep, out))
 
 

@@ -1,5 +1,6 @@
 """Starts the demo or the playground. The demo's page shows progress while the rest loads."""
 
+from collections.abc import Callable
 from contextlib import aclosing
 from pathlib import Path
 from types import ModuleType
@@ -43,6 +44,14 @@ async def run_demo(port: int, keep: Path | None, out: Console) -> None:
         program = None if stop.is_set() else await run_unless_stopped(stop, _import_program)
         if program:
             await program.play_demo(url, world, clock, keep, stop, out)
+
+
+async def run_text_demo(language: str, write: Callable[[str], None]) -> None:
+    """Play the tour in a terminal; `write` prints a line. Raises TourUnfinished."""
+    with pause_collector():
+        from bot.demo.tour.text_tour import play_text_tour
+
+    await play_text_tour(str(language), write, listen_for_stop())
 
 
 def _import_tour() -> OpenTour:

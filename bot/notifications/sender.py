@@ -98,6 +98,11 @@ class NotificationSender:
                 await self._send_batch(batch)
         return taken
 
+    async def wait_until_idle(self) -> None:
+        """Wait for the notifications that are being sent."""
+        async with self._running:
+            pass
+
     def _claim_with_lease(self, session: Session) -> list[OutgoingNotification]:
         now = self._clock()
         if not is_any_notification_due(session, now) or not take_lease(

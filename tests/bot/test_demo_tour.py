@@ -7,26 +7,23 @@ from contextlib import aclosing
 import httpx
 import pytest
 from playwright.async_api import expect
+from sqlmodel import select
 
-from bot.demo.tour import people
+from bot.demo.tour.audience import HurriedAudience
 from bot.demo.tour.autoplay import Helper
-from bot.demo.tour.background import play_background
 from bot.demo.tour.installation import run_tour_installation
-from bot.demo.tour.people import NoWayOnError
+from bot.demo.tour.people import choose_route
 from bot.demo.tour.progress import TourStep
 from bot.demo.tour.session import open_tour
 from bot.demo.tour.start_page import Entrance
 from bot.playground import World, serve
+from models.voting.rules.motion import VotingForm
+from models.voting.tables import Motion
 from tests.bot.demo_helpers import clicks, press, reach_step
 from tests.browser import open_browser, script_errors
 from tests.page.tour import PC, PHONE
 
 VIETNAMESE_WORD = re.compile(r"\w*[À-ÖØ-öø-ưẠ-ỹ]\w*")
-
-
-@pytest.fixture(autouse=True)
-def _read_quickly(monkeypatch):
-    monkeypatch.setattr(people, "READING_SECONDS", 0.55)
 
 
 @pytest.fixture
@@ -81,9 +78,9 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         head, hall = page.frame_locator("#head iframe"), page.frame_locator("#hall iframe")
         zalo, telegram = page.locator("#zalo"), page.locator("#telegram")
 
-        [remind] = await read_bold_words(page, "remind")
-        await clicks(head.get_by_role("button", name=remind))
-        await expect(telegram).to_contain_text("Reminder: the self-score sheet is not submitted")
+        [skip] = await read_bold_words(page, "remind")
+        await page.get_by_role("button", name=skip).click()
+        await expect(telegram).to_contain_text("Reminder: Treasury")
         await zalo.get_by_role("link").click()
         await expect(zalo.frame_locator("iframe").locator("#card")).to_contain_text("Part I")
         await zalo.get_by_role("button", name="Back to the chat").click()
@@ -95,16 +92,16 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
         await send_in_zalo(page, submit, "Submitted on time")
         await expect(head.locator("#card")).to_contain_text("5/6 units have submitted")
 
-        request, open_vote = await read_bold_words(page, "call")
-        await send(head, request)
-        await expect(head.locator("#card")).to_contain_text("What is to be voted on?")
-        await send(head, "Meet again in March?")
+        [skip] = await read_bold_words(page, "meet")
+        await page.get_by_role("button", name=skip).click()
+        [open_vote] = await read_bold_words(page, "call")
         await clicks(head.get_by_role("button", name=open_vote))
 
         [agree] = await read_bold_words(page, "vote")
-        for pane in (head.locator("#card"), hall, zalo, telegram):
-            await expect(pane.get_by_text("Meet again in March?").last).to_be_in_viewport(ratio=1)
-        await send_in_zalo(page, agree, "is recorded")
+        for pane in (head.locator("#card"), hall.locator("main"), zalo, telegram):
+            await expect(pane).to_contain_text("score table")
+        await expect(zalo.locator(".bubble").last).to_contain_text(agree)
+        await send_in_zalo(page, agree, "recorded")
         await press(telegram, "Disagree")
         await expect(hall.locator("li.good")).to_have_count(5)
         await clicks(head.locator("#card").get_by_role("button", name=re.compile("^Agree")))
@@ -128,18 +125,19 @@ async def test_on_a_phone_it_is_all_done_for_a_vietnamese_reader_who_then_starts
     async with open_browser() as browser:
         page = await browser.new_page(viewport=PHONE, locale="vi-VN")
         await page.goto(url)
-        head, help_me = page.frame_locator("#head iframe"), page.get_by_text("Làm hộ tôi")
-        [remind] = await read_bold_words(page, "remind")
-        await expect(head.get_by_role("button", name=remind)).to_be_in_viewport()
+        head = page.frame_locator("#head iframe")
+        help_me = page.locator("#help")
+        [skip] = await read_bold_words(page, "remind")
+        await expect(page.get_by_role("button", name=skip)).to_be_in_viewport()
 
         await help_me.dblclick()
         await reach_step(page, "hand-in")
         await help_me.click()
         await page.reload()
-        await reach_step(page, "call")
+        await reach_step(page, "meet")
         typed = page.locator("#zalo .own .words")
         await expect(typed).to_have_text(["CHẤM", "ĐẠT HẾT", "ĐẠT HẾT 2", "NỘP"])
-        for step in ("call", "vote", "count", "minutes"):
+        for step in ("meet", "call", "vote", "count", "minutes"):
             await reach_step(page, step)
             await help_me.click()
         await expect(page.locator("#minutes img")).to_be_in_viewport()
@@ -164,23 +162,19 @@ async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
         zalo, telegram = page.locator("#zalo"), page.locator("#telegram")
         lead = page.get_by_role("button", name="Take me there")
 
-        [remind] = await read_bold_words(page, "remind")
-        await send(head, "quick vote")
-        await expect(head.locator("#card")).to_contain_text("By the sea")
-        await send(head, "Meet again in March?")
-        await clicks(head.get_by_role("button", name="Open a named vote"))
-        # The call leaves after `REPORTED_WITHIN`, and would cross whatever is typed meanwhile.
-        await expect(zalo).to_contain_text("Meet again in March?")
-        await clicks(head.get_by_role("button", name=remind))
+        await reach_step(page, "remind")
+        await page.click("#help")
 
         await reach_step(page, "hand-in")
         await expect(zalo).to_contain_text("Reminder")
-        await send_in_zalo(page, "MENU", "Meet again in March?")
-        await expect(page.locator("#jobs p")).to_contain_text("other than the score sheet")
+        await send(zalo, "hello")
+        await expect(zalo.locator(".bubble")).to_have_count(3)
         await lead.click()
         await expect(zalo.locator(".bubble").last).to_contain_text("Annual plan completed")
-        await expect(page.locator("#jobs p")).to_contain_text("ALL MET")
-        await page.click("#help")
+        await expect(page.locator("#jobs p b").first).to_have_text("ALL MET")
+        for step in ("hand-in", "meet", "call"):
+            await reach_step(page, step)
+            await page.click("#help")
 
         await reach_step(page, "vote")
         await expect(zalo.locator(".bubble").last).to_contain_text("Disagree")
@@ -198,33 +192,29 @@ async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
         await expect(hall.locator("main")).to_contain_text(re.compile(r"Disagree\s*3"))
 
 
-async def test_steps_count_in_any_order_and_a_secret_ballot_is_cast_too():
+async def test_a_secret_ballot_is_cast_too_and_an_unconfirmed_choice_is_kept():
     async with run_tour_installation("en") as installation:
-        helper = Helper(installation, "en")
-        with pytest.raises(NoWayOnError):
-            await helper.play(TourStep.VOTE)
+        helper = Helper(installation, "en", HurriedAudience(installation))
+        await helper.play(TourStep.MEET)
+        await helper.head.press_route(choose_route(helper.head.routes, ["chair.rules"]))
+        await installation.app.database.run(make_drafts_secret)
+        await helper.play(TourStep.CALL)
 
-        await helper.play(TourStep.HAND_IN)
-        await helper.play(TourStep.HAND_IN)
-        assert (await helper.read_progress()).done == {TourStep.HAND_IN}
-        typed = [message.text for message in installation.zalo.arrived() if message.mine]
-        assert [text for text in typed if "ALL MET" in text] == ["ALL MET", "ALL MET 2"]
-
-        await helper.head.open(f"quick.new:{installation.cluster.head.seat.cluster.id}")
-        await helper.head.type("Where do we meet?\nHue\nVinh")
-        [_, secret] = [route for route in helper.head.routes if route.startswith("quick.open")]
-        await helper.head.press_route(secret)
         await helper.lead_to(TourStep.VOTE)
         picks = [route for route in helper.head.routes if route.startswith("ballot.pick")]
         await helper.head.press_route(picks[1])
         [confirm] = [route for route in helper.head.routes if route.startswith("ballot.cast")]
         await helper.lead_to(TourStep.VOTE)
         assert confirm in helper.head.routes
-        others = asyncio.create_task(play_background(installation))
+
         await helper.play(TourStep.VOTE)
-        others.cancel()
         progress = await helper.read_progress()
         assert (progress.is_secret, len(progress.voted)) == (True, 6)
+
+
+def make_drafts_secret(session):
+    for motion in session.exec(select(Motion)):
+        motion.form = VotingForm.SECRET
 
 
 async def test_only_the_tour_that_is_named_is_ended(url):

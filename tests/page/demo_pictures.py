@@ -6,7 +6,6 @@ from types import SimpleNamespace
 from PIL import Image
 from playwright.async_api import expect
 
-from bot.demo.tour.autoplay import QUESTION
 from tests.bot.demo_helpers import PICTURE, card, phone, press, program, reach_step
 from tests.browser import open_browser
 
@@ -54,13 +53,13 @@ async def photograph_tour(browser, url):
     for name, locale in (("tour", "en"), ("tour-vi", "vi")):
         page = await browser.new_page(viewport={"width": 1366, "height": 768}, locale=locale)
         await page.goto(url)
-        for step in ("remind", "hand-in", "call"):
+        for step in ("remind", "hand-in", "meet", "call"):
             await reach_step(page, step)
-            if step == "call":
+            if step == "meet":
                 above = await take_screenshot(page)
             await page.click("#help")
         await expect(page.frame_locator("#hall iframe").locator("li.good")).to_have_count(3)
-        await expect(page.locator("#zalo .bubble").last).to_contain_text(QUESTION[locale])
+        await expect(page.locator("#zalo .bubble").last).to_contain_text("P1")
         shots[name] = stack_pictures(above, await take_screenshot(page))
         await page.close()
     return shots

@@ -1,26 +1,42 @@
-"""Plays a step of the tour, or leads to its screens, from wherever the visitor has left off."""
+"""Plays a step of the tour, or leads to its screens, from wherever the visitor has left off.
 
-import asyncio
+It is the one script of *Do it for me* and of the tour in a terminal. It finds buttons by their
+routes, so it works in either language.
+"""
+
 from collections.abc import Awaitable, Callable, Sequence
 from functools import partial
 
 from bot.demo.personas import Persona
+from bot.demo.tour.audience import Audience
+from bot.demo.tour.background import cast_next_vote, notify_at_once
 from bot.demo.tour.installation import Installation
-from bot.demo.tour.people import NoWayOnError, PageUser, TelegramUser, ZaloUser, choose_route
+from bot.demo.tour.offstage import Offstage
+from bot.demo.tour.people import (
+    NoWayOnError,
+    PageUser,
+    TelegramUser,
+    ZaloUser,
+    choose_route,
+)
 from bot.demo.tour.progress import Progress, TourStep, read_progress
 from handlers.reply_words import Word
 from handlers.route import pack
+from models.shared.refusals import Refusal
+from models.voting.rules.conference import StepKind
 
-QUESTION = {
-    "vi": "Tổ chức hội nghị tổng kết vào ngày 18/12?",
-    "en": "Hold the year-end conference on 18 December?",
-}
-ON_SHEET = ("sheet.submit", "sheet.rest")
+# The routes of the buttons that lead to a goal, the last step first.
 ON_BALLOT = ("ballot.cast", "ballot.tap", "ballot.pick")
-TO_HAND_IN = (*ON_SHEET, "sheet.next", "sheet.check", "sheet.part", "sheet.show")
-TO_VOTE = (*ON_BALLOT, "ballot.read", "ballot.vote", "ballot.show", "ballot.list")
-"""The routes of the buttons that lead there, the last step first."""
+TO_BALLOT = ("ballot.read", "ballot.vote", "ballot.show", "ballot.list")
+TO_VOTE = (*ON_BALLOT, *TO_BALLOT)
+TO_FILL_IN = ("sheet.rest", "sheet.set")
+TO_SUBMIT = ("sheet.submit",)
+TO_CALL = ("voting.opened", "chair.open", "chair.take")
+TO_COUNT = ("chair.count", "chair.restart")
+TO_CLOSE = ("chair.close", "chair.papers")
 MOST_MOVES = 12
+STEP_SECONDS = 90
+"""A step that takes longer is given up."""
 
 
 async def _repeat_until(
@@ -41,73 +57,94 @@ def _pack_ballot(progress: Progress, voter: Persona) -> str:
 class Helper:
     """Plays the steps. Each raises NoWayOnError if the visitor has made it impossible."""
 
-    def __init__(self, installation: Installation, language: str) -> None:
+    def __init__(
+        self, installation: Installation, language: str, audience: Audience | None = None
+    ) -> None:
         self._installation = installation
-        self._language = language
+        self._audience = audience or Audience()
         self._cluster = installation.cluster
-        self.head = PageUser(installation, installation.head)
-        self._zalo = ZaloUser(installation, language)
-        self._telegram = TelegramUser(installation)
+        self.head = PageUser(installation, installation.head, self._audience)
+        self.zalo = ZaloUser(installation, language, self._audience)
+        self.telegram = TelegramUser(installation, self._audience)
         self.acting = ""
         """Whose screen is being used: `head`, `zalo` or `telegram`."""
 
     async def read_progress(self) -> Progress:
         """Return how far the tour is."""
-        database = self._installation.app.database
-        return await database.run(partial(read_progress, cluster=self._cluster))
+        app = self._installation.app
+        read = partial(read_progress, cluster=self._cluster, now=app.clock())
+        return await app.database.run(read)
 
-    def get_head_route(self, step: TourStep) -> str:
-        """Return the head's screen that belongs to a step."""
-        if step in (TourStep.REMIND, TourStep.HAND_IN, TourStep.CALL):
+    def choose_head_route(self, progress: Progress) -> str:
+        """Return the head's screen that belongs to the current step."""
+        if progress.current in (TourStep.REMIND, TourStep.HAND_IN, TourStep.MEET):
             return pack("board.show", self._cluster.period_id)
-        return pack("chair.show", self._cluster.meeting_id)
+        if progress.current is TourStep.CALL:
+            return pack("chair.show", progress.meeting_id, StepKind.TABLE)
+        if progress.current is TourStep.MINUTES:
+            return pack("chair.show", progress.meeting_id, StepKind.CLOSE)
+        return pack("chair.show", progress.meeting_id)
 
     async def choose_sentence(self, step: TourStep) -> str:
         """Name the guide's sentence for a step. In Zalo it depends on the last message."""
         if step is not TourStep.HAND_IN:
             return step
-        prompt = await self._zalo.glance()
-        if choose_route((route for route, _ in prompt.options.values()), ON_SHEET):
-            return "on-sheet"
-        is_ready = not prompt.text or Word.SCORE in prompt.options
-        return step if is_ready else "strayed"
+        prompt = await self.zalo.glance()
+        routes = (route for route, _ in prompt.options.values())
+        return "on-sheet" if choose_route(routes, ("sheet.rest", *TO_SUBMIT)) else step
+
+    # -- leading to a step's screens --------------------------------------------------------------
 
     async def lead_to(self, step: TourStep) -> None:
-        """Bring the people of a step to its screens, and leave the step itself to the visitor."""
+        """Bring up the screens of the current step, and leave the step itself to the visitor."""
         progress = await self.read_progress()
-        cluster = self._cluster
-        if step in progress.done:
+        if step is not progress.current:
             return
-        is_voting = step is TourStep.VOTE and bool(progress.motion_id)
-        if is_voting and cluster.head.unit_id not in progress.voted:
-            await self.head.open(_pack_ballot(progress, cluster.head))
-        else:
-            await self.head.open(self.get_head_route(step))
-        if step is TourStep.HAND_IN:
-            await self._lead_in_zalo(ON_SHEET, TO_HAND_IN)
-        if is_voting and cluster.in_zalo.unit_id not in progress.voted and not progress.is_secret:
-            await self._lead_in_zalo(ON_BALLOT, TO_VOTE)
-        if is_voting and cluster.in_telegram.unit_id not in progress.voted:
-            move = partial(self._telegram.press_or_start, *TO_VOTE[len(ON_BALLOT) :])
-            await _repeat_until(move, partial(self._telegram.is_offered, *ON_BALLOT))
+        if step is TourStep.VOTE:
+            await self._lead_to_ballots(progress)
+            return
 
-    async def _lead_in_zalo(self, goal: Sequence[str], way: Sequence[str]) -> None:
-        move = partial(self._zalo.choose_or_ask_for_menu, *way[len(goal) :])
-        await _repeat_until(move, partial(self._zalo.is_offered, *goal))
+        await self.head.open(self.choose_head_route(progress))
+        if step is TourStep.HAND_IN:
+            is_on_sheet = partial(self.zalo.is_offered, *TO_FILL_IN, *TO_SUBMIT)
+            await _repeat_until(self._move_towards_submitting, is_on_sheet)
+
+    async def _lead_to_ballots(self, progress: Progress) -> None:
+        cluster = self._cluster
+        if cluster.head.unit_id in progress.voted:
+            await self.head.open(self.choose_head_route(progress))
+        else:
+            await self.head.open(_pack_ballot(progress, cluster.head))
+        if cluster.in_zalo.unit_id not in progress.voted and not progress.is_secret:
+            move = partial(self.zalo.choose_or_ask_for_menu, *TO_BALLOT)
+            await _repeat_until(move, partial(self.zalo.is_offered, *ON_BALLOT))
+        if cluster.in_telegram.unit_id not in progress.voted:
+            move = partial(self.telegram.press_or_start, *TO_BALLOT)
+            await _repeat_until(move, partial(self.telegram.is_offered, *ON_BALLOT))
+
+    # -- playing a step ---------------------------------------------------------------------------
 
     async def play(self, step: TourStep) -> None:
-        """Play a step, unless it is done."""
+        """Play a step, and first any earlier one that is not done."""
         plays = {
-            TourStep.REMIND: self._remind,
+            TourStep.REMIND: self._skip_to_reminder,
             TourStep.HAND_IN: self._hand_in,
+            TourStep.MEET: self._skip_to_meeting,
             TourStep.CALL: self._call_vote,
             TourStep.VOTE: self._vote,
             TourStep.COUNT: self._count,
             TourStep.MINUTES: self._close_meeting,
         }
-        if step not in (await self.read_progress()).done:
-            self.acting = "zalo" if step is TourStep.HAND_IN else "head"
-            await plays[step]()
+
+        async def play_current() -> None:
+            if current := (await self.read_progress()).current:
+                self.acting = "zalo" if current in (TourStep.REMIND, TourStep.HAND_IN) else "head"
+                await self._work_offstage(Offstage.restore_review)
+                await plays[current]()
+
+        steps = list(TourStep)
+        wanted = set(steps[: steps.index(step) + 1])
+        await self._repeat(play_current, lambda progress: wanted <= progress.done)
 
     async def _repeat(
         self, move: Callable[[], Awaitable[None]], is_done: Callable[[Progress], bool]
@@ -117,49 +154,88 @@ class Helper:
 
         await _repeat_until(move, has_arrived)
 
-    async def _remind(self) -> None:
-        await self.head.open(self.get_head_route(TourStep.REMIND))
-        await self.head.press("board.remind")
+    async def _work_offstage(self, work: Callable[[Offstage], None]) -> None:
+        installation = self._installation
+        await installation.app.settle()  # it may move the clock, under which nothing should be sent
+        try:
+            await installation.app.database.run(lambda x: work(Offstage(x, installation)))
+        except Refusal as refusal:
+            raise NoWayOnError from refusal
+
+    async def _show_new_day(self) -> None:
+        """Let the jobs do what has fallen due, and bring the head to her screen."""
+        app = self._installation.app
+        app.upkeep.force_daily_redraw()
+        await app.settle()
+        await notify_at_once(app)
+        await self._audience.wait(0)
+        await self.head.open(self.choose_head_route(await self.read_progress()))
+
+    async def _skip_to_reminder(self) -> None:
+        self._installation.clock.set(self._cluster.reminder_at)
+        await self._show_new_day()
 
     async def _hand_in(self) -> None:
-        move = partial(self._zalo.choose_or_ask_for_menu, *TO_HAND_IN)
-        await self._repeat(move, lambda progress: TourStep.HAND_IN in progress.done)
+        await self._repeat(self._move_towards_submitting, lambda now: TourStep.HAND_IN in now.done)
+
+    async def _move_towards_submitting(self) -> None:
+        if (await self.read_progress()).is_filled_in:
+            await self.zalo.choose_or_send(Word.SUBMIT, *TO_SUBMIT)
+        else:
+            await self.zalo.choose_or_send(Word.SCORE, *TO_FILL_IN)
+
+    async def _skip_to_meeting(self) -> None:
+        await self._work_offstage(Offstage.skip_to_meeting)
+        await self._show_new_day()
 
     async def _call_vote(self) -> None:
-        await self.head.open(pack("quick.new", self._cluster.head.seat.cluster.id))
-        await self.head.type(QUESTION[self._language])
-        await self.head.press("quick.open")
+        await self._work_offstage(Offstage.prepare_vote)
+        await self._press_as_head(TourStep.CALL, TO_CALL)
+
+    async def _press_as_head(self, step: TourStep, way: Sequence[str]) -> None:
+        """Open the head's screen afresh, and follow a way until the tour has left the step."""
+        route = self.choose_head_route(await self.read_progress())
+        await self.head.open(route)
+        move = partial(self.head.press_or_open, route, *way)
+        await self._repeat(move, lambda now: now.current is not step)
 
     async def _vote(self) -> None:
+        await self._work_offstage(Offstage.prepare_vote)
         progress = await self.read_progress()
         cluster = self._cluster
-        if not progress.motion_id:
-            raise NoWayOnError
+        app = self._installation.app
+        for _ in cluster.others:
+            await app.database.run(partial(cast_next_vote, cluster=cluster, now=app.clock()))
+
         self.acting = "zalo"
-        page = PageUser(self._installation, self._installation.zalo)
-        await page.open(_pack_ballot(progress, cluster.in_zalo))
-        # Zalo takes no secret ballot, and knows nothing of a choice that was ticked on the page.
-        if progress.is_secret or choose_route(page.routes, ["ballot.cast"]):
-            await self._cast(cluster.in_zalo, partial(page.press, *TO_VOTE))
-        else:
-            await self._cast(cluster.in_zalo, partial(self._zalo.choose_or_ask_for_menu, *TO_VOTE))
+        await self._vote_in_zalo(progress)
         self.acting = "telegram"
-        await self._cast(cluster.in_telegram, partial(self._telegram.press_or_start, *TO_VOTE))
+        await self._cast(cluster.in_telegram, partial(self.telegram.press_or_start, *TO_VOTE))
         self.acting = "head"
-        if cluster.head.unit_id not in (await self.read_progress()).voted:
-            await self.head.open(_pack_ballot(progress, cluster.head))
-            await self._cast(cluster.head, partial(self.head.press, *TO_VOTE))
-        await self.head.open(self.get_head_route(TourStep.VOTE))
-        await self._repeat(partial(asyncio.sleep, 0.5), lambda now: TourStep.VOTE in now.done)
+        await self._vote_on_page(self.head, cluster.head)
+
+    async def _vote_in_zalo(self, progress: Progress) -> None:
+        voter = self._cluster.in_zalo
+        if progress.is_secret:  # Zalo takes no secret ballot
+            page = PageUser(self._installation, self._installation.zalo, self._audience)
+            await self._vote_on_page(page, voter)
+        else:
+            await self._cast(voter, partial(self.zalo.choose_or_ask_for_menu, *TO_VOTE))
+
+    async def _vote_on_page(self, page: PageUser, voter: Persona) -> None:
+        progress = await self.read_progress()
+        if progress.motion_id and voter.unit_id not in progress.voted:
+            ballot = _pack_ballot(progress, voter)
+            await page.open(ballot)
+            await self._cast(voter, partial(page.press_or_open, ballot, *TO_VOTE))
 
     async def _cast(self, voter: Persona, move: Callable[[], Awaitable[None]]) -> None:
         await self._repeat(move, lambda now: not now.motion_id or voter.unit_id in now.voted)
 
     async def _count(self) -> None:
-        await self.head.open(self.get_head_route(TourStep.COUNT))
-        await self.head.press("chair.count")
+        await self._work_offstage(Offstage.prepare_vote)
+        await self._press_as_head(TourStep.COUNT, TO_COUNT)
 
     async def _close_meeting(self) -> None:
-        await self.head.open(pack("chair.show", self._cluster.meeting_id, "close"))
-        await self.head.press("chair.close", "chair.papers")
-        await self._repeat(partial(asyncio.sleep, 1), lambda now: TourStep.MINUTES in now.done)
+        await self._work_offstage(Offstage.prepare_closing)
+        await self._press_as_head(TourStep.MINUTES, TO_CLOSE)

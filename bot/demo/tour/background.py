@@ -4,22 +4,18 @@ import asyncio
 from contextlib import suppress
 from datetime import datetime
 from functools import partial
-from random import SystemRandom
 
 from sqlalchemy import update
-from sqlmodel import Session, col, select
+from sqlmodel import Session, col
 
 from bot.app import App
-from bot.demo.personas import load_persona_actor
 from bot.demo.tour.cluster import TourCluster
 from bot.demo.tour.installation import Installation
+from bot.demo.tour.offstage import cast_agreement, list_open_votes
 from bot.demo.tour.progress import list_voted_units
 from models.reminders.actions.notifications import GATHERED
 from models.shared.messaging_tables import PendingNotification
 from models.shared.refusals import Refusal
-from models.voting.actions import casting
-from models.voting.rules.motion import YES, read_options
-from models.voting.tables import Motion, MotionState
 
 PAUSE_SECONDS = 0.6
 
@@ -30,10 +26,8 @@ async def play_background(installation: Installation) -> None:
     while True:
         await asyncio.sleep(PAUSE_SECONDS)
         await notify_at_once(app)
-        with suppress(Refusal):  # the visitor may have called a vote that they cannot take part in
-            await app.database.run(
-                partial(_cast_next_vote, cluster=installation.cluster, now=app.clock())
-            )
+        cast = partial(cast_next_vote, cluster=installation.cluster, now=app.clock())
+        await app.database.run(cast)
 
 
 async def notify_at_once(app: App) -> None:
@@ -41,6 +35,7 @@ async def notify_at_once(app: App) -> None:
     await app.posted.flush()
     if await app.database.run(partial(_make_notifications_due, now=app.clock())):
         await app.notification_sender.send_due()
+    await app.notification_sender.wait_until_idle()  # the periodic job may have been quicker
 
 
 def _make_notifications_due(session: Session, now: datetime) -> bool:
@@ -51,13 +46,11 @@ def _make_notifications_due(session: Session, now: datetime) -> bool:
     return session.connection().execute(hasten).rowcount > 0
 
 
-def _cast_next_vote(session: Session, cluster: TourCluster, now: datetime) -> None:
-    """Have one of the units that are not shown agree, or choose the first option."""
-    for motion in session.exec(select(Motion).where(Motion.state == MotionState.OPEN)).all():
+def cast_next_vote(session: Session, cluster: TourCluster, now: datetime) -> None:
+    """Have one of the units that are not shown cast an open vote."""
+    for motion in list_open_votes(session):
         voted = list_voted_units(session, motion.id)
         if voter := next((x for x in cluster.others if x.unit_id not in voted), None):
-            marks = [option.key for option in read_options(motion.options)[:1]] or [YES]
-            me = load_persona_actor(session, voter, now)
-            rng = SystemRandom()
-            casting.cast_vote(session, me, motion.id, voter.unit_id, marks, now, rng, informed=True)
-            return
+            with suppress(Refusal), session.begin_nested():  # it may be held on paper
+                cast_agreement(session, voter, motion, now)
+                return

@@ -1,4 +1,4 @@
-"""Seeds the tour's cluster in one language: two sheets are missing, and a meeting has begun."""
+"""Seeds the tour's cluster in one language: two sheets of the year-end review are missing."""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -15,13 +15,11 @@ from bot.files.import_export import import_cluster, import_criteria, read_criter
 from bot.files.store import Store
 from bot.playground.telegram.state import World
 from handlers.i18n import translator
-from models.meetings.actions.start_now import mark_all_units_present, start_unplanned
-from models.meetings.tables import MeetingKind
 from models.people.tables import PAGE_NUMBERS
 from models.reminders.actions.due_reminders import queue_due_reminders
-from models.shared.dates import local_date
+from models.reminders.queries import next_reminder
+from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Letter
-from models.voting.actions.conferences.hall_codes import make_code
 
 CODE = "tour"
 CRITERIA = Path(__file__).with_name("criteria.yaml")
@@ -29,7 +27,8 @@ JOINED_DAYS_AGO = 35
 OPENED_DAYS_AGO = 6
 HANDED_IN_DAYS_AGO = 1
 DUE_IN_DAYS = 4
-LATE_ANSWERS = ("0", "1", "0", "2")
+MEETING_IN_DAYS = 7
+LATE_ANSWERS = ("2", "1", "4", "5")
 """What the four units that have handed in declare at I.3, so that their scores differ."""
 
 
@@ -51,7 +50,7 @@ NAMES = {
         "Cụm thi đua số 1",
         "CTĐ1",
         "Hội đồng Thi đua - Khen thưởng tỉnh",
-        "Họp cụm tháng 11",
+        "Hội nghị tổng kết năm 2026",
         "Thủ trưởng đơn vị",
         (
             ("Cục Thuế", "Phạm Thị Lan"),
@@ -66,7 +65,7 @@ NAMES = {
         "Emulation Cluster 1",
         "EC1",
         "Provincial Emulation Council",
-        "November meeting",
+        "Year-end meeting 2026",
         "Director",
         (
             ("Tax Office", "Lan Pham"),
@@ -90,15 +89,20 @@ class TourCluster:
     others: tuple[Persona, ...]
     """The leaders whose phones are not shown."""
     period_id: int
-    meeting_id: int
-    hall_code: str
+    reminder_at: datetime
+    """When the cluster's schedule next reminds the units that are late."""
+    meeting_at: datetime
+
+    @property
+    def leaders(self) -> tuple[Persona, ...]:
+        """The leaders of all units."""
+        return (self.head, self.in_zalo, self.in_telegram, *self.others)
 
 
 def seed_cluster(
     session: Session, store: Store, world: World, language: str, now: datetime
 ) -> TourCluster:
-    """Create the cluster, let its leaders join, hand in four sheets and begin the meeting."""
-    names = NAMES[language]
+    """Create the cluster, let its leaders join, and hand in four sheets."""
     rng = Random(2026)  # noqa: S311 - the same story each time
     joined = now - timedelta(days=JOINED_DAYS_AGO)
     import_cluster(session, _write_roster(language, local_date(now).year), joined)
@@ -122,15 +126,14 @@ def seed_cluster(
     }
     hand_in(session, month, HANDED_IN_DAYS_AGO, declared, {})
 
-    me = month.head(session, now)
-    kind = MeetingKind.THEMATIC
-    meeting_id = start_unplanned(session, me, month.cluster_id, kind, names.meeting, now)
-    mark_all_units_present(session, me, meeting_id, now)
-    hall_code = make_code(session, me, meeting_id, now, rng)
     queue_due_reminders(session, now)
     session.execute(delete(Letter))  # the chats begin empty, without the past's reminders
+    reminder_at = next_reminder(session, end_of_day(local_date(now)))
+    if reminder_at is None:
+        raise LookupError("no reminder is scheduled")
+    meeting_at = now + timedelta(days=MEETING_IN_DAYS)
     return TourCluster(
-        head, in_zalo, in_telegram, tuple(others), month.period_id, meeting_id, hall_code
+        head, in_zalo, in_telegram, tuple(others), month.period_id, reminder_at, meeting_at
     )
 
 

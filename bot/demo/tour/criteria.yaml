@@ -41,6 +41,6 @@ sections:
 grades:
   basis: percent_of_base
   bands:
-    - {code: HTXSNV, vi: "Hoàn thành xuất sắc nhiệm vụ", en: "Excellent", min_total: 90}
-    - {code: HTNV, vi: "Hoàn thành nhiệm vụ", en: "Completed", min_total: 65}
-    - {code: KHTNV, vi: "Không hoàn thành nhiệm vụ", en: "Not completed", min_total: 0}
+    - {code: A, vi: "Hoàn thành xuất sắc nhiệm vụ", en: "Excellent", min_total: 90}
+    - {code: B, vi: "Hoàn thành nhiệm vụ", en: "Completed", min_total: 65}
+    - {code: C, vi: "Không hoàn thành nhiệm vụ", en: "Not completed", min_total: 0}

@@ -49,6 +49,10 @@ class Installation:
     cluster: TourCluster
     head: Window
     zalo: Window
+    clock: MovableClock
+    store: Store
+    keys: KeyStore
+    language: str
 
 
 @asynccontextmanager
@@ -100,4 +104,4 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
             receive_zalo_messages(notifiers, Doorway(database, clock, address, bot.accept))
         )
         stack.push_async_exit(page_servers)  # open pages must not outlast the database
-        yield Installation(app, world, pages, cluster, head, zalo)
+        yield Installation(app, world, pages, cluster, head, zalo, clock, store, keys, language)

@@ -5,13 +5,14 @@ Everything goes through the channels, as a visitor's own presses and words do.
 
 import asyncio
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from html.parser import HTMLParser
 
 import httpx
 from sqlmodel import Session
 
+from bot.demo.tour.audience import Audience
 from bot.demo.tour.background import notify_at_once
 from bot.demo.tour.installation import ZALO_ADDRESS, Installation
+from bot.demo.tour.page_screen import PageScreen
 from bot.playground.page_api.other_channels import Window
 from bot.playground.telegram import user_actions
 from bot.zalo.keywords import VERBS
@@ -23,9 +24,10 @@ from models.people.queries.zalo_consent import number_chat
 from models.people.tables import AddressKind
 from models.shared.messaging_tables import Card
 
-READING_SECONDS = 0.9
-"""Time for the visitor to see each screen. Under half a second a press would be a double tap."""
+READING_SECONDS = 1.1
+"""Time for the visitor to see each screen. Within a second, a press could be a double tap."""
 LOOK_AGAIN_SECONDS = 0.05
+_MENU = "menu"
 _VIETNAMESE: Mapping[str, str] = {Word.SCORE: "chấm", Word.ALL_MET: "đạt hết", Word.SUBMIT: "nộp"}
 
 
@@ -44,30 +46,11 @@ async def _wait_until(has_happened: Callable[[], bool]) -> None:
         await asyncio.sleep(LOOK_AGAIN_SECONDS)
 
 
-class _Screen(HTMLParser):
-    """The hidden fields and the buttons of a page's current screen."""
-
-    def __init__(self, page: str) -> None:
-        super().__init__()
-        self.fields: dict[str, str] = {}
-        self.routes: list[str] = []
-        self._form: str | None = None
-        self.feed(page)
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        facts = {name: value or "" for name, value in attrs}
-        if tag == "form":
-            self._form = facts.get("id")
-        elif tag == "input" and self._form == "press":
-            self.fields[facts["name"]] = facts.get("value", "")
-        elif tag == "button" and facts.get("form") == "press":
-            self.routes.append(facts["value"])
-
-
 class PageUser:
     """Somebody at their browser. The visitor's frame follows `path` whenever `moves` grows."""
 
-    def __init__(self, installation: Installation, window: Window) -> None:
+    def __init__(self, installation: Installation, window: Window, audience: Audience) -> None:
+        self._audience = audience
         address = f"http://127.0.0.1:{window.port}"
         self._client = httpx.AsyncClient(
             transport=httpx.ASGITransport(installation.pages.create_app()),
@@ -76,7 +59,7 @@ class PageUser:
             cookies=dict([window.cookie]),
             follow_redirects=True,
         )
-        self._screen = _Screen("")
+        self._screen = PageScreen("")
         self.path = ""
         self.moves = 0
 
@@ -87,16 +70,18 @@ class PageUser:
     @property
     def routes(self) -> Sequence[str]:
         """Where the buttons on screen lead."""
-        return self._screen.routes
+        return list(self._screen.labels)
 
-    async def press(self, *names: str) -> None:
-        """Press the button with the first of these routes that there is. Raises NoWayOnError."""
-        if not (route := choose_route(self.routes, names)):
-            raise NoWayOnError(names)
-        await self.press_route(route)
+    async def press_or_open(self, start: str, *names: str) -> None:
+        """Press the button with the first of these routes; if there is none, go to `start`."""
+        if route := choose_route(self.routes, names):
+            await self.press_route(route)
+        else:
+            await self.open(start)
 
     async def press_route(self, route: str) -> None:
         """Press the button that leads to this route."""
+        self._audience.note_press("head", self._screen.labels.get(route, "").strip())
         await self._read(await self._client.post("/bam", data={**self._screen.fields, "to": route}))
 
     async def type(self, text: str) -> None:
@@ -107,10 +92,11 @@ class PageUser:
     async def _read(self, response: httpx.Response) -> None:
         if not response.is_success:
             raise NoWayOnError(response.status_code)
-        self._screen = _Screen(response.text)
+        self._screen = PageScreen(response.text)
         self.path = response.url.path
-        self.moves = self.moves + 1
-        await asyncio.sleep(READING_SECONDS)
+        self.moves += 1
+        self._audience.note_page(self._screen.text)
+        await self._audience.wait(READING_SECONDS)
 
 
 def _load_prompt(session: Session) -> Prompt:
@@ -121,25 +107,41 @@ def _load_prompt(session: Session) -> Prompt:
 class ZaloUser:
     """The leader who works in Zalo."""
 
-    def __init__(self, installation: Installation, language: str = "vi") -> None:
+    def __init__(self, installation: Installation, language: str, audience: Audience) -> None:
         self._window = installation.zalo
         self._app = installation.app
+        self._audience = audience
         self._words = _VIETNAMESE if language == "vi" else {}
+        self._last_resort = ""
 
     async def choose_or_ask_for_menu(self, *names: str) -> None:
-        """Send the key of the choice with the first of these routes."""
+        """Send the key of the choice with the first of these routes; else ask for the menu."""
+        await self.choose_or_send(_MENU, *names)
+
+    async def choose_or_send(self, word: str, *names: str) -> None:
+        """Send the key of the choice with the first of these routes; else send a word.
+
+        If that word has just led nowhere, the menu is asked for, which leaves any open question.
+        """
         keys: dict[str, str] = {}
         for key, (route, _) in (await self._read_options()).items():
             keys.setdefault(route, key)  # the printed key comes before its synonyms
-        route = choose_route(keys, names)
-        key = keys.get(route, "menu")
+        if route := choose_route(keys, names):
+            self._last_resort = ""
+            await self._send_key(keys[route])
+        else:
+            self._last_resort = _MENU if self._last_resort == word else word
+            await self._send_key(self._last_resort)
+
+    async def _send_key(self, key: str) -> None:
         text = self._words.get(key, key).upper()
         order = (await self.glance()).order
         if order and order.word == key and order.number:
             text = f"{text} {order.number}"
-        if key in VERBS:
-            await asyncio.sleep(READINGS * self._app.dispatcher.reading.total_seconds())
-        await self._type(text)
+        # Zalo asks again if a reply comes sooner than anybody could have read the question.
+        reading = READINGS * self._app.dispatcher.reading.total_seconds()
+        await self._audience.wait(reading if key in VERBS else 0)
+        await self.type(text)
 
     async def is_offered(self, *names: str) -> bool:
         """Say whether a reply to the last message can choose one of these routes."""
@@ -156,50 +158,72 @@ class ZaloUser:
         await notify_at_once(self._app)
         return (await self.glance()).options
 
-    async def _type(self, text: str) -> None:
+    async def type(self, text: str) -> None:
+        """Send a message, and wait for the reply."""
         if self._window.write is None:
             raise NoWayOnError(text)
         self._window.write(text)
         await _wait_until(lambda: not self._window.arrived()[-1].mine)
-        await asyncio.sleep(READING_SECONDS)
+        await self._audience.wait(READING_SECONDS)
 
 
 class TelegramUser:
     """The leader who works in Telegram."""
 
-    def __init__(self, installation: Installation) -> None:
+    def __init__(self, installation: Installation, audience: Audience) -> None:
         self._world = installation.world
         self._app = installation.app
+        self._audience = audience
         self._person = self._world.person(installation.cluster.in_telegram.user_id)
         self._chat = self._world.chat_for(self._person)
 
     async def is_offered(self, *names: str) -> bool:
         """Say whether the buttons at hand lead to one of these routes."""
         await self._app.settle()
-        return bool(choose_route(self._find_buttons()[1], names))
+        return bool(choose_route(self.routes, names))
+
+    @property
+    def routes(self) -> Sequence[str]:
+        """Where the buttons at hand lead."""
+        _, labels = self._find_buttons()
+        return list(labels)
 
     async def press_or_start(self, *names: str) -> None:
         """Press the button at hand with the first of these routes; else send /start."""
         await self._app.settle()
-        version = self._chat.version
-        message_id, routes = self._find_buttons()
-        if route := choose_route(routes, names):
-            user_actions.press_button(
-                self._world, self._person, self._chat, message_id, {"data": route}
-            )
+        if route := choose_route(self.routes, names):
+            await self.press_route(route)
         else:
-            version = user_actions.send_user_text(
-                self._world, self._person, self._chat, "/start"
-            ).version
-        await _wait_until(lambda: self._chat.version > version)
-        await asyncio.sleep(READING_SECONDS)
+            await self.type("/start")
 
-    def _find_buttons(self) -> tuple[int, list[str]]:
-        """Return the message whose vote awaits its confirmation; else the newest with buttons."""
+    async def press_route(self, route: str) -> None:
+        """Press the button at hand that leads to this route."""
+        message_id, labels = self._find_buttons()
+        self._audience.note_press("telegram", labels[route])
+        user_actions.press_button(
+            self._world, self._person, self._chat, message_id, {"data": route}
+        )
+        await self._wait_for_bot()
+
+    async def type(self, text: str) -> None:
+        """Send a message, and wait for the reply."""
+        user_actions.send_user_text(self._world, self._person, self._chat, text)
+        await self._wait_for_bot()
+
+    async def _wait_for_bot(self) -> None:
+        await _wait_until(lambda: not self._world.updates.pending)
+        await self._app.settle()
+        await self._audience.wait(READING_SECONDS)
+
+    def _find_buttons(self) -> tuple[int, dict[str, str]]:
+        """Return a message's id and its buttons' labels by route.
+
+        It is the message whose vote awaits its confirmation, or else the newest with buttons.
+        """
         messages = [
-            (message_id, [key.get("callback_data", "") for row in rows for key in row])
+            (message_id, {key.get("callback_data", ""): key["text"] for row in rows for key in row})
             for message_id, post in sorted(self._chat.posts.items(), reverse=True)
             if (rows := post.data.get("reply_markup", {}).get("inline_keyboard"))
         ]
         unconfirmed = [message for message in messages if choose_route(message[1], ["ballot.cast"])]
-        return next(iter(unconfirmed or messages), (0, []))
+        return next(iter(unconfirmed or messages), (0, {}))

@@ -4,14 +4,16 @@ import asyncio
 import io
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
+from random import SystemRandom
 
+from sqlmodel import Session
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 from starlette.types import ASGIApp
 
-from bot.demo.personas import Persona
-from bot.demo.tour.autoplay import Helper
+from bot.demo.personas import Persona, load_persona_actor
+from bot.demo.tour.autoplay import STEP_SECONDS, Helper
 from bot.demo.tour.background import play_background
 from bot.demo.tour.installation import Installation, run_tour_installation
 from bot.demo.tour.people import NoWayOnError
@@ -23,8 +25,8 @@ from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.server import create_app
 from handlers.route import url_of
 from handlers.voting.conference.hall_codes import PATH as HALL_PATH
+from models.voting.actions.conferences.hall_codes import make_code
 
-STEP_SECONDS = 90
 PICTURE_SCALE = 1.6
 
 
@@ -51,6 +53,7 @@ class Tour:
         self._leading: asyncio.Task[None] | None = None
         self._hands = asyncio.Lock()  # playing and leading use the same three screens
         self._failed: TourStep | None = None
+        self._hall_codes: dict[int, str] = {}
         self.routes = [
             Route("/state", self._send_state),
             Route("/steps/{step}", self._start_step, methods=["POST"]),
@@ -70,34 +73,49 @@ class Tour:
     def _is_helping(self) -> bool:
         return self._helping is not None and not self._helping.done()
 
-    async def _send_state(self, _: Request) -> Response:
+    async def _send_state(self, _request: Request) -> Response:
         """Describe the steps and the three people, and sign the browser in to their pages."""
         installation = self._installation
         helper = self._helper
         is_helping = self._is_helping  # first, so that a step which ends meanwhile is seen as done
         cluster = installation.cluster
-        done = (await helper.read_progress()).done
-        current = next((step for step in TourStep if step not in done), TourStep.MINUTES)
+        progress = await helper.read_progress()
         state = {
             "number": self._number,
-            "done": [step for step in TourStep if step in done],
+            "done": [step for step in TourStep if step in progress.done],
             "acting": (helper.acting or "head") if is_helping else "",
             "failed": self._failed or "",
-            "sentence": await helper.choose_sentence(current),
+            "sentence": await helper.choose_sentence(progress.current or TourStep.MINUTES),
             "head": _describe(cluster.head, installation.head.port),
             "zalo": _describe(cluster.in_zalo, installation.zalo.port),
             "telegram": _describe(cluster.in_telegram),
             "links": installation.world.page_address,
-            "start": url_of(helper.get_head_route(current)),
+            "start": url_of(helper.choose_head_route(progress)),
             "path": helper.head.path,
             "moves": helper.head.moves,
             "hall": HALL_PATH,
+            "meeting": progress.meeting_id,
         }
         response = json_reply(state)
         set_sign_in_cookies(response, installation.world.windows)
-        hall_cookie = f"{installation.head.cookie[0]}-hall"  # as if the code had been typed there
-        response.set_cookie(hall_cookie, cluster.hall_code, httponly=True, samesite="lax")
+        if progress.meeting_id:  # as if the code had been typed at the hall's computer
+            name, _ = installation.head.cookie
+            code = await self._obtain_hall_code(progress.meeting_id)
+            response.set_cookie(f"{name}-hall", code, httponly=True, samesite="lax")
         return response
+
+    async def _obtain_hall_code(self, meeting_id: int) -> str:
+        """Return the code of a meeting's hall screen, which the head makes at first use."""
+        installation = self._installation
+
+        def make_as_head(session: Session) -> str:
+            now = installation.clock()
+            head = load_persona_actor(session, installation.cluster.head, now)
+            return make_code(session, head, meeting_id, now, SystemRandom())
+
+        if meeting_id not in self._hall_codes:
+            self._hall_codes[meeting_id] = await installation.app.database.run(make_as_head)
+        return self._hall_codes[meeting_id]
 
     async def _start_step(self, request: Request) -> Response:
         """Begin to play a step. While one is being played, a further request changes nothing."""

@@ -3,10 +3,10 @@
 import { el } from "../../../playground/page/dom.js";
 import { texts } from "./texts.js";
 
-/** @typedef {Exclude<keyof typeof texts.steps, "on-sheet" | "strayed">} Step */
+/** @typedef {Exclude<keyof typeof texts.steps, "on-sheet">} Step */
 
 /** @type {Step[][]} */
-const JOBS = [["remind"], ["hand-in"], ["call", "vote", "count"], ["minutes"]];
+const JOBS = [["remind"], ["hand-in"], ["meet", "call", "vote", "count"], ["minutes"]];
 
 /** @param {Step[]} done */
 export const findCurrentStep = (done) => JOBS.flat().find((step) => !done.includes(step));
@@ -22,6 +22,9 @@ export function needsLeading(before, done) {
   const previous = steps[steps.indexOf(current) - 1];
   return current === "count" || !previous || before.includes(previous);
 }
+
+/** The label of a step that only moves the clock; empty for any other. @param {Step | undefined} step */
+export const findSkipLabel = (step) => (step === "remind" || step === "meet" ? texts.skips[step] : "");
 
 /** @param {string} sentence */
 const embolden = (sentence) => sentence.split("*").map((part, index) => (index % 2 ? el("b", {}, part) : part));

@@ -58,7 +58,7 @@ export class Panes {
     this.panes.head.node.append(this.headFrame);
     this.zalo = this.#openZalo();
     this.#openTelegram();
-    this.panes.hall.node.append(el("iframe", { src: locatePage(cast.head, cast.hall), title: texts.hall }));
+    this.meeting = 0;
     for (const [name, pane] of Object.entries(this.panes)) {
       pane.tab.addEventListener("click", () => this.turnTo(name));
       place.append(pane.node);
@@ -121,6 +121,15 @@ export class Panes {
       pane.tab.hidden = pane.node.hidden;
     }
     this.#scrollZalo();
+  }
+
+  /** Load the hall screen once there is a meeting to show. @param {number} meeting */
+  loadHall(meeting) {
+    if (meeting === this.meeting) return;
+    this.meeting = meeting;
+    const frame = el("iframe", { src: locatePage(this.cast.head, this.cast.hall), title: texts.hall });
+    this.panes.hall.node.querySelector("iframe")?.remove();
+    this.panes.hall.node.append(frame);
   }
 
   /** @param {string} address */

@@ -1,18 +1,18 @@
 // The tour: asks the server how far it is, and shows that. It keeps nothing, so a reload loses nothing.
 
 import { locate, mountAt } from "../../../playground/page/api.js";
-import { drawJobs, findCurrentStep, needsLeading } from "./guide.js";
+import { drawJobs, findCurrentStep, findSkipLabel, needsLeading } from "./guide.js";
 import { Panes } from "./panes.js";
 import { language, texts } from "./texts.js";
 
 /** @typedef {import("./guide.js").Step} Step */
-/** @typedef {{number: string, done: Step[], acting: string, failed: string, sentence: keyof typeof texts.steps, path: string, moves: number}} Progress */
+/** @typedef {{number: string, done: Step[], acting: string, failed: string, sentence: keyof typeof texts.steps, path: string, moves: number, meeting: number}} Progress */
 /** @typedef {import("./panes.js").Cast & Progress} State */
 
 const POLL_MS = 400;
 /** On a phone, the result of a step stays in front for this long. */
 const LINGER_MS = 1800;
-const FIRST_PANE = { remind: "head", "hand-in": "zalo", call: "head", vote: "hall", count: "head", minutes: "hall" };
+const FIRST_PANE = { remind: "head", "hand-in": "zalo", meet: "head", call: "head", vote: "hall", count: "head", minutes: "hall" };
 
 const find = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const pause = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -62,6 +62,7 @@ class Tour {
     document.body.dataset.step = step ?? "finished";
     find("help").hidden = !step;
     find("download").hidden = Boolean(step);
+    this.panes.loadHall(this.state.meeting);
     if (step) this.panes.showExtra(done.includes("call") ? "hall" : "");
     else {
       this.panes.loadMinutes(locate(`/minutes.png?tour=${number}`));
@@ -82,7 +83,7 @@ class Tour {
       clearTimeout(this.turning);
       this.panes.turnTo(step === "hand-in" ? "zalo" : "head");
     };
-    find("jobs").replaceChildren(...drawJobs(done, texts.steps[sentence], lead));
+    find("jobs").replaceChildren(...drawJobs(done, texts.steps[sentence], findSkipLabel(step) ? undefined : lead));
   }
 
   /** Bring up the screens of the current step. */
@@ -98,7 +99,7 @@ class Tour {
 
   #showHelp() {
     const { acting, failed, done } = this.state;
-    find("help").textContent = acting ? texts.helping : texts.help;
+    find("help").textContent = acting ? texts.helping : findSkipLabel(findCurrentStep(done)) || texts.help;
     find("help").toggleAttribute("disabled", Boolean(acting));
     showTrouble(failed === findCurrentStep(done) ? texts.failed : "");
   }
