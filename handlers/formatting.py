@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import NAMES_SHOWN, Button, button, join_lines, to_plain_text
+from models.criteria.rules.default_names import translate_default_name
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED, Terms
@@ -44,6 +45,11 @@ def bot_button(bot_name: str, t: Translator) -> Button:
 
 
 ROMAN = ("", "I", "II", "III", "IV")
+
+
+def format_table_title(stored: str, t: Translator) -> str:
+    """Return a criteria table's stored title; the default one in the reader's language."""
+    return t.pick(stored, translate_default_name(stored))
 
 
 def period_name(code: PeriodCode | str, year: int, t: Translator) -> Markup:

@@ -147,11 +147,15 @@ class Translator:
         day = _day_of(moment)
         same_year = now is None or _day_of(now).year == day.year
         digits = self.short_date(day) if same_year else self.date(day)
+        return f"{self.name_weekday(day)} {digits}"
+
+    def name_weekday(self, moment: When) -> str:
+        """Name the local day's weekday as it stands beside a date: "thứ Sáu", "Fri"."""
+        day = _day_of(moment)
         if self.locale != "vi":
-            return f"{_format_day(day, 'EEE', self.locale)} {digits}"
+            return _format_day(day, "EEE", self.locale)
         # CLDR capitalises as for a heading; in a sentence it is "thứ Sáu" and "Chủ nhật".
-        weekday = _format_day(day, "EEEE", self.locale)
-        return f"{weekday.replace('Thứ', 'thứ').replace('Nhật', 'nhật')} {digits}"
+        return _format_day(day, "EEEE", self.locale).replace("Thứ", "thứ").replace("Nhật", "nhật")
 
     def weekday(self, number: int) -> str:
         """Name a day of the week, from Monday as 1, as it begins a sentence: "Thứ Hai"."""

@@ -63,8 +63,7 @@ def propose_title(kind: MeetingKind, year: int, t: Translator) -> str:
 
 def format_time_span(starts_at: datetime, ends_at: datetime | None, t: Translator) -> Markup:
     """Format a meeting's start and end; an end on the same day shows only the hour."""
-    weekday = t.day(starts_at).rpartition(" ")[0]
-    begins = Markup("{} ({})").format(t.moment(starts_at), weekday)
+    begins = Markup("{} ({})").format(t.moment(starts_at), t.name_weekday(starts_at))
     if ends_at is None:
         return begins
     same_day = local_date(starts_at) == local_date(ends_at)

@@ -14,7 +14,6 @@ from models.shared.dates import (
     is_working,
     local_date,
     name_holiday,
-    to_local_time,
 )
 from models.year.queries.calendar import StepState, YearCalendar
 from models.year.rules.steps import USUAL, StepMove, Who, YearStep, moved_plan
@@ -65,7 +64,7 @@ def name_step_owner(step: YearStep | str, kind: ClusterKind, t: Translator) -> M
 
 def format_step_date(at: datetime, t: Translator) -> str:
     """Format a date with weekday and year; with the hour, unless it is the end of the day."""
-    day = f"{t.day(at)}/{to_local_time(at).year}"
+    day = f"{t.name_weekday(at)} {t.date(at)}"
     return day if at == end_of_day(local_date(at)) else f"{t.time(at)} {day}"
 
 

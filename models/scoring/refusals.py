@@ -138,7 +138,7 @@ class NotTypedPoints(Refusal):
 
 
 class NoSelfScores(Refusal):
-    words = "This file has no “Tự chấm” (self-score) column with points for this period's criteria."
+    words = "This file has no “Self-score” column with points for this period's criteria."
 
 
 @dataclass(eq=False)

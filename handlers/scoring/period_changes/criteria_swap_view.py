@@ -9,7 +9,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import bold, format_deadline, period_of
+from handlers.formatting import bold, format_deadline, format_table_title, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.navigation import make_back_row
@@ -181,7 +181,7 @@ def preview_criteria_table_swap(
     )
     correction = Correction(
         t("Swap the criteria table"),
-        t("New table: %(title)s", title=plan.criteria.title),
+        t("New table: %(title)s", title=format_table_title(plan.criteria.title, t)),
         consequences=[
             *warnings,
             *_warn_of_losses(plan, due_at, t),

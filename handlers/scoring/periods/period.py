@@ -10,7 +10,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.criteria.criteria import list_editable_years, show_draft
 from handlers.field_kinds import ForOthers
-from handlers.formatting import period_name
+from handlers.formatting import format_table_title, period_name
 from handlers.scoring.period_changes.common import find_own_unit, read_period_state
 from handlers.scoring.periods import period_view as view
 from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
@@ -232,7 +232,7 @@ def preview_period(
         grace_days=grace_days,
         late_per_day=per_day,
         late_cap=cap,
-        criteria_title=criteria.title,
+        criteria_title=format_table_title(criteria.title, turn.t),
         units=len(units),
         people=len(joined_people(turn.session, cluster_id, turn.today)),
         missing=tuple(unit.short_name for unit in units if unit.unit_id not in joined),

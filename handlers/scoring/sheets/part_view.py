@@ -115,9 +115,7 @@ def render_part(
 def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bool) -> Layout:
     sections = view.loaded.table.sections
     is_blank = view.status.editable and not view.status.answered
-    hint = t(
-        "You can also send a Word or Excel table with its “Tự chấm” (self-score) column filled in."
-    )
+    hint = t("You can also send a Word or Excel table with its “Self-score” column filled in.")
     return Layout(
         format_with_code(sections[number], t),
         context=t(

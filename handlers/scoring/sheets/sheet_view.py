@@ -111,8 +111,7 @@ def _lay_out_overview(
             and takes_tables
             and not status.answered
             and t(
-                "You can also send a Word or Excel table with its “Tự chấm” (self-score) column "
-                "filled in."
+                "You can also send a Word or Excel table with its “Self-score” column filled in."
             ),
         ),
     )

@@ -6,6 +6,7 @@ from decimal import Decimal
 from enum import StrEnum
 from typing import Any, ClassVar
 
+from models.criteria.rules.default_names import read_names
 from models.shared.document_validation import (
     as_list,
     as_mapping,
@@ -242,7 +243,7 @@ def _evidence_type(code: str, data: Data) -> EvidenceType:
 
 def read_period(data: Data) -> PeriodSettings:
     """Read a period; by default it is ranked."""
-    name_vi, name_en = read_translations(data, "name_vi", "name_en")
+    name_vi, name_en = read_names(data, "name_vi", "name_en")
     return PeriodSettings(
         code=data["code"],
         name_vi=name_vi,
@@ -255,7 +256,7 @@ def read_period(data: Data) -> PeriodSettings:
 
 def read_band(data: Data) -> Band:
     """Read a grade with its minimums."""
-    vi, en = read_translations(data)
+    vi, en = read_names(data)
     return Band(
         code=data["code"],
         vi=vi,

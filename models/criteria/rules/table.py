@@ -14,6 +14,7 @@ from typing import Any
 
 from models.criteria.rules import settings
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.default_names import read_names
 from models.criteria.rules.kinds import GIVEN, WITH_LEVELS, RuleKind
 from models.criteria.rules.kinds.rule import Rule, Working
 from models.criteria.rules.setting_origins import BALLOT, RuleOrigin, find_origin
@@ -268,7 +269,7 @@ class CriteriaTable:
 
 def read_table(data: Data) -> CriteriaTable:
     """Build the table from a document in which `check_table` finds no fault."""
-    title_vi, title_en = read_translations(data, "title_vi", "title_en")
+    title_vi, title_en = read_names(data, "title_vi", "title_en")
     ranking = as_mapping(data.get("ranking"))
     return CriteriaTable(
         id=data["id"],
@@ -367,7 +368,7 @@ def _item(data: Data) -> Item:
 
 
 def _names(data: Data) -> tuple[str, str]:
-    return read_translations(data, "name_vi", "name_en")
+    return read_names(data, "name_vi", "name_en")
 
 
 def _tier(data: Data) -> Tier:

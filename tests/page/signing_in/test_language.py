@@ -102,3 +102,9 @@ async def test_only_a_choice_of_this_sign_in_changes_a_members_language(
 
     assert read_language(shared) == language
     assert list_stored_languages(stage) == [language]
+
+
+async def test_a_pasted_link_that_names_a_language_is_read_as_its_code(stage, visitor):
+    await visitor.enter(f"{visitor.url}/vao?lang=en#{stage.code_for('Kho bạc')}")
+
+    assert "Kho bạc" in visitor.card

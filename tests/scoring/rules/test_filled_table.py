@@ -14,6 +14,7 @@ from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores, NotTypedPoints
 from models.scoring.rules.filled_table import fill_with_totals, read_self_scores
+from models.scoring.rules.score_column import list_columns
 from models.scoring.rules.totals_only import WHOLE
 from tests.criteria.drawn_tables import draw_table
 from tests.criteria.own_tables import HEADINGS, ROWS
@@ -33,6 +34,14 @@ def test_points_are_read_and_no_result_is_made_up_for_them():
     assert filled_table.answers["I.2.1"] == Answer(Decimal("11.5"))
     assert filled_table.totals == {WHOLE: 86, "I": 39, "II": 19, "III": 28}
     assert (len(filled_table.answers), filled_table.unmatched, filled_table.refused) == (8, [], [])
+
+
+def test_the_column_may_have_the_heading_that_english_screens_name():
+    rows = [("No", "Criterion", "Points", "Self-score"), *(row[:3] + row[-1:] for row in fill())]
+
+    columns = list_columns([FileRow(cells) for cells in rows])
+
+    assert [column.heading for column in columns if column.is_self_score] == ["Self-score"]
 
 
 @pytest.mark.parametrize(

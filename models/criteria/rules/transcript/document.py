@@ -8,6 +8,7 @@ from decimal import ROUND_DOWN, Decimal
 from textwrap import wrap
 from typing import Any
 
+from models.criteria.rules.default_names import FIRST_PART, ONLY_PART, TITLE
 from models.criteria.rules.document_schema import DEEPEST
 from models.criteria.rules.editing.rows import RowEdit, give_rule
 from models.criteria.rules.import_report import Unused, UnusedKind, write_source
@@ -111,7 +112,7 @@ def write_document(
 ) -> Written:
     """Build what `build_document` returns, and say what has become of each line."""
     source = draft.source or Transcript(title, year, None, ())
-    title = _move_year(title, year - (source.year or year)) or f"Bảng tiêu chí năm {year}"
+    title = _move_year(title, year - (source.year or year)) or TITLE.format(year=year)
     writer = _Writer(source, draft.bonus_limits)
     grades = _write_grades(source.grades, draft.stated or draft.total)
     data: Entry = {
@@ -243,7 +244,7 @@ class _Writer:
             total = to_document_number(sum((node.worth or ZERO for node in base), ZERO))
             part = {
                 "code": "I",
-                "name_vi": "Các tiêu chí",
+                "name_vi": ONLY_PART,
                 "kind": RuleKind.GROUP.value,
                 "max": total,
             }
@@ -251,7 +252,7 @@ class _Writer:
         parts = list(self._write_entries(base, 1))
         if (count := _count_orphans(base)) > 1:
             total = to_document_number(sum((node.worth or ZERO for node in base[:count]), ZERO))
-            part = {"name_vi": "Nội dung chung", "kind": RuleKind.GROUP.value}
+            part = {"name_vi": FIRST_PART, "kind": RuleKind.GROUP.value}
             part |= {"code": "I" if base[count].line.number == "II" else "A", "max": total}
             parts[:count] = [{**part, "children": parts[:count]}]
             base = base[count - 1 :]
