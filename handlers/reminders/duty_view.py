@@ -75,7 +75,7 @@ def name_shared_duty(duty: Duty, t: Translator) -> Markup:
         return t("Cross-scoring, %(period)s", period=_name_period(duty, t))
     if duty.kind is DutyKind.APPRAISAL:
         return t("Appraisal, %(period)s", period=_name_period(duty, t))
-    if duty.kind is DutyKind.ANSWER and not duty.is_optional and "request" not in duty.about:
+    if duty.kind is DutyKind.ANSWER and "unit" in duty.about and not duty.is_optional:
         return t("Questions and explanations without an answer")
     if duty.kind is DutyKind.BALLOT and duty.about["all"] > 1:
         return t("Voting: %(title)s", title=duty.about["title"])
@@ -119,6 +119,8 @@ def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
         return t(
             "Answer the request for confirmation No. %(number)s", number=str(duty.about["request"])
         )
+    if duty.about["what"] == "restored":
+        return t("Repeat or cancel the vote “%(title)s”", title=duty.about["question"])
     if duty.about["what"] == "explain":
         return t("Explain the changed points, %(period)s", period=_name_period(duty, t))
     if duty.about["what"] == "object":
@@ -345,6 +347,7 @@ def find_duty_route(duty: Duty) -> tuple[str, ...]:
             "explanation": ("appraisal.exchange", str(duty.about.get("first"))),
             "objection": (objections, duty.ref),
             "consent": ("consent.show", str(duty.about.get("request"))),
+            "restored": ("voting.show", duty.ref),
             "explain": ("explaining.show", duty.ref),
             "object": ("ranking.own", duty.ref),
         }[duty.about["what"]]

@@ -32,7 +32,7 @@ from models.scoring.tables import (
     SheetState,
 )
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import Elector, Envelope, Motion, OpenVote, Turnout
+from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote, Turnout
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
 
@@ -154,6 +154,7 @@ _CHECKS: Mapping[str, Callable[[_Ended], bool]] = {
         id=duty.subject,
     ),
     "ballot": _has_cast_all,
+    "restored": lambda duty: duty.has(Motion, id=duty.subject, state=MotionState.VOID),
     "invite": _has_answered_invitation,
     "meeting": lambda duty: duty.has_own(Presence, meeting_id=duty.subject),
     "step": _has_done_step,

@@ -10,6 +10,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, load_actor, may
 from models.people.tables import Mandate
 from models.reminders.duties.consents import list_awaited_consents
+from models.reminders.duties.restored_votes import list_awaited_decisions
 from models.reminders.queries import list_all_duties, own_duties, select_own_duties
 from models.reminders.rules.plan import LATE
 from models.reminders.rules.timing import Timing, restore_timing
@@ -146,8 +147,12 @@ def list_duties_to_snooze(
     session: Session, me: Actor, until: datetime, now: datetime
 ) -> list[Duty]:
     """List the actor's duties that can still be reminded of at `until`, the nearest first."""
-    consents = list_awaited_consents(session, [seat.cluster_id for seat in me.seats], now)
-    duties = (*own_duties(session, me, now), *select_own_duties(consents, me, now))
+    cluster_ids = [seat.cluster_id for seat in me.seats]
+    unlisted = (
+        *list_awaited_consents(session, cluster_ids, now),
+        *list_awaited_decisions(session, cluster_ids, now),
+    )
+    duties = (*own_duties(session, me, now), *select_own_duties(unlisted, me, now))
     return [
         duty
         for duty in sorted(duties, key=lambda duty: duty.due_at)

@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
-from models.people.outbox import enqueue_daytime_letters
+from models.people.outbox import enqueue_daytime_letters, recheck_reminders
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.queries.interruptions import list_vote_heads
 from models.voting.tables import RESTORED, Envelope, Motion, MotionState
@@ -32,4 +32,6 @@ def stop_restored_votes(session: Session, now: datetime) -> list[Motion]:
         heads = list_vote_heads(session, motion, now)
         enqueue_daytime_letters(session, now, "vote-interrupted", key, heads, motion=motion.id)
     invalidate_motion_screens(session, motions, by=None)
+    for cluster_id in sorted({motion.cluster_id for motion in motions}):
+        recheck_reminders(session, cluster_id, now)
     return motions
