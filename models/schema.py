@@ -30,7 +30,7 @@ from models.reports import tables as reports
 from models.reports.tables import UnitReport
 from models.scoring import tables as scoring
 from models.scoring.tables import Evidence, SheetFile
-from models.shared import audit, issued_papers, messaging_tables
+from models.shared import audit, issued_papers, messaging_tables, restores
 from models.shared.messaging_tables import Card
 from models.shared.tables import select_columns
 from models.voting import tables as voting
@@ -41,6 +41,7 @@ TABLES = (
     audit,
     issued_papers,
     messaging_tables,
+    restores,
     people,
     criteria,
     record,

@@ -5,15 +5,16 @@ from functools import partial
 from pathlib import Path
 
 from sqlalchemy import inspect
+from sqlmodel import Session
 
 from bot.backups.archive import DATABASE, extract_files, open_sqlite, read_archive
 from bot.backups.database_copy import Told, is_empty, move_into
 from bot.backups.temp_folders import make_scratch
+from bot.backups.zalo_codes import drop_expired_codes
 from bot.config import Config
 from bot.files.store import Store, sync_folder
 from bot.refusals import DatabaseInUse, IncompleteBackup
-from models.reminders.actions.absence import announce_restore
-from models.shared.last_restore import record_restore
+from models.reminders.actions.absence import announce_restore, record_restore
 from models.voting.actions.restored_votes import stop_restored_votes
 
 
@@ -35,14 +36,20 @@ def restore_backup(
             raise IncompleteBackup(path, len(missing))
         extract_files(path, Store(config.files_dir), told)
         with open_sqlite(copy) as copied:
-            copied.do(partial(record_restore, now=now))
-            copied.do(partial(announce_restore, now=now))
-            stopped = copied.do(lambda session: len(stop_restored_votes(session, now)))
+            stopped = copied.do(partial(_account_for_loss, now=now))
             if target is None:
                 move_into(copied, config.database_url, told)
         if target is not None:
             _put_in_place(copy, target)
     return stopped
+
+
+def _account_for_loss(session: Session, now: datetime) -> int:
+    """Record and announce the lost time, and stop what it may have changed; count those votes."""
+    restore = record_restore(session, now)
+    announce_restore(session, restore)
+    drop_expired_codes(session, restore)
+    return len(stop_restored_votes(session, now))
 
 
 def _is_in_use(path: Path) -> bool:

@@ -106,9 +106,7 @@ class ProcessLiveness:
 
     def _list_other_holders(self, session: Session) -> set[str]:
         holders = select(col(Card.held_by)).where(col(Card.held_by).is_not(None)).distinct()
-        owners = select(col(Lease.owner)).where(
-            col(Lease.owner) != "", col(Lease.name).not_in(HEARTBEAT_NAMES)
-        )
+        owners = select(col(Lease.owner)).where(col(Lease.name).not_in(HEARTBEAT_NAMES))
         names = {*session.execute(holders).scalars(), *session.execute(owners).scalars()}
         return {name for name in names if name is not None} - {self._holder}
 

@@ -2,10 +2,12 @@
 
 import hashlib
 import json
+import re
 import secrets
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 from starlette.datastructures import FormData, UploadFile
@@ -32,6 +34,7 @@ _MARK_LIMIT = 200
 _PART_BITS = 5
 """The low bits of an update's id count the parts of its form."""
 _FIRST_ID = 1 << 62
+_FORM_TOKEN = re.compile(r"(?P<drawn_at>[0-9a-f]{8})[0-9a-f]{16}")
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -49,6 +52,12 @@ class Posted:
         """The route of the screen that the form was on; empty if it does not say."""
         return "".join(filter(str.isprintable, self.marks.get("seen", "")[:LIMIT]))
 
+    @property
+    def drawn_at(self) -> int:
+        """When the form was drawn, in seconds since the epoch; 0 if it does not say."""
+        token = _FORM_TOKEN.match(self.marks.get("form", ""))
+        return int(token["drawn_at"], 16) if token else 0
+
     def find_excess(self) -> Refusal | None:
         """Return why the form cannot be taken, if a part of it is too large."""
         if len(self.text) + sum(map(len, self.filled.values())) > MAX_TEXT:
@@ -56,6 +65,11 @@ class Posted:
         if any(len(content) > LARGEST_FILE for _, content in self.files):
             return FileTooLarge(LARGEST_FILE >> 20)
         return None
+
+
+def make_form_token(now: datetime) -> str:
+    """Return what tells a page's forms from all others, and when they were drawn."""
+    return f"{int(now.timestamp()):08x}{secrets.token_hex(8)}"
 
 
 def open_form(
@@ -133,7 +147,7 @@ def to_updates(
     content = [chat, browser, form, sorted(marks.items()), posted.text, posted.filled, digests]
     digest = hashlib.sha256(json.dumps(content).encode()).digest()
     first_id = _FIRST_ID | int.from_bytes(digest[:7]) << _PART_BITS
-    page: dict[str, Any] = {**browser, "seen": posted.seen}
+    page: dict[str, Any] = {**browser, "seen": posted.seen, "drawn_at": posted.drawn_at}
     if posted.seen and "state" in marks:
         page["tab"] = {"state": marks["state"], "asks": marks.get("asks", "")}
     if "queued" in marks:

@@ -95,6 +95,8 @@ class Event:
     quoted_id: int = 0
     """The bot's message to which it replies in a private chat; 0 for none."""
     is_forwarded: bool = False
+    drawn_at: int = 0
+    """When the pressed message or the page last changed, in seconds since the epoch; or 0."""
 
 
 # -- updates --------------------------------------------------------------------------------------
@@ -122,7 +124,7 @@ def get_lane_id(raw: Mapping[str, Any]) -> int:
     return 0
 
 
-_PRESSED_MESSAGE_FIELDS = ("message_id", "chat", "date")
+_PRESSED_MESSAGE_FIELDS = ("message_id", "chat", "date", "edit_date")
 """All that a press needs of the message that held the button."""
 
 
@@ -225,6 +227,7 @@ def _parse_callback(query: Json) -> Event | None:
         callback_id=query["id"],
         seen=query.get("seen", ""),
         device=query.get("device", ""),
+        drawn_at=message.get("edit_date") or message.get("date", 0),
     )
 
 

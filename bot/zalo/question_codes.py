@@ -11,15 +11,14 @@ from itertools import chain, count, product
 
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.shared.last_restore import find_last_restore
+from models.shared.restores import CODES_RESERVED_FOR, find_last_restore
 from models.voting.queries.asked_votes import list_asked_votes
 
 BALLOT_LETTERS, OTHER_LETTERS = "PQRSVLM", "NGH"
 """No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
-RESERVED_FOR = timedelta(days=7)
-"""How long a question keeps its letter after its vote has ended, or else after it was put."""
-_AFTER_RESTORE = "B"
-"""No other code begins with this letter."""
+_PREFIXES = tuple(map("".join, product("BFGHJKLMNPQRSTXZ", repeat=3)))
+_PREFIX_LASTS = timedelta(minutes=3)
+"""Restores that lie further apart get different prefixes, which come round after 8.5 days."""
 _BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
 _CODE = re.compile(r"(?<![^\W0-9])([A-Z]+)[ .]?([0-9]{1,2})(?![0-9/:]|[.,][0-9])", re.IGNORECASE)
 
@@ -57,14 +56,16 @@ def find_codes(text: str, questions: Mapping[str, Question]) -> list[re.Match[st
 
 
 def choose_code_prefix(turn: Turn, screen: Screen) -> str:
-    """Return what the codes of a new ballot on this screen begin with; usually nothing.
+    """Return what the codes of a new question on this screen begin with; usually nothing.
 
-    A restore forgets which letters the lost votes had, so all the usual ones stay reserved.
+    A restore forgets which letters the lost questions had, so all of them stay reserved. It also
+    forgets any restore in the lost time, so only the clock can tell their prefixes apart.
     """
-    if not any(button.role == "option" for button in screen.buttons):
+    restored_at = find_last_restore(turn.session) if screen.buttons else None
+    if restored_at is None or turn.now >= restored_at + CODES_RESERVED_FOR:
         return ""
-    restored_at = find_last_restore(turn.session)
-    return _AFTER_RESTORE if restored_at and turn.now < restored_at + RESERVED_FOR else ""
+    number = int(restored_at.timestamp() // _PREFIX_LASTS.total_seconds())
+    return _PREFIXES[number % len(_PREFIXES)]
 
 
 def choose_code_letter(
@@ -94,6 +95,6 @@ def release_codes(turn: Turn, questions: Mapping[str, Question]) -> dict[str, Qu
         ended_at = question.ended_at or turn.now.timestamp()
         if question.vote and question.vote[0] in running:
             kept[letter] = question
-        elif ended_at > (turn.now - RESERVED_FOR).timestamp():
+        elif ended_at > (turn.now - CODES_RESERVED_FOR).timestamp():
             kept[letter] = replace(question, ended_at=ended_at)
     return kept

@@ -91,7 +91,7 @@ class Prompt:
     interruptions: Sequence[Interruption] = ()
     """The questions that were pushed aside, the newest last."""
     code_prefix: str = ""
-    """What the codes of a ballot begin with, if this message is the first to put it."""
+    """What the codes of a question begin with, if this message is the first to put it."""
 
     @classmethod
     def from_stored(cls, stored: StoredScreen) -> Self:

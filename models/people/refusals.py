@@ -275,6 +275,13 @@ class ZaloInUse(Refusal):
     words = "Somebody else already works through this Zalo. One Zalo acts for one person only."
 
 
+class LostByRestore(Refusal):
+    words = (
+        "Nothing was done: that dates from before the data were restored. Please look at the "
+        "current screen, and try again."
+    )
+
+
 class LateReply(Refusal):
     words = "A reply came for an earlier question and was not used. Please answer this one."
 

@@ -379,9 +379,12 @@ class BallotUnavailable(Refusal):
     )
 
 
+@dataclass(eq=False)
 class VoteRestored(Refusal):
+    title: str
     words = (
-        "This vote was stopped: the data were restored from a backup, so ballots may be missing."
+        "The vote was stopped because the data were restored from a backup, and takes no ballots: "
+        "“%(title)s”"
     )
 
 

@@ -39,10 +39,17 @@ class Visitor:
         self.counts[name] = done + 1
 
 
+async def start_visit(stage):
+    """Return a visitor of a process that has done the reads which it does only once."""
+    phone = await stage.joins("Hải quan")
+    await phone.send("/start")
+    return Visitor(stage, phone)
+
+
 async def answer_item(stage):
     """Open the sheet, open its first item and answer it."""
     stage.open_period()
-    visitor = Visitor(stage, await stage.joins("Hải quan"))
+    visitor = await start_visit(stage)
     sheet_id = visitor.find_button("sheet.").split(":")[1]
     await visitor.press(f"sheet.show:{sheet_id}")
     await visitor.press(f"sheet.item:{sheet_id}:1")
@@ -53,7 +60,8 @@ async def answer_item(stage):
 
 async def cast_vote(stage, form=VotingForm.SECRET):
     """List three open motions, open the first, and vote on it."""
-    visitor, sitting = Visitor(stage, await stage.joins("Hải quan")), SessionDriver(stage)
+    visitor = await start_visit(stage)
+    sitting = SessionDriver(stage)
     motion_id, *_ = [sitting.add(form=form) for _ in range(3)]
     sitting.open()
     await stage.later(seconds=2)

@@ -5,6 +5,8 @@ import re
 import sqlite3
 from contextlib import contextmanager, suppress
 from datetime import timedelta
+from pathlib import Path
+from tempfile import mkdtemp
 
 import httpx
 import pytest
@@ -90,7 +92,7 @@ def make_backup(stage, folder):
 
 async def restore(stage, folder):
     """Go on from the backup in this folder, on a new PC."""
-    config = config_of(stage, folder / "restored")
+    config = config_of(stage, Path(mkdtemp(dir=folder)))
     restore_backup(config, folder / "backup.tar", stage.clock(), unheard)
     stage.url = config.database_url
     stage.absent_after = ABSENT_AFTER

@@ -8,9 +8,8 @@ from bot.zalo.keywords import PlainAnswer, read_answer
 from models.meetings.actions import rollcall
 from models.meetings.tables import Presence
 from models.shared.messaging_tables import Inbox
-from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
+from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.witnessing import ask_to_confirm_results
-from models.voting.queries.results import load_group_results
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.tables import Motion, MotionState
 from tests.meetings.meetings import TITLE, Gathering
@@ -18,6 +17,7 @@ from tests.notifications.mail_helpers import PAGE
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 from tests.zalo.vote_helpers import PLAN, REPORT, call_vote, list_votes, seat_voter
+from tests.zalo.witness_helpers import ask_witness, list_provisional
 from tests.zalo.zalo_chat_helpers import notified, start
 
 # -- roll call ------------------------------------------------------------------------------------
@@ -111,33 +111,6 @@ async def test_without_consent_a_call_and_a_result_have_no_title(stage):
 
 
 # -- the witness ----------------------------------------------------------------------------------
-
-
-async def ask_witness(stage, *titles, after_menu=False):
-    witness = await (await start(stage)).join("Kho bạc")
-    await stage.head()
-    room, motions = Room(stage), []
-    for title in titles:
-        motions.append(room.add(form=VotingForm.OPEN, title=title))
-        room.open()
-        room.by(enter_hand, motions[-1], room.unit("Hải quan"), ["no"])
-        room.by(enter_remaining_hands, motions[-1], ["yes"])
-        room.count_or_ask(motions[-1])
-    await notified(stage)
-
-    assert re.search(f"tạm thời.*{titles[-1]}.*giơ tay: Đồng ý", witness.last, re.DOTALL)
-
-    await witness.send("menu" if after_menu else "hướng dẫn")
-    room.by(ask_to_confirm_results, room.id)
-    await notified(stage)
-    return witness, motions
-
-
-def list_provisional(stage):
-    def load(session):
-        return [x.motion_id for x in load_group_results(session, 1).results if x.is_provisional]
-
-    return stage.do(load)
 
 
 async def test_a_witness_confirms_all_lists_in_one_message(stage):

@@ -13,6 +13,7 @@ from handlers.home.groups.telegram_group_view import render_voting_status
 from handlers.home.groups.vote_posts import describe_last_result, is_in_telegram, write_call
 from handlers.on import GROUP_LETTERS
 from handlers.record.record_view import describe_checkpoint, render_checkpoint
+from handlers.reminders.absence import write_restore_letter
 from handlers.reminders.public_duties_view import describe_public_duties, format_link
 from handlers.reminders.reminders import load_public_duties
 from handlers.screen import Screen, join_lines, join_paragraphs
@@ -110,6 +111,10 @@ def _write_table(turn: Turn, _cluster_id: int, params: Params) -> Markup:
 def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:
     table = load_public_table(turn.session, params["period"], turn.today)
     return view.say_period_cancelled(table, turn.t)
+
+
+def _write_restore(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    return write_restore_letter(turn, params).text
 
 
 def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
@@ -221,4 +226,5 @@ _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "meeting-eve": _write_meeting_eve,
     "table": _write_table,
     "checkpoint": _write_checkpoint,
+    "backup-restored": _write_restore,
 }

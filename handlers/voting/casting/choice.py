@@ -97,8 +97,6 @@ class BallotPaper:
         state = self.state
         context = f"{me.person_id}:{state.motion_id}:{self.line.unit_id}:{step}"
         if not state.secret:
-            if state.follows_restore:  # other votes keep the tokens that released versions sent
-                context += f":{state.seal}"
             return {
                 choice: sha256(f"{context}\n{choice}".encode()).hexdigest()[:TOKEN_LENGTH]
                 for choice in choices

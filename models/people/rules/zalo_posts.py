@@ -57,6 +57,7 @@ POST_RULES = {
     "period-cancelled": PostRule(PostTopic.REMINDERS, _BRIEFLY),
     "meeting": PostRule(PostTopic.MEETINGS, _BRIEFLY),
     "meeting-eve": PostRule(PostTopic.MEETINGS, _BRIEFLY),
+    "backup-restored": PostRule(PostTopic.VOTES, _BRIEFLY),
     "ballot-opened": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.VOTES),
     "lot-announced": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.LOTS),
     "ballot-counted": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from sqlalchemy import func
 from sqlmodel import Session, col, select
 
-from models.people.outbox import enqueue_daytime_letters
+from models.people.outbox import enqueue_daytime_letters, enqueue_group_news
 from models.people.queries.chat_channels import list_chat_accounts
 from models.people.queries.members import list_reachable_people
-from models.people.tables import Account, AddressKind
+from models.people.tables import Account, AddressKind, Cluster
 from models.reminders.requested import UNITS_REMINDER, is_promised_now, read_timing
 from models.scoring.actions.period_helpers import list_period_heads
 from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
@@ -19,6 +19,7 @@ from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.hearing import PROGRAM, Gap, find_last_heartbeat, forget_hearings
 from models.shared.messaging_tables import IS_WAITING, Card, Letter
+from models.shared.restores import Restore
 from models.voting.actions.interruptions import make_up_for_gap_in_votes
 from models.voting.queries.interruptions import (
     ENDS_BY_CLOCK,
@@ -49,17 +50,25 @@ def make_up_for_gap(session: Session, gap: Gap) -> None:
         _warn_of_lost_input(session, gap)
 
 
-def announce_restore(session: Session, now: datetime) -> None:
-    """Tell everybody from when on entries are lost. Who: the operator, while restoring a backup."""
+def record_restore(session: Session, now: datetime) -> Restore:
+    """Store from when on entries are lost. Who: the operator, while restoring a backup."""
     last_entry = session.exec(select(func.max(Audit.at))).one()
     lost_from = max(filter(None, (find_last_heartbeat(session), last_entry)), default=now)
     # The time since the backup is no gap: the original installation may have served in it.
     forget_hearings(session)
+    return session.merge(Restore(at=now, lost_from=lost_from))
+
+
+def announce_restore(session: Session, restore: Restore) -> None:
+    """Tell all people and groups from when on entries are lost. Who: the operator."""
+    key = restore.at.isoformat()
+    since = restore.lost_from.isoformat()
 
     reachable = select(Account.person_id).where(col(Account.unreachable_at).is_(None))
     people = set(session.exec(reachable))
-    since = lost_from.isoformat()
-    enqueue_daytime_letters(session, now, "backup-restored", now.isoformat(), people, since=since)
+    enqueue_daytime_letters(session, restore.at, "backup-restored", key, people, since=since)
+    for cluster_id in session.exec(select(Cluster.id)).all():
+        enqueue_group_news(session, restore.at, "backup-restored", key, cluster_id, since=since)
 
 
 def _report_missed_sheet_deadlines(session: Session, gap: Gap) -> None:

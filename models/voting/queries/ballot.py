@@ -15,7 +15,6 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import UnitName
 from models.scoring.queries.score_table.changes import ListedChange, list_changes
 from models.shared.dates import local_date
-from models.shared.last_restore import LAST_RESTORE
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
@@ -124,8 +123,6 @@ class BallotState:
     is_restored: bool = False
     """It was open in a restored backup, and can only be cancelled."""
     ranking: tuple[RankedUnit, ...] = ()
-    follows_restore: bool = False
-    """It was opened after a restore, so a vote that was lost may have had its id."""
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -201,7 +198,6 @@ _MOTIONS = (
         Motion.sha256,
         Motion.file_name,
         Motion.ranking,
-        (col(Motion.opened_at) >= LAST_RESTORE.scalar_subquery()).label("follows_restore"),
         Motion.replaces_why,
         col(_REPLACED.title).label("replaced_title"),
         col(_REPLACED.closed_at).label("replaced_at"),
@@ -385,7 +381,6 @@ def _read_state(
         closes_at=motion.closes_at,
         closed_at=motion.closed_at,
         is_restored=motion.void_why == RESTORED,
-        follows_restore=bool(motion.follows_restore),
         seal=motion.seal,
         sha256=motion.sha256,
         file_name=motion.file_name,

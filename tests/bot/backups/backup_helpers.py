@@ -36,7 +36,7 @@ def config_of(stage, folder="", **others):
     )
 
 
-ANNOUNCING = ("letter", "lease")
+ANNOUNCING = ("letter", "lease", "restore")
 """The tables in which every restore leaves its news and its time."""
 
 
