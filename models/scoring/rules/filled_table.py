@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from models.criteria.rules.answers import Answer
+from models.criteria.rules.answers import NOTE_LIMIT, Answer
 from models.criteria.rules.items import (
     read_points,
     strip_points_unit,
@@ -31,7 +31,7 @@ from models.scoring.rules.score_column import (
 from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.shared.points import MINUS, ZERO, parse_points
 from models.shared.refusals import Refusal
-from models.shared.text import fold_text
+from models.shared.text import fold_text, many_lines
 
 _NUMBERING = re.compile(r"^\W*(?:(?:[0-9]+(?:\.[0-9]+)*|[ivx]+|[a-z])[.)/]|[0-9]+(?:\.[0-9]+)+)\s+")
 _TOTAL = re.compile(
@@ -77,6 +77,16 @@ class FilledTable:
     """The corrections that choose the column, if the sender has chosen none."""
     rivals: Sequence["FilledTable"] = ()
     """The readings of several columns that fit. Until one is chosen, nothing else is filled in."""
+    notes: dict[str, str] = field(default_factory=dict)
+    """The unit's explanations, by item code."""
+    lost_notes: list[str] = field(default_factory=list)
+    """The items or rows whose explanation is too long, or belongs to no single item."""
+
+    @property
+    def unread_columns(self) -> list[str]:
+        """The headings of the filled columns from which nothing is taken."""
+        headings = (heading for row in self.rows.values() for heading in row.scanned.unread)
+        return [" ".join(heading.split()) for heading in dict.fromkeys(headings)]
 
     @property
     def heading(self) -> str:
@@ -207,6 +217,8 @@ class _Matcher:
         """Item code -> words and cell of the filled rows that are its levels."""
         self.notes: dict[str, list[tuple[str, str]]] = defaultdict(list)
         """Item code -> words and cell of the rows that explain it or name its violations."""
+        self.explanations: dict[str, list[str]] = defaultdict(list)
+        """Item code -> what the unit has written beside its rows."""
 
     def take_row(self, row: ScannedRow) -> None:
         key = f"kind.{row.at}"
@@ -224,6 +236,22 @@ class _Matcher:
         elif code != SKIP:
             self._match(row.labels, row.cell, hidden=row.is_hidden)
         self.found.rows[row.at] = FilledRow(row, SKIP if code == SKIP else self.last)
+        if row.note and code != SKIP:
+            self._take_explanation(row)
+
+    def _take_explanation(self, row: ScannedRow) -> None:
+        """Give a row's explanation to the item that it names, or whose level or detail it is."""
+        texts = [_split_words(label) for label in row.labels]
+        is_detail = self.at >= 0 and any(self._is_level(x) or self._is_note(x) for x in texts)
+        items: Sequence[Item] = ()
+        if self.last in self.places or is_detail:
+            node = self.nodes[self.places.get(self.last, self.at)]
+            items = node.items if isinstance(node, Group) else [node]
+
+        if len(items) == 1:
+            self.explanations[items[0].code].append(row.note)
+        else:
+            self.found.lost_notes.append(self.last or f"“{_shorten(row.labels)}”")
 
     def _match(self, labels: Sequence[str], cell: str, *, hidden: bool) -> None:
         label = _shorten(labels)
@@ -337,8 +365,16 @@ class _Matcher:
         for code, item in list_scorable(self.table).items():
             if cell := self.cells.get(code):
                 self._read_cell(item, cell)
+        self._join_explanations()
         self._mark_lost_rows()
         return self.found
+
+    def _join_explanations(self) -> None:
+        for code, texts in self.explanations.items():
+            try:
+                self.found.notes[code] = many_lines("\n".join(dict.fromkeys(texts)), NOTE_LIMIT)
+            except Refusal:
+                self.found.lost_notes.append(code)
 
     def _mark_lost_rows(self) -> None:
         unmatched = set(self.found.unmatched)

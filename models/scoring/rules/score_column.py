@@ -10,6 +10,7 @@ from models.criteria.rules.transcript.structure.columns import (
     get_cell,
     may_hold_scores,
     read_headings,
+    states_criteria,
 )
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.wording import cell_points
@@ -22,6 +23,7 @@ _SELF_SCORES = re.compile(
     r"|^(so )?diem (dat|thuc hien|don vi|cham$)|^don vi cham$"
 )
 _NOT_POINTS = re.compile(r"giai trinh|thuyet minh|can cu|ly do|tai lieu|minh chung|^bang |ket qua$")
+_EXPLANATIONS = re.compile(r"giai trinh|thuyet minh|ly do")
 _EXTRAS = re.compile(r"^[^(]*(diem|cham|gia) (thuong|cong|tru)($| ?\()")
 _NOT_OWN = re.compile(
     r"chuan|toi da|quy dinh|(thang|khung) diem$|tham dinh|cham cheo|(cum|khoi|hoi dong) cham"
@@ -29,6 +31,8 @@ _NOT_OWN = re.compile(
 """Headings of the maxima, and of the points that others give."""
 _YEAR = re.compile(r"^(?=20[0-9]{2}$)")
 """A bare year is a heading, and must not pass for points."""
+_FILLERS = "-–—.… "
+"""A cell with nothing but these is empty."""
 _HEADING_AT_MOST = 60
 _FEWEST_REPEATED = 3
 
@@ -46,6 +50,10 @@ class ScannedRow(NamedTuple):
     is_extra: bool = False
     heading: str = ""
     """What a reader would call the column."""
+    note: str = ""
+    """The unit's explanation of its points."""
+    unread: tuple[str, ...] = ()
+    """The headings of its other filled cells, apart from those that state the criterion."""
 
 
 class ScoreColumn(NamedTuple):
@@ -181,14 +189,42 @@ def _scan(
         if _SELF_SCORES.search(heading) and _EXTRAS.match(heading)
     ]
     is_spanned = get_cell(table.headings, column) and not get_cell(table.headings, column + 1)
+    others = [
+        at
+        for at, heading in enumerate(table.headings)
+        if heading and at not in (column, *extras) and roles.get(at) != NAME
+    ]
+    notes = [at for at in others if _holds_explanations(table.headings[at])]
+    unread = [
+        at
+        for at in others
+        if at not in (table.names, *notes) and not states_criteria(table.headings[at])
+    ]
+
     for at in table.body:
         row = _read_row(at, rows[at], column, roles, table.names)
         if row is None or (_has_words(row.cell) and row.cell in get_cell(table.headings, column)):
             continue  # the headings are repeated on each printed page
-        yield row._replace(cell=typed.get(f"points.{at}", row.cell))
+
+        yield row._replace(
+            cell=typed.get(f"points.{at}", row.cell),
+            note="\n".join(_read_filled_cells(rows[at], notes).values()),
+            unread=tuple(table.headings[n] for n in _read_filled_cells(rows[at], unread)),
+        )
         for other in (*extras, *([column + 1] if is_spanned and not row.cell else ())):
             if re.search("[1-9]", cell := get_cell(rows[at].cells, other)) and other not in roles:
                 yield row._replace(column=other, cell=cell, is_extra=True)
+
+
+def _holds_explanations(heading: str) -> bool:
+    """Tell whether a column is for the unit's own explanations, not for an appraiser's."""
+    text = fold_text(heading)
+    return bool(_EXPLANATIONS.search(text)) and not _NOT_OWN.search(text)
+
+
+def _read_filled_cells(row: FileRow, columns: Sequence[int]) -> dict[int, str]:
+    cells = {at: get_cell(row.cells, at).strip() for at in columns}
+    return {at: cell for at, cell in cells.items() if cell.strip(_FILLERS)}
 
 
 def _read_row(
@@ -212,7 +248,7 @@ def _read_row(
         return None
     if not labels and all(len(text.strip("() ")) == 1 for text in row.cells[: column + 1]):
         return None
-    cell = cell if cell.strip("-–—.… ") else ""
+    cell = cell if cell.strip(_FILLERS) else ""
     return ScannedRow(at, column, tuple(names), labels, cell, row.hidden)
 
 

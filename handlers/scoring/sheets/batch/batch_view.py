@@ -13,6 +13,8 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.batch.files import BatchFile, Outcome, compute_checksum
+from handlers.scoring.sheets.importing.filled_table_view import count_notes, say_what_is_left_out
+from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.screen import Rows, Screen, button, compose, to_plain_text
 from models.scoring.queries.period import PeriodState
 
@@ -77,12 +79,18 @@ def _describe_file(period_id: int, file: BatchFile, outcome: Outcome, t: Transla
         note=join_with_dots(
             outcome.unit and name,
             outcome.note,
+            outcome.save and file.points and _describe_other_columns(file.points, t),
             doubts and t("Points missing or not adding up: %(codes)s", codes=doubts),
         ),
         to=pack("batch.whose", period_id, file.key),
         short=name,
         warns=bool(doubts) or outcome.save is None,
     )
+
+
+def _describe_other_columns(points: ProxyDraft, t: Translator) -> Markup:
+    left_out = say_what_is_left_out(points.unread_columns, points.lost_notes, t)
+    return join_with_dots(count_notes(points.notes, t), left_out)
 
 
 def ask_unit(

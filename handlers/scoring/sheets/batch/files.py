@@ -173,7 +173,7 @@ def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDra
     sheet = load_sheet(turn, sheet_id)
     if not sheet.status.editable:
         return Outcome(sheet.status.unit_name, note=turn.t("This sheet cannot be changed now."))
-    filled = FilledTable(points.answers, points.totals)
+    filled = FilledTable(points.answers, points.totals, notes=points.notes)
     changes, warnings = compare_filled_table_to_sheet(filled, sheet, turn.t)
     if not changes:
         raise NoWorkbookChanges

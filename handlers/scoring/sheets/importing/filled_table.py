@@ -23,7 +23,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.people.access import seat_in
 from models.people.queries.members import MemberUnit, member_units
 from models.scoring.queries.sheets.preview import preview_points
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import NotOurWorkbook
 from models.scoring.rules.file_owner import list_file_owners, read_heading
 from models.scoring.rules.filled_table import FilledTable, needs_result, read_self_scores
@@ -57,19 +57,28 @@ def compare_filled_table_to_sheet(
     """
     changes = []
     warnings = [*describe_refused_cells(table, t).items(), *describe_unmatched(table, t)]
-    for code, answer in table.answers.items():
-        state = sheet.items[code]
-        working = compute_item_points(
-            state.item, state.answer or Answer(), assigned_target=state.target
-        )
-        if needs_result(state.item, answer):
+    for code, state in sheet.items.items():
+        answer = table.answers.get(code)
+        if answer and needs_result(state.item, answer):
             warnings.append((code, ResultNeeded().said(t)))
-        elif answer != state.answer and not (
-            state.complete and working.points is not None and working.points == answer.points
-        ):
-            changes.append(WorkbookChange(code, state.answer, answer, state.note, state.note))
+            answer = None
+        if answer is None or _gives_same_points(state, answer):
+            answer = state.answer
+
+        note = table.notes.get(code, state.note)
+        if answer != state.answer or note != state.note:
+            changes.append(WorkbookChange(code, state.answer, answer, state.note, note))
+
     warnings += describe_mismatched_totals(sheet.loaded.table, table.answers, table.totals, t)
     return tuple(changes), warnings
+
+
+def _gives_same_points(state: ItemState, answer: Answer) -> bool:
+    """Tell whether an item's saved result is worth the points that an answer states."""
+    working = compute_item_points(
+        state.item, state.answer or Answer(), assigned_target=state.target
+    )
+    return state.complete and working.points is not None and working.points == answer.points
 
 
 def sum_changed_sheet(turn: Turn, sheet: SheetView, changes: Sequence[WorkbookChange]) -> Decimal:

@@ -1,13 +1,13 @@
 """Warnings about an uploaded table: refused cells, unmatched rows and totals that differ."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import to_plain_text
-from models.criteria.rules.answers import Answer
+from handlers.screen import join_lines, to_plain_text
+from models.criteria.rules.answers import NOTE_LIMIT, Answer
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.rules.filled_table import FilledTable
@@ -15,12 +15,36 @@ from models.scoring.rules.totals_only import WHOLE, collapse_parts
 
 CELL_SHOWN = 20
 HEADING_SHOWN = 50
+LIST_SHOWN = 150
 
 
 def name_column(heading: str, t: Translator) -> Markup:
     """Say from which column of a file the points were read; nothing if they come from none."""
     shown = to_plain_text(heading, HEADING_SHOWN)
     return t("Read from the column “%(heading)s”.", heading=shown) if heading else Markup()
+
+
+def say_what_is_left_out(columns: Sequence[str], notes: Sequence[str], t: Translator) -> Markup:
+    """Name a file's filled columns that are not read, and the rows whose explanation is not."""
+    headings = to_plain_text("”, “".join(columns), LIST_SHOWN)
+    rows = to_plain_text(", ".join(notes), LIST_SHOWN)
+    return join_lines(
+        headings and t("Columns not taken: “%(headings)s”.", headings=headings),
+        rows
+        and t(
+            "⚠️ Explanations not taken: %(rows)s. A note belongs to one item and has at most "
+            "%(limit)s characters.",
+            rows=rows,
+            limit=NOTE_LIMIT,
+        ),
+    )
+
+
+def count_notes(notes: Mapping[str, str], t: Translator) -> Markup:
+    """Say how many items get a note from a file; nothing if none does."""
+    if not notes:
+        return Markup()
+    return t.n("%(count)s item has a note.", "%(count)s items have a note.", len(notes))
 
 
 def describe_refused_cells(table: FilledTable, t: Translator) -> dict[str, Markup]:

@@ -146,6 +146,8 @@ def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[s
         "total": turn.t.points(sum_changed_sheet(turn, sheet, changes)),
         "unread": [code for code in sheet.items if code not in table.answers],
         "heading": table.heading,
+        "unread_columns": table.unread_columns,
+        "lost_notes": table.lost_notes,
     }
 
 
@@ -234,6 +236,8 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
         kept.get("heading", ""),
         tuple(kept.get("unread", ())),
         kept.get("other_unit", ""),
+        tuple(kept.get("unread_columns", ())),
+        tuple(kept.get("lost_notes", ())),
     )
     has_grid = turn.by_page and "file" in kept
     screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=has_grid)

@@ -12,7 +12,11 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
-from handlers.scoring.sheets.importing.filled_table_view import name_column, warn_of_other_unit
+from handlers.scoring.sheets.importing.filled_table_view import (
+    name_column,
+    say_what_is_left_out,
+    warn_of_other_unit,
+)
 from handlers.scoring.sheets.item_view import (
     format_answer,
     format_resulting_points,
@@ -66,6 +70,10 @@ class Preview:
     """The items for which the filled table gives no points."""
     other_unit: str = ""
     """The unit that the file names, if that is not the sheet's."""
+    unread_columns: tuple[str, ...] = ()
+    """The headings of the filled table's columns from which nothing is taken."""
+    lost_notes: tuple[str, ...] = ()
+    """Its items or rows whose explanation is not taken."""
 
 
 def render_instructions(view: SheetView, t: Translator) -> Screen:
@@ -105,7 +113,7 @@ def render_preview(
 ) -> Screen:
     """List the invalid cells and the changes, a page at a time, with buttons to apply them.
 
-    Above the file's grid, only the changes that overwrite an answer are listed.
+    Above the file's grid, only notes and the changes that overwrite an answer are listed.
     """
     status = view.status
     listed = [
@@ -116,6 +124,7 @@ def render_preview(
     full = len(preview.changes) - len(listed)
     listed = [change for change in listed if change.old or not has_grid]
     entries = [*_list_errors(preview, t), *_list_changes(view, listed, t)]
+    entries += _list_notes([change for change in preview.changes if change not in listed], t)
     entries += _list_conflicts(view, preview, t)
     entries += _list_unchanged(view, preview, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
@@ -131,6 +140,7 @@ def render_preview(
         body=join_lines(
             preview.other_unit and warn_of_other_unit(preview.other_unit, status.unit_name, t),
             name_column(preview.heading, t),
+            say_what_is_left_out(preview.unread_columns, preview.lost_notes, t),
             full
             and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),
             invalid
@@ -214,6 +224,13 @@ def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Transla
             entries.append(
                 Entry(Markup("{}: {} → <b>{}</b>").format(item.code, old, new), points, note=name)
             )
+        entries += _list_notes([change], t)
+    return entries
+
+
+def _list_notes(changes: Sequence[WorkbookChange], t: Translator) -> list[Entry]:
+    entries = []
+    for change in changes:
         if change.note_old != change.note_new:
             note = to_plain_text(change.note_new, MAX_TEXT_LENGTH) or t("(removed)")
             entries.append(Entry(t("%(code)s, note: %(note)s", code=change.code, note=note)))

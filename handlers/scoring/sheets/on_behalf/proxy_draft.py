@@ -54,11 +54,16 @@ class ProxyDraft(BaseModel):
     """Why points were not accepted, by item code or by the label of an unmatched row."""
     heading: str = ""
     """That of the file's column from which the points were read."""
+    unread_columns: list[str] = []
+    """The headings of the file's filled columns from which nothing is taken."""
+    lost_notes: list[str] = []
+    """The file's items or rows whose explanation is not taken."""
 
     @property
     def checksum(self) -> str:
         """A digest for the save button, so that only what was read back is saved."""
-        return sha256(self.model_dump_json(exclude={"heading"}).encode()).hexdigest()[:12]
+        saved = self.model_dump_json(exclude={"heading", "unread_columns", "lost_notes"})
+        return sha256(saved.encode()).hexdigest()[:12]
 
     @property
     def kept(self) -> dict[str, str]:
@@ -72,6 +77,8 @@ class ProxyDraft(BaseModel):
         self.notes = {}
         self.warnings = {}
         self.heading = ""
+        self.unread_columns = []
+        self.lost_notes = []
 
     def put(self, table: CriteriaTable, code: str, answer: Answer) -> None:
         """Set an item's answer, or the total of a part or of the whole sheet."""
@@ -82,11 +89,14 @@ class ProxyDraft(BaseModel):
             self.totals[code] = answer.actual or ZERO
 
     def take_table(self, table: FilledTable, t: Translator) -> None:
-        """Replace all points by those of a filled table."""
+        """Replace all points and notes by those of a filled table."""
         self.clear_points()
         self.answers = {**table.answers}
         self.totals = {**table.totals}
+        self.notes = {**table.notes}
         self.heading = table.heading
+        self.unread_columns = table.unread_columns
+        self.lost_notes = [*table.lost_notes]
         self._warn(table, t)
 
     def take_pairs(

@@ -14,8 +14,10 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.importing.filled_table_view import (
+    count_notes,
     describe_mismatched_totals,
     name_column,
+    say_what_is_left_out,
 )
 from handlers.scoring.sheets.item_view import format_answer, format_scored_answer
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
@@ -147,6 +149,8 @@ def render_draft(
             figure=Figure(t.points(view.points), t("self-scored points")),
             body=join_lines(
                 name_column(draft.heading, t),
+                count_notes(draft.notes, t),
+                say_what_is_left_out(draft.unread_columns, draft.lost_notes, t),
                 describe_lateness(status, t),
                 not is_saved and _warn_of_saving(status, draft, t),
             ),

@@ -139,6 +139,12 @@ def _purpose(label: str) -> str:
     return next((purpose for test, purpose in tests if test(text)), "")
 
 
+def states_criteria(heading: str) -> bool:
+    """Tell whether a column holds the criteria's numbers, names or standard points."""
+    purpose = _purpose(heading)
+    return purpose in (NUMBER, TEXT, POINTS, WEIGHT) or bool(_SCALE.search(fold_text(heading)))
+
+
 def read_headings(
     rows: Sequence[Cells], at: int, *, is_known: bool = False
 ) -> tuple[Columns, int] | None:
