@@ -11,6 +11,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.conference.chair_view import list_attendance_warnings
+from handlers.voting.majority_words import format_share
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
 from handlers.voting.preparing import quick_vote_view as view
@@ -131,7 +132,10 @@ def preview_typed_question(
     if text is None:
         notice = turn.t("The question is unchanged. To change it, send the whole question.")
         return ask_question(turn, cluster_id, minutes).with_notice(notice)
-    return preview_question(turn, earlier._replace(text=text), minutes)
+
+    # Another wording may ask for another number of options.
+    seats = earlier.seats if text.startswith(earlier.text) else 1
+    return preview_question(turn, earlier._replace(text=text, seats=seats), minutes)
 
 
 def preview_question(
@@ -179,6 +183,8 @@ def _read_content(turn: Turn, question: QuickQuestion, form: VotingForm) -> Moti
     content = read_question(turn.session, question.cluster_id, question.text, form, turn.now)
     if question.is_poll and content.options:
         return convert_to_poll(content)
+    if 1 < question.seats < len(content.options):
+        content = edit_content(content, MotionPart.SEATS, str(question.seats))
     if question.majority:
         content = edit_content(content, MotionPart.SHARE, question.majority)
     return edit_content(content, MotionPart.QUORUM, question.quorum) if question.quorum else content
@@ -194,6 +200,46 @@ def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     return view.ask_quorum(
         question, _read_content(turn, question, VotingForm.OPEN), minutes, turn.t
     )
+
+
+@on.show("quick.majority")
+def ask_majority(turn: Turn, cluster_id: int, minutes: int) -> Screen:
+    """Ask how many units must agree to the typed question."""
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return ask_question(turn, cluster_id)
+
+    content = _read_content(turn, question, VotingForm.OPEN)
+    return view.ask_majority(question, content, minutes, turn.t)
+
+
+@on.show("quick.needs")
+def choose_majority(
+    turn: Turn, cluster_id: int, minutes: int, num: int, den: int, is_more: bool
+) -> Screen:
+    """Read the typed question back as one that needs this share of the units, or more than it."""
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return ask_question(turn, cluster_id)
+
+    share = format_share(num, den)
+    majority = f"> {share}" if is_more else share
+    question = question._replace(majority=majority, stamp=_make_stamp(turn))
+    return _render_preview(turn, question, minutes)
+
+
+@on.show("quick.seats")
+def choose_seats(turn: Turn, cluster_id: int, minutes: int, seats: int) -> Screen:
+    """Read the typed question back as one by which so many options are chosen."""
+    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return ask_question(turn, cluster_id)
+
+    question = question._replace(seats=seats, stamp=_make_stamp(turn))
+    return _render_preview(turn, question, minutes)
 
 
 def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:

@@ -14,6 +14,7 @@ from handlers.layout import Details, Entry, Layout
 from handlers.navigation import back_button, make_home_row
 from handlers.route import decode_moment, pack
 from handlers.screen import (
+    Button,
     Rows,
     Screen,
     button,
@@ -22,18 +23,34 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.voting.majority_words import describe_poll_rule, format_share, say_no_quorum_needed
+from handlers.voting.majority_words import (
+    describe_poll_rule,
+    describe_threshold,
+    format_share,
+    say_no_quorum_needed,
+)
 from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
 from models.shared.text import fold_text
+from models.voting.rules.motion import Base, Op, Threshold
 from models.voting.rules.motion_edits import MotionContent
-from models.voting.rules.stated_terms import list_unbound_terms, names_deadline
+from models.voting.rules.stated_terms import (
+    find_wanted_majority,
+    find_wanted_seats,
+    list_unbound_terms,
+    names_deadline,
+)
 
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
 REMOTE = (60, 24 * 60, 3 * 24 * 60)
 """The minutes on offer; the middle one is preselected."""
 DURATIONS = range(5, 7 * 24 * 60 + 1)
 """The minutes that can be typed with the question."""
+MAJORITIES = (
+    Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED),
+    Threshold(Op.AT_LEAST, 2, 3, Base.ENTITLED),
+    Threshold(Op.AT_LEAST, 3, 4, Base.ENTITLED),
+)
 _ON_SCORE_TABLE = re.compile(r"\bbang (tong hop )?diem\b|\bket qua cham diem\b|\bdiem thi dua\b")
 
 
@@ -53,6 +70,8 @@ class QuickQuestion(NamedTuple):
     """If it has options, each unit may choose several."""
     majority: str = ""
     """A typed share such as `2/3` in place of more than half."""
+    seats: int = 1
+    """How many of its options are to be chosen."""
 
     @property
     def closes_at(self) -> datetime | None:
@@ -149,13 +168,42 @@ def render_question_preview(
     kept = {"quick": list(question), "quick_minutes": minutes}
     unbound = [
         words
-        for words in list_unbound_terms(content, is_secret=question.is_secret)
+        for words in list_unbound_terms(content, is_secret=question.is_secret, units=units)
         if not (now and names_deadline(words, minutes, question.closes_at, now))
     ]
-    if unbound:
+    if offer := _offer_wanted_term(question, content, minutes, units, t):
+        layout = replace(layout, question=_ask_to_apply_terms(unbound, t))
+        rows = _make_main_button(((offer,), *rows), offer.to)
+    elif unbound:
         layout = replace(layout, question=_ask_about_terms(unbound, t))
-        rows = _prefer_rewording(rows, pack("quick.edit", cluster_id, minutes, 1))
+        rows = _make_main_button(rows, pack("quick.edit", cluster_id, minutes, 1))
     return compose(layout, rows, route=route, asks=asks, kept=kept)
+
+
+def _offer_wanted_term(
+    question: QuickQuestion, content: MotionContent, minutes: int, units: int, t: Translator
+) -> Button | None:
+    """Return the button that gives the vote a term which its title states."""
+    if seats := find_wanted_seats(content):
+        label = t("Apply: %(seats)s options are chosen", seats=seats)
+        return button(label, "quick.seats", question.cluster_id, minutes, seats)
+    if majority := find_wanted_majority(content, units):
+        label = t("Apply: %(votes)s/%(units)s votes", votes=majority.needed(units), units=units)
+        return Button(label, _pack_majority(question, minutes, majority))
+    return None
+
+
+def _pack_majority(question: QuickQuestion, minutes: int, majority: Threshold) -> str:
+    is_more = int(majority.op is Op.MORE_THAN)
+    return pack("quick.needs", question.cluster_id, minutes, majority.num, majority.den, is_more)
+
+
+def _ask_to_apply_terms(words: Sequence[str], t: Translator) -> Markup:
+    return t(
+        "⚠️ The question says “%(words)s”, but the vote does not follow that yet. Apply it, "
+        "change the question, or open it as it is?",
+        words="”, “".join(words),
+    )
 
 
 def _ask_about_terms(words: Sequence[str], t: Translator) -> Markup:
@@ -166,7 +214,7 @@ def _ask_about_terms(words: Sequence[str], t: Translator) -> Markup:
     )
 
 
-def _prefer_rewording(rows: Rows, route: str) -> Rows:
+def _make_main_button(rows: Rows, route: str) -> Rows:
     """Make the button to `route` the main one, in place of that which opens the vote."""
     return tuple(
         tuple(replace(link, style="primary" if link.to == route else "") for link in row)
@@ -179,6 +227,13 @@ def _describe_majority(content: MotionContent, units: int, t: Translator) -> Mar
         return describe_poll_rule(t)
 
     votes = content.terms.thresholds[0].needed(units)
+    if content.options and content.terms.seats > 1:
+        return t(
+            "%(seats)s options are chosen; each needs %(votes)s/%(units)s votes.",
+            seats=content.terms.seats,
+            votes=votes,
+            units=units,
+        )
     if content.options:
         return t(
             "One option is chosen; it needs %(votes)s/%(units)s votes.", votes=votes, units=units
@@ -228,7 +283,11 @@ def _list_preview_buttons(
         rows += ((button(t("Allow several answers"), "quick.answers", cluster_id, minutes, 1),),)
 
     quorum = t("Quorum: %(share)s", share=format_share(*content.terms.quorum))
-    links = as_links(other, button(quorum, "quick.quorum", cluster_id, minutes))
+    links = as_links(
+        other,
+        button(quorum, "quick.quorum", cluster_id, minutes),
+        button(t("Majority"), "quick.majority", cluster_id, minutes),
+    )
     return (*rows, *links, make_home_row(t))
 
 
@@ -277,4 +336,24 @@ def ask_quorum(
     back = back_button(t, "quick.new", *args)
     return compose(
         layout, ((back,),), route=pack("quick.quorum", *args), kept={"quick": list(question)}
+    )
+
+
+def ask_majority(
+    question: QuickQuestion, content: MotionContent, minutes: int, t: Translator
+) -> Screen:
+    """Offer the usual majorities; each leads back to the question."""
+    args = (question.cluster_id, minutes)
+    entries = tuple(
+        Entry(
+            describe_threshold(majority, t).capitalize(),
+            to=_pack_majority(question, minutes, majority),
+            selected=majority in content.terms.thresholds,
+        )
+        for majority in MAJORITIES
+    )
+    layout = Layout(t("Majority"), context=content.title, entries=entries, section=t("Quick vote"))
+    back = back_button(t, "quick.new", *args)
+    return compose(
+        layout, ((back,),), route=pack("quick.majority", *args), kept={"quick": list(question)}
     )

@@ -1,7 +1,7 @@
 """Find what the typed question of a quick vote says about the vote itself.
 
 A term that is a clause of its own binds. Inside a sentence it may be the very matter that is voted
-on, as in “Có bầu bằng phiếu kín không?”, so there it is only pointed out.
+on, as in “Có bầu bằng phiếu kín không?”, so there its writer is asked about it.
 """
 
 import re
@@ -11,7 +11,8 @@ from typing import NamedTuple
 from models.shared.dates import parse_moment
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
-from models.voting.rules.motion_edits import MotionContent
+from models.voting.rules.motion import Base, Op, Threshold, as_written
+from models.voting.rules.motion_edits import MotionContent, read_share
 
 
 def _compile(pattern: str) -> re.Pattern[str]:
@@ -34,12 +35,15 @@ _MAJORITY_CLAUSE = _compile_clause(rf"cần (?P<share>{_SHARE}|quá bán) {_AGRE
 
 _SECRET = _compile(rf"\b(?:{_SECRECY}|không (?:ghi tên|công khai))\b")
 _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|^công khai$")
+_ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
+_STATED_SHARE = _compile(_ANY_SHARE)
 _MAJORITY = _compile(
-    rf"\b(?:cần (?:đạt |có )?{_SHARE}"
-    rf"|{_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
-    rf"|(?:{_SHARE}|[0-9]+|phần (?:ba|tư)) (?:trở lên )?(?:{_AGREE}|số phiếu))"
+    rf"\b(?:cần (?:đạt |có )?{_ANY_SHARE}"
+    rf"|{_ANY_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
+    rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu))"
 )
-_SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?:0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
+_SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
+_DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
 _DEADLINE = _compile(
     r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|(?:trả lời|bỏ phiếu|biểu quyết) "
     r"(?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
@@ -75,14 +79,64 @@ def split_off_terms(text: str) -> StatedTerms:
     return StatedTerms(rest, is_secret, majority)
 
 
-def list_unbound_terms(content: MotionContent, *, is_secret: bool) -> list[str]:
-    """List the words of a title or an option that sound like a term which the vote has not."""
+def list_unbound_terms(content: MotionContent, *, is_secret: bool, units: int = 0) -> list[str]:
+    """List the words of a title or an option that sound like a term which the vote has not.
+
+    A majority is compared by the votes that it takes of so many `units`.
+    """
     text = "\n".join([content.title, *(option.label for option in content.options)])
-    patterns = (_NAMED if is_secret else _SECRET, _MAJORITY, _DEADLINE)
-    matches = [pattern.search(text) for pattern in patterns]
+    matches = [*(_NAMED if is_secret else _SECRET).finditer(text)]
+    matches += (x for x in _MAJORITY.finditer(text) if not _has_majority(content, x[0], units))
+    matches += _DEADLINE.finditer(text)
     if content.options or "," in text:  # the candidates may stand in the title
-        matches.append(_SEATS.search(text))
-    return [match[0].strip() for match in matches if match]
+        matches += (x for x in _SEATS.finditer(text) if _read_seats(x) != content.terms.seats)
+    return list(dict.fromkeys(match[0].strip() for match in matches))
+
+
+def find_wanted_majority(content: MotionContent, units: int) -> Threshold | None:
+    """Return the majority that a title states, if the vote could have it but has another."""
+    match = _MAJORITY.search(content.title)
+    if match is None or content.terms.is_poll or _has_majority(content, match[0], units):
+        return None
+    return _read_majority(match[0], units)
+
+
+def find_wanted_seats(content: MotionContent) -> int | None:
+    """Return how many options a title would have chosen, if the vote could do so but does not."""
+    match = _SEATS.search(content.title)
+    if match is None or content.terms.is_poll:
+        return None
+
+    seats = _read_seats(match)
+    is_possible = seats < len(content.options)
+    return seats if is_possible and seats != content.terms.seats else None
+
+
+def _has_majority(content: MotionContent, words: str, units: int) -> bool:
+    stated = _read_majority(words, units)
+    if stated is None or not units or not content.terms.thresholds:
+        return False
+    return stated.needed(units) == content.terms.thresholds[0].needed(units)
+
+
+def _read_majority(words: str, units: int) -> Threshold | None:
+    """Read a share, or else a number of votes; None if so many units cannot reach it."""
+    stated = _STATED_SHARE.search(words)
+    if stated is None:
+        votes = int(words.split(maxsplit=1)[0])
+        return Threshold(Op.AT_LEAST, votes, units, Base.ENTITLED) if 0 < votes <= units else None
+
+    figures = " ".join(_DIGITS.get(word, word) for word in fold_text(stated[0]).split())
+    try:
+        op, share = read_share(figures.replace(" phan ", "/"))
+    except Refusal:
+        return None
+    return Threshold(op, *as_written(share, figures), Base.ENTITLED)
+
+
+def _read_seats(match: re.Match[str]) -> int:
+    word = fold_text(match["seats"])
+    return int(_DIGITS.get(word, word))
 
 
 def names_deadline(words: str, minutes: int, until: datetime | None, now: datetime) -> bool:

@@ -5,13 +5,17 @@ from random import Random
 
 import pytest
 
+from bot.sending.screen_json import restore_buttons
 from models.shared.dates import to_local_time
+from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
-from models.voting.rules.motion import USUAL_BALLOT, VotingForm
+from models.voting.rules.motion import USUAL_BALLOT, VotingForm, read_terms
 from models.voting.rules.quick_vote import add_alternatives, has_unclear_options, parse_question
 from models.voting.rules.stated_terms import list_unbound_terms, names_deadline, split_off_terms
 from models.voting.tables import Motion
+from tests.record.record_helpers import checked
 from tests.voting.sessions import SessionDriver
+from tests.zalo.vote_helpers import list_votes
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
@@ -80,12 +84,93 @@ async def test_five_of_eight_do_not_pass_a_secret_vote_that_needs_two_thirds(sta
     assert sitting.motion(motion.id).result["elected"] == []
 
 
+@pytest.mark.parametrize(
+    ("question", "votes"),
+    [
+        ("Góp 2 triệu nếu hai phần ba số đơn vị đồng ý?", 6),
+        ("Sửa quy chế, cần trên ba phần tư", 7),
+        ("Góp 2 triệu nếu 80% đơn vị đồng ý?", 7),
+        ("Góp 2 triệu nếu 7 đơn vị đồng ý?", 7),
+    ],
+)
+async def test_the_main_button_first_applies_the_majority_of_a_title(stage, question, votes):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send(f"/bieuquyet {question}")
+    await head.tap(head.buttons[0])
+
+    assert stage.rows(Motion) == []
+    assert "⚠️" not in head.card
+
+    await head.tap(head.buttons[0])
+    [motion] = stage.rows(Motion)
+    [threshold] = read_terms(motion.terms).thresholds
+
+    assert threshold.needed(8) == votes
+
+
+async def test_a_majority_is_chosen_by_button_and_one_against_the_title_is_asked_about(stage):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send("/bieuquyet Góp 2 triệu nếu 7 đơn vị đồng ý?")
+    await head.tap("Tỷ lệ thông qua")
+    await head.tap("2/3")
+
+    assert head.buttons[0] == "Áp dụng: cần 7/8 phiếu"
+
+    await head.tap("Sửa câu hỏi")
+    await head.send("Góp 2 triệu?")
+    await head.tap(head.buttons[0])
+    [motion] = stage.rows(Motion)
+
+    assert read_terms(motion.terms).thresholds[0].needed(8) == 6
+
+
+async def test_two_options_are_chosen_in_zalo_once_the_head_has_applied_that(stage):
+    head, voter = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    sitting = SessionDriver(stage)
+    await head.send("/bieuquyet Chọn 2 đơn vị tham luận?\nKho bạc\nHải quan\nThống kê")
+
+    assert "Chọn 2 phương án, mỗi phương án cần 5/8 phiếu" in await head.send("a")
+
+    await head.send("mở")
+    await notified(stage)
+    await voter.send("P1 P3")
+    [motion] = stage.rows(Motion)
+
+    assert list_votes(stage) == {motion.id: ["o1", "o3"]}
+
+    sitting.cast_all(motion.id, *[("o1", "o3")] * 8)
+    sitting.close_early(motion.id)
+
+    assert sitting.motion(motion.id).result["elected"] == ["o1", "o3"]
+    assert "ĐẠT" in checked(stage)
+
+
+@pytest.mark.parametrize(
+    ("question", "main"),
+    [("Chọn 1 nơi?\nHuế\nVinh\nHà Tĩnh", "quick.open"), ("Chọn 2 nơi?\nHuế\nVinh", "quick.edit")],
+)
+async def test_a_new_wording_does_not_inherit_the_number_of_seats(stage, question, main):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send("/bieuquyet Chọn 2 nơi?\nHuế\nVinh\nHà Tĩnh")
+    await head.tap("Áp dụng")
+    await head.tap("Sửa câu hỏi")
+    await head.send(question)
+    [card] = stage.rows(Card, chat_id=head.user_id)
+    [button] = [x for x in restore_buttons(card.screen) if x.style == "primary"]
+
+    assert "Chỉ chọn 1 phương án" in head.card
+    assert button.to.startswith(main)
+
+
 async def test_in_zalo_unclear_options_and_unbound_seats_are_asked_about(stage):
     head, voter = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     SessionDriver(stage)
     await head.send("/bieuquyet Chọn 2 nơi?\nHuế\nVinh\nHà Tĩnh")
 
-    assert "sửa câu hỏi, hay vẫn mở?" in head.last
+    assert "áp dụng, sửa câu hỏi, hay vẫn mở?" in head.last
     assert (await head.send("mở")).endswith("Mở biểu quyết công khai\n\nNhắn MỞ để mở.")
 
     await head.send("menu")
