@@ -29,11 +29,10 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from models.criteria.rules.answers import Answer
+from models.criteria.rules.answers import Answer, keep_counts
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import write_answer
 from models.criteria.rules.plausibility import Doubt
-from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, explain_item_points
 from models.scoring.tables import PeriodCode
@@ -104,15 +103,16 @@ def propose_answer(
     A doubtful answer replaces none by the main button. A `remark` can be saved as the note.
     """
     item = state.item
-    new = _describe_proposed(view, state.item, answer, t)
+    new = describe_typed_answer(view, state, answer, t)
     written = write_answer(item, answer)
     if len(written) > LONGEST_PROPOSAL:
         sentence = t("Did you mean <b>%(answer)s</b>? If so, type it once more.", answer=new)
         asks = pack("sheet.typed", view.status.sheet_id, state.number, state.version)
         return replace(screen, asks=asks).with_notice(sentence)
     item_args = (view.status.sheet_id, state.number)
-    points = format_resulting_points(item, answer, state.target, t, view.status.late_days)
-    new = format_answer(item, answer, t) if points else new
+    saved = keep_counts(state.answer, answer)
+    points = format_resulting_points(item, saved, state.target, t, view.status.late_days)
+    new = format_answer(item, saved, t) if points else new
     label = t("Yes, save: %(answer)s", answer=new)
     save_args = (*item_args, written, state.version)
     is_risky = is_doubtful and state.answer is not None and state.complete
@@ -129,7 +129,12 @@ def propose_answer(
             old=format_answer(item, state.answer, t),
             new=new,
         )
-    question = join_lines(question, points and t("That gives %(points)s.", points=points))
+    lacks_evidence = item.evidence_required and not state.proof.handed_in
+    question = join_lines(
+        question,
+        points and t("That gives %(points)s.", points=points),
+        lacks_evidence and t("The item gets points only once its evidence is attached."),
+    )
     if remark:
         unsaved = t(
             "“%(text)s” is kept only if you save it as the note.", text=to_plain_text(remark)
@@ -157,10 +162,12 @@ def make_remark_key(number: int | str) -> str:
     return f"remark:{number}"
 
 
-def _describe_proposed(view: SheetView, item: Item, answer: Answer, t: Translator) -> Markup:
-    return format_scored_answer(
-        item, answer, view.items[item.code].target, t, view.status.late_days
-    )
+def describe_typed_answer(
+    view: SheetView, state: ItemState, answer: Answer, t: Translator
+) -> Markup:
+    """Format an unsaved answer with the points that the item would have once it is saved."""
+    saved = keep_counts(state.answer, answer)
+    return format_scored_answer(state.item, saved, state.target, t, view.status.late_days)
 
 
 def offer_figures(
@@ -171,7 +178,7 @@ def offer_figures(
     item_args = (view.status.sheet_id, state.number)
     choices = []
     for answer in answers.values():
-        label = _describe_proposed(view, item, answer, t)
+        label = describe_typed_answer(view, state, answer, t)
         written = write_answer(item, answer)
         choices.append([button(label, "sheet.set", *item_args, written, state.version)])
     question = join_lines(
@@ -220,7 +227,7 @@ def confirm_doubtful_answer(
     question = t("I read this as <b>%(answer)s</b>. Is that right?", answer=reading)
     choices = [button(t("Yes, save it"), "sheet.meant", *item_args, expected_version, 0)]
     if doubt.likely is not None:
-        likely = _describe_proposed(view, state.item, replace(doubt.answer, actual=doubt.likely), t)
+        likely = describe_typed_answer(view, state, replace(doubt.answer, actual=doubt.likely), t)
         question = t(
             "Did you mean <b>%(likely)s</b> or <b>%(answer)s</b>?", likely=likely, answer=reading
         )
@@ -250,7 +257,7 @@ def make_doubt_key(sheet_id: int, number: int) -> str:
 
 def explain_how_answer_was_read(state: ItemState, doubt: Doubt, t: Translator) -> Markup:
     """Spell out how a doubtful text was read."""
-    answer = doubt.answer
+    answer = keep_counts(state.answer, doubt.answer)
     if doubt.likely is None and answer.actual and answer.target:
         return t(
             "result %(result)s, target %(target)s",

@@ -11,12 +11,12 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots
-from handlers.scoring.sheets.answer_confirmation_view import OR
-from handlers.scoring.sheets.item_view import format_answer, format_scored_answer, is_in_points
+from handlers.scoring.sheets.answer_confirmation_view import OR, describe_typed_answer
+from handlers.scoring.sheets.item_view import format_answer, is_in_points
 from handlers.scoring.sheets.next_step import PartPage, find_page, list_page_items
 from handlers.screen import Screen, button, compose, shorten_names
 from handlers.turn import Turn
-from models.criteria.rules.answers import Answer
+from models.criteria.rules.answers import Answer, keep_counts
 from models.criteria.rules.items import compute_item_points, parse_answer
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.readings import Meaning
@@ -53,7 +53,8 @@ def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -
     for code, state in view.items.items():
         for text in proposed.figures.get(state.number, "").split(OR):
             if text and is_answer(state.item, text, state.target):
-                answers.setdefault(code, []).append(parse_answer(state.item, text, state.target))
+                given = parse_answer(state.item, text, state.target)
+                answers.setdefault(code, []).append(keep_counts(state.answer, given))
     if not answers:
         return None
     leave = button(t("No"), "sheet.part", sheet_id, *find_page(view, next(iter(answers))))
@@ -115,7 +116,7 @@ def _make_row(
         "Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)
     )
     if readings[1:] or points is None or item.code not in view.loaded.table.standard_codes:
-        scored = (format_scored_answer(item, reading, state.target, t) for reading in readings)
+        scored = (describe_typed_answer(view, state, reading, t) for reading in readings)
         lack = item.evidence_required and not state.proof.handed_in and t("no evidence yet")
         either = Markup(" {} ").format(t("or")).join(scored)
         return Entry(label, note=join_with_dots(either, lack, saved))

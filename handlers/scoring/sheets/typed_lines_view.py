@@ -10,7 +10,7 @@ from handlers.layout import Entry, Layout, Status
 from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
-from handlers.scoring.sheets.item_view import format_scored_answer
+from handlers.scoring.sheets.answer_confirmation_view import describe_typed_answer
 from handlers.screen import Screen, button, compose, join_lines, to_plain_text
 from models.criteria.refusals import CountsNeeded, TargetNeeded
 from models.criteria.rules.items import parse_answer
@@ -67,4 +67,4 @@ def describe_reading(view: SheetView, state: ItemState, reading: str, t: Transla
         return t("%(answer)s, which needs a further figure", answer=reading)
     except Refusal as refusal:
         return Markup("⚠️ {}").format(refusal.said(t))
-    return format_scored_answer(state.item, answer, state.target, t, view.status.late_days)
+    return describe_typed_answer(view, state, answer, t)

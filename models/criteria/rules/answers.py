@@ -3,7 +3,7 @@
 import json
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from functools import lru_cache
 from typing import Any
@@ -85,6 +85,16 @@ def target_for(item: Terms, answer: Answer, assigned_target: Decimal | None) -> 
     if assigned_target is not None:
         return assigned_target
     return item.target if answer.target is None else answer.target
+
+
+def keep_counts(earlier: Answer | None, given: Answer) -> Answer:
+    """Keep an item's earlier deduction counts if the new answer gives only a result.
+
+    Typing "95; 0" clears them.
+    """
+    if given.actual is None or given.counts or earlier is None:
+        return given
+    return replace(given, counts=earlier.counts)
 
 
 def check_amount(amount: Decimal | None, limit: Decimal) -> None:

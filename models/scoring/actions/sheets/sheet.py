@@ -11,7 +11,7 @@ from sqlmodel import Session, select
 
 from models.criteria.queries import Loaded, get_cached_table
 from models.criteria.refusals import ResultNeeded
-from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, to_json
+from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, keep_counts, to_json
 from models.criteria.rules.items import check_answer, compute_item_points, parse_answer
 from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.points import Totals
@@ -242,7 +242,7 @@ def record_answer(
     answer = parse_answer(item, text, locked.targets.get(item.code))
 
     entry = session.get(Entry, (sheet_id, item.code))
-    return _store_answer(locked, item, entry, _keep_counts(entry, answer), expected_version)
+    return _store_answer(locked, item, entry, _merge_with_entry(entry, answer), expected_version)
 
 
 def answer_if_clear(
@@ -278,7 +278,7 @@ def answer_if_clear(
     entry = session.get(Entry, (sheet_id, item.code))
     if entry and not is_asked and _find_loss(locked, {item.code: entry}, key, reading):
         return None
-    return _store_answer(locked, item, entry, _keep_counts(entry, answer), expected_version)
+    return _store_answer(locked, item, entry, _merge_with_entry(entry, answer), expected_version)
 
 
 def _find_item(locked: LockedSheet, key: str) -> Item:
@@ -305,7 +305,7 @@ def answer_many(
             item = _find_item(locked, key)
             answer = parse_answer(item, text, locked.targets.get(item.code))
             entry = entries.get(item.code)
-            stored = to_json(_keep_counts(entry, answer))
+            stored = to_json(_merge_with_entry(entry, answer))
             if entry is None or entry.answer != stored:
                 entries[item.code] = write_entry(
                     locked, item.code, entry, stored, _get_note(entry), audit_verbs.ANSWERED
@@ -330,7 +330,7 @@ def enter_answer(desk: LockedSheet, item: Item, text: str) -> bool:
     stored = None
     if text:
         answer = parse_answer(item, text, desk.targets.get(item.code))
-        stored = to_json(_keep_counts(entry, answer))
+        stored = to_json(_merge_with_entry(entry, answer))
     if stored == _get_answer(entry):
         return False
 
@@ -367,14 +367,10 @@ def _load_entries(locked: LockedSheet) -> dict[str, Entry]:
     return {entry.code: entry for entry in rows}
 
 
-def _keep_counts(entry: Entry | None, answer: Answer) -> Answer:
-    """Keep the item's earlier deduction counts if the new answer gives only a result.
-
-    Typing "95; 0" clears them.
-    """
-    if answer.actual is None or answer.counts or entry is None or entry.answer is None:
+def _merge_with_entry(entry: Entry | None, answer: Answer) -> Answer:
+    if entry is None or entry.answer is None:
         return answer
-    return replace(answer, counts=from_json(entry.answer).counts)
+    return keep_counts(from_json(entry.answer), answer)
 
 
 def list_losses(
@@ -401,7 +397,7 @@ def _find_loss(
 
     target = locked.targets.get(item.code)
     try:
-        answer = _keep_counts(entry, parse_answer(item, text, target))
+        answer = _merge_with_entry(entry, parse_answer(item, text, target))
     except Refusal:
         return None
 
