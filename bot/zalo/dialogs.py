@@ -12,6 +12,7 @@ from bot.zalo.option_keys import MOST_LETTERS
 from bot.zalo.stored_prompt import Prompt
 from handlers.formatting import bold
 from handlers.home import zalo_view as view
+from handlers.home.concerned_seat import name_concerned_seat
 from handlers.layout import Entry, Layout
 from handlers.route import get_route_name
 from handlers.screen import Button, Screen, compose
@@ -33,7 +34,8 @@ def show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
 def read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
     """Name a binding act that was chosen by a letter, and ask for its verb."""
     act = Button(view.name_act(choose_verb(label, route), turn.t), route, style="primary")
-    return _stay_at_card(turn, card, compose(_lay_out_below(card, bold(label)), ((act,),)))
+    question = compose(_lay_out_below(card, bold(label)), ((act,),))
+    return name_concerned_seat(turn, _stay_at_card(turn, card, question))
 
 
 def ask_again(turn: Turn, card: Card) -> Screen:

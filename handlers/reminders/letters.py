@@ -9,8 +9,10 @@ from markupsafe import Markup, escape
 from handlers.i18n import N_
 from handlers.layout import Layout
 from handlers.on import LETTERS, ROUTES
+from handlers.people.seat_names import name_seat
 from handlers.reminders.duty_view import format_duty_deadline, name_shared_duty
 from handlers.route import get_route_name
+from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Button, Screen, join_lines
 from handlers.turn import Turn
 from models.reminders.queries import own_duties
@@ -63,6 +65,7 @@ def write_letter(turn: Turn, kind: str, params: Mapping[str, Any]) -> Screen | N
     if cluster := find_implied_cluster(turn):
         parts = (part for part in escape(layout.context).split(" · ") if part != escape(cluster))
         layout = replace(layout, context=Markup(" · ").join(parts))
+    layout = _add_cluster(turn, layout, params.get("cluster"))
     if layout == letter.layout:
         return letter
     text = letter.text.replace(letter.layout.to_text(), layout.to_text())
@@ -74,6 +77,15 @@ def find_implied_cluster(turn: Turn) -> str:
     seats = turn.person.everywhere if turn.person and turn.by_zalo else ()
     names = {seat.cluster_name for seat in seats}
     return names.pop() if len(names) == 1 else ""
+
+
+def _add_cluster(turn: Turn, layout: Layout, cluster_id: int | None) -> Layout:
+    """Name a letter's cluster to a reader who has several, unless it does so already."""
+    seats = turn.person.everywhere if turn.person else ()
+    names = name_seat(seats, cluster_id, None)
+    if all(escape(name) in layout.to_text() for name in names):
+        return layout
+    return replace(layout, context=join_with_dots(*names, layout.context))
 
 
 def _add_deadline(turn: Turn, layout: Layout, thing: str) -> Layout:

@@ -87,7 +87,8 @@ class _Excerpt:
     lines: Sequence[str]
     action: str
     route: str
-    clusters: Collection[int]
+    cluster: str
+    """Empty if it is implied, or unclear."""
     rank: tuple[int, ...]
     """The lowest leads the notification."""
 
@@ -110,7 +111,7 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
     first = ranked[0]
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     return Alert(
-        _name_cluster(turn, first.clusters),
+        first.cluster,
         to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
         explain_checkpoint(next(filter(None, heads), None), turn.t).striptags(),
         turn.page.rstrip("/") + url_of(first.route) if turn.page and first.route else turn.page,
@@ -123,11 +124,14 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
 
 def _join_further_lines(excerpts: Sequence[_Excerpt], t: Translator) -> str:
     first, *others = excerpts
-    further = (
-        " ".join(map(_end_sentence, (f"• {other.headline}", *other.lines)))
-        for other in others
-        if other.headline != first.headline
-    )
+    further = []
+    for other in others:
+        headline = other.headline
+        if other.cluster not in ("", first.cluster):
+            headline = f"{other.cluster}: {headline}"
+        if headline != first.headline:
+            further.append(" ".join(map(_end_sentence, (f"• {headline}", *other.lines))))
+
     lines = list(dict.fromkeys((*first.lines, *further)))
     if more := len(lines[MAX_LINES:]):
         lines[MAX_LINES:] = [t.n("And %(count)s more thing.", "And %(count)s more things.", more)]
@@ -157,7 +161,8 @@ def _cut_letter(
         layout = replace(layout, body="", entries=())
     if layout.details and not turn.by_zalo:  # a mail has no further message to hold them
         layout = replace(layout, footnote=join_lines(layout.details.text, layout.footnote))
-    lines = [line for line in dict.fromkeys(_list_lines(layout, t)) if not t.mentions_person(line)]
+    public = dict.fromkeys(_list_lines(layout, t, _list_seat_names(turn)))
+    lines = [line for line in public if not t.mentions_person(line)]
     dates = list(filter(t.has_date, lines))
     matter = _strip(letter.matter) or _keep_public(layout.title, t) or next(iter(lines), "")
     meeting = meetings.get(params.get("meeting", 0))
@@ -173,7 +178,7 @@ def _cut_letter(
         headline,
         [line for line in lines if line.strip("•. ") not in headline],
         *_name_action(letter, headline, t),
-        _list_clusters(turn, letter, params),
+        _name_cluster(turn, _list_clusters(turn, letter, params)),
         _rank_letter(kind, params, letter, has_date=bool(dates)),
     )
 
@@ -182,6 +187,16 @@ def _list_own_units(turn: Turn) -> list[str]:
     seats = turn.person.everywhere if turn.person else ()
     units = unit_names(turn.session, [seat.unit_id for seat in seats if seat.unit_id], turn.today)
     return [name for names in units.values() for name in names]
+
+
+def _list_seat_names(turn: Turn) -> list[str]:
+    """List the names that tell a reader's seats apart, as far as the channel may carry them."""
+    seats = turn.person.everywhere if turn.person else ()
+    if len(seats) <= 1:
+        return []
+
+    clusters = [seat.cluster_name for seat in seats]
+    return [*clusters, *_list_own_units(turn)] if turn.by_zalo else clusters
 
 
 def _rank_letter(
@@ -211,7 +226,7 @@ def _name_context(letter: Screen, t: PublicTranslator) -> str:
     return " · ".join(part for part in parts if part and part not in t.altered)
 
 
-def _list_lines(layout: Layout, t: PublicTranslator) -> Iterator[str]:
+def _list_lines(layout: Layout, t: PublicTranslator, seat_names: Collection[str]) -> Iterator[str]:
     """Yield the whole sentences of a letter's body, and every line with a date."""
     for line in (layout.due, *escape(layout.body).splitlines()):
         text = _keep_public(line, t)
@@ -219,7 +234,7 @@ def _list_lines(layout: Layout, t: PublicTranslator) -> Iterator[str]:
             yield text
     for entry in layout.entries:
         label = _keep_public(entry.label, t)
-        text = _keep_public(entry.to_text(), t)
+        text = _keep_public(entry.to_text(), t, seat_names)
         if label and t.has_date(text) and not t.has_date(label):
             yield f"• {text}" if entry.note else text
         elif entry.warns and label and entry.heading:
@@ -228,10 +243,11 @@ def _list_lines(layout: Layout, t: PublicTranslator) -> Iterator[str]:
         yield from filter(None, (_keep_public(x, t) for x in escape(layout.footnote).splitlines()))
 
 
-def _keep_public(line: str, t: PublicTranslator) -> str:
-    """Return the public parts of a line as plain text."""
-    parts = filter(t.is_public, escape(line).striptags().split(" · "))
-    return " · ".join(filter(None, map(_strip, parts)))
+def _keep_public(line: str, t: PublicTranslator, names: Collection[str] = ()) -> str:
+    """Return the public parts of a line, and those that are one of `names`, as plain text."""
+    parts = escape(line).striptags().split(" · ")
+    kept = (part for part in parts if part in names or t.is_public(part))
+    return " · ".join(filter(None, map(_strip, kept)))
 
 
 def _strip(text: str) -> str:

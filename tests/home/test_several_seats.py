@@ -1,17 +1,33 @@
 """Somebody with several seats reads on each screen for which of them she acts."""
 
-from models.people.tables import Cluster
-from models.scoring.tables import Submission
+from datetime import timedelta
+
+from models.people.tables import Cluster, Mandate, Role
+from models.scoring.tables import Appraisal, Submission
+from models.voting.tables import Motion, MotionState
 from tests.databases import CLUSTER, OTHER_CLUSTER
+from tests.people.consents import invite, seat, use
+from tests.people.seats_helpers import gather
 from tests.scoring.sheets.filled_tables import open_own_table
 from tests.scoring.way import PeriodDriver
+from tests.voting.room import call_roll
+from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+CLUSTER_NAME = "Cụm thi đua số 10"
+OTHER_CLUSTER_NAME = "Khối thi đua các sở, ngành tổng hợp"
+
+
+async def join_twice(stage, first, second, cluster=CLUSTER):
+    """Return the Zalo chat of somebody who leads both units; the second seat is selected."""
+    (chat,) = await join_without_page(stage, first)
+    await chat.send(stage.code_for(second, cluster=cluster))
+    await chat.choose("Đúng")
+    return chat
 
 
 async def test_from_home_to_the_receipt_the_unit_is_named_whose_sheet_is_handed_in(stage):
-    (chat,) = await join_without_page(stage, "Hải quan")
-    await chat.send(stage.code_for("Kho bạc"))
-    await chat.choose("Đúng")
+    chat = await join_twice(stage, "Hải quan", "Kho bạc")
     period = open_own_table(stage)
     await notified(stage)
     screens = []
@@ -51,3 +67,103 @@ async def test_a_typed_order_means_the_sheet_on_screen(stage):
 
     assert "Kiểm tra trước khi nộp" in phone.card
     assert named == [*units]
+
+
+async def test_each_line_of_a_reminder_names_its_unit(stage):
+    chat = await join_twice(stage, "Hải quan", "Kho bạc")
+    stage.open_period()
+    await notified(stage)
+    await stage.later(days=11, hours=1)
+    await notified(stage)
+    first, second, _ = chat.last.splitlines()
+
+    assert first.startswith("Kính nhắc: Kho bạc")
+    assert "Hải quan" in second
+
+
+async def test_each_deadline_stands_with_its_own_cluster(stage):
+    chat = await join_twice(stage, "Kho bạc", "Kho bạc", OTHER_CLUSTER)
+    stage.open_period()
+    stage.open_period(cluster=OTHER_CLUSTER)
+    await notified(stage)
+
+    assert CLUSTER_NAME in chat.last
+    assert OTHER_CLUSTER_NAME in chat.last
+
+    await stage.later(days=11, hours=1)
+    await notified(stage)
+    heading, _, further, _ = chat.last.splitlines()
+
+    assert heading == CLUSTER_NAME
+    assert OTHER_CLUSTER_NAME in further
+
+
+async def lead_two_clusters(stage):
+    """Return the chat of a head who is also a member elsewhere, with her own cluster selected."""
+    chat = await join_twice(stage, "Cục Thuế", "Kho bạc", OTHER_CLUSTER)
+    await chat.send("menu")
+    await chat.choose(f"Sang {CLUSTER_NAME}")
+    return chat
+
+
+async def list_unnamed(chat, *texts):
+    """Send the texts, and return the replies that do not name the head's cluster."""
+    replies = [await chat.send(text) for text in texts]
+    return [reply for reply in replies if CLUSTER_NAME not in reply]
+
+
+async def test_a_head_of_two_clusters_reads_where_she_moves_reminds_and_appraises(stage):
+    head = await lead_two_clusters(stage)
+    await stage.joins("Hải quan")
+    period = open_own_table(stage)
+    due_at = stage.period().due_at
+    await notified(stage)
+
+    assert await list_unnamed(head, "lùi hạn nộp của cả cụm thêm 3 ngày", "chốt") == []
+    assert stage.period().due_at == due_at + timedelta(days=3)
+    assert await list_unnamed(head, "nhắc Hải quan nộp", "gửi") == []
+    assert await list_unnamed(head, "8h mai nhắc các đơn vị gửi báo cáo", "nhắc") == []
+
+    period.submit_all()
+    period.close()
+    await notified(stage)
+    cut = "II.1 cho 5 điểm vì thiếu minh chứng"
+
+    assert await list_unnamed(head, "thẩm định", "1", cut, "lưu") == []
+    assert [row.points for row in stage.rows(Appraisal, code="II.1")] == [5]
+
+
+async def test_a_head_of_two_clusters_reads_where_she_calls_the_roll_or_opens_a_vote(stage):
+    head = await lead_two_clusters(stage)
+    await stage.joins("Hải quan")
+    call_roll(stage)
+    await notified(stage)
+
+    assert await list_unnamed(head, "điểm danh", "Kho bạc vắng", "điểm danh") == []
+    assert "7/8" in head.last
+
+    SessionDriver(stage)
+    question = "/bieuquyet Chọn 2 nơi?\nHuế\nVinh\nHà Tĩnh"
+
+    assert await list_unnamed(head, question, "b", "mở") == []
+    assert [motion.cluster_id for motion in stage.rows(Motion, state=MotionState.OPEN)] == [1]
+
+
+async def test_a_request_about_her_second_cluster_is_reminded_and_its_lapse_told(stage):
+    people = await gather(stage)
+    await people.leader.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
+    await people.leader.tap("Đúng")
+    await people.head.send(f"/start {stage.code_for('Sở Tài chính', cluster=OTHER_CLUSTER)}")
+    await people.head.tap("Đúng")
+    held = seat(people.officer)
+    [leaders_seat] = stage.rows(Mandate, unit_id=held.unit_id, cluster_id=1, role=Role.LEADER)
+    await use(stage.stranger(), invite(people.head, leaders_seat.id))
+    await stage.later(seconds=5)
+    await stage.later(days=2, hours=1)
+    reminder = people.leader.texts[-1]
+    await stage.later(days=9)
+    (lapse,) = [text for text in people.head.texts if "hết hạn xác nhận" in text]
+
+    assert "Trả lời yêu cầu xác nhận" in reminder
+    assert CLUSTER_NAME in reminder
+    assert CLUSTER_NAME in lapse
