@@ -55,7 +55,9 @@ demo-text: $(BIN)/thidua ## the tour in this terminal, without a browser (LANGUA
 run: $(BIN)/thidua ## the bot itself: the page, and Telegram if .env has a TELEGRAM_TOKEN
 	$(if $(filter command line,$(origin PORT)),WEB_LISTEN=127.0.0.1:$(PORT) )$(BIN)/thidua run
 
+# A service cannot write into the checkout, and would compile the source at every start.
 install: $(BIN)/thidua ## the command line alone: .venv/bin/thidua
+	$(BIN)/python -m compileall -q -j 0 bot handlers models
 
 test: $(VENV)/.dev ## the rules, and each main job in Zalo and Telegram
 	$(PYTEST) --tier=quick

@@ -155,6 +155,7 @@ def run_bot(
     choose_empty_folder()
     config = load_config_or_exit()
     with exit_on_error():
+        from bot.commands.listening_address import note_listening_address
         from bot.commands.startup_checks import (
             lock_sqlite_file,
             require_free_port,
@@ -192,7 +193,7 @@ def run_bot(
                 from bot.serve import serve_until_stopped
                 from bot.telegram.interface import TokenUnknownError
             try:
-                with join_installation(config, adopt=adopt_folders):
+                with join_installation(config, adopt=adopt_folders), note_listening_address(config):
                     run_server(serve_until_stopped(config, webhook))
             except TokenUnknownError:
                 unknown = t(
