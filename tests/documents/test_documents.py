@@ -252,6 +252,14 @@ def test_the_parts_of_a_short_table_share_one_annex():
     assert data["audit"]["number"] == "Phụ lục II"
 
 
+def test_the_annex_for_checking_follows_the_last_table_on_its_page():
+    *_, page = PdfReader(BytesIO(build_score_pdf(score_table(10), VI, NOW))).pages
+    before, _, after = page.extract_text().partition("THÔNG TIN ĐỂ ĐỐI CHIẾU")
+
+    assert "Cộng phần" in before
+    assert "lập lúc" in after
+
+
 def test_every_item_and_every_units_final_points_are_in_the_annexes():
     table = score_table(12)
     text = text_of(build_score_pdf(table, VI, NOW))

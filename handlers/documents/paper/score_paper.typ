@@ -96,9 +96,12 @@
 #block(sticky: true, above: 4mm, par(justify: true, first-line-indent: (amount: 1cm, all: true), data.closing))
 #signatures(data.signers)
 
+// Who entered what, and which version this is; wordings stored by earlier versions have none.
+#let audit = data.at("audit", default: none)
+
 // -- an annex for each part ------------------------------------------------------------------
 #let unit-width = 16mm
-#for annex in data.annexes {
+#for (position, annex) in data.annexes.enumerate(start: 1) {
   page(flipped: true, margin: landscape, header: counted-annex)[
     #annex-mark
     #align(center, {
@@ -143,14 +146,18 @@
     #set text(size: 10pt)
     #v(2mm)
     #for note in annex.notes { par(justify: true, hanging-indent: 4mm, spacing: 5pt, "- " + note) }
+    // The few lines for checking would leave a page of their own nearly empty.
+    #if audit != none and position == data.annexes.len() {
+      block(above: 4mm, below: 2mm, sticky: true, strong(audit.number + ". " + audit.title))
+      for note in audit.notes { par(justify: true, hanging-indent: 4mm, spacing: 5pt, "- " + note) }
+    }
   ]
 }
 
-// -- who entered what, and which version this is; wordings stored by earlier versions have none --
-#if "audit" in data {
+#if audit != none and data.annexes.len() == 0 {
   page(header: counted-annex)[
     #annex-mark
-    #titled(data.audit.number, data.audit.title)
-    #for note in data.audit.notes { par(justify: true, hanging-indent: 4mm, spacing: 8pt, "- " + note) }
+    #titled(audit.number, audit.title)
+    #for note in audit.notes { par(justify: true, hanging-indent: 4mm, spacing: 8pt, "- " + note) }
   ]
 }
