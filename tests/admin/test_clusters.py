@@ -103,6 +103,37 @@ async def test_units_are_read_from_a_workbook_and_can_be_corrected(admin):
     assert len(admin.stage.rows(Cluster, name=NAME)) == 1
 
 
+async def test_repeated_headings_do_not_become_a_unit(admin):
+    units = "TT\tĐơn vị\n1\tSở Y tế\n2\tSở Nội vụ\nTT\tĐơn vị\n1\tThanh tra tỉnh"
+    before = len(admin.stage.rows(UnitName))
+    await admin.open("/tao-cum")
+    await admin.press("Tiếp tục", name=NAME, units=units)
+    await admin.press("Tạo cụm", head="0")
+    created = admin.stage.rows(UnitName)[before:]
+
+    assert [unit.name for unit in created] == ["Sở Y tế", "Sở Nội vụ", "Thanh tra tỉnh"]
+
+
+async def test_two_units_that_were_read_as_one_are_created_apart(admin):
+    units = "VKSND, Tòa án, Sở Tư pháp và Trại giam An Bình, Trại giam Hòa Sơn"
+    before = len(admin.stage.rows(UnitName))
+    await admin.open("/tao-cum")
+    await admin.press("Tiếp tục", name=NAME, units=units)
+    (option,) = admin.tree.xpath("//option[contains(., 'Tách riêng “Trại giam An Bình”')]")
+    control = option.getparent().get("name").removeprefix("line.")
+    await admin.press("Cập nhật", **{control: option.get("value")})
+    await admin.press("Tạo cụm", head="0")
+    created = admin.stage.rows(UnitName)[before:]
+
+    assert [unit.short_name for unit in created] == [
+        "VKSND",
+        "Tòa án",
+        "Sở Tư pháp",
+        "Trại giam An Bình",
+        "Trại giam Hòa Sơn",
+    ]
+
+
 async def test_a_list_is_put_right_on_its_grid(admin):
     lines = ("Khối\tXã An Hòa", "Khối\tXã An Hóa", "Khối\tXã An Bình")
     await admin.open("/tao-cum")

@@ -328,3 +328,29 @@ async def test_the_preview_says_that_a_bonus_counts_on_top(head):
     await head.tap(CONFIRM)
 
     assert "cộng ngoài điểm chuẩn" in head.card
+
+
+@pytest.mark.telegram  # the page shows a grid instead
+async def test_a_zero_for_a_whole_criterion_is_asked_about_and_stored_as_not_computed(stage, head):
+    levels = "Có gửi: 4 điểm; không gửi: 0 điểm cho toàn bộ tiêu chí"
+    await paste(
+        head,
+        f"""
+TT | Nội dung | Điểm chuẩn | Cách chấm
+I | Chế độ họp, báo cáo | 20 |
+1 | Báo cáo sơ kết | 10 |
+1.1 | Gửi báo cáo | 4 | {levels}
+1.2 | Chất lượng số liệu | 6 |
+2 | Dự họp cụm | 10 |
+""",
+    )
+
+    assert "cho toàn bộ tiêu chí" in head.card
+    assert CONFIRM not in " ".join(head.buttons)
+    assert stage.rows(CriteriaSet, state=SetState.DRAFT) == []
+
+    await head.tap(ANYWAY)
+    item = read_table(draft(stage)).item("I.1.1")
+
+    assert [tier.vi for tier in item.tiers] == ["Có gửi", "không gửi: 0 điểm cho toàn bộ tiêu chí"]
+    assert "Có 1 dòng ghi cách chấm chưa tự tính được" in head.card
