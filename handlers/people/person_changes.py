@@ -1,6 +1,5 @@
 """Correct a person's name, move them to another unit, or give their seat to a successor."""
 
-import dataclasses  # `replace` is a released name of this module
 from collections.abc import Mapping
 from typing import Any
 
@@ -19,15 +18,14 @@ from handlers.people.representatives import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
-from models.people import access
 from models.people.access import Right, may
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
 from models.people.queries.members import find_mandate_cluster_and_unit, member_units
 from models.people.tables import Mandate
 from models.shared.refusals import UnknownButton
-from models.voting.queries.leaving_voters import require_ballots_cast
-from models.voting.queries.voters import has_uncast_ballot
+from models.voting.queries.leaving_voters import find_waiting_handover
+from models.voting.queries.voters import find_uncast_ballot
 
 
 @on.show("moving.typed")
@@ -80,8 +78,7 @@ def confirm_successor(turn: Turn, mandate_id: int) -> Screen:
         place,
         name,
         turn.t,
-        keeps_seat=act.keeps_seat_until_taken(turn.me, mandate),
-        is_voting=has_uncast_ballot(turn.session, mandate, turn.now),
+        is_voting=find_uncast_ballot(turn.session, mandate, turn.now) is not None,
         is_own=mandate.person_id == turn.me.person_id,
     )
 
@@ -89,24 +86,11 @@ def confirm_successor(turn: Turn, mandate_id: int) -> Screen:
 @on.act("moving.replace")
 def replace_person(turn: Turn, mandate_id: int) -> Screen:
     """Give the seat to the successor, and show their invitation code once."""
-    cluster_id, speaker, _ = load_seat_to_hand_on(turn, mandate_id)
-    if not act.keeps_seat_until_taken(turn.me, turn.session.get_one(Mandate, mandate_id)):
-        require_ballots_cast(turn.session, mandate_id, turn.me.person_id, turn.now)
-
+    _, speaker, _ = load_seat_to_hand_on(turn, mandate_id)
     successor_mandate = act.name_successor(
         turn.session, turn.me, speaker.mandate_id, _read_stored_name(turn), turn.now, turn.today
     )
-    screen = invite_person(turn, successor_mandate)
-    if speaker.person_id != turn.me.person_id or not may(turn.me, cluster_id, Right.INVITE):
-        return screen
-    # She may no longer see the seat, and on the page a code vanishes with its screen.
-    me = access.find_actor(turn.session, turn.user_id, turn.today)
-    home = on.ROUTES["home.show"](dataclasses.replace(turn, person=me, args=()))
-    notice = turn.t(
-        "🎟 Please pass the code below on to your successor. It is shown only once; if it is "
-        "lost, ask the administrator for another."
-    )
-    return dataclasses.replace(home.with_notice(notice), secrets=screen.secrets)
+    return invite_person(turn, successor_mandate)
 
 
 @on.show("moving.units")
@@ -142,3 +126,12 @@ def write_move_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         return None
     place = find_mandate_cluster_and_unit(turn.session, params["mandate"], turn.today)
     return view.render_move_letter(place[1], turn.t) if place else None
+
+
+@on.letter("successor-waits")
+def write_waiting_successor_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell a voter that her successor cannot join before she has voted, while that is so."""
+    waiting = find_waiting_handover(turn.session, params["invitation"], turn.now)
+    if waiting is None:
+        return None
+    return view.render_waiting_successor_letter(waiting, turn.t)

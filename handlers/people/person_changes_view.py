@@ -18,6 +18,7 @@ from handlers.screen import (
 )
 from models.people.queries.members import MemberUnit, Speaker
 from models.shared.topic_names import cluster_topic
+from models.voting.queries.leaving_voters import WaitingHandover
 
 
 def ask_if_same_person(
@@ -71,14 +72,13 @@ def confirm_seat_handover(
     name: str,
     t: Translator,
     *,
-    keeps_seat: bool = False,
     is_voting: bool = False,
     is_own: bool = False,
 ) -> Screen:
     """Ask before giving the seat to somebody else.
 
-    `keeps_seat`: the reader holds it until her successor joins. `is_voting`: its holder has yet to
-    cast an open vote. `is_own`: the reader is that holder.
+    `is_voting`: its holder has yet to cast an open vote. `is_own`: the reader is that holder, and
+    keeps the seat until her successor joins.
     """
     if is_own:
         warning = t("⚠️ You have a vote to cast. The seat passes on only after you have voted.")
@@ -93,7 +93,7 @@ def confirm_seat_handover(
             place=place,
         ),
         t("You represent the unit until that code is used. The unit and the head are then told.")
-        if keeps_seat
+        if is_own
         else t(
             "%(who)s will no longer see or change anything of this unit. What was done stays.",
             who=address_as_comrade(representative.name, t),
@@ -163,3 +163,19 @@ def render_move_letter(place: str, t: Translator) -> Screen:
     """Render the letter to a person who now represents another unit."""
     title = t("From today on you represent %(place)s in the cluster.", place=place)
     return compose(Layout(title), ((home_button(t),),))
+
+
+def render_waiting_successor_letter(waiting: WaitingHandover, t: Translator) -> Screen:
+    """Render the letter to a voter whose successor has tried to join before her ballot is cast."""
+    layout = Layout(
+        t("Your successor is waiting for your vote"),
+        context=waiting.unit,
+        body=t(
+            "Please vote first, so that the unit keeps its vote. Then ask %(name)s to enter the "
+            "code again.",
+            name=waiting.successor,
+        ),
+    )
+    # As a main button it would make Zalo send the ballot in place of this letter.
+    ballot = button(t("Open the ballot"), "ballot.show", waiting.motion_id)
+    return compose(layout, ((ballot,),))

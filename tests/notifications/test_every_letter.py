@@ -16,7 +16,7 @@ from handlers.reminders.reminders import RETIRED_LETTERS
 from handlers.route import unpack
 from models.dossier.tables import Dossier
 from models.people.queries.members import unit_names
-from models.people.tables import Account, Person, Pin
+from models.people.tables import Account, Invitation, Person, Pin
 from models.shared.audit import Audit
 from models.shared.channel_status import NEARLY_FULL
 from models.shared.messaging_tables import Letter
@@ -54,6 +54,7 @@ UNDATED = """
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
+    successor-waits
 """
 """The letters that need not name a date."""
 
@@ -148,6 +149,16 @@ def play_lapsed_request(play):
     play.database.do(play.inspect)
 
 
+def play_waiting_successor(play):
+    play.head.type("quick.typed:1", "Góp quỹ cụm?")
+    play.head.press("quick.open:*")
+    play.leader.type("moving.other:2", "Lê Thị Cúc")
+    play.leader.press("moving.replace:2")
+    invitation = play.database.do(lambda session: max(session.exec(select(Invitation.id))))
+    play.unqueued = [(2, "successor-waits", {"invitation": invitation})]
+    play.database.do(play.inspect)
+
+
 def play_second_election(play):
     SCENARIOS["corrections"](play)
     cast_votes(play, 2, lambda _unit: 1)
@@ -160,6 +171,7 @@ PLAYED = {
     for name, scenario in {
         **SCENARIOS,
         "troubles": play_troubles,
+        "successor": play_waiting_successor,
         "lapse": play_lapsed_request,
         "acting_head": play_year_without_successor,
         "corrections": play_second_election,

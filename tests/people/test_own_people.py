@@ -17,6 +17,8 @@ from tests.people.consents import actor, answer, invite, mandate_of, seat, sees,
 from tests.people.seats_helpers import gather, list_readers, press, voter_changes
 from tests.voting.sessions import SessionDriver
 
+SUCCESSOR_WAITS = "Người thay đang chờ đồng chí bỏ phiếu"
+
 
 def read_code(phone):
     return next(filter(None, map(extract_invitation_code, reversed(phone.texts))))
@@ -141,20 +143,42 @@ async def test_a_handover_waits_no_longer_than_the_vote(stage):
     assert seat(await use(stage.stranger(), code))
 
 
-async def test_the_head_votes_before_she_hands_on_her_own_seat(stage):
+async def test_a_voter_is_told_once_that_her_successor_waits(stage):
+    people = await gather(stage)
+    code = await hand_on(people.leader)
+    motion = await open_vote(SessionDriver(stage))
+
+    assert list_readers(people, SUCCESSOR_WAITS) == []
+
+    successor = await use(stage.stranger(), code)
+    await use(successor, code)
+
+    assert list_readers(people, SUCCESSOR_WAITS) == ["leader"]
+    (letter,) = [text for text in people.leader.texts if SUCCESSOR_WAITS in text]
+    assert "Lê Thị Lan" in letter
+    assert people.leader.data("Mở phiếu") == f"ballot.show:{motion}"
+
+
+async def test_the_head_votes_for_her_unit_until_her_successor_has_joined(stage):
     head = await stage.head()
-    sitting = SessionDriver(stage)
-    motion = await open_vote(sitting)
-    await press(head, f"moving.other:{seat(head).mandate_id}")
+    held = seat(head)
+    await press(head, f"moving.other:{held.mandate_id}")
     await head.send("Lê Thị Lan")
     await head.tap("Thay người")
+    code = read_code(head)
+    motion = await open_vote(SessionDriver(stage))
+    successor = await use(stage.stranger(), code)
 
-    assert "cần bỏ phiếu trước" in head.card
+    assert seat(head) == held
+    assert seat(successor) is None
 
-    sitting.cast(motion, "Cục Thuế", "yes")
-    await head.tap("Thay người")
+    cast(head, motion, "yes")
+    await use(successor, code)
 
     assert seat(head) is None
+    assert seat(successor).offices == held.offices
+    assert len(stage.rows(Envelope)) == 1
+    assert not stage.rows(ConsentRequest)
 
 
 async def test_a_replacement_by_the_head_waits_for_no_ballot(stage):

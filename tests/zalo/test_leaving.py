@@ -19,6 +19,10 @@ async def test_she_votes_before_she_leaves_and_is_answered_afterwards(stage):
 
     assert "cần bỏ phiếu trước" in successor.last
 
+    await notified(stage)
+
+    assert "Người thay đang chờ đồng chí bỏ phiếu" in voter.last
+
     await voter.send("p2")
     await successor.send(code)
 

@@ -102,7 +102,7 @@ def name_successor(
     """Name a successor for a seat, and return the id of their mandate.
 
     Who: the seat's manager or holder. When: the mandate holds. Does: ends it with its codes and
-    names the other person for the same unit and role; they still have to be invited. A member's
+    names the other person for the same unit and role; they still have to be invited. The actor's
     own seat, and one whose end needs consent, holds until its successor is admitted.
     Refuses: NotForYou, NotYourCluster, MandateOver.
     """
@@ -112,7 +112,7 @@ def name_successor(
         raise NotYourCluster
 
     replaces_id: int | None = mandate_id
-    if not keeps_seat_until_taken(me, old):
+    if not holds_seat(me, mandate_id):
         with suppress(ConsentNeeded):  # one consent then covers both the end and the start
             end_mandate(session, me, mandate_id, now, today)
             replaces_id = old.replaces_id
@@ -127,11 +127,6 @@ def name_successor(
     new_id = create_seat(session, me, cluster, old.unit_id, name, Role(old.role), now, today)
     session.get_one(Mandate, new_id).replaces_id = replaces_id
     return new_id
-
-
-def keeps_seat_until_taken(me: Actor, mandate: Mandate) -> bool:
-    """Tell whether a member hands on her own seat, so that her unit is never left without one."""
-    return holds_seat(me, mandate.id) and not access.may(me, mandate.cluster_id, Right.INVITE)
 
 
 def _require_current(mandate: Mandate, today: date) -> None:

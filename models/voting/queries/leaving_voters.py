@@ -1,30 +1,59 @@
 """A voter hands on her own seat only after voting, since a roll is frozen at the opening."""
 
+from dataclasses import dataclass
 from datetime import datetime
 
 from sqlmodel import Session, select
 
+from models.people.queries.members import find_mandate_cluster_and_unit
 from models.people.tables import Invitation, Mandate, Person, valid_on
 from models.shared.dates import local_date
-from models.voting.queries.voters import has_uncast_ballot
+from models.voting.queries.voters import find_uncast_ballot
 from models.voting.refusals import VoteBeforeLeaving
 
 
-def require_ballots_cast(
-    session: Session, mandate_id: int, arranged_by: int | None, now: datetime
-) -> None:
-    """Raise VoteBeforeLeaving if a seat's holder gives it up herself while she has to vote.
+@dataclass(frozen=True, slots=True)
+class WaitingHandover:
+    """A seat whose successor cannot join until its holder has voted on a motion."""
+
+    voter_id: int
+    voter: str
+    successor: str
+    unit: str
+    motion_id: int
+
+
+def find_waiting_handover(
+    session: Session, invitation_id: int, now: datetime
+) -> WaitingHandover | None:
+    """Find the handover by which an invitation would unseat its maker before she has voted.
 
     A replacement by somebody else does not wait, or its holder could stop it by not voting.
     """
-    held = select(Mandate).where(Mandate.id == mandate_id, valid_on(Mandate, local_date(now)))
-    mandate = session.exec(held).first()
-    if mandate and mandate.person_id == arranged_by and has_uncast_ballot(session, mandate, now):
-        raise VoteBeforeLeaving(session.get_one(Person, mandate.person_id).name)
+    invitation = session.get(Invitation, invitation_id)
+    if invitation is None:
+        return None
+
+    today = local_date(now)
+    offered = session.get_one(Mandate, invitation.mandate_id)
+    held = session.exec(
+        select(Mandate).where(Mandate.id == offered.replaces_id, valid_on(Mandate, today))
+    ).first()
+    if held is None or held.person_id != invitation.made_by:
+        return None
+
+    motion_id = find_uncast_ballot(session, held, now)
+    place = find_mandate_cluster_and_unit(session, held.id, today)
+    if motion_id is None or place is None:
+        return None
+
+    voter = session.get_one(Person, held.person_id)
+    successor = session.get_one(Person, offered.person_id)
+    _, unit = place
+    return WaitingHandover(voter.id, voter.name, successor.name, unit, motion_id)
 
 
 def require_predecessor_voted(session: Session, invitation_id: int, now: datetime) -> None:
     """Raise VoteBeforeLeaving if an invitation would unseat its maker before she has voted."""
-    invitation = session.get(Invitation, invitation_id)
-    if invitation and (replaced := session.get_one(Mandate, invitation.mandate_id).replaces_id):
-        require_ballots_cast(session, replaced, invitation.made_by, now)
+    if waiting := find_waiting_handover(session, invitation_id, now):
+        raise VoteBeforeLeaving(waiting.voter)

@@ -103,8 +103,8 @@ def is_on_open_roll(session: Session, mandate: Mandate) -> bool:
     return session.exec(query).first() is not None
 
 
-def has_uncast_ballot(session: Session, mandate: Mandate, now: datetime) -> bool:
-    """Return whether an open vote still waits for the mandate's holder to vote for its unit."""
+def find_uncast_ballot(session: Session, mandate: Mandate, now: datetime) -> int | None:
+    """Find the first open motion that waits for the mandate's holder to vote for its unit."""
     query = (
         select(Motion.id)
         .join(Elector, col(Elector.motion_id) == Motion.id)
@@ -112,8 +112,9 @@ def has_uncast_ballot(session: Session, mandate: Mandate, now: datetime) -> bool
         .where(Motion.form != VotingForm.PAPER, Motion.void_why != RESTORED, now < BALLOTS_END)
         .where(Elector.unit_id == mandate.unit_id, Elector.person_id == mandate.person_id)
         .where(col(Elector.excluded).is_(False), ~HAS_VOTED)
+        .order_by(col(Motion.id))
     )
-    return session.exec(query).first() is not None
+    return session.exec(query).first()
 
 
 def find_missed_vote(
