@@ -186,6 +186,8 @@ class Screen:
     """The reader has this screen already, so a chat without edits sends only the notice."""
     thread: int = 0
     """The topic of a Telegram forum in which it answers."""
+    led_by: str = field(default="", repr=False)
+    """The hash of the text that it replies to, if that text would also answer it."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""

@@ -21,6 +21,8 @@ def serialize_screen(screen: Screen, *, with_layout: bool = True) -> StoredScree
     stored = _serialize_page_parts(screen, with_layout=with_layout)
     if screen.under_finger:
         stored["under_finger"] = screen.under_finger
+    if screen.led_by:
+        stored["led_by"] = screen.led_by
     if screen.drawn_notice:
         stored["drawn_notice"] = str(screen.drawn_notice)
     if screen.thread:

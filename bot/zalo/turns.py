@@ -14,6 +14,7 @@ from bot.sending.screen_json import checksum_screen, serialize_screen
 from bot.turns.captions import direct_by_caption
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
+from bot.turns.repeated_texts import note_leading_text, refuse_repeated_text
 from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import allowed_routes, dialogs, verbs
 from bot.zalo.advertised_words import serve_advertised_word
@@ -49,7 +50,7 @@ from handlers.turn import Turn
 from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
 from models.shared.messaging_tables import Card
-from models.shared.refusals import NotUnderstood
+from models.shared.refusals import NotUnderstood, SentTwice
 from models.shared.text import fold_text, strip_courtesies
 
 ALBUM_PAUSE = timedelta(seconds=3)
@@ -95,7 +96,8 @@ def handle_message(
     elif route := event.kind == "text" and WORDS.get(fold_text(event.text)):
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
-        return _serve_text(turn, event, card, prompt, reading * READINGS)
+        screen = _serve_text(turn, event, card, prompt, reading * READINGS)
+        return note_leading_text(turn, event.text, card, screen)
     elif event.kind == "text" and turn.is_seated:
         ballot = BallotReply(turn, event, card).answer_group_message()
         return ballot or handle_event(turn, event, card).screen
@@ -125,7 +127,13 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
         or (vote and vote.serve(was_read=was_read and event.is_timed and not prompt.is_covered))
         or _doubt_repeated_figure(turn, event, card, prompt)
         or _serve_code(turn, event, card, prompt)
-        or _serve_option(turn, event, card, prompt)
+    ):
+        return screen
+
+    if not _is_harmless_key(event.text, card, prompt):
+        refuse_repeated_text(turn, event.text, card, reading)
+    if screen := (
+        _serve_option(turn, event, card, prompt)
         or _read_named_act_back(turn, event, card, prompt, was_read=was_read)
         or _serve_word(turn, event, card, prompt)
     ):
@@ -199,6 +207,17 @@ def _doubt_repeated_figure(turn: Turn, event: Event, card: Card, prompt: Prompt)
     if not (card.asks or is_light(prompt.options.get(figure, [""])[0])):
         return None
     return dialogs.ask_again(turn, card).with_notice(view.doubt_repeated_figure(figure, turn.t))
+
+
+def _is_harmless_key(text: str, card: Card, prompt: Prompt) -> bool:
+    """Say whether a text is a key that only opens or reads back something, or means nothing."""
+    key = prompt.find_key(text)
+    if key not in prompt.options:
+        return bool(key) and not card.asks
+
+    route = prompt.options[key][0]
+    is_tick = get_route_name(route) == get_route_name(card.route)
+    return not (is_light(route) or is_tick)
 
 
 def _serve_code(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
@@ -423,7 +442,7 @@ def _is_unchanged(card: Card, screen: Screen) -> bool:
 
 def _is_notice_enough(turn: Turn, event: Event, card: Card, screen: Screen) -> bool:
     """Say whether the writer has a reply's screen before her, so that only its notice is new."""
-    refusals = (x().said(turn.t) for x in (LateReply, NoSuchChoice, NotUnderstood))
+    refusals = (x().said(turn.t) for x in (LateReply, NoSuchChoice, NotUnderstood, SentTwice))
     is_lost = event.withheld or _is_late(event, card) or any(x in screen.notice for x in refusals)
     if is_lost or not turn.is_seated:
         return False

@@ -66,6 +66,15 @@ class Unread(Refusal):
     aside = True
 
 
+class SentTwice(Unread):
+    """The text that has just brought a question has come again."""
+
+    words = (
+        "The same message came twice, so the second was not counted. "
+        "If you mean it here too, send it once more."
+    )
+
+
 class NotUnderstood(Refusal):
     words = "Nothing is to be typed on this screen. Please press one of its buttons."
 

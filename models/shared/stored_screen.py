@@ -29,6 +29,7 @@ class StoredScreen(TypedDict, total=False):
     notice: str
     drawn_notice: str
     under_finger: str
+    led_by: str
     thread: int
 
     # What only the page shows.

@@ -176,5 +176,5 @@ def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
     code = act.undo_answer(turn.session, turn.me, sheet_id, audit_id, turn.now)
 
     sheet = load_sheet(turn, sheet_id)
-    screen = render_item(turn, sheet, code)
+    screen = replace(render_item(turn, sheet, code), unasked=True)
     return screen.with_notice(turn.t("↩️ The last change of %(code)s has been undone.", code=code))

@@ -1,0 +1,75 @@
+"""A text that comes twice does not also answer the question that the first one has brought.
+
+The reply notes the text that led to it. If the same text comes next, it is refused once: its
+writer gets her receipt and the question again, and may then send it on purpose.
+"""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.sending.screen_json import restore_buttons
+from handlers.intents.fields.unconfirmed_text import hash_typed_text
+from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
+from handlers.intents.request import extract_meaningful_words
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.shared.messaging_tables import Card
+from models.shared.refusals import SentTwice
+from models.shared.stored_screen import is_encrypted
+
+REPEATED_WITHIN = timedelta(seconds=90)
+"""Somebody who sees no reply sends her text again within this time."""
+_LABEL_COMPARED = 30
+"""Characters of a label that remain when it is cut, whichever sign stands before it."""
+
+
+def note_leading_text(turn: Turn, text: str, card: Card, reply: Screen) -> Screen:
+    """Note a chat's text on its reply, if the text would mean something else there.
+
+    `card` still holds the screen on which the text was written.
+    """
+    if turn.by_page or not turn.is_seated or _may_be_choice(card, reply):
+        return reply
+
+    opens_field = bool(reply.asks) and reply.asks != card.asks
+    if reply.unasked or opens_field or _changes_tick(card, reply):
+        return replace(reply, led_by=_hash_text(text))
+    return reply
+
+
+def refuse_repeated_text(turn: Turn, text: str, card: Card, reading: timedelta) -> None:
+    """Raise SentTwice if the same text has just led to the card's screen.
+
+    Without a `reading` time nothing counts as a slip, as with presses.
+    """
+    is_recent = card.used_at is not None and turn.now - card.used_at < REPEATED_WITHIN
+    if not (reading and is_recent and card.screen.get("led_by") == _hash_text(text)):
+        return
+
+    # Going back twice is usual, and stores nothing.
+    if match_control_phrase(extract_meaningful_words(text)) is not ControlWord.BACK:
+        raise SentTwice
+
+
+def _hash_text(text: str) -> str:
+    return hash_typed_text(" ".join(text.casefold().split()))
+
+
+def _may_be_choice(card: Card, reply: Screen) -> bool:
+    """Say whether the text may tell of a vote, which even its hash would give away."""
+    is_at_ballot = card.route.startswith("ballot.") or reply.route.startswith("ballot.")
+    return is_at_ballot or is_encrypted(card.screen)
+
+
+def _changes_tick(card: Card, reply: Screen) -> bool:
+    """Say whether a button has only changed its sign, so that its label now undoes the choice."""
+    before = dict(_split_label(button.label) for button in restore_buttons(card.screen))
+    after = dict(_split_label(button.label) for button in reply.buttons)
+    return any(before[words] != after[words] for words in before.keys() & after.keys())
+
+
+def _split_label(label: str) -> tuple[str, str]:
+    """Return the beginning of a label's words, and the sign that stands before them."""
+    words = re.sub(r"^\W+", "", label)
+    return words[:_LABEL_COMPARED], label.removesuffix(words)
