@@ -45,7 +45,8 @@ class Config(BaseSettings):
 
     telegram_token: SecretStr | None = Field(
         default=None,
-        description="The bot's token from @BotFather; without it, people use the web app or Zalo.",
+        description="The Telegram bot's token from @BotFather. Empty: people use the web app or "
+        "Zalo.",
     )
     telegram_api_url: str = Field(
         default=TELEGRAM, description="Another Bot API server, if you run one."
@@ -60,11 +61,13 @@ class Config(BaseSettings):
     files_most_gb: float = Field(
         default=0,
         ge=0,
-        description="How many GB they may take together; more are refused. 0: what the disk has.",
+        description="How many GB those files may take together; more are refused. 0: as much as "
+        "the disk has.",
     )
     keys_dir: Path = Field(
         default=Path("keys"),
-        description="Keys of open secret ballots: outside the database and every backup.",
+        description="Where the keys of open secret ballots are kept. Leave this folder out of "
+        "every backup.",
     )
     backup_dir: Path = Field(
         default=Path("backups"), description="Where nightly backups go; best on another disk."
@@ -86,11 +89,11 @@ class Config(BaseSettings):
     )
     web_listen: str = Field(
         default="127.0.0.1:8080",
-        description="Where the page for browsers listens: host:port. Empty switches the page off.",
+        description="Where the web app listens: host:port. Empty switches the web app off.",
     )
     public_url: str = Field(
         default="",
-        description="The address at which people reach that page: https://thidua.example.vn",
+        description="The address at which people reach the web app: https://thidua.example.vn",
     )
     plain_http: bool = Field(
         default=False,
@@ -99,13 +102,13 @@ class Config(BaseSettings):
     )
     trusted_proxies: str = Field(
         default="",
-        description="Addresses or networks of the proxies before the page: 10.0.0.5, "
+        description="Addresses or networks of the proxies in front of the web app: 10.0.0.5, "
         "172.16.0.0/12. Empty: this machine.",
     )
     monitor_listen: str = Field(
         default="127.0.0.1:9464",
-        description="Where /live, /ready and /metrics (Prometheus) are answered, in every mode: "
-        "host:port. Empty switches them off there.",
+        description="Where /live, /ready and /metrics (Prometheus) are answered: host:port. Empty "
+        "switches this listener off.",
     )
     days_off: str = Field(
         default="",
@@ -121,40 +124,49 @@ class Config(BaseSettings):
         default=1.0,
         ge=0,
         le=10,
-        description="For so many seconds after a question has come up a press on it is a second "
-        "tap: it does not count.",
+        description="A button is ignored for this many seconds after it appears, so that a double "
+        "tap does not answer the next question too. 0 also lets a repeated text "
+        "count.",
     )
 
     web_push: bool = Field(
         default=True,
         description="Whether browsers may show reminders as notifications. Needs an https "
-        "PUBLIC_URL and a way out to the Internet.",
+        "PUBLIC_URL and access to the Internet.",
     )
 
     push_contact: str = Field(
         default="",
         pattern=r"^$|^[!-?A-~]+@[!-?A-~]+$",
-        description="The operator's e-mail address, for warnings of a silent channel and for push "
-        "services. Empty: they get postmaster at PUBLIC_URL's host, or SMTP_SENDER if that is "
-        "local.",
+        description="The operator's email address, which is warned of a silent channel and given "
+        "to push services. Empty: they are given postmaster at PUBLIC_URL's host, or "
+        "SMTP_SENDER if that host is local.",
     )
 
     smtp_host: str = Field(
         default="",
-        description="A mail server that tells people of news on their page. Empty: none does.",
+        description="A mail server, to email reminders and other notifications. Empty: no email "
+        "is sent.",
     )
     smtp_port: int = Field(
-        default=587, ge=1, le=65535, description="587 goes with starttls, 465 with tls."
+        default=587,
+        ge=1,
+        le=65535,
+        description="The mail server's port: 587 goes with starttls, 465 with tls.",
     )
     smtp_security: Literal["starttls", "tls", "none"] = Field(
-        default="starttls", description="How the connection to it is made safe."
+        default="starttls", description="How the connection to the mail server is encrypted."
     )
-    smtp_user: str = Field(default="", description="The name to log in with, if it asks for one.")
-    smtp_password: SecretStr | None = Field(default=None, description="And the password.")
+    smtp_user: str = Field(
+        default="", description="The user name for the mail server, if it asks for one."
+    )
+    smtp_password: SecretStr | None = Field(
+        default=None, description="The password for the mail server."
+    )
     smtp_sender: str = Field(
         default="",
         validate_default=True,
-        description="Whom the mail is from: Thi đua <thidua@tinh.gov.vn>",
+        description="The sender of the emails: Thi đua <thidua@tinh.gov.vn>",
     )
 
     zalo_bot_token: SecretStr | None = Field(
@@ -164,16 +176,18 @@ class Config(BaseSettings):
     zalo_bot_monthly: int = Field(
         default=3000,
         ge=1,
-        description="The messages that the bot's plan allows in a month; a fifth is for reminders.",
+        description="How many messages the Zalo bot's plan allows in a month; a fifth is kept for "
+        "reminders.",
     )
     zalo_bot_polling: bool = Field(
         default=False,
-        description="Poll for the bot's messages, because Zalo cannot reach an HTTPS PUBLIC_URL.",
+        description="Set to true if Zalo cannot reach your HTTPS PUBLIC_URL; the bot then polls "
+        "for messages.",
     )
 
     zalo_oa_app_id: str = Field(
         default="",
-        description="The app of your Official Account at Zalo, if that is to tell people of news.",
+        description="The app id of your Zalo Official Account, if you use one.",
     )
     zalo_oa_secret: SecretStr | None = Field(
         default=None, validate_default=True, description="That app's secret."
