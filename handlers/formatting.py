@@ -271,9 +271,9 @@ def name_report(code: PeriodCode | str, year: int, t: Translator) -> Markup:
 def describe_late_cost(per_day: Decimal, cap: Decimal, t: Translator) -> Markup:
     """Say how many points a late sheet costs."""
     if not per_day:
-        return t("Late: no points are deducted.")
+        return t("There is no penalty for being late.")
     return t(
-        "Late: −%(late_rate)s points a day, at most −%(late_cap)s.",
+        "Late penalty: −%(late_rate)s a day, up to −%(late_cap)s.",
         late_rate=t.points(per_day),
         late_cap=t.points(cap),
     )

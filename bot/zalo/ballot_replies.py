@@ -85,7 +85,7 @@ class BallotReply:
             return None
 
         ballot = self._load_coded_ballot(self._codes[0][1].upper())
-        warning = self._turn.t("A code that is sent in the group does not count. Please vote here.")
+        warning = self._turn.t("Codes sent in the group do not count. Please vote here.")
         numbers = [int(code[2]) for code in self._codes]
         mentioned = [key for number, key in enumerate(ballot.labels, 1) if number in numbers]
         return self._reply(ballot, join_lines(warning, ballot.ask_again(mentioned)))

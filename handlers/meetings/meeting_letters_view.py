@@ -47,14 +47,12 @@ def propose_title(kind: MeetingKind, year: int, t: Translator) -> str:
         MeetingKind.SIGNING: t(
             "Conference launching emulation and signing the agreement %(year)s", year=year
         ),
-        MeetingKind.MID_YEAR: t(
-            "Conference reviewing emulation work, first half of %(year)s", year=year
-        ),
+        MeetingKind.MID_YEAR: t("Mid-year emulation conference %(year)s", year=year),
         MeetingKind.PREPARATORY: t(
             "Preparatory meeting for the emulation review %(year)s", year=year
         ),
         MeetingKind.YEAR_END: t(
-            "Conference reviewing emulation and commendation work %(year)s", year=year
+            "Year-end emulation and commendation conference %(year)s", year=year
         ),
         MeetingKind.THEMATIC: t("Thematic meeting on emulation work %(year)s", year=year),
     }[kind]

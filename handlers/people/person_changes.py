@@ -54,7 +54,7 @@ def save_corrected_name(turn: Turn, mandate_id: int) -> Screen:
     correct_attendee_name(
         turn.session, turn.me, speaker.person_id, _read_stored_name(turn), turn.now
     )
-    return show_person(turn, speaker.mandate_id).with_notice(turn.t("✅ The name has been saved."))
+    return show_person(turn, speaker.mandate_id).with_notice(turn.t("✅ Name saved."))
 
 
 @on.show("moving.other")

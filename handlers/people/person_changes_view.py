@@ -33,9 +33,12 @@ def ask_if_same_person(
     correction = Correction(
         t("Correct the name"),
         f"{representative.name} → {name}",
-        consequences=(t("A corrected name shows in all lists and new papers."), dossier_note),
+        consequences=(
+            t("The corrected name will appear in all lists and new documents."),
+            dossier_note,
+        ),
         stays=t(
-            "If somebody else takes over, %(who)s sees and does nothing for the unit any more.",
+            "If someone else takes over, %(who)s will lose access to the unit.",
             who=address_as_comrade(representative.name, t),
         )
         if may_replace
@@ -58,7 +61,7 @@ def ask_successor(representative: Speaker, t: Translator) -> Screen:
     """Ask for the name of the person who takes over the seat."""
     layout = Layout(
         t("Somebody else"),
-        context=t("So far it is: %(name)s", name=representative.name),
+        context=t("Current name: %(name)s", name=representative.name),
         question=t("Please type the full name of the person who takes over."),
         placeholder=t("Name"),
     )
@@ -95,13 +98,13 @@ def confirm_seat_handover(
         t("You represent the unit until that code is used. The unit and the head are then told.")
         if is_own
         else t(
-            "%(who)s will no longer see or change anything of this unit. What was done stays.",
+            "%(who)s will lose access to this unit. Their past work is kept.",
             who=address_as_comrade(representative.name, t),
         ),
         is_voting and warning,
     )
     layout = Layout(
-        t("Replace %(former)s by %(name)s?", former=representative.name, name=name), body=body
+        t("Replace %(former)s with %(name)s?", former=representative.name, name=name), body=body
     )
     rows = (
         (
@@ -126,7 +129,7 @@ def ask_new_unit(
     others = [unit for unit in units if unit.unit_id != representative.unit_id]
     current = page_menu(others, page, "moving.units", representative.mandate_id)
     layout = Layout(
-        t("For which unit does this person speak from today on?"),
+        t("Which unit does this person represent from today?"),
         context=representative.name,
         entries=tuple(
             Entry(unit.short_name, to=pack("moving.to", representative.mandate_id, unit.unit_id))
@@ -142,14 +145,14 @@ def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Tran
     layout = Layout(
         t("Move %(who)s to another unit?", who=address_as_comrade(representative.name, t)),
         body=t(
-            "From today on this person sees and does everything for %(new)s, and nothing for "
-            "%(old)s any more. What was done stays.",
+            "From today, this person acts for %(new)s and loses access to %(old)s. Their past "
+            "work is kept.",
             new=unit.name,
             old=before,
         ),
         footnote=t("No new code is needed.")
         if representative.joined
-        else t("Codes that are out end; please make a new one afterwards."),
+        else t("Any unused codes will stop working; please create a new one afterwards."),
     )
     args = (representative.mandate_id, unit.unit_id)
     rows = (

@@ -55,7 +55,7 @@ def _offer_later_deadline(
     if period is None or period.stage is not Stage.SCORING:
         return None
 
-    title = t("Sheets could not be submitted at their deadline, %(when)s", when=t.moment(missed))
+    title = t("Sheets could not be submitted at the deadline, %(when)s", when=t.moment(missed))
     body = absence
     main = button(t("⏳ Give more time"), "board.show", period.id, style="primary")
     if missed == period.due_at:  # moving it for a later end would forgive those who were late
@@ -69,9 +69,9 @@ def _offer_later_deadline(
 def write_restore_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Say from when on entries are lost."""
     t = turn.t
-    title = t("The bot's data were restored from a backup")
+    title = t("The bot's data has been restored from a backup")
     loss = t(
-        "What was entered after %(when)s is lost. Please check, and enter it again.",
+        "Anything entered after %(when)s has been lost. Please check, and enter it again.",
         when=t.moment(datetime.fromisoformat(params["since"])),
     )
     votes = t("Any vote that was open at that time has been stopped, and has to be held again.")

@@ -76,7 +76,7 @@ def name_shared_duty(duty: Duty, t: Translator) -> Markup:
     if duty.kind is DutyKind.APPRAISAL:
         return t("Appraisal, %(period)s", period=_name_period(duty, t))
     if duty.kind is DutyKind.ANSWER and "unit" in duty.about and not duty.is_optional:
-        return t("Questions and explanations without an answer")
+        return t("Unanswered questions and explanations")
     if duty.kind is DutyKind.BALLOT and duty.about["all"] > 1:
         return t("Voting: %(title)s", title=duty.about["title"])
     return name_duty(duty, NO_NAMES, t)
@@ -102,13 +102,13 @@ def _name_sheet(duty: Duty, _names: Names, t: Translator) -> Markup:
             period=_name_period(duty, t),
             items=_format_item_codes(duty, t),
         )
-    return t("Self-score sheet, %(period)s", period=_name_period(duty, t))
+    return t("Self-assessment, %(period)s", period=_name_period(duty, t))
 
 
 def _name_appraisal(duty: Duty, _names: Names, t: Translator) -> Markup:
     return t.n(
-        "Appraisal, %(period)s: %(count)s sheet waits",
-        "Appraisal, %(period)s: %(count)s sheets wait",
+        "Appraisal, %(period)s: %(count)s sheet waiting",
+        "Appraisal, %(period)s: %(count)s sheets waiting",
         duty.about["count"],
         period=_name_period(duty, t),
     )
@@ -116,27 +116,25 @@ def _name_appraisal(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
     if duty.about["what"] == "consent":
-        return t(
-            "Answer the request for confirmation No. %(number)s", number=str(duty.about["request"])
-        )
+        return t("Reply to confirmation request No. %(number)s", number=str(duty.about["request"]))
     if duty.about["what"] == "restored":
         return t("Repeat or cancel the vote “%(title)s”", title=duty.about["question"])
     if duty.about["what"] == "explain":
         return t("Explain the changed points, %(period)s", period=_name_period(duty, t))
     if duty.about["what"] == "object":
-        return t("Check the score table and object, %(period)s", period=_name_period(duty, t))
+        return t("Check the score table, %(period)s", period=_name_period(duty, t))
     return _name_exchange(duty, names, t)
 
 
 def _name_exchange(duty: Duty, names: Names, t: Translator) -> Markup:
     unit = names.units.get(duty.about["unit"], "")
     if duty.about["what"] == "question":
-        return t("Answer to the appraiser's question")
+        return t("Reply to the appraiser's question")
     if duty.about["what"] == "explanation":
-        return t("Answer to the explanation of %(unit)s", unit=unit)
+        return t("Reply to the explanation from %(unit)s", unit=unit)
     if _needs_appraiser(duty):
         return t("Appoint a unit to answer the objection about %(unit)s", unit=unit)
-    return t("Answer to the objection about %(unit)s", unit=unit)
+    return t("Reply to the objection about %(unit)s", unit=unit)
 
 
 def _needs_appraiser(duty: Duty) -> bool:
@@ -150,13 +148,13 @@ def _name_cross_scoring(duty: Duty, names: Names, t: Translator) -> Markup:
 
 
 def _name_invitation(duty: Duty, _names: Names, t: Translator) -> Markup:
-    return t("Answer to the invitation: %(title)s", title=duty.about["title"])
+    return t("Reply to the invitation: %(title)s", title=duty.about["title"])
 
 
 def _name_meeting(duty: Duty, _names: Names, t: Translator) -> Markup:
     if duty.is_expected:
         name = name_calendar_step(duty.about["conference"], t)
-        return t("%(conference)s of %(year)s", conference=name, year=duty.about["year"])
+        return t("%(conference)s %(year)s", conference=name, year=duty.about["year"])
     return t("Attend “%(title)s”", title=duty.about["title"])
 
 
@@ -178,13 +176,17 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
         return name_calendar_step(duty.about["code"], t)
     if begin == Begin.PERIOD:
         code = _find_period_to_open(duty)
-        return t("Open self-scoring, %(period)s", period=period_name(code, duty.about["year"], t))
+        return t(
+            "Open self-scoring for %(period)s", period=period_name(code, duty.about["year"], t)
+        )
     if begin == Begin.MEETING:
-        return t("Call the units: %(step)s", step=name_calendar_step(duty.about["code"], t))
+        return t("Call the meeting: %(step)s", step=name_calendar_step(duty.about["code"], t))
     return {
-        Begin.CLOSE: t("Close self-scoring, %(period)s", period=_name_period(duty, t)),
-        Begin.OPEN: t("Show the units the score table, %(period)s", period=_name_period(duty, t)),
-        Begin.AGREE: t("Agree on the score table, %(period)s", period=_name_period(duty, t)),
+        Begin.CLOSE: t("Close self-scoring for %(period)s", period=_name_period(duty, t)),
+        Begin.OPEN: t(
+            "Show the units the score table for %(period)s", period=_name_period(duty, t)
+        ),
+        Begin.AGREE: t("Agree on the score table for %(period)s", period=_name_period(duty, t)),
     }[begin]
 
 
@@ -205,7 +207,7 @@ def _name_ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
         question = to_plain_text(duty.about["question"], QUESTION_SHOWN)
         return t("Voting: %(question)s", question=question)
     return t(
-        "Voting: %(left)s/%(all)s contents to be voted on",
+        "Voting: %(left)s of %(all)s motions left",
         left=duty.about["left"],
         all=duty.about["all"],
     )
@@ -213,10 +215,10 @@ def _name_ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layout:
     """Lay a duty out as a card: what, how far, by when, and whether it is overdue."""
-    status = Status(t("To be done"), "waiting")
+    status = Status(t("To do"), "waiting")
     when = t("Due: %(when)s", when=t.moment(duty.due_at))
     if duty.kind is DutyKind.MEETING:
-        status = Status(t("Meeting ahead"))
+        status = Status(t("Upcoming meeting"))
         when = format_duty_deadline(duty, now, t)
     elif duty.is_optional:
         status = Status(t("If the unit wishes"))
@@ -238,7 +240,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
             layout,
             body=join_lines(
                 describe_cutoff(duty, now, t),
-                t("The answer was due by %(when)s.", when=t.moment(duty.due_at)),
+                t("A reply was due by %(when)s.", when=t.moment(duty.due_at)),
             ),
         )
     if "done" not in duty.about:
@@ -247,7 +249,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     countable = duty.about["all"]
     return replace(
         layout,
-        status=Status(t("Not handed in"), status.tone),
+        status=Status(t("Not submitted"), status.tone),
         due=t("due today") if layout.due == t("today") else layout.due,
         figure=Figure(str(done), t("/%(all)s items", all=countable)),
         progress=ProgressBar(done, countable),
@@ -258,17 +260,17 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
 def warn_of_unsubmitted_sheet(duty: Duty, t: Translator) -> str:
     """Warn that a fully scored sheet still has to be submitted; empty for any other duty."""
     is_scored = "done" in duty.about and 0 < duty.about["all"] <= duty.about["done"]
-    return t("<b>Everything is scored, but NOT SUBMITTED yet.</b>") if is_scored else ""
+    return (
+        t("<b>All items are scored, but the sheet is NOT SUBMITTED yet.</b>") if is_scored else ""
+    )
 
 
 def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet."""
     if duty.is_optional:
-        return t("If the unit agrees with its points, it can skip this.")
+        return t("If your unit agrees with its points, you can skip this.")
     if duty.is_expected:
-        unconfirmed = t(
-            "This year's day is not confirmed in the calendar yet; the invitation decides."
-        )
+        unconfirmed = t("This date is provisional; the invitation will confirm it.")
         return (
             unconfirmed
             if duty.is_suggested
@@ -279,9 +281,9 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:
         return ""
     if "items" in duty.about:
-        return t("⚠️ After that they cannot be scored any more.")
+        return t("⚠️ They cannot be scored after that.")
     cutoff = t(
-        "⚠️ After %(when)s the sheet is not taken any more, and the unit is not ranked.",
+        "⚠️ After %(when)s, the sheet will not be accepted and your unit will not be ranked.",
         when=t.moment(duty.until),
     )
     per_day, cap = duty.about.get("late_cost", (None, None))
@@ -293,11 +295,11 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     if duty.is_expected and duty.is_suggested:
         return format_deadline(duty.due_at, now, t, is_suggested=True)
     if duty.is_expected:
-        return t("In the year's calendar: %(day)s", day=format_short_date(duty.about["at"], t, now))
+        return t("Scheduled for %(day)s", day=format_short_date(duty.about["at"], t, now))
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
     if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:
-        return t("Best send the invitation by %(day)s", day=t.day(duty.due_at, now))
+        return t("Send the invitation by %(day)s if you can", day=t.day(duty.due_at, now))
     return format_deadline(duty.due_at, now, t, is_suggested=duty.is_suggested)
 
 
@@ -333,7 +335,7 @@ def _label_action(duty: Duty, names: Names, t: Translator) -> Markup:
 def _label_scoring(duty: Duty, t: Translator) -> Markup:
     if "items" in duty.about:
         return t("Score %(items)s", items=_format_item_codes(duty, t))
-    return t("Do the self-scoring, %(period)s", period=_name_period(duty, t))
+    return t("Fill in the self-assessment for %(period)s", period=_name_period(duty, t))
 
 
 def find_duty_route(duty: Duty) -> tuple[str, ...]:

@@ -11,21 +11,18 @@ from models.shared.refusals import Refusal
 class Stranger(Refusal):
     """No seat is known for this account: it is asked for an invitation and told nothing else."""
 
-    words = (
-        "Please enter the invitation code given by the head of the cluster, so that the unit can "
-        "be confirmed."
-    )
+    words = "Please enter the invitation code that the head of the cluster gave you."
 
 
 class WrongInvitation(Refusal):
     words = (
-        "This code is not known. Please check the characters and enter the code again, or ask the "
-        "head of the cluster for a new one."
+        "This code is not recognised. Please check it and try again, or ask the head of the "
+        "cluster for a new one."
     )
 
 
 class InvitationOver(Refusal):
-    words = "This invitation has been used or has expired. Please ask its sender for a new code."
+    words = "This invitation has been used or has expired. Please ask the sender for a new code."
 
 
 @dataclass(eq=False)
@@ -34,8 +31,8 @@ class MemberAlready(Refusal):
 
     name: str
     words = (
-        "%(name)s is a member of the cluster, so it cannot score a part from outside. A member is "
-        "appointed under “Appoint who appraises”."
+        "%(name)s is a member of the cluster, so it cannot act as an outside body. Use “Appoint "
+        "appraisers” instead."
     )
 
     def _values(self, _t: Language) -> dict[str, object]:
@@ -44,8 +41,8 @@ class MemberAlready(Refusal):
 
 class OnBothSides(Refusal):
     words = (
-        "Whoever represents a unit of the cluster cannot score the other units for a body from "
-        "outside. Please let a colleague use this code."
+        "A representative of a member unit cannot score the other units for an outside body. "
+        "Please ask a colleague to use this code."
     )
 
 
@@ -67,9 +64,9 @@ class SomebodyElse(Refusal):
     here: str
     other: str
     words = (
-        "This account already takes part as %(here)s, and the code belongs to %(other)s. They stay "
-        "two people. To have the seat of %(other)s here, too, please ask the head of the cluster "
-        "for a new invitation to it, and open that in this account."
+        "This account belongs to %(here)s, but the code is for %(other)s, and the two cannot be "
+        "merged. To take the seat of %(other)s as well, ask the head of the cluster for a new "
+        "invitation to it, and open that in this account."
     )
 
     def _values(self, _t: Language) -> dict[str, object]:
@@ -82,36 +79,34 @@ class NotSixDigits(Refusal):
 
 class EasyPin(Refusal):
     words = (
-        "Many people take this PIN, and it is quickly guessed. Please take six other digits, not "
-        "in a row and not repeated."
+        "This PIN is too easy to guess. Please choose six other digits that are not in sequence "
+        "or repeated."
     )
 
 
 class WrongPin(Refusal):
-    words = "This PIN is not right. Please try again."
+    words = "That PIN is incorrect. Please try again."
 
 
 class PinLocked(Refusal):
     words = (
-        "The PIN was entered wrongly too often, so new browsers cannot use it. Please choose a new "
-        "PIN on a device that you have used before."
+        "The wrong PIN was entered too many times, so it no longer works in new browsers. Please "
+        "set a new PIN on a device you have used before."
     )
 
 
 class NotYourCluster(Refusal):
-    words = "This content belongs to a cluster that you do not take part in."
+    words = "This belongs to a cluster that you are not a member of."
 
 
 class NotForYou(Refusal):
     """Another office of the cluster has this right."""
 
-    words = "This is done by the head of the cluster."
+    words = "Only the head of the cluster can do this."
 
 
 class MandateOver(Refusal):
-    words = (
-        "This person no longer represents the unit. Please see the unit's present representatives."
-    )
+    words = "This person no longer represents the unit. Please check its current representatives."
 
 
 @dataclass(eq=False)
@@ -126,19 +121,19 @@ class ConsentNeeded(Refusal):
 
 
 class NotYoursToConfirm(Refusal):
-    words = "Somebody else of that unit, or of the deputy's unit, has to answer this request."
+    words = "Someone else from that unit, or from the deputy's unit, must answer this request."
 
 
 class RequestOver(Refusal):
-    words = "This request has been answered already, or has lapsed."
+    words = "This request has already been answered, or has expired."
 
 
 class RequestOutdated(Refusal):
-    words = "Things have changed since this was asked for. The head has to ask again."
+    words = "Things have changed since this was requested. The head needs to ask again."
 
 
 class SameUnit(Refusal):
-    words = "This person represents that unit already."
+    words = "This person already represents that unit."
 
 
 @dataclass(eq=False)
@@ -163,7 +158,7 @@ class GroupTaken(Refusal):
 class UnknownZone(Refusal):
     text: str
     words = (
-        "“%(text)s” is not known as a time zone. Please type a name such as Asia/Tokyo or "
+        "“%(text)s” is not a known time zone. Please type a name such as Asia/Tokyo or "
         "Europe/Berlin."
     )
 
@@ -175,8 +170,8 @@ class UnknownZone(Refusal):
 class NotAnAddress(Refusal):
     text: str
     words = (
-        "“%(text)s” is not an e-mail address. Please type one such as van.an@tinh.gov.vn, without "
-        "anything else."
+        "“%(text)s” is not an email address. Please type just the address, such as "
+        "van.an@tinh.gov.vn."
     )
 
     def _values(self, _t: Language) -> dict[str, object]:
@@ -204,7 +199,7 @@ class UnknownPushService(Refusal):
 
 
 class NoSuchAddress(Refusal):
-    words = "This way of being told is not set up any more. Please choose again."
+    words = "This kind of notification is no longer available. Please choose again."
 
 
 # -- changes of units ------------------------------------------------------------------------------
@@ -229,7 +224,7 @@ class UnitHasLeft(Refusal):
 @dataclass(eq=False)
 class UnitNameTaken(Refusal):
     name: str
-    words = "%(name)s has this name or short name already. Type another one."
+    words = "%(name)s already has this name or short name. Please type another."
 
 
 @dataclass(eq=False)
@@ -272,7 +267,10 @@ class RosterOutdated(Refusal):
 
 
 class ZaloInUse(Refusal):
-    words = "Somebody else already works through this Zalo. One Zalo acts for one person only."
+    words = (
+        "Someone else already uses this Zalo account here. Each account can act for only one "
+        "person."
+    )
 
 
 class LostByRestore(Refusal):
@@ -283,24 +281,24 @@ class LostByRestore(Refusal):
 
 
 class LateReply(Refusal):
-    words = "A reply came for an earlier question and was not used. Please answer this one."
+    words = "Your reply was to an earlier question, so it was not used. Please answer this one."
 
 
 class NoSuchChoice(Refusal):
-    words = "That letter or code is not on offer now. Please choose from this message."
+    words = "That letter or code is not an option right now. Please choose from this message."
 
 
 @dataclass(eq=False)
 class PhotosOnly(Refusal):
     page: str
     words = (
-        "This message cannot be read. Send it again without “Reply”; if it has a link, close the "
-        "preview with ✕ first. Files are sent on the page: %(page)s"
+        "The bot cannot read this message. Send it again without “Reply”; if it has a link, close "
+        "the preview with ✕ first. Upload files in the web app: %(page)s"
     )
 
 
 class NobodyToAsk(Refusal):
-    words = "Nobody of the unit that leads the cluster can be written to here."
+    words = "Nobody in the head unit can be reached here."
 
 
 @dataclass(eq=False)

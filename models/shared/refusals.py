@@ -52,17 +52,17 @@ def _said(value: object, t: Language) -> object:
 
 
 class StaleCard(Refusal):
-    words = "That card is old. The current one is shown here; please choose again."
+    words = "That screen is out of date. Here is the current one; please choose again."
 
 
 class UnknownButton(Refusal):
-    words = "That button is no longer valid. Please use the current card."
+    words = "That option is no longer available. Please use the current screen."
 
 
 class Unread(Refusal):
     """The second tap of a double tap: its button appeared a moment ago."""
 
-    words = "The second press was not counted, as this has only just come up."
+    words = "Your second press was ignored, because this screen had only just appeared."
     aside = True
 
 
@@ -76,20 +76,20 @@ class SentTwice(Unread):
 
 
 class NotUnderstood(Refusal):
-    words = "Nothing is to be typed on this screen. Please press one of its buttons."
+    words = "There is nothing to type here. Please choose below."
 
 
 @dataclass
 class WordsLeftOver(Refusal):
     text: str
     words = (
-        "Nothing was done, because I am not sure what “%(text)s” means here. Please say it again "
-        "more plainly, one thing at a time."
+        "Nothing was done, because “%(text)s” was not clear. Please rephrase it, one request at a "
+        "time."
     )
 
 
 class FileNotExpected(Refusal):
-    words = "No file or picture is needed here. Please answer in words or press a button."
+    words = "No file or photo is needed here. Please type your answer or choose below."
 
 
 class PrivateOnly(Refusal):
@@ -98,7 +98,7 @@ class PrivateOnly(Refusal):
 
 class RemindedToday(Refusal):
     words = (
-        "These units have been reminded today already, or nobody of theirs has joined. Please try "
+        "These units have already been reminded today, or have nobody who has joined. Please try "
         "again tomorrow."
     )
 
@@ -119,7 +119,7 @@ class TextTooLong(Refusal):
 
 
 class HiddenCharacters(Refusal):
-    words = "The text holds hidden characters or several lines. Please type it on one line."
+    words = "The text contains hidden characters or line breaks. Please type it on one line."
 
 
 class ReasonNeeded(Refusal):
@@ -140,7 +140,7 @@ class NotANumber(Refusal):
     """What was typed is no number, or could be read as two ("1.000")."""
 
     text: str
-    words = "“%(text)s” is not read as a number. Please type a number such as 92 or 92,5."
+    words = "“%(text)s” is not a number. Please type a number such as 92 or 92.5."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}
@@ -152,7 +152,7 @@ class AmbiguousNumber(NotANumber):
 
     one: str
     other: str
-    words = "“%(text)s” can mean two numbers. Please type %(one)s or %(other)s."
+    words = "“%(text)s” could mean two different numbers. Please type %(one)s or %(other)s."
 
     def _values(self, t: Language) -> dict[str, object]:
         return {**super()._values(t), "one": self.one, "other": self.other}
@@ -161,32 +161,32 @@ class AmbiguousNumber(NotANumber):
 @dataclass(eq=False)
 class NegativeNumber(Refusal):
     text: str
-    words = "A number below zero is not accepted. Please enter again."
+    words = "The number cannot be negative. Please try again."
 
 
 @dataclass(eq=False)
 class TooManyDecimals(Refusal):
     text: str
     places: int
-    words = "At most two decimals are accepted, for example 92,55. Please enter again."
+    words = "Please use no more than two decimal places, such as 92.55."
 
 
 @dataclass(eq=False)
 class NumberTooLarge(Refusal):
     limit: Decimal
-    words = "The number is too large (at most %(limit)s). Please check it and enter again."
+    words = "That number is too large (the limit is %(limit)s). Please check it and try again."
 
 
 @dataclass(eq=False)
 class OutOfRange(Refusal):
     limit: Decimal
-    words = "The number exceeds the largest that is allowed (%(limit)s). Please enter again."
+    words = "That number is above the maximum (%(limit)s). Please try again."
 
 
 @dataclass(eq=False)
 class TooLow(Refusal):
     limit: Decimal
-    words = "The number is below the lowest that is allowed (%(limit)s). Please enter again."
+    words = "That number is below the minimum (%(limit)s). Please try again."
 
 
 @dataclass(eq=False)
@@ -201,7 +201,9 @@ class WholeNumberNeeded(Refusal):
 @dataclass(eq=False)
 class NotADate(Refusal):
     shown: str
-    words = "“%(shown)s” is not read as a date. Please type for example 15/11 or 15/11 17:00."
+    words = (
+        "“%(shown)s” was not recognised as a date. Please type something like 15/11 or 15/11 17:00."
+    )
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"shown": self.shown[:30]}
@@ -212,9 +214,7 @@ class NoSuchDay(Refusal):
     """The calendar has no such day: 31/02, or a weekday that the date does not fall on."""
 
     shown: str
-    words = (
-        "The calendar has no such day: “%(shown)s”. Please type another date, for example 15/11."
-    )
+    words = "There is no such date as “%(shown)s”. Please type another, such as 15/11."
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {"shown": self.shown[:30]}
@@ -223,7 +223,7 @@ class NoSuchDay(Refusal):
 @dataclass(eq=False)
 class DateInPast(Refusal):
     moment: datetime
-    words = "%(moment)s has passed. Please choose a later moment."
+    words = "%(moment)s has passed. Please choose a later time."
 
 
 @dataclass(eq=False)
@@ -235,7 +235,7 @@ class DateTooFar(Refusal):
 @dataclass(eq=False)
 class DateInFuture(Refusal):
     day: date
-    words = "%(day)s is still to come. Please check the date."
+    words = "%(day)s is in the future. Please check the date."
 
 
 # -- files -----------------------------------------------------------------------------------------
@@ -266,12 +266,12 @@ class FileKindUnknown(Refusal):
             )
         if not self.found:
             return t(
-                "The content of this file is not recognised. Please send a PDF, a Word document "
-                "(.docx), an Excel workbook (.xlsx) or a picture (JPEG, PNG)."
+                "This type of file is not recognised. Please send a PDF, a Word document (.docx), "
+                "an Excel workbook (.xlsx) or a picture (JPEG, PNG)."
             )
         return t(
-            "The content of this file is of the kind %(found)s, which is not accepted. Please send "
-            "a PDF, a Word document (.docx), an Excel workbook (.xlsx) or a picture (JPEG, PNG).",
+            "Files of type %(found)s are not accepted. Please send a PDF, a Word document "
+            "(.docx), an Excel workbook (.xlsx) or a picture (JPEG, PNG).",
             found=self.found,
         )
 
@@ -285,7 +285,7 @@ class FileToSaveAs(FileKindUnknown):
     def said(self, t: Language) -> Markup:
         """Return the sentence that says how to save the file in an accepted format."""
         return t(
-            "This is a file of the kind %(found)s. Please open it, choose “Save As” and the kind "
+            "This file is of type %(found)s. Please open it, use “Save As” to save it as "
             "%(wanted)s, and send the new file.",
             found=self.found,
             wanted=self.wanted,
@@ -293,7 +293,7 @@ class FileToSaveAs(FileKindUnknown):
 
 
 class FileLocked(Refusal):
-    words = "The file has a password. Please save it without one and send it again."
+    words = "The file is password-protected. Please save it without a password and send it again."
 
 
 class FileDamaged(Refusal):
@@ -353,7 +353,7 @@ class PictureNotRead(Refusal):
 
 
 class PdfEmpty(Refusal):
-    words = "The PDF file has no page. Please check it and send it again."
+    words = "The PDF has no pages. Please check it and send it again."
 
 
 @dataclass(eq=False)
@@ -373,7 +373,7 @@ class HasMacros(Refusal):
 
 
 class OneFileOnly(Refusal):
-    words = "Only one file is taken here. Please choose one."
+    words = "You can only send one file here. Please choose one."
 
 
 class FileUnavailable(Refusal):
@@ -384,8 +384,8 @@ class FileUnavailable(Refusal):
 
 class StoreFull(Refusal):
     words = (
-        "The file was not kept: the place for files on this server is full. Please inform the "
-        "administrator; a link to the document can be sent instead."
+        "The file was not saved, because the server's storage is full. Please tell the "
+        "administrator. You can send a link to the document instead."
     )
 
 
@@ -398,11 +398,11 @@ class FileLost(Refusal):
 
 
 class EditNotRead(Refusal):
-    words = "An edited message changes nothing; please send a new one."
+    words = "The bot does not read edited messages. Please send a new one."
 
 
 class ForwardNotTaken(Refusal):
-    words = "Nothing was done for the forwarded message. If you mean it, please write it yourself."
+    words = "The bot does not act on forwarded messages. If you meant it, please type it yourself."
 
 
 class ReplyNotTaken(Refusal):

@@ -14,29 +14,29 @@ from models.shared.refusals import Refusal
 
 class SessionDropped(Refusal):
     words = (
-        "This scoring session was given up, so nothing in it can be prepared or opened. Please "
-        "open the list of sessions."
+        "This voting session was cancelled, so nothing in it can be prepared or opened. Please go "
+        "to “Votes and results”."
     )
 
 
 class SessionHasVotes(Refusal):
     words = (
-        "Something was opened in this session already, so it cannot be given up. Motions that are "
-        "still being prepared can be removed one by one."
+        "Voting has already started in this session, so it cannot be cancelled. You can still "
+        "remove draft motions one by one."
     )
 
 
 class MotionChanged(Refusal):
     words = (
-        "The motion has been changed since this screen was shown. Its present content is shown "
-        "here; please check it and press again."
+        "The motion has changed since you saw it. Please check the current version here and "
+        "choose again."
     )
 
 
 class NotADraft(Refusal):
     words = (
-        "Voting on this motion has been opened, so nothing of it can be changed any more. If it is "
-        "wrong, the head of the cluster can declare the vote void and prepare a new motion."
+        "Voting on this motion has opened, so it can no longer be changed. If it is wrong, the "
+        "head of the cluster can cancel the vote and prepare a new motion."
     )
 
 
@@ -52,7 +52,7 @@ class OptionsNeeded(Refusal):
 
 
 class OptionTwice(Refusal):
-    words = "Two options are the same. Please name each of them once and differently."
+    words = "Two options are the same. Please give each a different name."
 
 
 @dataclass(eq=False)
@@ -66,40 +66,39 @@ class SeatsBeyond(Refusal):
 
 class TieRulesUndecisive(Refusal):
     words = (
-        "The last step for a tie must settle it: a further ballot, a lot, or a shared place. "
-        "Please add one of them."
+        "The last tie-break must be decisive: a run-off vote, drawing lots or a shared place. "
+        "Please add one of these."
     )
 
 
 class OfficeShared(Refusal):
-    words = "An office is not shared. Please choose a further ballot or a lot for a tie."
+    words = (
+        "An office cannot be shared. Please choose a run-off vote or drawing lots as the tie-break."
+    )
 
 
 class ShareNeeded(Refusal):
-    words = (
-        "Please choose the majority that is needed, or type it as a share above 0 and up to the "
-        "whole, for example 2/3 or 70%%."
-    )
+    words = "Please choose the majority needed, or type a share such as 2/3 or 70%%."
 
 
 class SubjectNeeded(Refusal):
     """The motion lacks a title or subject, or its rules do not fit its form of voting."""
 
     words = (
-        "Something of this motion is still missing or does not go with its form of voting. Please "
-        "complete what it is about before opening."
+        "This motion is incomplete, or does not suit its voting method. Please complete it before "
+        "opening."
     )
 
 
 class FurtherRoundFixed(Refusal):
     words = (
-        "The options of a further round and how many are chosen follow from the result before it, "
-        "so they stay as they are. For another list, please prepare a new motion."
+        "The options in a further round, and how many are chosen, follow from the previous result "
+        "and cannot be changed. For a different list, please prepare a new motion."
     )
 
 
 class RevoteFixed(Refusal):
-    words = "A vote that is held again keeps its question and the majority of the first vote."
+    words = "A repeat vote keeps the question and the majority of the first vote."
 
 
 class RevoteWeaker(Refusal):
@@ -115,7 +114,10 @@ class DecisionDiffers(Refusal):
 
     cluster_id: int
     differences: list[dict[str, Any]]
-    words = "This would change what the units have decided. It needs their vote or a second office."
+    words = (
+        "This would change what the units have decided. It needs a new vote, or confirmation from "
+        "another office holder."
+    )
 
     def _values(self, _t: Language) -> dict[str, object]:
         return {}
@@ -144,23 +146,20 @@ class NotRepeatable(Refusal):
 
 class NoAgreedTable(Refusal):
     words = (
-        "The score table of this year has not been agreed yet. It is needed for this motion; the "
-        "election of the head and the deputy can be prepared without it."
+        "This motion needs the year's score table, which has not been agreed yet. You can still "
+        "prepare the election of the head and the deputy."
     )
 
 
 class NotAVoter(Refusal):
     words = (
-        "This person does not represent the unit at present. Please choose one of the unit's "
+        "This person does not currently represent the unit. Please choose one of its "
         "representatives, or invite the person first."
     )
 
 
 class SessionOpened(Refusal):
-    words = (
-        "Voting in this session has begun, so who votes for a unit is fixed. It can be changed "
-        "again once no vote of the session is open."
-    )
+    words = "Voters cannot be changed while a vote in this session is open."
 
 
 # -- opening ---------------------------------------------------------------------------------------
@@ -168,8 +167,8 @@ class SessionOpened(Refusal):
 
 class NothingToOpen(Refusal):
     words = (
-        "None of the chosen motions is waiting to be opened. Please choose at least one motion "
-        "that is being prepared."
+        "None of the chosen motions is waiting to be opened. Please choose at least one draft "
+        "motion."
     )
 
 
@@ -197,37 +196,37 @@ class NoQuorum(Refusal):
     entitled: int
     needed: int
     words = (
-        "Present: %(present)s/%(entitled)s units, not enough for a vote (at least %(needed)s). "
-        "Nothing has been opened. Please continue the roll call, then open again."
+        "Only %(present)s of %(entitled)s units are present, and a vote needs at least "
+        "%(needed)s. Nothing has been opened. Please continue the roll call, then try again."
     )
 
 
 class RollNeeded(Refusal):
     words = (
-        "This vote counts the units that are present, and roll has not been called. Please open "
-        "the roll call of the meeting first; nothing has been opened."
+        "This vote depends on who is present, but the roll has not been called. Nothing has been "
+        "opened. Please open the meeting's roll call first."
     )
 
 
 class NobodyVotes(Refusal):
     words = (
-        "No unit has anybody who could vote on this motion. Please invite the unit leaders, or "
-        "register who votes in their place."
+        "No unit has a voter for this motion. Please invite the unit leaders, or register their "
+        "proxies."
     )
 
 
 class SecretRankingImpossible(Refusal):
     words = (
-        "Some units have only Zalo, which takes no secret ballot, and a ranking cannot be counted "
-        "on paper. Please make it an open vote."
+        "Some units only have Zalo, which cannot take secret ballots, and a ranking cannot be "
+        "counted on paper. Please make it a named vote."
     )
 
 
 class KeyStoreFailed(Refusal):
     words = (
-        "The key of the secret ballot cannot be kept just now, so nothing has been opened. Please "
-        "inform the administrator (the disk may be full) and open again afterwards; paper ballots "
-        "remain possible."
+        "The key for the secret ballot could not be stored, so nothing has been opened. Please "
+        "tell the administrator (the disk may be full) and try again afterwards, or use paper "
+        "ballots."
     )
 
 
@@ -236,8 +235,8 @@ class KeyStoreFailed(Refusal):
 
 class NotAnElector(Refusal):
     words = (
-        "None of your units is on the list of those that vote on this motion. The list was fixed "
-        "when voting was opened; please contact the head of the cluster."
+        "Your unit is not on the voter list for this motion, which was fixed when voting opened. "
+        "Please contact the head of the cluster."
     )
 
 
@@ -250,7 +249,10 @@ class OtherGroup(Refusal):
 
 
 class SeveralUnits(Refusal):
-    words = "You vote for several units. Please cast each vote in the private chat with the bot."
+    words = (
+        "You vote on behalf of several units. Please cast each vote in your private chat with the "
+        "bot."
+    )
 
 
 class PressOvertaken(Refusal):
@@ -259,8 +261,8 @@ class PressOvertaken(Refusal):
 
 class NewHere(Refusal):
     words = (
-        "This Telegram was added after voting was opened, so it cannot cast this secret ballot. "
-        "Please vote on your page in a browser, or in the Telegram that you had before."
+        "This Telegram account was added after voting opened, so it cannot cast this secret "
+        "ballot. Please vote in the web app, or from your earlier Telegram account."
     )
 
 
@@ -274,13 +276,12 @@ class OtherVotes(Refusal):
         """Word the refusal, naming the voter if there is one."""
         if self.name:
             return t(
-                "The vote of this unit is cast by %(name)s. Who votes was fixed when voting was "
-                "opened.",
+                "This unit's voter is %(name)s. The voter list was fixed when voting opened.",
                 name=self.name,
             )
         return t(
-            "When voting was opened, nobody of this unit could vote in the chat, so its vote "
-            "cannot be cast here. Please contact the head of the cluster."
+            "This unit had no voter here when voting opened, so its vote cannot be cast here. "
+            "Please contact the head of the cluster."
         )
 
 
@@ -293,9 +294,12 @@ class VoterLeft(OtherVotes):
     def said(self, t: Language) -> Markup:
         """Word the refusal, saying whether the unit's vote is in."""
         if self.has_vote:
-            return t("The unit's vote is in. It stands although the representative has changed.")
+            return t(
+                "The unit has already voted. Its vote stands even though the representative has "
+                "changed."
+            )
         return t(
-            "%(name)s left the unit without voting, and who votes was fixed when voting was "
+            "%(name)s left the unit without voting, and the voter list was fixed when voting "
             "opened. Please contact the head of the cluster.",
             name=self.name,
         )
@@ -310,72 +314,69 @@ class VoteBeforeLeaving(Refusal):
     def said(self, t: Language) -> Markup:
         """Word the refusal, naming the voter."""
         return t(
-            "The seat cannot pass on yet: %(name)s has to vote first, or the unit would lose its "
-            "vote. Please try again after that, or when voting has ended.",
+            "The seat cannot be handed over yet: %(name)s must vote first, or the unit would lose "
+            "its vote. Please try again after that, or when voting has ended.",
             name=self.name,
         )
 
 
 class OwnUnitExcluded(Refusal):
-    words = "This motion is about the unit itself, and by its rules that unit does not vote on it."
+    words = "This motion is about your own unit, which does not vote on it under its rules."
 
 
 class NotPresent(Refusal):
     words = (
-        "Only units that are present at the meeting vote on this motion, and yours has not been "
-        "noted as present. Please report to the roll call first."
+        "Only units present at the meeting can vote on this motion, and yours has not been marked "
+        "as present. Please check in first."
     )
 
 
 class WrittenOnly(Refusal):
     words = (
-        "The unit is not at the meeting, so its opinion is taken in writing. Please send it to the "
-        "secretary of the cluster, who enters it with the document."
+        "Your unit is not at the meeting, so it gives its opinion in writing. Please send the "
+        "document to the cluster's secretary, who will record it."
     )
 
 
 @dataclass(eq=False)
 class VoteClosed(Refusal):
     at: datetime
-    words = "Votes were taken until %(at)s. Please see the result."
+    words = "Voting closed at %(at)s. Please see the result."
 
 
 class VoteVoid(Refusal):
     words = (
-        "This vote was declared void; its ballots were not opened. A repetition is announced as a "
-        "vote of its own."
+        "This vote was declared void, and its ballots were not opened. If it is held again, you "
+        "will get a new message."
     )
 
 
 class NotOpenYet(Refusal):
-    words = "Voting on this motion has not been opened yet. A message will be sent when it is."
+    words = "Voting on this motion has not opened yet. You will get a message when it does."
 
 
 class StaleBallot(Refusal):
     words = (
-        "That button belongs to another screen or another vote; nothing has been cast by it. "
-        "Please choose again on the present card."
+        "That button belongs to another screen or vote, so no vote was cast. Please choose again "
+        "on the current screen."
     )
 
 
 class MarksInvalid(Refusal):
-    words = (
-        "This choice does not go with the motion. Please choose again with the buttons of the card."
-    )
+    words = "That is not an option for this motion. Please choose again below."
 
 
 class ReadFirst(Refusal):
     words = (
-        "Before the first secret ballot, please read what it keeps secret and what it cannot, and "
-        "confirm that."
+        "Before your first secret ballot, please read and confirm what it does and does not keep "
+        "secret."
     )
 
 
 class BallotUnavailable(Refusal):
     words = (
-        "Secret ballots cannot be cast just now, as the place of the keys cannot be reached. "
-        "Nothing that was cast is lost. Please try again in a few minutes, or inform the "
-        "administrator."
+        "Secret ballots cannot be cast right now, because the key store is unavailable. No "
+        "ballots have been lost. Please try again in a few minutes, or tell the administrator."
     )
 
 
@@ -389,7 +390,7 @@ class VoteRestored(Refusal):
 
 
 class PaperOnly(Refusal):
-    words = "This motion is voted on with paper ballots, not in the chat."
+    words = "This vote is by paper ballot, not in the chat."
 
 
 # -- running and closing ---------------------------------------------------------------------------
@@ -400,12 +401,12 @@ class VotesMissing(Refusal):
     missing: int
     words = (
         (
-            "%(count)s unit has not voted yet. The vote can be closed before its time only when "
-            "all have; please remind it or wait for the closing time."
+            "%(count)s unit has not voted yet. Voting can only close early once all have voted, "
+            "so please send a reminder or wait for the closing time."
         ),
         (
-            "%(count)s units have not voted yet. The vote can be closed before its time only when "
-            "all have; please remind them or wait for the closing time."
+            "%(count)s units have not voted yet. Voting can only close early once all have voted, "
+            "so please send a reminder or wait for the closing time."
         ),
     )
 
@@ -427,13 +428,13 @@ class RemindedLately(Refusal):
 
 
 class NoSooner(Refusal):
-    words = "The closing time can only be made later. Please choose a moment after the present one."
+    words = "Voting can only be extended. Please choose a time after the current closing time."
 
 
 class StillOpen(Refusal):
     words = (
-        "The vote has not been counted, so there is no result yet. Nobody sees numbers before it "
-        "is closed."
+        "The votes have not been counted, so there is no result yet. Nobody can see any totals "
+        "until voting closes."
     )
 
 
@@ -445,14 +446,15 @@ class NotClosed(Refusal):
 
 
 class NoFurtherRound(Refusal):
-    words = "The result asks for no further round. A new motion can be put on the agenda instead."
+    words = (
+        "This result does not need another round. You can add a new motion to the agenda instead."
+    )
 
 
 class KeysUnavailable(Refusal):
     words = (
-        "The ballots could not be opened just now, as the place of the keys cannot be reached. All "
-        "sealed envelopes are kept and nothing is lost. Please inform the administrator; counting "
-        "is tried again by itself."
+        "The ballots could not be opened, because the key store is unavailable. None has been "
+        "lost, and the count will be retried automatically. Please tell the administrator."
     )
 
 
@@ -460,13 +462,13 @@ class KeysUnavailable(Refusal):
 
 
 class MannerNotAllowed(Refusal):
-    words = "The rules of this vote do not allow that manner of voting."
+    words = "The rules of this vote do not allow that voting method."
 
 
 class NotOnPaper(Refusal):
     words = (
-        "Counts of paper ballots are entered only for votes on paper, and not for rankings. Please "
-        "open the vote's own card."
+        "Counts can only be entered for paper ballots, and not for rankings. Please open the "
+        "vote's own screen."
     )
 
 
@@ -519,41 +521,40 @@ class UnitLeavesFirst(Refusal):
 
 class TellerOnBallot(Refusal):
     words = (
-        "A unit that is voted on does not count the ballots. Two other units on the list are asked "
-        "to count."
+        "A unit that is on the ballot cannot count the votes. Please ask two other units to count."
     )
 
 
 class SecondTellerNeeded(Refusal):
     words = (
-        "Two people of two different units must have entered their counts. Please ask a second "
-        "unit to count."
+        "Two people from different units must enter their counts. Please ask a second unit to "
+        "count."
     )
 
 
 class CountsDiffer(Refusal):
     words = (
-        "The counts of the tellers differ, so the vote cannot be closed. Please count again; each "
-        "teller can correct the own numbers."
+        "The tellers' counts differ, so the vote cannot be closed. Please count again; each "
+        "teller can correct their own figures."
     )
 
 
 class PaperNeeded(Refusal):
-    words = (
-        "A written opinion is entered together with its document. Please send a picture or a file "
-        "of it."
-    )
+    words = "A written opinion needs its document. Please send a photo or file of it."
 
 
 class NotWritten(Refusal):
     words = (
-        "No written opinion can be entered here: the rules of the motion take none, or the unit is "
-        "present or has voted itself."
+        "A written opinion cannot be entered here: either the motion does not allow them, or the "
+        "unit is present or has already voted."
     )
 
 
 class NoHands(Refusal):
-    words = "Hands are entered only in a named vote for or against, or between options."
+    words = (
+        "A show of hands can only be recorded in a named vote, either for or against or between "
+        "options."
+    )
 
 
 class HandOfAbsent(Refusal):
@@ -561,18 +562,21 @@ class HandOfAbsent(Refusal):
 
 
 class WitnessNeeded(Refusal):
-    words = "Another unit must confirm the entered votes before they are counted."
+    words = "Another unit must confirm the recorded votes before they are counted."
 
 
 class ResultProvisional(Refusal):
     words = (
-        "The shows of hands are not confirmed yet, so their results are provisional. The chair "
-        "first asks for that, at the meeting's last step or on the result."
+        "The shows of hands have not been confirmed, so their results are provisional. The chair "
+        "must first choose “Ask for a witness”, at the meeting's last step or on the result."
     )
 
 
 class NotAWitness(Refusal):
-    words = "Hands are confirmed by a voter who was in the room, of a unit that entered none."
+    words = (
+        "The witness must be a voter who was in the room, from a unit that did not record the "
+        "hands."
+    )
 
 
 class HandsChanged(Refusal):
@@ -580,11 +584,11 @@ class HandsChanged(Refusal):
 
 
 class BallotBeingMarked(Refusal):
-    words = "A unit is casting its own vote just now. Please press again in a moment."
+    words = "A unit is casting its own vote right now. Please try again in a moment."
 
 
 class NoHandCounted(Refusal):
-    words = "Nothing that the office entered was counted for your unit in this vote."
+    words = "No vote recorded on your unit's behalf was counted for this motion."
 
 
 class MinutesIssued(Refusal):
@@ -592,7 +596,7 @@ class MinutesIssued(Refusal):
 
 
 class OwnVoteStands(Refusal):
-    words = "This unit has voted itself. Its own vote stands."
+    words = "This unit has cast its own vote, which stands."
 
 
 @dataclass(eq=False)
@@ -612,7 +616,7 @@ class NothingToVoteOn(Refusal):
 
 
 class PollRulesFixed(Refusal):
-    words = "A vote with several answers is held by name, and has no majority or quorum to set."
+    words = "A vote with several answers is always a named vote, and has no majority or quorum."
 
 
 class SingleOption(Refusal):
@@ -626,7 +630,7 @@ class SingleOption(Refusal):
 
 
 class NoLot(Refusal):
-    words = "The result of this vote asks for no lot."
+    words = "This result does not need lots to be drawn."
 
 
 class LotSourceNeeded(Refusal):
@@ -638,20 +642,22 @@ class LotSourceNeeded(Refusal):
 
 class LotNotCommitted(Refusal):
     words = (
-        "A lot is drawn only after its list and its source have been posted. Please post them "
-        "first."
+        "Lots can only be drawn after the list and the source have been announced. Please "
+        "announce them first."
     )
 
 
 class LotCommitted(Refusal):
-    words = "The list and the source of this lot were posted already and stay as they are."
+    words = (
+        "The list and the source for this draw have already been announced, and cannot be changed."
+    )
 
 
 # -- starting again after a trial ------------------------------------------------------------------
 
 
 class TrialIsVoting(Refusal):
-    words = "A vote is still open. Please count or void it first."
+    words = "A vote is still open. Please count or cancel it first."
 
 
 class NoLongerATrial(Refusal):
@@ -662,14 +668,14 @@ class NoLongerATrial(Refusal):
 
 
 class NoScoringSession(Refusal):
-    words = "A change of points is put to the vote only during a meeting about these scores."
+    words = "A score change can only be put to the vote during a meeting about these scores."
 
 
 class ScoreMotionOutdated(Refusal):
-    words = "These points have changed since the motion was drafted. Please enter the change anew."
+    words = "These points have changed since the motion was drafted. Please enter the change again."
 
 
 class ScoreMotionFixed(Refusal):
     words = (
-        "A motion to change points cannot be edited. Please delete it and enter the change anew."
+        "A motion to change points cannot be edited. Please delete it and enter the change again."
     )

@@ -57,7 +57,9 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
         result = t("left out of the total")
     elif working.pending or working.points is None:
         result = (
-            format_answer(item, answer, t) + ", " + t("points follow once all units are compared")
+            format_answer(item, answer, t)
+            + ", "
+            + t("points are calculated once all units are compared")
         )
     else:
         result = t(
@@ -106,7 +108,7 @@ def propose_answer(
     new = describe_typed_answer(view, state, answer, t)
     written = write_answer(item, answer)
     if len(written) > LONGEST_PROPOSAL:
-        sentence = t("Did you mean <b>%(answer)s</b>? If so, type it once more.", answer=new)
+        sentence = t("Did you mean <b>%(answer)s</b>? If so, type it again.", answer=new)
         asks = pack("sheet.typed", view.status.sheet_id, state.number, state.version)
         return replace(screen, asks=asks).with_notice(sentence)
     item_args = (view.status.sheet_id, state.number)
@@ -119,13 +121,13 @@ def propose_answer(
     save = button(label, "sheet.set", *save_args, style="" if is_risky else "primary")
     rows: Rows = ((save, button(t("No"), "sheet.item", *item_args)),)
     question = t(
-        "Save <b>%(answer)s</b> as the result of %(period)s?",
+        "Save <b>%(answer)s</b> as the result for %(period)s?",
         answer=new if new[:1].isdigit() else Markup("“{}”").format(new),
         period=_name_period(view, t),
     )
     if state.answer and state.complete:
         question = t(
-            "Replace the saved %(old)s by <b>%(new)s</b>? Nothing has changed yet.",
+            "Replace the saved answer %(old)s with <b>%(new)s</b>? Nothing has changed yet.",
             old=format_answer(item, state.answer, t),
             new=new,
         )
@@ -186,7 +188,7 @@ def offer_figures(
         t("Which of these do you mean?")
         if item.tiers or any(answer.points is not None for answer in answers.values())
         else t(
-            "You named several figures. Which is the result of %(period)s?",
+            "You gave several figures. Which one is the result for %(period)s?",
             period=_name_period(view, t),
         ),
     )

@@ -106,7 +106,7 @@ def confirm_rest(
     # A repeated press finds its batch stored, and leads where the first one did.
     parts = [state.part for state in sheet.items.values() if state.batch == batch]
     if not parts:
-        notice = t("⚠️ This part has just been changed, so nothing was saved. Please look again.")
+        notice = t("⚠️ This part has just changed, so nothing was saved. Please check it again.")
         return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
     notice = t.n(
         "✓ Part %(code)s: %(count)s item confirmed.",
@@ -129,8 +129,8 @@ def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
     sheet = load_sheet(turn, sheet_id)
     place = min(find_page(sheet, code) for code in codes)
     notice = turn.t.n(
-        "↩️ Undone: %(count)s item has no answer again.",
-        "↩️ Undone: %(count)s items have no answer again.",
+        "↩️ Undone: %(count)s item is unanswered again.",
+        "↩️ Undone: %(count)s items are unanswered again.",
         len(codes),
     )
     return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)

@@ -67,8 +67,8 @@ def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -
     saves = [button(t("Yes, save it"), "sheet.sure", *args, style="primary")]
     if any(readings[1:] for readings in answers.values()):
         saves = [
-            button(t("They are points, save"), "sheet.sure", *args, Meaning.POINTS.value),
-            button(t("They are results, save"), "sheet.sure", *args, Meaning.RESULTS.value),
+            button(t("Save them as points"), "sheet.sure", *args, Meaning.POINTS.value),
+            button(t("Save them as results"), "sheet.sure", *args, Meaning.RESULTS.value),
         ]
     layout = Layout(
         (not saves[1:] and _sum_up_part(view, answers, t)) or t("Please check these answers"),

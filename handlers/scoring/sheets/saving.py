@@ -98,7 +98,7 @@ def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
     midyear.copy_attachments(turn.session, turn.me, sheet_id, code, turn.now)
 
     screen = render_item(turn, load_sheet(turn, sheet_id), code)
-    return screen.with_notice(turn.t("✅ The mid-year note and evidence have been taken over."))
+    return screen.with_notice(turn.t("✅ The mid-year note and evidence have been copied."))
 
 
 def save_count(
@@ -177,4 +177,4 @@ def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
 
     sheet = load_sheet(turn, sheet_id)
     screen = replace(render_item(turn, sheet, code), unasked=True)
-    return screen.with_notice(turn.t("↩️ The last change of %(code)s has been undone.", code=code))
+    return screen.with_notice(turn.t("↩️ The last change to %(code)s has been undone.", code=code))

@@ -64,7 +64,7 @@ def describe_reading(view: SheetView, state: ItemState, reading: str, t: Transla
     try:
         answer = parse_answer(state.item, reading, state.target)
     except (TargetNeeded, CountsNeeded):
-        return t("%(answer)s, which needs a further figure", answer=reading)
+        return t("%(answer)s, which needs another figure", answer=reading)
     except Refusal as refusal:
         return Markup("⚠️ {}").format(refusal.said(t))
     return describe_typed_answer(view, state, answer, t)

@@ -205,7 +205,7 @@ class BallotPaper:
             number = [x.motion_id for x, _ in self._votes].index(self.state.motion_id) + 1
             t = self.turn.t
             notice = t(
-                "Item %(number)s of %(all)s. You confirm once, at the end.",
+                "Motion %(number)s of %(all)s. You will confirm them all at the end.",
                 number=number,
                 all=len(self._votes),
             )

@@ -283,7 +283,7 @@ def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: 
         form = VotingForm.SECRET if is_secret else VotingForm.OPEN
         content = _read_content(turn, question, form)
         t = in_cluster_language(turn, cluster_id).t
-        title = t("Quick votes of %(year)s", year=review_year(turn.today)).unescape()
+        title = t("Quick votes, %(year)s", year=review_year(turn.today)).unescape()
         motion = add_quick_vote(
             turn.session, turn.me, cluster_id, content, title, stamp, turn.now, minutes
         )

@@ -82,8 +82,8 @@ class QuickQuestion(NamedTuple):
 def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
     """Ask for the question."""
     layout = Layout(
-        t("What is to be voted on?"),
-        body=t("Type the question. For a choice, add each option on a line of its own."),
+        t("What do you want to put to the vote?"),
+        body=t("Type the question. To offer a choice, add each option on its own line."),
         footnote=t("For example: Where do we meet next?\nBy the sea\nIn the hills"),
         kind="question",
         section=t("Quick vote"),
@@ -97,7 +97,7 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
 def ask_for_options(question: QuickQuestion, minutes: int, t: Translator) -> Screen:
     """Ask for a question again whose options cannot be told apart; its terms are kept."""
     layout = Layout(
-        t("Which are the options?"),
+        t("What are the options?"),
         body=quote(question.text),
         question=t("Send the question again, and below it only the options, one on each line."),
         footnote=t("For a yes or no vote, ask “Do you agree …?”."),
@@ -155,7 +155,7 @@ def render_question_preview(
         entries=tuple(warnings),
         details=Details(t("Voting rules"), rules),
         section=t("Quick vote"),
-        placeholder=t("Type again to correct it"),
+        placeholder=t("To correct it, type it again"),
     )
     rows = _list_preview_buttons(question, content, minutes, t, needs_paper=needs_paper)
     if _ON_SCORE_TABLE.search(fold_text(content.title)):
@@ -208,8 +208,8 @@ def _ask_to_apply_terms(words: Sequence[str], t: Translator) -> Markup:
 
 def _ask_about_terms(words: Sequence[str], t: Translator) -> Markup:
     return t(
-        "⚠️ “%(words)s” is only wording: the vote will not follow it. Change the question, or open "
-        "it as it is?",
+        "⚠️ The question says “%(words)s”, but the vote will not follow that rule. Change the "
+        "question, or open it as it is?",
         words="”, “".join(words),
     )
 
@@ -236,9 +236,9 @@ def _describe_majority(content: MotionContent, units: int, t: Translator) -> Mar
         )
     if content.options:
         return t(
-            "One option is chosen; it needs %(votes)s/%(units)s votes.", votes=votes, units=units
+            "One option is chosen; it needs %(votes)s of %(units)s votes.", votes=votes, units=units
         )
-    return t("It passes if %(votes)s/%(units)s units agree.", votes=votes, units=units)
+    return t("It passes if %(votes)s of %(units)s units agree.", votes=votes, units=units)
 
 
 def _warn_of_unmet_wishes(
@@ -248,7 +248,7 @@ def _warn_of_unmet_wishes(
     if question.is_poll and not content.options:
         warning = t("For several answers, send the question again with each option on a line.")
     elif question.is_poll and question.is_secret:
-        warning = t("A vote with several answers is held by name: it is not secret.")
+        warning = t("A vote with several answers is a named vote, not a secret ballot.")
     elif question.is_poll and question.majority:
         warning = t("I could not use “%(words)s” here.", words=question.majority)
     else:
@@ -297,9 +297,9 @@ def ask_change(
     """Ask for the deadline and offer these minutes; without any, ask for the question again."""
     cluster_id = question.cluster_id
     prompt = (
-        t("Until when? Type a time or a duration: 17:00 Friday, 2 days.")
+        t("When should voting close? Type a time or a duration: 17:00 Friday, 2 days.")
         if spans
-        else t("Type the question. For a choice, add each option on a line of its own.")
+        else t("Type the question. To offer a choice, add each option on its own line.")
     )
     choices = [
         button(describe_voting_duration(span, t), "quick.new", cluster_id, span, role="choice")

@@ -152,7 +152,9 @@ def compute_checksum(files: Sequence[BatchFile], outcomes: Sequence[Outcome]) ->
 def _plan_file(turn: Turn, file: BatchFile, claims: Counter[int]) -> Outcome:
     t = turn.t
     if file.points is None:
-        return Outcome(note=t("No points taken. Open the unit's sheet and send this file there."))
+        return Outcome(
+            note=t("No points were imported. Open the unit's sheet and send this file there.")
+        )
     if len(file.sheets) != 1:
         return Outcome(note=t("Choose this line to say whose it is."))
 
@@ -187,7 +189,7 @@ def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDra
     return Outcome(
         sheet.status.unit_name,
         sum_changed_sheet(turn, sheet, changes),
-        turn.t("Your own unit: a draft, which you still have to hand in."),
+        turn.t("Your own unit: saved as a draft, which you still need to submit."),
         [*points.warnings, *dict(warnings)],
         stamp,
         save,

@@ -74,7 +74,7 @@ def list_units(
         context=period_of(state.period, t),
         body=join_lines(
             not waiting and t("No other unit is left to enter."),
-            own_rows and t("Your own unit scores itself; its sheet is not handed in yet."),
+            own_rows and t("Your own unit scores itself, and has not submitted its sheet yet."),
             takes_files and waiting and t("You can send the files of all units here at once."),
         ),
         entries=tuple(
@@ -99,7 +99,7 @@ def list_units(
     elif is_complete:
         onward = [button(t("Close self-scoring and appraise"), "appraisal.begin", period_id)]
     elif own_rows and not waiting:
-        onward = [button(t("📋 The unit's sheet"), "sheet.show", own_rows[0].sheet_id)]
+        onward = [button(t("📋 Our self-assessment"), "sheet.show", own_rows[0].sheet_id)]
     back = button(t("◀️ Back to the board"), "board.show", period_id)
     back = replace(back, role="back") if waiting or onward else replace(back, style="primary")
     main = [(replace(step, style="primary"),) for step in onward]
@@ -241,8 +241,8 @@ def _list_warnings(
         yield Entry(Markup("{}: {}").format(label, reason), warns=True)
     if answers and (missing := view.totals.missing):
         heading = t.n(
-            "%(count)s item has no answer: 0 points.",
-            "%(count)s items have no answer: 0 points.",
+            "%(count)s item is unanswered and scores 0.",
+            "%(count)s items are unanswered and score 0.",
             len(missing),
         )
         yield Entry(heading, note=to_plain_text(", ".join(missing), 120), warns=True)
@@ -299,7 +299,7 @@ def render_form(
         InputField(
             code,
             to_plain_text(format_with_code(item, t), 300),
-            to_plain_text(t("at most %(points)s", points=format_highest_points(item, t))),
+            to_plain_text(t("up to %(points)s", points=format_highest_points(item, t))),
             to_plain_text(format_answer(item, answers[code], t)) if code in answers else "",
             wrong=draft.warnings.get(code, ""),
         )
@@ -381,5 +381,5 @@ def compose_sheet_notice(text: Markup, status: SheetStatus, t: Translator, *, ow
     """Put a text below the sheet's heading, with a button that opens the sheet."""
     route = "sheet.show" if own else "board.unit"
     link = button(t("📋 Open the sheet"), route, status.sheet_id, style="primary")
-    layout = Layout(t("Self-score sheet"), context=name_sheet(status, t), body=text)
+    layout = Layout(t("Self-assessment sheet"), context=name_sheet(status, t), body=text)
     return compose(layout, ((link,),), duty=f"sheet:{status.period.period_id}" if own else "")
