@@ -1,0 +1,142 @@
+"""`thidua run` in an empty folder, and browsers that must meet no Vietnamese on its pages."""
+
+import asyncio
+import re
+from contextlib import asynccontextmanager
+
+from playwright.async_api import expect
+
+from bot.clock import system_clock
+from bot.turns.dispatch import MIN_READING_TIME
+from tests.bench.programs import Program, free_port
+from tests.browser import SEEN_WITHIN
+from tests.page.browsing import PHONE
+
+ALLOWED = ("Thi Đua Bot", "Tiếng Việt")
+VIETNAMESE = re.compile(r"[À-ÖØ-öø-ɏḀ-ỿ]")
+LIST_TEXTS = """() => {
+  const names = ["title", "alt", "placeholder", "aria-label", "data-label", "label"];
+  const list = (root) => [...root.querySelectorAll("*")].flatMap((node) => [
+    ...names.map((name) => node.getAttribute(name)),
+    ...[...node.childNodes].filter((x) => x.nodeType === Node.TEXT_NODE).map((x) => x.data),
+    node.matches("input:not([type=hidden]), textarea") ? node.value : "",
+    ...(node.matches("template") ? list(node.content) : []),
+  ]);
+  return list(document).filter(Boolean);
+}"""
+"""All that a page holds, also what is folded away and what its scripts show later."""
+
+
+class Server:
+    """The real program. Only its folder, its ports and its clock are not a user's."""
+
+    def __init__(self, folder, now):
+        self.url = f"http://127.0.0.1:{free_port()}"
+        self._log = folder / "run.log"
+        self._clock = folder / "clock"
+        self.set_clock(now)
+        self.home = folder / "home"
+        self.home.mkdir()
+        self.program = Program(
+            folder,
+            "run",
+            "-m",
+            "tests.journeys.movable_run",
+            "run",
+            WEB_LISTEN=self.url.removeprefix("http://"),
+            THIDUA_HOME=str(self.home),  # otherwise the data would be kept in this checkout
+            CLOCK_FILE=str(self._clock),
+        )
+
+    def set_clock(self, now):
+        self._write_offset(now - system_clock())
+
+    def advance_clock(self, span):
+        self._write_offset(self._offset + span)
+
+    def _write_offset(self, offset):
+        self._offset = offset
+        draft = self._clock.with_suffix(".new")
+        draft.write_text(str(offset.total_seconds()))
+        draft.replace(self._clock)
+
+    async def wait_for_link(self):
+        """Return the link that the program prints, once its page is served."""
+        async with asyncio.timeout(120):
+            while "page at" not in (printed := self._log.read_text("utf-8")):
+                assert self.program.process.poll() is None, printed
+                await asyncio.sleep(0.1)
+        return re.search(r"http://\S+#\w+", printed)[0]
+
+
+@asynccontextmanager
+async def run_program(folder, now):
+    """Run the program for the length of a block, from the moment `now` on."""
+    server = Server(folder, now)
+    try:
+        yield server
+    finally:
+        server.program.kill()
+
+
+async def open_reader(browser, server):
+    """Open a small phone's browser without cookies. Its English must not count as a choice."""
+    context = await browser.new_context(viewport=PHONE, locale="en-GB")
+    context.set_default_timeout(SEEN_WITHIN)
+    return Reader(await context.new_page(), server)
+
+
+class Reader:
+    """Somebody in a browser of their own, who reads every page that an action leads to."""
+
+    def __init__(self, page, server):
+        self.page = page
+        self.server = server
+        self.card = page.locator("#card")
+
+    async def read(self):
+        await self.page.wait_for_load_state()
+        await expect(self.page.locator("[aria-busy]")).to_have_count(0)
+        texts = await self.page.evaluate(LIST_TEXTS)
+        ours = [re.sub("|".join(ALLOWED), "", text) for text in texts]
+        assert [text for text in ours if VIETNAMESE.search(text)] == [], self.page.url
+        assert await self.page.locator("html").get_attribute("lang") == "en"
+
+    async def open(self, url):
+        await self.page.goto(url)
+        await self.read()
+
+    async def open_home(self):
+        await self.open(f"{self.server.url}/s/home.show")
+
+    async def follow(self, selector):
+        """Press a link or a form's button that loads another page."""
+        async with self.page.expect_navigation():
+            await self.page.locator(f"{selector}:visible").first.click()
+        await self.read()
+
+    async def press(self, route):
+        """Press the card's first button that leads to a route."""
+        buttons = self.card.locator(f'button[value^="{route}"]:visible')
+        assert await buttons.count(), f"no {route} in: {await self.card.inner_text()}"
+        async with self._answered():
+            await buttons.first.click()
+
+    async def say(self, text):
+        await self.page.locator("#text").fill(text)
+        async with self._answered():
+            await self.page.keyboard.press("Enter")
+
+    @asynccontextmanager
+    async def _answered(self):
+        """Wait until the answer is drawn: each answer brings its forms a new id."""
+        self.server.advance_clock(MIN_READING_TIME)  # a sooner press would be a double tap
+        form_id = self.page.locator("#press [name=form]")
+        before = await form_id.input_value()
+        async with self.page.expect_response(re.compile("/(bam|gui|s/)")):
+            yield
+        await expect(form_id).not_to_have_value(before)
+        await self.read()
+
+    async def fill(self, field, text):
+        await self.page.locator(f'[name="line.{field}"]').fill(text)
