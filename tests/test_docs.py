@@ -101,7 +101,7 @@ def test_commands_work_as_they_are_written():
     """In a block to copy from, the command has the place where make puts it."""
     parts = (ROOT / "README.md").read_text("utf-8").split("```")
     lines = [line for block in parts[1::2] if block.startswith("sh") for line in block.splitlines()]
-    targets = set(re.findall(r"^([a-z]+):", (ROOT / "Makefile").read_text("utf-8"), re.MULTILINE))
+    targets = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text("utf-8"), re.MULTILINE))
 
     assert [line for line in lines if line.startswith("thidua")] == []
     assert {line.split()[1] for line in lines if line.startswith("make ")} <= targets

@@ -17,6 +17,8 @@ from bot.demo.tour.progress import TourStep
 from bot.demo.tour.session import open_tour
 from bot.demo.tour.start_page import Entrance
 from bot.playground import World, serve
+from bot.turns.dispatch import MIN_READING_TIME
+from bot.zalo.turns import READINGS
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion
 from tests.bot.demo_helpers import clicks, press, reach_step
@@ -49,16 +51,10 @@ async def send(place, text):
 
 
 async def send_in_zalo(page, text, answer):
-    """A reply that comes sooner than anybody could type it is asked for again."""
-    last = page.locator("#zalo .bubble").last
-    for _ in range(3):
-        shown = await page.locator("#zalo .bubble").count()
-        await send(page.locator("#zalo"), text)
-        await expect(page.locator("#zalo .bubble").nth(shown + 1)).to_be_attached()
-        if not re.search("for an earlier question|look at this again", await last.inner_text()):
-            break
-        await page.wait_for_timeout(3000)
-    await expect(last).to_contain_text(answer)
+    """Read first: a verb that comes sooner than anybody could read is asked for again."""
+    await page.wait_for_timeout(1000 * READINGS * MIN_READING_TIME.total_seconds())
+    await send(page.locator("#zalo"), text)
+    await expect(page.locator("#zalo .bubble").last).to_contain_text(answer)
 
 
 async def list_vietnamese_words(page):
@@ -179,13 +175,13 @@ async def test_a_visitor_who_strays_is_led_back_and_her_own_choices_count(url):
         await reach_step(page, "vote")
         await expect(zalo.locator(".bubble").last).to_contain_text("Disagree")
         await press(telegram, "Disagree")
-        await clicks(head.get_by_role("button", name="Disagree"))
+        await clicks(head.locator("#card").get_by_role("button", name="Disagree"))
         await zalo.get_by_role("link").first.click()
         await zalo.locator("iframe").evaluate(
             "(frame) => { frame.src = new URL('/s/ballot.show:1', frame.src); }"
         )
         linked = zalo.frame_locator("iframe")
-        await clicks(linked.get_by_role("button", name="Disagree"))
+        await clicks(linked.locator("#card").get_by_role("button", name="Disagree"))
 
         await reach_step(page, "count")
         await page.click("#help")
