@@ -15,6 +15,7 @@ from handlers.consultation.consultation_paper import render_comments_file, rende
 from handlers.consultation.words import describe_comment_vote
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers
 from handlers.screen import File, Screen
 from handlers.turn import Turn
@@ -266,7 +267,8 @@ def _send_paper(
     head = load_letterhead(turn.session, state.cluster_id, turn.today)
     stem = f"{prefix}-{FILE_NAME_PARTS[state.kind]}"
     name = build_file_name(stem, state.cluster_name, str(state.year), suffix)
-    file = File(name, partial(render, head, suffix, turn.t, turn.now))
+    paper_t = in_cluster_language(turn, state.cluster_id).t
+    file = File(name, partial(render, head, suffix, paper_t, turn.now))
     return view.render_papers(state, turn.t).with_files(file)
 
 

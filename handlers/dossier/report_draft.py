@@ -7,6 +7,7 @@ from handlers.documents.blanks import count_dotted_blanks
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import Letterhead, build_letterhead
 from handlers.documents.paper_content import make_deferred_paper_file
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.dossier.cluster_report import OwnParts, build_cluster_report_paper, number_annexes
 from handlers.dossier.report_draft_view import render_report
 from handlers.scoring.score_table.ranking import find_agreed_table
@@ -110,6 +111,7 @@ def draft_report(
 ) -> File:
     """Return the cluster's report with these agreed points as a Word file."""
     cluster_id, year, code = report.half
+    turn = in_cluster_language(turn, cluster_id)
     is_annual = code is PeriodCode.YEAR_END
     before = find_agreed_table(turn, cluster_id, year - 1, code)
     mid_year = find_agreed_table(turn, cluster_id, year, PeriodCode.MID_YEAR) if is_annual else None

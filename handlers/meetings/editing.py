@@ -8,6 +8,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft, OwnValue, is_moment, is_plain_value
 from handlers.forms_view import add_form_faults
 from handlers.meetings import editing_view as view
@@ -291,7 +292,8 @@ def export_guest_invitation(turn: Turn, meeting_id: int) -> Screen:
     _, state = load_editable_meeting(turn, meeting_id)
     head = load_letterhead(turn.session, state.cluster_id, turn.today, LETTER_CODE)
     name = build_file_name("giay-moi", state.cluster_name, str(state.year), "docx")
-    paper = File(name, partial(build_guest_invitation, state, head, turn.t))
+    paper_t = in_cluster_language(turn, state.cluster_id).t
+    paper = File(name, partial(build_guest_invitation, state, head, paper_t))
     return view.render_papers(state, turn.t).with_files(paper)
 
 

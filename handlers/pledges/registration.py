@@ -9,6 +9,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.formatting import describe_reminded
 from handlers.i18n import translator
@@ -452,7 +453,8 @@ def export_registrations(turn: Turn, cluster_id: int, year: int, file_format: st
     suffix = "docx" if file_format == "docx" else "pdf"
     head = load_letterhead(turn.session, cluster_id, turn.today, year=year)
     name = build_file_name("tong-hop-dang-ky-thi-dua", state.cluster_name, str(year), suffix)
-    make = partial(render_registration_file, state, head, suffix, turn.t, turn.now)
+    paper_t = in_cluster_language(turn, cluster_id).t
+    make = partial(render_registration_file, state, head, suffix, paper_t, turn.now)
     return list_unit_registrations(turn, cluster_id, year).with_files(File(name, make))
 
 

@@ -8,6 +8,7 @@ from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.paper_content import make_deferred_paper_file
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.forms import Field
 from handlers.forms_view import add_form_faults, add_missing_notice
@@ -53,8 +54,9 @@ def export_commended_practices(turn: Turn, cluster_id: int, file_format: str) ->
     head = load_letterhead(turn.session, cluster_id, turn.today, year=year)
     suffix = "docx" if file_format == "docx" else "pdf"
     name = build_file_name("cach-lam-hay", head.issuer, str(year), suffix)
+    paper_t = in_cluster_language(turn, cluster_id).t
     file = make_deferred_paper_file(
-        name, build_practice_paper(rows, year, head, turn.t), turn.t, turn.now
+        name, build_practice_paper(rows, year, head, paper_t), paper_t, turn.now
     )
     return list_practices(turn, cluster_id).with_files(file)
 

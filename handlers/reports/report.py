@@ -5,6 +5,7 @@ from functools import partial
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.formatting import describe_reminded
 from handlers.forms_view import add_form_faults
@@ -286,5 +287,6 @@ def export_report(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit
     report = overview.unit(unit_id)
     period = f"6-thang-{year}" if code is PeriodCode.MID_YEAR else str(year)
     name = build_file_name("bao-cao", report.unit_name, period, "docx")
-    file = File(name, partial(render_unit_report, report, turn.t))
+    paper_t = in_cluster_language(turn, cluster_id).t
+    file = File(name, partial(render_unit_report, report, paper_t))
     return _render_report(turn, overview, report).with_files(file)

@@ -5,6 +5,7 @@ from functools import partial
 from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers
 from handlers.screen import File, Screen
 from handlers.turn import Turn
@@ -51,6 +52,7 @@ def export_year_plan(turn: Turn, cluster_id: int, year: int | None = None) -> Sc
     head = load_letterhead(turn.session, cluster_id, turn.today, CODE, calendar.year)
     texts = load_basis(turn.session, cluster_id, calendar.year, turn.today).lines
     name = build_file_name("ke-hoach-thi-dua", calendar.cluster_name, str(calendar.year), "docx")
-    warning = warn_of_disorder(calendar, turn.now, turn.t)
-    make = partial(render_plan_file, calendar, texts, head, turn.t, warning)
+    paper_t = in_cluster_language(turn, cluster_id).t
+    warning = warn_of_disorder(calendar, turn.now, paper_t)
+    make = partial(render_plan_file, calendar, texts, head, paper_t, warning)
     return show_calendar(turn, cluster_id, year).with_files(File(name, make))

@@ -14,6 +14,7 @@ from handlers.criteria.criteria import (
 from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
 from handlers.scoring.periods import criteria_browser_view as view
 from handlers.screen import File, Screen
@@ -105,7 +106,7 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
         table,
         head,
         changes,
-        turn.t,
+        in_cluster_language(turn, version.cluster_id).t,
         turn.now,
         lacks_vote=lacks_vote(turn, version),
         passed_at=vote.closed_at if vote else None,

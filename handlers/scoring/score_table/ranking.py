@@ -11,6 +11,7 @@ from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.documents.paper.letterhead import Letterhead, load_letterhead
 from handlers.documents.paper_content import make_deferred_template_pdf
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnValue
 from handlers.formatting import PART_SHOWN
 from handlers.layout import Entry
@@ -408,6 +409,7 @@ def export_pdf(turn: Turn, period_id: int) -> Screen:
 
 def make_table_file(turn: Turn, state: ScoreTable, head: Letterhead) -> File:
     """Return the table as a PDF under that letterhead."""
+    turn = in_cluster_language(turn, state.period.cluster_id)
     data = build_score_paper_data(state, turn.t, turn.now, head)
     return make_deferred_template_pdf(_name_file(state, "pdf"), TEMPLATE, data, turn.now)
 

@@ -8,6 +8,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
+from handlers.documents.stored_editions import in_cluster_language
 from handlers.dossier.dossier_details_view import suggest_conclusion
 from handlers.meetings import rollcall_view as view
 from handlers.meetings.rollcall import load_roll_as_keeper
@@ -82,6 +83,7 @@ def make_minutes_files(
     With both dates they say that they correct the minutes that were sent. A handout proposes the
     usual conclusion where none is written; the dossier's copy waits for the head to confirm it.
     """
+    turn = in_cluster_language(turn, state.cluster_id)
     minutes = load_minutes(turn.session, state, turn.now)
     if sent_on and view.get_meeting_day(state) <= sent_on:  # else these were never sent
         minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
