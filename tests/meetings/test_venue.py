@@ -2,8 +2,8 @@
 
 import pytest
 
+from handlers.meetings.venues import resembles_venue
 from models.meetings.tables import Meeting
-from models.meetings.venues import resembles_venue
 from tests.zalo.zalo_chat_helpers import join_without_page
 
 DOUBT = "Đây có phải địa điểm họp không?"
