@@ -53,7 +53,7 @@ const ENGLISH = {
     count: "All six units have voted: on the head's page, press *Count the votes now*.",
     minutes: "On the head's page, press *Close and get the minutes*.",
   },
-  finished: "The bot wrote the minutes from the roll call, the scores and the vote. Official papers are in Vietnamese.",
+  finished: "The bot wrote the minutes from the roll call, the scores and the vote. Nobody had to type them.",
   skips: { remind: "Skip to tomorrow", meet: "Skip to the meeting" },
   starting: "The bot is starting. This takes a few seconds.",
   lead: "Take me there",
