@@ -245,7 +245,7 @@ def _is_listening(config: Config) -> bool:
 async def _telegram(config: Config) -> list[Finding]:
     fault = partial(Finding, t("token"), good=False)
     if config.telegram_token is None and config.web_listen:
-        by_page = Finding(t("token"), good=True, said=t("none: people come by the page"))
+        by_page = Finding(t("token"), good=True, said=t("none: people use the web app"))
         return [] if config.has_zalo else [by_page]
     if config.telegram_token is None:
         mend = t("get one from @BotFather (/newbot) and put it into .env")

@@ -508,7 +508,7 @@ def test_the_doctor_wants_an_address_where_people_come_only_by_the_page(monkeypa
     assert alone.exit_code == 1
     assert "PUBLIC_URL" in alone.stdout
     assert reached.exit_code == 0
-    assert "✓ token: none: people come by the page" in reached.stdout
+    assert "✓ token: none: people use the web app" in reached.stdout
 
 
 async def test_the_doctor_finds_nothing_wrong_with_a_good_installation(place, monkeypatch):
