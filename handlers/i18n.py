@@ -95,6 +95,8 @@ class Translator:
         text = self._translations.gettext(message)
         if not params:
             return _format_constant(text)
+        if self.locale == SOURCE_LOCALE:
+            text = _make_one_point_singular(text, params)
         return Markup(_drop_titles(text, params)) % params  # noqa: S704 - ids are our own
 
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
@@ -212,6 +214,17 @@ class _NumericDates(Translator):
 def _format_constant(message: str) -> Markup:
     """Format a message without parameters; cached, because most labels are such."""
     return Markup(message) % {}  # noqa: S704 - ids are our own
+
+
+_POINTS = re.compile(r"(?<!/)%\((\w+)\)s points\b")
+
+
+def _make_one_point_singular(message: str, params: Mapping[str, object]) -> str:
+    """Write “1 point”. Points are formatted decimals, which gettext's plurals do not take."""
+    return _POINTS.sub(
+        lambda match: match[0].removesuffix("s") if str(params[match[1]]) == "1" else match[0],
+        message,
+    )
 
 
 def _drop_titles(message: str, params: Mapping[str, object]) -> str:

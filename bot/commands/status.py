@@ -23,10 +23,10 @@ def status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> I
             people=cluster.people,
             invited=cluster.invited,
         ).unescape()
-    yield t(
-        "Together: %(clusters)s clusters, %(units)s units; %(joined)s/%(people)s people have "
-        "joined",
-        clusters=len(overview.clusters),
+    yield t.n(
+        "Together: %(count)s cluster, %(units)s units; %(joined)s/%(people)s people have joined",
+        "Together: %(count)s clusters, %(units)s units; %(joined)s/%(people)s people have joined",
+        len(overview.clusters),
         units=sum(cluster.units for cluster in overview.clusters),
         joined=sum(cluster.joined for cluster in overview.clusters),
         people=sum(cluster.people for cluster in overview.clusters),

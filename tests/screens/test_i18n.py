@@ -26,6 +26,12 @@ def test_other_languages_are_given_vietnamese():
     assert translator("en-GB") is translator("en_US") is translator("en")
 
 
+def test_one_point_is_singular_in_english(en):
+    said = [en("%(points)s points", points=en.points(Decimal(x))) for x in ("1.0", "1.5", "11")]
+
+    assert said == ["1 point", "1.5 points", "11 points"]
+
+
 def test_message_parameters_are_escaped(vi):
     text = vi("<b>%(name)s</b> & co", name="<i>A&B</i>")
 

@@ -95,7 +95,7 @@ def _list_choices(item: Item, t: Translator) -> list[tuple[str, str]]:
         return [("1", to_plain_text(t("Yes"))), ("0", to_plain_text(t("No")))]
     if item.kind is RuleKind.BINARY:
         return list(zip("10", list_met_labels(t), strict=True))
-    return [("0", to_plain_text(t("nothing happened")))] if item.kind is RuleKind.SUBTRACT else []
+    return [("0", to_plain_text(t("no incidents")))] if item.kind is RuleKind.SUBTRACT else []
 
 
 def edit_cells(state: ItemState, edits: Mapping[str, str], t: Translator) -> dict[str, str]:

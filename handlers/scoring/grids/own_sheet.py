@@ -255,7 +255,7 @@ class OwnGrid(SheetGrid):
         text = join_lines(
             explain_scoring(state, t),
             explain_stating_points(item, t),
-            item.na_allowed and t("If it was not assigned, enter “không giao”."),
+            item.na_allowed and t("If it was not assigned, enter “NA”."),
             name_required_evidence(self.view, state, t),
         )
         uses = find_reused_evidence(self.turn.session, self.found)

@@ -267,8 +267,8 @@ def _compose_answer(
 
 def _explain_correcting(t: Translator) -> Markup:
     return t(
-        "To correct it, type other points or another reason. To keep the points, type “giữ nguyên "
-        "vì …”."
+        "To correct it, type other points or another reason. To keep the points, type “keep "
+        "because …”."
     )
 
 
@@ -278,7 +278,7 @@ def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translato
         _lay_out_dispute(objection, item, t),
         entries=(Entry(t("Reason"), note=why),) if why else (),
         question=ask_for_points(item, t),
-        footnote=t("To keep the points, type “giữ nguyên vì …”."),
+        footnote=t("To keep the points, type “keep because …”."),
     )
     return _compose_answer(layout, (), objection, Ruling("", why, lacks_points=True), t)
 

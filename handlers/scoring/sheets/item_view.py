@@ -125,7 +125,7 @@ def _format_counts(item: Item, answer: Answer, t: Translator) -> Markup:
         for event in item.counted
         if answer.counts.get(event.code)
     ]
-    return Markup("; ").join(counts) if counts else t("nothing happened")
+    return Markup("; ").join(counts) if counts else t("no incidents")
 
 
 def format_calculation(
