@@ -188,9 +188,11 @@ def test_the_map_names_every_package_that_has_tables_and_handlers():
 
 
 def test_the_reading_path_is_as_short_as_it_says():
-    files = NAMED.findall(read_design_section("A reading path"))
+    section = read_design_section("A reading path")
+    claimed = int(re.search(r"about ([\d,]+) lines", section)[1].replace(",", ""))
+    lines = sum((ROOT / name).read_text("utf-8").count("\n") for name in NAMED.findall(section))
 
-    assert 0 < sum((ROOT / name).read_text("utf-8").count("\n") for name in files) < 5000
+    assert lines == pytest.approx(claimed, rel=0.05)
 
 
 def test_the_rooms_are_drawn_in_the_order_of_the_contracts():
