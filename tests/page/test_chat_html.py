@@ -110,6 +110,13 @@ def test_unread_letters_are_open_and_announced_in_the_header():
     assert texts(page, "//header/a[@href='#unread']") == ["1 tin mới"]
 
 
+def test_an_unread_letter_stands_below_what_was_said_before_it():
+    letter = LetterView(1, serialize_screen(Screen(WORDS)), NOW, unread=True)
+    page = draw(Screen(WORDS), letters=[letter], bubbles=[Bubble("Xin chào", True)])
+
+    assert texts(page, "//*[@id='letter-1']/preceding-sibling::p") == ["Xin chào", "Tin mới"]
+
+
 @pytest.mark.parametrize(("count", "said"), [(3, []), (9, ["Bên dưới có 9 lựa chọn"])])
 def test_a_ballot_has_equal_options_and_neither_composer_nor_bubbles(count, said):
     rows = column(*(f"Đơn vị {at}" for at in range(count)), role="option", style="primary")
