@@ -14,6 +14,7 @@ from handlers.year.review_deadlines import MID_YEAR_MONTHS
 from handlers.year.review_deadlines_view import describe_conference_start
 from models.admin.actions.broadcasts import OfferOutcome, Result, offer_conference, send_notice
 from models.admin.refusals import ConferenceDayPast, ConferenceDayUnread, NoClusterChosen
+from models.meetings.actions.meeting import find_meeting_year
 from models.meetings.rules import read_start
 from models.people.tables import Cluster
 from models.scoring.tables import PeriodCode
@@ -84,7 +85,10 @@ async def take_date(visit: Visit) -> Response:
     shown = describe_conference_start(at, visit.t, code)
     if visit.get("confirmed") != at.isoformat():
         warnings = list(warn_of_days_off([(REVIEW_OF[code].conference, at)], visit.t))
-        return visit.page("conference", clusters=clusters, shown=shown, at=at, warnings=warnings)
+        year = find_meeting_year(REVIEW_OF[code].kind, at)
+        return visit.page(
+            "conference", clusters=clusters, shown=shown, at=at, year=year, warnings=warnings
+        )
     return await apply_to_each(
         visit,
         clusters,

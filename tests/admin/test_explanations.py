@@ -95,3 +95,12 @@ async def test_a_wrong_conference_day_is_not_explained_as_a_deadline(admin):
         await admin.press("Tiếp tục", day=day)
         assert message in admin.words
         assert "23:59" not in admin.words
+
+
+async def test_the_conferences_date_says_which_year_it_reviews(admin):
+    await admin.create()
+    await admin.open(f"/hoi-nghi?cum={CODE}")
+
+    await admin.press("Tiếp tục", day="20/02/2027")
+
+    assert "đánh giá năm 2026" in admin.words
