@@ -13,6 +13,7 @@ from bot.commands.terminal import (
     load_config_or_exit,
     open_migrated_database,
     print_line,
+    spell_program,
 )
 
 if TYPE_CHECKING:
@@ -62,4 +63,4 @@ def print_first_link(config: "Config", database: "Database") -> None:
             t("Open this link in a browser to set things up. It works once, for 30 minutes:")
         )
         print_line(f"\n    {link}\n")
-        print_line(t("For another one: thidua admin"))
+        print_line(t("For another one: %(program)s admin", program=spell_program()).unescape())

@@ -3,6 +3,7 @@
 The help must appear at once, so the product is imported only when a command needs it.
 """
 
+import shutil
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager, suppress
@@ -35,6 +36,16 @@ err = Console(stderr=True)
 def choose_language() -> str:
     """Return LANGUAGE, or else Vietnamese; in a pipe English, whose lines scripts may parse."""
     return read_raw_setting("LANGUAGE") or ("vi" if sys.stdout.isatty() else "en")
+
+
+def spell_program() -> str:
+    """Return the name by which a shell finds this program: `thidua`, or `.venv/bin/thidua`."""
+    script = Path(sys.executable).with_name("thidua")
+    if shutil.which("thidua") or not script.exists():
+        return "thidua"
+    if script.is_relative_to(Path.cwd()):
+        return str(script.relative_to(Path.cwd()))
+    return str(script)
 
 
 def get_translator() -> "Translator":

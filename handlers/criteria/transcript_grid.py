@@ -213,7 +213,7 @@ def describe_use(used: int, unused: int, ignored: int, t: Translator) -> str:
     words = (
         t("Numbers used: %(used)s. Not used: %(unused)s.", used=used, unused=unused)
         if unused
-        else t("Numbers used: all %(used)s.", used=used)
+        else t("All %(used)s numbers in the file are used.", used=used)
     )
     if ignored:
         words += " " + t("Numbers in ignored columns: %(count)s.", count=ignored)

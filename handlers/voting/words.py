@@ -135,7 +135,7 @@ def _format_honour_title(draft: MotionDraft, t: Translator) -> Markup:
 def name_voting_form(form: VotingForm, t: Translator) -> Markup:
     """Name a form of voting, as a label."""
     return {
-        VotingForm.OPEN: t("Open vote by name"),
+        VotingForm.OPEN: t("Named vote, not secret"),
         VotingForm.SECRET: t("Secret ballot"),
         VotingForm.PAPER: t("Paper ballots"),
     }[form]

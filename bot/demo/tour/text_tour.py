@@ -50,7 +50,7 @@ async def _play_steps(
 
     transcript.narrate(_make_heading(t("The result")))
     await helper.head.open(pack("ranking.show", installation.cluster.period_id))
-    transcript.narrate(t("That is the whole tour. To try it yourself, run thidua demo."))
+    transcript.narrate(t("That is the whole tour. You can also play it yourself, in a browser."))
 
 
 def _introduce_steps(t: Translator) -> dict[TourStep, tuple[str, ...]]:

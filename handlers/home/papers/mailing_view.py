@@ -29,7 +29,7 @@ class Paper:
 
 def offer_mail(kind: MailedPaper, subject_id: int, t: Translator) -> Button:
     """Return the button by which a paper is asked for."""
-    return button(t("Get the PDF by e-mail"), "mailing.ask", kind, subject_id)
+    return button(t("Get the PDF by email"), "mailing.ask", kind, subject_id)
 
 
 def ask_address(paper: Paper, address: str, t: Translator) -> Screen:

@@ -377,7 +377,7 @@ def render_opened_letter(
         period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Start self-scoring"), t)
-    layout = replace(layout, details=Details(t("Late sheets accepted"), late))
+    layout = replace(layout, details=Details(t("If a sheet is late"), late))
     return compose(layout, rows, duty=f"sheet:{period.period_id}")
 
 

@@ -174,7 +174,7 @@ _RESOLVING = ("thông qua ", "đề nghị ", "bầu ", "suy tôn ")
 def name_voting_form(form: VotingForm, t: Translator) -> Markup:
     """Name the form of a vote: open, secret or on paper."""
     return {
-        VotingForm.OPEN: t("Open vote by name"),
+        VotingForm.OPEN: t("Named vote, not secret"),
         VotingForm.SECRET: t("Secret ballot"),
         VotingForm.PAPER: t("Secret ballot on paper"),
     }[form]
