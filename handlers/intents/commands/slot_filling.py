@@ -37,6 +37,7 @@ from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
+from models.voting.rules.stated_terms import restore_terms
 from models.year.queries.named_reviews import find_coming_review, find_meeting_step
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
@@ -360,9 +361,11 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
     question = wording.get_words(FreeTextKind.TEXT)
     if not question.tokens:
         return None
+
+    text = question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed
     command = Command(
         Verb.QUICK_VOTE,
-        text=capitalise(question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed),
+        text=capitalise(restore_terms(text, wording.sentence.typed)),
         minutes=read_duration(frame),
         title="secret" if frame.find("kín|ẩn danh") else "",
     )

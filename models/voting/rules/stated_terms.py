@@ -29,13 +29,13 @@ def _compile_clause(words: str) -> re.Pattern[str]:
 
 _SECRECY = r"(?:(?:bỏ )?phiếu|biểu quyết|bình chọn|bầu) kín|ẩn danh|secret ballot"
 _SHARE = r"(?:(?:trên|ít nhất) )?(?:[1-9]/[1-9][0-9]?|[0-9]{2,3} ?%)"
+_ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
 _AGREE = r"(?:số )?(?:(?:đơn vị|phiếu|thành viên) )?(?:đồng ý|tán thành|nhất trí)"
 _SECRECY_CLAUSE = _compile_clause(f"{_SECRECY}|kín")
-_MAJORITY_CLAUSE = _compile_clause(rf"cần (?P<share>{_SHARE}|quá bán) {_AGREE}")
+_MAJORITY_CLAUSE = _compile_clause(rf"cần (?P<share>{_ANY_SHARE}|quá bán) {_AGREE}")
 
 _SECRET = _compile(rf"\b(?:{_SECRECY}|không (?:ghi tên|công khai))\b")
 _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|^công khai$")
-_ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
 _STATED_SHARE = _compile(_ANY_SHARE)
 _MAJORITY = _compile(
     rf"\b(?:cần (?:đạt |có )?{_ANY_SHARE}"
@@ -43,6 +43,7 @@ _MAJORITY = _compile(
     rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu))"
 )
 _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
+_CLAUSE_BREAK = re.compile(r"[;()\n]|,(?![0-9])")
 _DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
 _DEADLINE = _compile(
     r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|(?:trả lời|bỏ phiếu|biểu quyết) "
@@ -58,7 +59,7 @@ class StatedTerms(NamedTuple):
     text: str
     is_secret: bool
     majority: str
-    """A share as it was typed; empty for the usual one."""
+    """A share as it was typed, but in figures; empty for the usual one."""
 
 
 def split_off_terms(text: str) -> StatedTerms:
@@ -70,13 +71,24 @@ def split_off_terms(text: str) -> StatedTerms:
     is_secret = rest != text
 
     shares = _MAJORITY_CLAUSE.findall(rest)
-    majority = shares[0] if len(shares) == 1 else ""
+    majority = _write_in_figures(shares[0]) if len(shares) == 1 else ""
     if majority:
         rest = _MAJORITY_CLAUSE.sub("", rest)
 
     if rest != text:
         rest = re.sub(r" ?\([ ,;]*\)|(?<=[(\n])[ ,;]+", "", rest).strip(" ,;:\n")
     return StatedTerms(rest, is_secret, majority)
+
+
+def restore_terms(question: str, message: str) -> str:
+    """Add to a question what its message says outside it about the majority or the seats."""
+    for clause in _CLAUSE_BREAK.split(message):
+        for pattern in (_MAJORITY, _SEATS):
+            term = pattern.search(clause)
+            if term and not pattern.search(question):
+                is_own_clause = fold_text(question) not in fold_text(clause)
+                question += f", {clause.strip() if is_own_clause else term[0]}"
+    return question
 
 
 def list_unbound_terms(content: MotionContent, *, is_secret: bool, units: int = 0) -> list[str]:
@@ -126,12 +138,20 @@ def _read_majority(words: str, units: int) -> Threshold | None:
         votes = int(words.split(maxsplit=1)[0])
         return Threshold(Op.AT_LEAST, votes, units, Base.ENTITLED) if 0 < votes <= units else None
 
-    figures = " ".join(_DIGITS.get(word, word) for word in fold_text(stated[0]).split())
+    figures = _write_in_figures(stated[0])
     try:
-        op, share = read_share(figures.replace(" phan ", "/"))
+        op, share = read_share(figures)
     except Refusal:
         return None
     return Threshold(op, *as_written(share, figures), Base.ENTITLED)
+
+
+def _write_in_figures(share: str) -> str:
+    """Turn “hai phần ba” into “2/3”; any other share stays as it is."""
+    words = fold_text(share).split()
+    if "phan" not in words:
+        return share
+    return " ".join(_DIGITS.get(word, word) for word in words).replace(" phan ", "/")
 
 
 def _read_seats(match: re.Match[str]) -> int:

@@ -109,6 +109,28 @@ async def test_the_main_button_first_applies_the_majority_of_a_title(stage, ques
     assert threshold.needed(8) == votes
 
 
+@pytest.mark.parametrize(
+    ("words", "main"),
+    [
+        ("cần hai phần ba đồng ý", "Mở biểu quyết công khai"),
+        ("cần 6 đơn vị đồng ý", "Áp dụng: cần 6/8 phiếu"),
+    ],
+)
+async def test_an_order_does_not_lose_the_majority_that_follows_its_question(stage, words, main):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send(f"Cho các đơn vị biểu quyết việc nâng mức đóng quỹ cụm lên 3 triệu, {words}")
+
+    assert head.buttons[0] == main
+
+    if main.startswith("Áp dụng"):
+        await head.tap(main)
+    await head.tap("Mở biểu quyết công khai")
+    [motion] = stage.rows(Motion)
+
+    assert read_terms(motion.terms).thresholds[0].needed(8) == 6
+
+
 async def test_a_majority_is_chosen_by_button_and_one_against_the_title_is_asked_about(stage):
     head = await stage.head()
     SessionDriver(stage)
