@@ -73,13 +73,22 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     if rest.find("^(?:gửi|nộp)$") and (main is None or main.to.startswith("sheet.rest")):
         # “gửi đi” asks to submit even an incomplete sheet, not to give the rest full marks.
         main = next((x for x in place.actions if x.to.startswith("sheet.submit")), None)
-    # An offer to use a text elsewhere was the last question, so the field gets no yes or no.
-    is_offered = SET_ASIDE in turn.kept and TextProposal(*turn.kept[SET_ASIDE]).asks != place.asks
+    is_offered = _follows_other_offer(turn, place)
     if (is_no and (main or is_offered)) or (is_offered and control is ControlWord.YES_OR_NO):
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))
     if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):
         return None
     return _press_or_point(turn, place, main)
+
+
+def _follows_other_offer(turn: Turn, place: TypingPlace) -> bool:
+    """Say whether the last reply offered to use a text that was set aside.
+
+    A yes or no is then meant neither for another field, nor for an earlier proposal.
+    """
+    if SET_ASIDE not in turn.kept:
+        return False
+    return PROPOSAL in turn.kept or TextProposal(*turn.kept[SET_ASIDE]).asks != place.asks
 
 
 def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:

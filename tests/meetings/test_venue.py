@@ -63,3 +63,15 @@ async def test_a_typed_call_asks_before_it_takes_an_unusual_venue(stage):
     assert UNKNOWN_ORDER not in await head.send("không")
     assert DOUBT in await head.send("chỗ năm ngoái")
     assert "Địa điểm: chỗ năm ngoái" in await head.send("đúng")
+
+
+async def test_thanks_for_another_answer_does_not_confirm_the_doubted_venue(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    for text in ("mời họp", "5", "a"):
+        await head.send(text)
+    assert DOUBT in await head.send("9 giờ nhé")
+
+    await head.send("chị Lan ơi gửi em xin số anh Bình")
+    await head.send("dạ vâng")
+
+    assert list_places(stage) == [""]
