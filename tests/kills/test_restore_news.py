@@ -5,6 +5,7 @@ from datetime import timedelta
 from models.voting.tables import Motion, MotionState
 from tests.kills.absence_helpers import MINUTE, make_backup, restore, run_for
 from tests.voting.room import SparseSitting
+from tests.voting.sessions import SessionDriver
 from tests.zalo.platforms import Group
 from tests.zalo.vote_helpers import PLAN, call_vote
 from tests.zalo.zalo_chat_helpers import start
@@ -52,3 +53,21 @@ async def test_the_head_is_reminded_until_she_decides(stage, tmp_path):
 
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
     assert await count_reminders_of_week(stage, head) == [0]
+
+
+async def test_a_stopped_vote_says_so_and_home_leads_to_its_unopened_repetition(stage, tmp_path):
+    head = await stage.head()
+    await call_vote(SessionDriver(stage))
+    make_backup(stage, tmp_path)
+    await restore(stage, tmp_path)
+    [stopped] = stage.rows(Motion)
+
+    await head.tap_data(f"results.show:{stopped.id}")
+    assert "đã dừng do khôi phục dữ liệu" in head.card
+
+    await head.tap_data(f"voting.drop:{stopped.id}:1")
+    await head.send("/start")
+    await head.tap("Mở biểu quyết lại")
+    await head.tap("Mở bỏ phiếu")
+
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID, MotionState.OPEN]

@@ -110,7 +110,9 @@ _PROBES = {
     "provisional": _select(Motion, col(HandCheck.is_pending)).join(
         HandCheck, col(HandCheck.motion_id) == Motion.id
     ),
-    "revote": _select(Motion, col(Motion.replaces_id).is_not(None)),
+    "revote": _select(
+        Motion, col(Motion.replaces_id).is_not(None) | (col(Motion.state) == MotionState.VOID)
+    ),
     "announcement": _select(Announcement),
     "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
     "correction": _select(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),

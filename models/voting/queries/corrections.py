@@ -10,7 +10,12 @@ from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import GONE, list_proposals, read_votes, votes_of_year
 from models.honours.tables import HonourProposal, HonourState
 from models.shared.audit import Audit
-from models.voting.queries.motion import find_units_that_voted, list_roll
+from models.voting.queries.motion import (
+    find_repetition,
+    find_units_that_voted,
+    list_roll,
+    list_session_motions,
+)
 from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.corrections import can_be_foreseen
 from models.voting.rules.motion import MotionKind, VotingForm, read_terms
@@ -120,16 +125,41 @@ def list_remote_revotes(session: Session, motions: Sequence[Motion]) -> list[Mot
 def find_waiting_revote(session: Session, cluster_id: int, now: datetime) -> Motion | None:
     """Find a new vote that needs a further round, or whose term is not recorded.
 
-    A void or unopened one needs nothing while the earlier result stands.
+    A void or unopened one needs nothing while the earlier result stands. Outside a meeting, the
+    draft that repeats a void vote waits too, since no chair's screen leads to it.
     """
+    is_remote_draft = (col(Motion.state) == MotionState.DRAFT) & col(ReviewSession.meeting_id).is_(
+        None
+    )
     query = (
         select(Motion)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
-        .where(Motion.cluster_id == cluster_id, col(Motion.replaces_id).is_not(None))
-        .where(col(ReviewSession.dropped_at).is_(None))
+        .where(Motion.cluster_id == cluster_id, col(ReviewSession.dropped_at).is_(None))
+        .where(col(Motion.replaces_id).is_not(None) | is_remote_draft)
     )
-    latest = {row.replaces_id: row for row in session.exec(query.order_by(col(Motion.id)))}
-    return next((row for row in latest.values() if _is_waiting(session, row, now)), None)
+    motions = session.exec(query.order_by(col(Motion.id))).all()
+
+    latest = {motion.replaces_id: motion for motion in motions if motion.replaces_id}
+    for revote in latest.values():
+        if _is_waiting(session, revote, now):
+            return revote
+    drafts = [motion for motion in motions if motion.replaces_id is None]
+    return _find_drafted_repetition(session, drafts, now)
+
+
+def _find_drafted_repetition(
+    session: Session, drafts: Sequence[Motion], now: datetime
+) -> Motion | None:
+    """Find the draft that repeats a vote which has lately become void."""
+    for session_id in sorted({draft.session_id for draft in drafts}):
+        motions = list_session_motions(session, session_id)
+        for void in motions:
+            is_recent = void.closed_at is not None and now <= void.closed_at + _REMINDED_FOR
+            if void.state is MotionState.VOID and is_recent:
+                repetition = find_repetition(motions, void)
+                if repetition and repetition.state is MotionState.DRAFT:
+                    return repetition
+    return None
 
 
 def _is_waiting(session: Session, revote: Motion, now: datetime) -> bool:
