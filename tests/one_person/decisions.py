@@ -91,8 +91,8 @@ FACTS = {
 MAY_BE_ADDED = {
     "office": "name the next head alone, if the election was skipped or chose nobody",
     "honour": "propose honours without a vote, unless their vote failed",
-    "voted criteria": "enter false hands or written opinions",
-    "result": "enter false hands or written opinions",
+    "voted criteria": "record false hands or written opinions",
+    "result": "record false hands or written opinions",
     "corrections of vote": "put a decided question to [a new vote]",
 }
 """Where nothing was decided she may add a fact, by this row of “What a head can still do”."""
