@@ -1,7 +1,8 @@
-"""Two sets of sixty model-written, model-labelled ways to answer a ballot.
+"""Three sets of sixty model-written, model-labelled ways to answer a ballot.
 
 `meant` holds the numbers of the options that the voter wants; null if she has not decided. `casts`
-says whether her last message is enough.
+says whether her last message is enough. The held-out set was written without sight of the reader
+and labelled before its first run; `casts` records that run.
 """
 
 import json
@@ -23,6 +24,7 @@ from tests.zalo.vote_helpers import (
 
 ANSWERS = json.loads(Path(__file__).with_name("ballot_answers.json").read_text("utf-8"))
 WORDED = json.loads(Path(__file__).with_name("worded_ballot_answers.json").read_text("utf-8"))
+HELD_OUT = json.loads(Path(__file__).with_name("held_out_ballot_answers.json").read_text("utf-8"))
 DAYS = ("Thứ Hai 14/12", "Thứ Ba 15/12", "Thứ Tư 16/12", "Thứ Năm 17/12")
 POLL = choose_among(DAYS, kind=MotionKind.QUICK) | {"terms": make_poll_terms(4, Absent.CAST)}
 BALLOTS = {
@@ -53,7 +55,7 @@ async def test_a_vote_is_as_meant_or_its_voter_is_told_what_stands(stage, answer
         assert list_doubted(stage) == ([] if marks is None else [motion])
 
 
-@pytest.mark.parametrize("answer", WORDED)
+@pytest.mark.parametrize("answer", WORDED + HELD_OUT)
 async def test_a_message_casts_what_is_meant_or_changes_nothing(stage, answer):
     voter, sitting = await seat_voter(stage)
     motion = await call_vote(sitting, **BALLOTS[answer["kind"]])
