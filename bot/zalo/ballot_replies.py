@@ -77,7 +77,13 @@ class BallotReply:
         if reply is None or (reply.route == self._card.route and not reply.notice):
             return self._ask_again(ballot)
         may_be_vote = ballot.letter and (self._codes or not ballot.line.voted)
-        return reply.with_notice(ballot.point_to_codes()) if may_be_vote else reply
+        if not may_be_vote:
+            return reply
+
+        # A guess at what she wants is no answer, so the doubt is about her vote.
+        if reply.route.startswith("ask.offer") and not ballot.line.voted:
+            return reply.with_notice(ballot.ask_again())
+        return reply.with_notice(ballot.point_to_codes())
 
     def answer_group_message(self) -> Screen | None:
         """Put the ballot to somebody who has sent its code in the group; None without a code."""

@@ -71,3 +71,13 @@ async def test_a_message_casts_what_is_meant_or_changes_nothing(stage, answer):
     else:
         assert list_votes(stage) == before
         assert SAYS_WHAT_STANDS.search(reply)
+
+
+async def test_a_guess_at_another_request_comes_with_all_the_codes(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+
+    reply = await voter.send("Nội dung này bên anh xin bỏ phiếu trắng")
+
+    assert "P1. Đồng ý\nP2. Không đồng ý\nP3. Không có ý kiến" in reply
+    assert list_votes(stage) == {}
