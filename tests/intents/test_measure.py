@@ -4,7 +4,7 @@ from pathlib import Path
 
 from tests.intents.measure import Setting, judge_phrases
 
-COMMUNES = Path(__file__).parent / "benchmark" / "communes.yaml"
+COMMUNES = Path(__file__).parent / "regression" / "communes.yaml"
 CASES = [
     ("gia hạn cho Tân Phú Đông đến 25/11", "extend", {"units": ["Tân Phú Đông"]}, "right"),
     ("gia hạn cho Tân Phú Đông đến 25/11", "extend", {"units": ["Phú Đông"]}, "wrong"),

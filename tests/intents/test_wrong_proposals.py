@@ -8,7 +8,7 @@ from tests.intents.measure import Setting, judge_phrases
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
 
-HOSPITALS = Path(__file__).parent / "benchmark" / "hospitals.yaml"
+HOSPITALS = Path(__file__).parent / "regression" / "hospitals.yaml"
 NOTHING_PROPOSED = [
     ("head", "scoring", "8h mai nhắc bs Oanh gửi tham luận"),
     (
