@@ -76,8 +76,10 @@ def _restyle(screen: Screen, routes: list[str], style: Literal["", "primary"]) -
 def _is_proposal(screen: Screen) -> bool:
     if screen.route.startswith(_PROPOSALS):
         return True
-    # Any other screen that holds typed input, such as an appraiser's points, and has refused more.
-    return bool(screen.asks and screen.kept) and screen.notice.startswith("⚠️")
+    # Any other screen that holds typed input, such as an appraiser's points, and has refused the
+    # text or replied beside it.
+    is_text_unused = bool(screen.notice) and not screen.notice.startswith(("✅", "✓"))
+    return bool(screen.asks and screen.kept) and is_text_unused
 
 
 def _may_correct(text: str) -> bool:
