@@ -60,7 +60,7 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     assert restore_backup(there, path, now, unheard) == 2
 
     assert Store(there.files_dir).get(paper) == b"what is voted on"
-    changed = ("motion", "envelope", "recordentry", "letter", "mark", "alarm", "audit", "lease")
+    changed = ("motion", "envelope", "recordentry", "mark", "alarm", "audit", *ANNOUNCING)
     restored = Database(there.database_url)
     assert restored.do(lambda session: session.get(Lease, HEARTBEAT)) is None
     restored.close()
