@@ -31,6 +31,8 @@ from models.voting.rules.motion import Method, VotingForm
 
 _LONGEST = 120
 """A longer text is not about a vote merely because it has a code in it."""
+_WAYS_TO_BALLOT = ("ballot.show", "ballot.list")
+"""A reply that offers one of these would cost her a message to see the codes again."""
 
 
 class BallotReply:
@@ -77,12 +79,15 @@ class BallotReply:
         if reply is None or (reply.route == self._card.route and not reply.notice):
             return self._ask_again(ballot)
         may_be_vote = ballot.letter and (self._codes or not ballot.line.voted)
-        if not may_be_vote:
-            return reply
+        return self._remind_of_vote(ballot, reply) if may_be_vote else reply
 
-        # A guess at what she wants is no answer, so the doubt is about her vote.
-        if reply.route.startswith("ask.offer") and not ballot.line.voted:
-            return reply.with_notice(ballot.ask_again())
+    def _remind_of_vote(self, ballot: CodedBallot, reply: Screen) -> Screen:
+        """Say above another reply what stands; in doubt, repeat the question with its codes."""
+        if not ballot.line.voted:
+            if any(button.to.startswith(_WAYS_TO_BALLOT) for button in reply.buttons):
+                return self._ask_again(ballot)
+            if reply.route.startswith("ask.offer"):  # a guess at what she wants is no answer
+                return reply.with_notice(ballot.ask_again())
         return reply.with_notice(ballot.point_to_codes())
 
     def answer_group_message(self) -> Screen | None:
