@@ -21,7 +21,7 @@ from openpyxl import load_workbook
 from sqlalchemy import text
 from sqlmodel import select
 
-from bot.clock import MovableClock
+from bot.clock import MovableClock, system_clock
 from bot.commands.doctor import run_checks
 from bot.commands.startup_checks import lock_sqlite_file
 from bot.config import load_config
@@ -33,6 +33,7 @@ from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Invitation, Mandate
+from models.shared.dates import local_date
 from tests.bench.programs import free_port
 from tests.bot.cli_helpers import ROSTER, TABLE, called_from, filled, place, run  # noqa: F401 - fixtures
 from tests.criteria.own_tables import ROWS, word_file
@@ -349,11 +350,18 @@ def test_a_folder_gives_its_workbooks_but_not_the_locks_beside_them(place):
     assert run("cluster", "import", folder).stdout.splitlines()[-1] == "cum-10-thanh-hoa: 8 units"
 
 
+def count_seated(place):
+    """The sample's substitute serves two months only, and the commands live on today's date."""
+    today = local_date(system_clock())
+    seats = rows(place, select(Mandate))
+    return sum(seat.from_on <= today <= (seat.to_on or today) for seat in seats)
+
+
 def test_invitations_are_printed_once_and_kept_as_hashes(filled):
     result = run("invite", CLUSTER)
     codes = re.findall(r"^([A-Z0-9]{5}-[A-Z0-9]{5})  (.+)  ", result.stdout, re.MULTILINE)
 
-    assert len(codes) == 18
+    assert len(codes) == count_seated(filled) >= 17
     assert "Phạm Thanh Sơn" in result.stdout
     kept = str([vars(row) for row in rows(filled, select(Invitation))])
     assert not any(code.replace("-", "") in kept for code, _ in codes)
@@ -430,7 +438,8 @@ def test_a_person_is_told_of_handed_out_and_forgotten(filled):
 def test_the_status_counts_who_has_joined_and_what_waits(filled):
     output = run("status").stdout
 
-    assert f"{CLUSTER}: 0/8 units have somebody; 0/18 people have joined" in output
+    people = count_seated(filled)
+    assert f"{CLUSTER}: 0/8 units have somebody; 0/{people} people have joined" in output
     assert "Waiting: 0 presses" in output
 
 
@@ -705,4 +714,4 @@ def test_consent_says_when_there_is_nothing_to_confirm(filled):
 
     assert (listed.exit_code, unknown.exit_code) == (0, 1)
     assert "No request waits" in listed.output
-    assert "has lapsed" in unknown.output
+    assert "has expired" in unknown.output
