@@ -84,7 +84,8 @@ class BallotReply:
     def _remind_of_vote(self, ballot: CodedBallot, reply: Screen) -> Screen:
         """Say above another reply what stands; in doubt, repeat the question with its codes."""
         if not ballot.line.voted:
-            if any(button.to.startswith(_WAYS_TO_BALLOT) for button in reply.buttons):
+            is_offer = reply.route.startswith(("ballot.", "ask."))
+            if is_offer and any(button.to.startswith(_WAYS_TO_BALLOT) for button in reply.buttons):
                 return self._ask_again(ballot)
             if reply.route.startswith("ask.offer"):  # a guess at what she wants is no answer
                 return reply.with_notice(ballot.ask_again())
