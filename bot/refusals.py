@@ -290,3 +290,7 @@ class RelocationUnfinished(Refusal):
         'Moving the data to %(folder)s was interrupted. Finish it: thidua --home "%(folder)s" '
         "relocate"
     )
+
+
+class TourUnfinished(Refusal):
+    words = "The tour stopped before its end."

@@ -12,7 +12,8 @@ from typer.testing import CliRunner
 
 from bot.commands.cli import app
 from bot.demo.tour import autoplay
-from bot.demo.tour.text_tour import TourUnfinished, play_text_tour
+from bot.demo.tour.text_tour import play_text_tour
+from bot.refusals import TourUnfinished
 
 ROOT = Path(__file__).parents[2]
 VIETNAMESE_WORD = re.compile(r"\w*[À-ÖØ-öø-ưẠ-ỹ]\w*")

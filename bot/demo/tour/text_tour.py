@@ -9,15 +9,9 @@ from bot.demo.tour.people import NoWayOnError
 from bot.demo.tour.progress import TourStep
 from bot.demo.tour.transcript import Transcript
 from bot.playground.errors import PlaygroundError
+from bot.refusals import TourUnfinished
 from handlers.i18n import Translator, translator
 from handlers.route import pack
-from models.shared.refusals import Refusal
-
-
-class TourUnfinished(Refusal):
-    """A step of the tour could not be played."""
-
-    words = "The tour stopped before its end."
 
 
 async def play_text_tour(language: str, write: Callable[[str], None], stop: asyncio.Event) -> None:
