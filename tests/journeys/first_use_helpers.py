@@ -119,6 +119,8 @@ class Reader:
         """Press the card's first button that leads to a route."""
         buttons = self.card.locator(f'button[value^="{route}"]:visible')
         assert await buttons.count(), f"no {route} in: {await self.card.inner_text()}"
+        # The page, too, takes a sooner press for a slip, and it goes by the browser's clock.
+        await asyncio.sleep(MIN_READING_TIME.total_seconds())
         async with self._answered():
             await buttons.first.click()
 

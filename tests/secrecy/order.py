@@ -4,7 +4,7 @@ from collections import Counter
 from datetime import timedelta
 from itertools import permutations
 
-from models.voting.actions.counting import _opened
+from models.voting.actions.counting import _parse_ballots
 from models.voting.ballot_sealing import seal_envelope
 from models.voting.tables import Ballot
 from tests.secrecy.town import Chance, letters
@@ -21,7 +21,7 @@ def listed_orders(keys, times, seed):
     counts = Counter()
     for _ in range(times):
         sealed = [seal_envelope(public, [key], rng) for key in "abcd"]
-        listed = _opened(keys.unseal(name, sealed))
+        listed = _parse_ballots(keys.unseal(name, sealed))
         counts["".join(marks[0] for _, marks in listed)] += 1
     return counts
 
