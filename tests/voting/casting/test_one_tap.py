@@ -309,8 +309,8 @@ async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
 
     assert sum("Cả 8 đơn vị đã bỏ phiếu:" in text for text in head.texts) == 1
 
-    for _ in range(2):
-        await head.tap("Kiểm phiếu")
+    await head.tap("Kiểm phiếu", settle=False)  # both presses come before the button is gone
+    await head.tap("Kiểm phiếu")
 
     assert sitting.motion(motion).state is MotionState.CLOSED
     assert "Thông qua: 8/8 đồng ý." in head.card
