@@ -110,7 +110,10 @@ def _form(content: MotionContent, value: str) -> MotionContent:
 # -- majorities -------------------------------------------------------------------------------
 
 
-_CITES_TABLE = re.compile(r"(Bảng tiêu chí thi đua năm|The criteria table of) [0-9]{4}")
+_CITES_TABLE = re.compile(
+    r"(Bảng tiêu chí thi đua năm|The criteria table of) [0-9]{4}|The [0-9]{4} criteria table"
+)
+"""The default source of a majority, also as drafts of 0.7.0 hold it."""
 """Matches a new motion's default source, which is valid only for its default majority."""
 
 
