@@ -6,6 +6,9 @@ from bot.config import Config
 from bot.page.templating import render_template
 from handlers.i18n import Translator
 
+COUNCIL = "Hội đồng Thi đua - Khen thưởng"
+"""The default council of a Vietnamese cluster."""
+
 
 def zalo_reads(t: Translator) -> Markup:
     """Render the warning above a secret ballot that is shown inside Zalo's app."""

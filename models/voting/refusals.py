@@ -382,7 +382,7 @@ class BallotUnavailable(Refusal):
 
 @dataclass(eq=False)
 class VoteRestored(Refusal):
-    title: str
+    title: str = ""
     words = (
         "The vote was stopped because the data were restored from a backup, and takes no ballots: "
         "“%(title)s”"
