@@ -313,7 +313,7 @@ async def test_the_head_is_told_once_when_the_last_unit_has_voted(either_stage):
     await head.tap("Kiểm phiếu")
 
     assert sitting.motion(motion).state is MotionState.CLOSED
-    assert "Thông qua: 8/8 đồng ý." in head.card
+    assert any("Thông qua: 8/8 đồng ý." in text for text in head.texts)
 
 
 @pytest.mark.by_page_too
