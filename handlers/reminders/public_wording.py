@@ -96,11 +96,14 @@ class PublicTranslator(Translator):
         return self._remember(super().date(moment))
 
     def day(self, moment: When, now: When | None = None) -> str:
-        """Format a weekday and day, and remember both; callers may add the year."""
-        text = super().day(moment, now)
-        weekday = text.rpartition(" ")[0]
-        self.phrases.update((weekday, f"{weekday} {self.date(moment)}"))
-        return self._remember(text)
+        """Format a weekday and day, and remember them."""
+        return self._remember(super().day(moment, now))
+
+    def name_weekday(self, moment: When) -> str:
+        """Name a weekday, and remember it."""
+        weekday = super().name_weekday(moment)
+        self.phrases.add(weekday)
+        return weekday
 
     def time(self, moment: datetime, zone: tzinfo | None = None) -> str:
         """Format an hour, and remember it."""

@@ -1,5 +1,6 @@
 """Only the product's own words and dates count as public."""
 
+from datetime import date
 from random import Random
 
 from handlers.i18n import translator
@@ -27,3 +28,10 @@ def test_a_choice_is_private_although_it_is_a_word_of_ours():
 
     assert t("Entered: %(answer)s", answer=t("Agree")) == "Entered"
     assert t("Next: %(step)s", step=t("Agree")) == "Next: Agree"
+
+
+def test_a_weekday_beside_a_date_is_public():
+    t = PublicTranslator.wrap(translator("vi"), {})
+    day = date(2026, 11, 20)
+
+    assert t.is_public(f"{t.date(day)} ({t.name_weekday(day)})")
