@@ -6,7 +6,6 @@ A code outlives its message, so it is understood whatever is on screen.
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from itertools import chain, count, product
 
 from handlers.screen import Screen
@@ -16,9 +15,10 @@ from models.voting.queries.asked_votes import list_asked_votes
 
 BALLOT_LETTERS, OTHER_LETTERS = "PQRSVLM", "NGH"
 """No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
-_PREFIXES = tuple(map("".join, product("BFGHJKLMNPQRSTXZ", repeat=3)))
-_PREFIX_LASTS = timedelta(minutes=3)
-"""Restores that lie further apart get different prefixes, which come round after 8.5 days."""
+_PREFIX_LETTERS = "BFGHJKLMNPQRSTXZ"
+_PREFIXES = tuple(map("".join, product(_PREFIX_LETTERS, repeat=3)))
+_SLOT_SECONDS = 180
+"""Each slot of the clock has its own prefix. They come round after 8.5 days."""
 _BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
 _CODE = re.compile(r"(?<![^\W0-9])([A-Z]+)[ .]?([0-9]{1,2})(?![0-9/:]|[.,][0-9])", re.IGNORECASE)
 
@@ -64,8 +64,13 @@ def choose_code_prefix(turn: Turn, screen: Screen) -> str:
     restored_at = find_last_restore(turn.session) if screen.buttons else None
     if restored_at is None or turn.now >= restored_at + CODES_RESERVED_FOR:
         return ""
-    number = int(restored_at.timestamp() // _PREFIX_LASTS.total_seconds())
-    return _PREFIXES[number % len(_PREFIXES)]
+
+    slot, second = divmod(int(restored_at.timestamp()), _SLOT_SECONDS)
+    prefix = _PREFIXES[slot % len(_PREFIXES)]
+    if turn.now.timestamp() // _SLOT_SECONDS > slot:
+        return prefix
+    # Another restore may still follow in this slot, and lose the question.
+    return prefix + _PREFIX_LETTERS[second * len(_PREFIX_LETTERS) // _SLOT_SECONDS]
 
 
 def choose_code_letter(

@@ -114,14 +114,15 @@ async def test_a_tab_that_stayed_open_casts_nothing(stage, tmp_path):
     assert [*list_votes(stage).values()] == [["yes"]]
 
 
-async def test_no_restore_gives_a_held_code_out_again(stage, tmp_path):
+@pytest.mark.parametrize("apart", [5 * MINUTE, MINUTE / 4], ids=["minutes", "seconds"])
+async def test_no_restore_gives_a_held_code_out_again(stage, tmp_path, apart):
     voter, sitting = await seat_voter(stage)
     make_backup(stage, tmp_path)
     held = []
-    for _ in range(2):
+    for _ in range(3):
         lost = await call_vote(sitting)
         held.append(read_first_code(voter.last))
-        await restore_later(stage, tmp_path)
+        await restore_later(stage, tmp_path, apart)
     assert await call_vote(sitting, REPORT) == lost
     fresh = read_first_code(voter.last)
 
