@@ -17,14 +17,16 @@ from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
-from bot.page.forms import read_form
+from bot.page.forms import make_drawn_mark, read_form
 from bot.page.signing_in.language_choice import remember_language
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.templating import render_template
+from bot.turns.lost_requests import LostTimes
 from handlers.i18n import Translator
 from models.admin.actions.sign_in import find_role
 from models.admin.refusals import AdministratorsOnly
 from models.admin.tables import AdminRole
+from models.people.refusals import LostByRestore
 from models.people.tables import Cluster
 from models.shared.refusals import Refusal
 from models.voting.actions.corrections.comparison import keep_decisions
@@ -54,6 +56,7 @@ class Services:
     visits: AdminVisits
     bot_name: Callable[[], str] = str
     notifier_contacts: Mapping[str, str] = field(default_factory=dict)
+    lost_times: LostTimes = field(default_factory=LostTimes)
 
 
 @dataclass(slots=True)
@@ -102,6 +105,7 @@ class Visit:
             "typed": self.typed,
             "error": self.error,
             "form_id": secrets.token_hex(16),
+            **make_drawn_mark(self.now),
         }
         text = render_template(f"admin/{template}.html", self.t, **common | values)
         return respond_with_html(text, REFUSED if self.error else 200)
@@ -164,6 +168,9 @@ class AdminPage:
         try:
             if excess := posted.find_excess():
                 raise excess
+            is_lost = partial(services.lost_times.includes, second=posted.drawn_at)
+            if await services.database.run(is_lost):
+                raise LostByRestore
             return await self.act(visit)
         except Refusal as refusal:
             visit.error = refusal.said(visit.t)

@@ -29,12 +29,12 @@ LARGEST_TEXT_FORM = 20 * MAX_TEXT
 """Bytes of a form without files, in which a Vietnamese letter takes up to nine."""
 SMALL_FORM = 2**16
 """Bytes of a form that holds a code, a PIN or an address, perhaps pasted with its message."""
-_MARKS = ("form", "to", "message", "seen", "asks", "state", "person", "queued")
+_MARKS = ("form", "to", "message", "seen", "asks", "state", "person", "queued", "drawn")
 _MARK_LIMIT = 200
 _PART_BITS = 5
 """The low bits of an update's id count the parts of its form."""
 _FIRST_ID = 1 << 62
-_FORM_TOKEN = re.compile(r"(?P<drawn_at>[0-9a-f]{8})[0-9a-f]{16}")
+_SECONDS = re.compile(r"[0-9]{1,12}")
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -55,8 +55,7 @@ class Posted:
     @property
     def drawn_at(self) -> int:
         """When the form was drawn, in seconds since the epoch; 0 if it does not say."""
-        token = _FORM_TOKEN.match(self.marks.get("form", ""))
-        return int(token["drawn_at"], 16) if token else 0
+        return read_drawn_mark(self.marks)
 
     def find_excess(self) -> Refusal | None:
         """Return why the form cannot be taken, if a part of it is too large."""
@@ -67,9 +66,15 @@ class Posted:
         return None
 
 
-def make_form_token(now: datetime) -> str:
-    """Return what tells a page's forms from all others, and when they were drawn."""
-    return f"{int(now.timestamp()):08x}{secrets.token_hex(8)}"
+def make_drawn_mark(now: datetime) -> dict[str, str]:
+    """Return the hidden field by which a form says when it was drawn."""
+    return {"drawn": str(int(now.timestamp()))}
+
+
+def read_drawn_mark(form: Mapping[str, object]) -> int:
+    """Return when a form was drawn, in seconds since the epoch; 0 if it does not say."""
+    mark = str(form.get("drawn"))
+    return int(mark) if _SECONDS.fullmatch(mark) else 0
 
 
 def open_form(

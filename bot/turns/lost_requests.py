@@ -1,15 +1,19 @@
 """Refuses whatever stems from a time that a restore has lost.
 
-Its ids and questions may belong to other things by now, so a button that was drawn in that time, or
-a message that was written in it, must do nothing.
+Its ids and questions may belong to other things by now, so a button or a form that was drawn in
+that time, or a message that was written in it, must do nothing.
 """
 
 from sqlmodel import Session
 
+from bot.sending.screen_json import restore_buttons
 from bot.turns.events import Event
+from bot.zalo.question_codes import find_codes
+from bot.zalo.stored_prompt import Prompt
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
-from models.people.refusals import LostByRestore
+from models.people.refusals import LostByRestore, QuestionFromBackup
+from models.shared.messaging_tables import Card
 from models.shared.restores import list_restores
 
 
@@ -19,12 +23,28 @@ class LostTimes:
     def __init__(self) -> None:
         self._spans: list[range] | None = None
 
+    def includes(self, session: Session, second: int) -> bool:
+        """Say whether a second since the epoch lies in a lost time."""
+        return any(second in span for span in self._load_spans(session))
+
     def check_event(self, session: Session, event: Event) -> None:
         """Raise LostByRestore if an event stems from a lost time and could change something."""
         second = event.drawn_at or event.sent_at // 1000
-        is_lost = any(second in span for span in self._load_spans(session))
-        if is_lost and not _is_harmless(event):
+        if self.includes(session, second) and not _is_harmless(event):
             raise LostByRestore
+
+    def check_reply(self, session: Session, event: Event, card: Card) -> None:
+        """Raise QuestionFromBackup for a chat's first message after a restore, at a question.
+
+        The card is the backup's, while its writer may be looking at a question of the lost time.
+        """
+        if card.used_at is None or event.update_id or event.kind not in ("text", "file"):
+            return
+
+        used_at = card.used_at.timestamp()
+        is_first = any(used_at < span.stop for span in self._load_spans(session))
+        if is_first and not event.from_group and _may_answer(event, card):
+            raise QuestionFromBackup
 
     def _load_spans(self, session: Session) -> list[range]:
         """Return the lost times in whole seconds since the epoch, as Telegram gives them."""
@@ -41,3 +61,12 @@ def _is_harmless(event: Event) -> bool:
     if event.kind == "tap":
         return get_route_name(event.text) in ROUTES
     return event.from_group or event.kind not in ("text", "filled", "file")
+
+
+def _may_answer(event: Event, card: Card) -> bool:
+    """Say whether a message could be taken for an answer to the card. A code names its question."""
+    if find_codes(event.text, Prompt.from_stored(card.screen).questions):
+        return False
+
+    routes = (get_route_name(button.to) for button in restore_buttons(card.screen) if button.to)
+    return bool(card.asks or card.takes) or any(route not in ROUTES for route in routes)

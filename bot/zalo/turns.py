@@ -48,7 +48,13 @@ from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.queries.zalo_consent import find_reply_address
-from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
+from models.people.refusals import (
+    LateReply,
+    LostByRestore,
+    NoSuchChoice,
+    PhotosOnly,
+    QuestionFromBackup,
+)
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood, SentTwice
 from models.shared.text import fold_text, strip_courtesies
@@ -80,6 +86,15 @@ _REMOVE_PHOTO = re.compile(
 )
 _DRAFTS = ("ask.", "quick.")
 """A typed order that its writer has dropped or replaced is not brought back."""
+_NEED_WHOLE_QUESTION = (
+    LateReply,
+    LostByRestore,
+    NoSuchChoice,
+    NotUnderstood,
+    QuestionFromBackup,
+    SentTwice,
+)
+"""After these refusals, a writer may not have the present question before her."""
 _GO_ON = ("tiep", "tiep tuc", "tiep theo", "next")
 _UNDO = ("hoan tac", "undo")
 
@@ -442,7 +457,7 @@ def _is_unchanged(card: Card, screen: Screen) -> bool:
 
 def _is_notice_enough(turn: Turn, event: Event, card: Card, screen: Screen) -> bool:
     """Say whether the writer has a reply's screen before her, so that only its notice is new."""
-    refusals = (x().said(turn.t) for x in (LateReply, NoSuchChoice, NotUnderstood, SentTwice))
+    refusals = (refusal().said(turn.t) for refusal in _NEED_WHOLE_QUESTION)
     is_lost = event.withheld or _is_late(event, card) or any(x in screen.notice for x in refusals)
     if is_lost or not turn.is_seated:
         return False

@@ -280,6 +280,17 @@ class LostByRestore(Refusal):
     )
 
 
+class PageFromLostTime(Refusal):
+    words = "This page dates from before the data were restored. Please reload it."
+
+
+class QuestionFromBackup(Refusal):
+    words = (
+        "Your message was not used, because the data have been restored from a backup. Please "
+        "check this screen first."
+    )
+
+
 class LateReply(Refusal):
     words = "Your reply was to an earlier question, so it was not used. Please answer this one."
 

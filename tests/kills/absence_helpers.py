@@ -90,15 +90,16 @@ def make_backup(stage, folder):
     back_up(config_of(stage), stage.database, folder / "backup.tar", unheard)
 
 
-async def restore(stage, folder):
+async def restore(stage, folder, *, is_announced=True):
     """Go on from the backup in this folder, on a new PC."""
     config = config_of(stage, Path(mkdtemp(dir=folder)))
     restore_backup(config, folder / "backup.tar", stage.clock(), unheard)
     stage.url = config.database_url
     stage.absent_after = ABSENT_AFTER
     await stage.restart()
-    await run_for(stage, timedelta())
-    await notified(stage)
+    if is_announced:
+        await run_for(stage, timedelta())
+        await notified(stage)
 
 
 class Line:

@@ -2,18 +2,8 @@
 
 from models.scoring.tables import Submission
 from models.voting.tables import OpenVote
-from tests.scoring.sheets.parts_helpers import adopt_free_table
-from tests.scoring.sheets.sheet_helpers import by_parts
+from tests.zalo.sheet_call_helpers import be_called_to_sheet
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
-
-
-async def be_called_to_sheet(stage):
-    adopt_free_table(stage, [2, 4])
-    by_parts(stage)
-    (chat,) = await join_without_page(stage, "Kho bạc")
-    stage.open_period()
-    await notified(stage)
-    return chat
 
 
 async def test_a_representative_submits_her_sheet(stage):

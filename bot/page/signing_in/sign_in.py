@@ -65,7 +65,7 @@ PASTED = 2000
 _ID = re.compile(r"[0-9]{1,9}")
 _MAKE_CODES = ("ways.code", "bells.zalo")
 """The routes that hand out a sign-in code."""
-CARRIED = ("to", "message", "seen", "form", "asks", "state")
+CARRIED = ("to", "message", "seen", "form", "asks", "state", "drawn")
 """The fields of a press, which are carried along while the PIN is asked for."""
 
 

@@ -1,6 +1,6 @@
 // The panel beside the worksheet, and the files that are added to a row.
 
-import { fillWith, gridUrl, main, make, makeButton, mergePatch, rowOf, rows, words } from "./grid-dom.js";
+import { drawn, fillWith, gridUrl, main, make, makeButton, mergePatch, rowOf, rows, words } from "./grid-dom.js";
 import { isEdited, paint } from "./grid-edits.js";
 import { request } from "./http.js";
 import * as outbox from "./outbox.js";
@@ -51,7 +51,7 @@ export function closeDetail() {
 function addFiles(row, files) {
   [...files].forEach((file, index) => {
     const meta = { key: row.dataset.key, index, count: files.length };
-    outbox.enqueue({ topic: TOPIC, url: urlOf(row), fields: {}, file, meta });
+    outbox.enqueue({ topic: TOPIC, url: urlOf(row), fields: { drawn }, file, meta });
   });
 }
 

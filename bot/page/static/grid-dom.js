@@ -3,6 +3,8 @@
 export const main = document.getElementById("worksheet");
 export const form = document.getElementById("grid");
 export const words = JSON.parse(main.dataset.words);
+/** When the page was drawn. The server refuses a page from a time that a restore has lost. */
+export const drawn = form.elements.drawn.value;
 export const FIELD = '[name^="v."]';
 
 export const rows = new Map([...form.querySelectorAll("tbody")].map((row) => [row.dataset.key, row]));

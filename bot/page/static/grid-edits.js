@@ -65,7 +65,7 @@ function post(keys) {
   // Refused cells go along, as they may need this one: changed points need their reason.
   const rows = new Set(keys);
   const batch = [...edits.values()].filter((edit) => edit.finished && rows.has(keyOf(edit)));
-  const fields = {};
+  const fields = { drawn: dom.drawn };
   for (const edit of batch) {
     fields[edit.name] = edit.value;
     fields[edit.name.replace("v.", "s.")] = edit.seen;

@@ -1,7 +1,7 @@
 // The worksheet: keyboard, clicks, and colleagues' changes. Without this it is a plain form.
 
 import { closeDetail, followRow, hasUnsentFiles, refreshDetail, showDetail } from "./grid-detail.js";
-import { FIELD, fieldsOf, form, gridUrl, main, make, mergePatch, rowOf, rows, words } from "./grid-dom.js";
+import { drawn, FIELD, fieldsOf, form, gridUrl, main, make, mergePatch, rowOf, rows, words } from "./grid-dom.js";
 import * as edits from "./grid-edits.js";
 import "./grid-paste.js";
 import { pause, request } from "./http.js";
@@ -73,6 +73,7 @@ async function press(button) {
   const body = new FormData();
   body.set("press", button.value);
   body.set("person", person);
+  body.set("drawn", drawn);
   const row = rowOf(button);
   await finishSaving();
   if (edits.hasUnsaved()) return pointToUnsaved();
@@ -80,7 +81,8 @@ async function press(button) {
   const patch = [200, 422].includes(reply.status) && JSON.parse(reply.text);
   if (patch) mergePatch(patch, edits.isEdited);
   edits.paint();
-  const why = patch ? patch.faults[row.dataset.key]?.why : words.pressAgain;
+  const failure = reply.status === 403 ? reply.text : words.pressAgain;
+  const why = patch ? patch.faults[row.dataset.key]?.why : failure;
   row.querySelector(".presses .wrong")?.remove();
   if (why) row.querySelector(".presses").append(make("small", { className: "wrong", role: "alert" }, `${words.notSaved} ${why}`));
 }

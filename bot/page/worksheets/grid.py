@@ -23,7 +23,7 @@ from bot.files.worker_pool import Workers
 from bot.page.channel import PageChannel
 from bot.page.errors import SignedOutError
 from bot.page.file_previews import Previews
-from bot.page.forms import SMALL_FORM, open_form
+from bot.page.forms import SMALL_FORM, make_drawn_mark, open_form, read_drawn_mark
 from bot.page.read_only_requests import PageReader
 from bot.page.screens import name_person
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
@@ -38,17 +38,21 @@ from bot.page.worksheets.grid_transactions import (
     take_snapshot,
 )
 from bot.page.worksheets.grid_updates import GridNews, GridState, save_and_watch
+from bot.turns.lost_requests import LostTimes
 from handlers.grid import Edit, NotSavedError
 from handlers.home.main_menu import SCORING
 from handlers.i18n import Translator
 from handlers.route import url_of
 from handlers.turn import Turn, Upload
+from models.people.refusals import PageFromLostTime
 from models.shared.refusals import FileNotExpected, FileTooLarge, Refusal
 
 MAX_FIELDS = 20_000
 MAX_BODY = LARGEST_FILE + 2**16
 FILES_AT_ONCE = 2
 Faults = Mapping[str, NotSavedError]
+Marks = Mapping[str, object]
+"""A form's hidden fields: whose it is, and when it was drawn."""
 
 
 class Grids:
@@ -68,6 +72,7 @@ class Grids:
         self._visits = visits
         self._previews = Previews(reader, store)
         self._news = GridNews(reader, visits, page)
+        self._lost_times = LostTimes()
         self._workers = Workers()
         self._slots = asyncio.Semaphore(FILES_AT_ONCE)
 
@@ -140,10 +145,10 @@ class Grids:
         async with open_form(request, max_fields=MAX_FIELDS, max_bytes=MAX_BODY) as form:
             edits = read_edits(form)
             pressed = str(form.get("next"))
-            person = form.get("person")
+            marks = _read_marks(form)
         if len(edits) > 1 and len(edits) > await self._count_rows(request, route):
             raise HTTPException(413)
-        saved, refused, t = await self._save_edits(request, edits, person)
+        saved, refused, t = await self._save_edits(request, edits, marks)
         route = saved[-1].route if saved else route
         if refused or t is None:
             snapshot, turn = await self._read(request, route, refused)
@@ -161,14 +166,14 @@ class Grids:
         return RedirectResponse(links.get(pressed, f"/bang/{saved[-1].route}?saved"), 303)
 
     async def _save_edits(
-        self, request: Request, edits: Sequence[Edit], person: object
+        self, request: Request, edits: Sequence[Edit], marks: Marks
     ) -> tuple[list[WorksheetSnapshot], dict[str, NotSavedError | Refusal], Translator | None]:
         """Return the saved rows, the others' faults, and the language if anything was saved."""
 
         def write(
             turn: Turn, route: str, batch: Sequence[Edit]
         ) -> tuple[WorksheetSnapshot, GridState | None, Translator]:
-            _check_person(person, turn)
+            self._check_marks(turn, marks)
             return *save_and_watch(turn, route, batch), turn.t
 
         route = request.path_params["route"]
@@ -195,7 +200,7 @@ class Grids:
         key = request.path_params["key"]
         turn = await self._admit(request)
         async with open_form(request, max_fields=10, max_files=1, max_bytes=MAX_BODY) as form:
-            _check_person(form.get("person"), turn)
+            await self._reader.read(request, partial(self._check_marks, marks=_read_marks(form)))
             file = form.get("file")
             row = await self._reader.read(
                 request, lambda turn: open_grid(turn, route).read_row(key)
@@ -206,6 +211,13 @@ class Grids:
                 upload = await asyncio.to_thread(self._keep, file.filename or "", await file.read())
         work = partial(attach_file, route=route, key=key, upload=upload)
         return _send_patch([await self._reader.run(request, work)], {}, turn.t)
+
+    def _check_marks(self, turn: Turn, marks: Marks) -> None:
+        """Refuse a form of somebody who has signed out since, or of a time that is lost."""
+        if marks["person"] not in (None, name_person(turn.chat_id)):
+            raise SignedOutError
+        if self._lost_times.includes(turn.session, read_drawn_mark(marks)):
+            raise PageFromLostTime
 
     def _keep(self, name: str, content: bytes) -> Upload:
         upload = self._workers.run(inspect_upload, name, content, "")
@@ -264,10 +276,8 @@ def _read_length(request: Request) -> int:
     return int(request.headers.get("content-length") or MAX_BODY + 1)
 
 
-def _check_person(person: object, turn: Turn) -> None:
-    """Refuse what was queued by somebody who has since signed out of this browser."""
-    if person not in (None, name_person(turn.chat_id)):
-        raise SignedOutError
+def _read_marks(form: Mapping[str, object]) -> Marks:
+    return {name: form.get(name) for name in ("person", "drawn")}
 
 
 def _describe_frame(turn: Turn, route: str) -> dict[str, object]:
@@ -275,6 +285,7 @@ def _describe_frame(turn: Turn, route: str) -> dict[str, object]:
     return {
         "route": route,
         "person": name_person(turn.chat_id),
+        **make_drawn_mark(turn.now),
         "cluster": seat.cluster_name,
         "unit": seat.unit_name,
         "section": SCORING,
