@@ -31,6 +31,16 @@ def render_welcome(t: Translator) -> Screen:
     return compose(layout, route="home.show")
 
 
+def render_no_seat(t: Translator) -> Screen:
+    """Tell somebody who has taken part before that she has no seat now."""
+    layout = Layout(
+        t("You do not represent any unit at present"),
+        question=t("If you get a new invitation code, enter it here."),
+        placeholder=t("Invitation code"),
+    )
+    return compose(layout, route="home.show")
+
+
 def say_no_cluster_exists(t: Translator) -> Markup:
     """Tell the first writer, who is likely the bot's owner, how to set it up."""
     return t(

@@ -177,6 +177,9 @@ async def test_the_head_votes_for_her_unit_until_her_successor_has_joined(stage)
 
     assert seat(head) is None
     assert seat(successor).offices == held.offices
+
+    await head.send("/start")
+    assert "không đại diện cho đơn vị nào" in head.texts[-1]
     assert len(stage.rows(Envelope)) == 1
     assert not stage.rows(ConsentRequest)
 
