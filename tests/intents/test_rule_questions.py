@@ -9,6 +9,7 @@ from models.scoring.tables import Entry
 from models.shared.messaging_tables import Card
 from tests.consultation import consultation_helpers
 from tests.pledges import agreement_helpers
+from tests.scoring.sheets.parts_helpers import adopt_free_table
 from tests.scoring.way import PeriodDriver
 
 
@@ -98,3 +99,13 @@ async def test_an_unknown_subject_is_asked_for_and_then_explained(stage):
 
     assert "tối đa 70 điểm" in phone.card
     assert not stage.rows(Card, chat_id=phone.user_id)[0].asks
+
+
+async def test_a_table_without_a_rule_for_ties_says_so(stage):
+    adopt_free_table(stage, [2, 4])
+    stage.open_period()
+    phone = await stage.joins("Cục Hải quan")
+
+    await phone.send("Hai đơn vị bằng điểm nhau thì xếp thế nào")
+
+    assert "không quy định cách xếp các đơn vị bằng điểm" in phone.card

@@ -231,7 +231,9 @@ def _explain_honours(facts: Facts, table: CriteriaTable) -> Markup:
     return join_lines(
         t("Honours go by rank:") if honours else t("The table names no honours."),
         *honours,
-        ties and t("Equal points are decided by: %(steps)s.", steps=Markup(" → ").join(ties)),
+        t("Equal points are decided by: %(steps)s.", steps=Markup(" → ").join(ties))
+        if ties
+        else t("The table has no rule for units with equal points."),
         grounds
         and t(
             "Grounds for exclusion: %(grounds)s", grounds=to_plain_text(grounds, QUOTE_LIMIT // 2)
