@@ -1,7 +1,7 @@
 """The one rule for what a reader of typed messages has not used.
 
-Any other word may be passed over, but a figure, a sign, a name, a denial, a condition or a word of
-time changes what is meant. If one is left, nothing is proposed.
+Any other word may be passed over, but a figure, a sign, a name, a denial, an objection, a condition
+or a word of time changes what is meant. If one is left, nothing is proposed.
 """
 
 import re
@@ -19,10 +19,14 @@ TIME = (
 )
 _SIGN = "(?:[-–−+]|(?<!tổng )(?:trừ|cộng|bớt|giảm|tăng)(?: thêm| cho| đi| mất)?)(?= ?[0-9])"
 _DENIAL = r"(?:không|ko|chưa|đừng)(?: phải| cho| gia hạn|(?=(?: \w+)? [0-9]))"
+_AMOUNT = "(?:cao|thấp|nhiều|ít)"
+_OBJECTION = f"(?:là|thì) (?:(?:hơi|quá) {_AMOUNT}|{_AMOUNT} quá)"
+"""A figure that is called too high or too low is not the one that its writer wants."""
 _CONDITION = "nếu(?! được| tiện| có thể| không có gì)|miễn là|trừ khi|ngoại trừ|hoặc(?! không)"
 _TELLING = re.compile(
     allow_bare_letters(
-        rf"(?<!\w)(?:{_SIGN}|(?!20[23][0-9]\b){FIGURE}|(?:{_DENIAL}|{_CONDITION}|{TIME}|{NAME})\b)"
+        rf"(?<!\w)(?:{_SIGN}|(?!20[23][0-9]\b){FIGURE}"
+        rf"|(?:{_DENIAL}|{_OBJECTION}|{_CONDITION}|{TIME}|{NAME})\b)"
     ),
     re.IGNORECASE,
 )

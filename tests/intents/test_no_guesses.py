@@ -241,3 +241,37 @@ async def test_a_period_is_opened_with_the_review_and_the_deadline_that_were_nam
 
     assert period.code == PeriodCode.MID_YEAR
     assert local_date(period.due_at).isoformat() == "2026-11-15"
+
+
+@pytest.mark.parametrize(
+    ("denial", "order"),
+    [
+        ("Đừng", "trả lại bài của Kho bạc, họ bổ sung bản giấy rồi"),
+        ("Không", "trả lại bài của Kho bạc, họ bổ sung bản giấy rồi"),
+        ("Chưa", "trả lại bài của Kho bạc vì thiếu minh chứng"),
+        ("dung", "tra lai bai cua Kho bac vi thieu minh chung"),
+        ("đừng", "dời cuộc họp sang thứ sáu"),
+    ],
+)
+async def test_a_denied_order_is_not_proposed(stage, denial, order):
+    head = await stage.head()
+    PeriodDriver(stage).submit_all()
+    Gathering(stage)
+
+    await head.send(f"{denial} {order}")
+    assert not route_of(stage, head).startswith("ask.command")
+
+    await head.send(order)
+    assert route_of(stage, head).startswith("ask.command")
+
+
+@pytest.mark.parametrize("objection", ["là cao quá so với các mục khác", "thì hơi thấp"])
+async def test_a_figure_that_is_objected_to_is_not_proposed(stage, objection):
+    phone = await stage.joins("Kho bạc")
+    stage.open_period()
+
+    await phone.send(f"I.1.1 95 điểm {objection}")
+    assert not route_of(stage, phone).startswith("sheet.propose")
+
+    await phone.send("I.1.1 95 điểm")
+    assert route_of(stage, phone).startswith("sheet.propose")

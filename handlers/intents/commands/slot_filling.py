@@ -66,6 +66,18 @@ _USUAL_MANNER = (
 _DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
 _CUT_OFF_OPTIONS = r"^(?![,;])(?:[^; ]+ )*(?:hay|hoặc) (?!không)\S+"
 """The question's own clause goes on with a choice, after the tagger has ended it."""
+_DENIAL = "(?:không|chưa|(?<!nội )đừng|khỏi|khoan)(?: (?:cần|nên|được|vội|có|phải))?"
+_ORDER_WORDS = {
+    Verb.ANNOUNCE: "thông báo|gửi thông báo",
+    Verb.CALL_MEETING: "mời|triệu tập",
+    Verb.EXTEND: "gia hạn|lùi|kéo dài",
+    Verb.MOVE_DEADLINE: "gia hạn|lùi|kéo dài|dời|đổi",
+    Verb.MOVE_MEETING: "dời|đổi|lùi|hoãn|chuyển",
+    Verb.QUICK_VOTE: "mở|tạo|lấy ý kiến|cho biểu quyết",
+    Verb.RETURN: "trả(?! lời)",
+    **dict.fromkeys((Verb.REMIND, Verb.REMIND_INVITED, Verb.REMIND_VOTERS), "nhắc|giục|đôn đốc"),
+}
+"""A denial turns an order round only before its own verb: not in “chưa nộp thì nhắc”."""
 _NOON = 12
 _DAY_MINUTES = 24 * 60
 _ABOUT_CALLED_MEETING = (
@@ -91,10 +103,21 @@ def read_command(
     command = replace(command, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent)
     if command.verb in _ABOUT_CALLED_MEETING:
         command = _fill_named_meeting(facts, command, wording.frame)
+    if denial := _quote_denial(command, wording.frame):
+        return command, [denial]
+
     leftovers = _list_leftovers(facts, command, wording.frame)
     if command.verb is Verb.QUICK_VOTE:
         leftovers = find_leftovers((), [*leftovers, *_list_unused_terms(wording)])
     return command, leftovers or _list_other_subjects(facts, command, sentence)
+
+
+def _quote_denial(command: Command, frame: Sentence) -> str:
+    """Return the words by which a sentence denies its own order, as in “đừng trả lại”; or none."""
+    if command.verb not in _ORDER_WORDS:
+        return ""
+    denial = frame.find(f"{_DENIAL} (?:{_ORDER_WORDS[command.verb]})")
+    return frame.extract(denial).typed if denial else ""
 
 
 def _list_unused_terms(wording: Wording) -> list[str]:
