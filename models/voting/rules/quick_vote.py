@@ -31,6 +31,8 @@ _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
 _BETWEEN_NAMES = re.compile(r", | hay | hoặc ")
 _ANY_DIVIDER = re.compile(r"[;|]|,(?![0-9])|(?<![0-9])/| [-–] | (?:hay|hoặc|và) ")
+_SENTENCE_BREAK = re.compile(r"[^\WA-Z][.!] +\w")
+"""In the last option of a line, this begins a remark. “TP. Huế” is an abbreviation."""
 _YES_OR_NO = re.compile(r"\b(?:khong|ko|chua)(?: a)?\W*$")
 _CLOSING_LINE = re.compile(r"(?:xin )?(?:tran trong(?: cam on)?|cam on(?: \w+){0,3})\W*")
 _ALTERNATIVES = re.compile(
@@ -214,6 +216,9 @@ def add_alternatives(text: str) -> str:
     if match is None or split_vote_lines(text)[1:] or _has_doubtful_commas(match["options"]):
         return text
     lead, *options = re.split(r",? (?:hay|hoặc)(?: là)?(?: ở| tại| vào)? |, ", match["options"])
+    if _SENTENCE_BREAK.search(options[-1]):
+        return text
+
     # The first one is as long as the next, unless a name or a word such as “ở” shows its start.
     beginnings = [rf"(?!Đi |Chọn )(?:{NAME}|(?<= )[A-ZĐ]\w+)$"] * options[0].istitle()
     beginnings += [r"(?<=\bở ).+|(?<=tại |vào |chọn).+|(?<=\bđi |.: ).+"]
@@ -284,7 +289,9 @@ def has_unclear_options(text: str) -> bool:
     if lines:
         _, options = _split_question([first, *lines])
         listed = lines[len(lines) - len(options) :]
-        return len({bool(_BULLET.match(line)) for line in listed}) > 1
+        is_mixed = len({bool(_BULLET.match(line)) for line in listed}) > 1
+        is_one_line = "\n" not in text.strip()
+        return is_mixed or (is_one_line and bool(_SENTENCE_BREAK.search(lines[-1])))
 
     question, _, rest = first.rstrip("? ").partition("?")
     if not rest:

@@ -46,8 +46,8 @@ _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9
 _CLAUSE_BREAK = re.compile(r"[;()\n]|,(?![0-9])")
 _DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
 _DEADLINE = _compile(
-    r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|(?:trả lời|bỏ phiếu|biểu quyết) "
-    r"(?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
+    r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|chốt(?= (?:lúc )?[0-9]+ ?[hg:])"
+    r"|(?:trả lời|bỏ phiếu|biểu quyết) (?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
 )
 _MINUTES_IN = {"phut": 1, "tieng": 60, "gio": 60, "ngay": 24 * 60}
 _SPAN = re.compile(rf"\b(?:trong|han):? ([0-9]+) ?({'|'.join(_MINUTES_IN)})\W*$")

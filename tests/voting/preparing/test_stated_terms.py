@@ -11,7 +11,12 @@ from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
 from models.voting.rules.motion import USUAL_BALLOT, VotingForm, read_terms
 from models.voting.rules.quick_vote import add_alternatives, has_unclear_options, parse_question
-from models.voting.rules.stated_terms import list_unbound_terms, names_deadline, split_off_terms
+from models.voting.rules.stated_terms import (
+    list_unbound_terms,
+    names_deadline,
+    restore_terms,
+    split_off_terms,
+)
 from models.voting.tables import Motion
 from tests.record.record_helpers import checked
 from tests.voting.sessions import SessionDriver
@@ -47,7 +52,9 @@ def test_a_clause_binds_wherever_it_stands():
         ("Sửa quy chế, phải được 2/3 số xã tán thành", ["2/3 số xã tán thành"]),
         ("Tặng cờ cho Kho bạc, đạt từ 80% trở lên", ["80% trở lên"]),
         ("Bầu 2 xã trong An Hòa, Mỹ An, Tân Phú", ["Bầu 2 xã"]),
+        ("Họp ở đâu?\nHuế\nVinh\nChốt 16h thứ sáu", ["Chốt 16h thứ sáu"]),
         ("Họp ngày 2/3, hạn chế khách mời?", []),
+        ("Chốt 2 triệu mỗi đơn vị?", []),
     ],
 )
 def test_other_words_about_the_vote_are_pointed_out(text, words):
@@ -62,7 +69,11 @@ def test_other_words_about_the_vote_are_pointed_out(text, words):
         ("Đơn vị nào đăng cai? Sở Văn hóa, Thể thao và Du lịch, Sở Y tế", True),
         ("Họp ở đâu? Huế,Vinh,Hà Tĩnh", True),
         ("Họp ở đâu?\n1. Huế\n2. Vinh\nMong sớm trả lời", True),
+        ("Đi đâu: Quảng Ninh, Đà Nẵng hoặc Cần Thơ. Chốt 16h thứ sáu", True),
+        ("Họp ở Huế hay Vinh. Mong các đơn vị trả lời sớm", True),
         ("Họp ở đâu? Huế, Vinh hay Hà Tĩnh", False),
+        ("Họp ở đâu? TP. Huế hay TP. Vinh", False),
+        ("Họp ở đâu?\nHuế\nVinh. Đi về trong ngày", False),
         ("Có đồng ý góp 2 triệu / đơn vị không?", False),
     ],
 )
@@ -129,6 +140,15 @@ async def test_an_order_does_not_lose_the_majority_that_follows_its_question(sta
     [motion] = stage.rows(Motion)
 
     assert read_terms(motion.terms).thresholds[0].needed(8) == 6
+
+
+@pytest.mark.parametrize("words", ["cần hai phần ba đồng ý", "chọn 2 đơn vị"])
+def test_a_term_that_was_cut_from_its_question_is_put_back_once(words):
+    message = f"Cho biểu quyết việc cử người tham luận, {words}"
+    whole = f"cử người tham luận, {words}"
+
+    assert restore_terms("cử người tham luận", message) == whole
+    assert restore_terms(whole, message) == whole
 
 
 async def test_a_majority_is_chosen_by_button_and_one_against_the_title_is_asked_about(stage):
