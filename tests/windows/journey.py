@@ -67,9 +67,9 @@ async def set_up_cluster(admin, log):
     link = re.search(r"http\S+#\w+", log)[0]
     await admin.open(link)
     await admin.tap("Đăng nhập", link=link)
-    year = admin.tree.xpath("string(//input[@name='line.year']/@value)")
     await admin.tap("Tiếp tục", name=CLUSTER, units="\n".join(unit for unit, _, _ in VOTERS))
     await admin.tap("Tạo cụm", head="0")
+    year = admin.tree.find_class("figure")[0].text_content().split()[-1]
     await admin.tap("Tiếp theo")
     await admin.tap("Đọc tệp", file=("Bảng điểm.docx", word_file(year=year)))
     assert "Hồ sơ đúng hạn" in admin.text, admin.text
