@@ -300,6 +300,7 @@ def compare_checkouts(chosen, checkouts, kinds, folder):
             "sqlite" if chosen.part == "province" else "postgresql",
             clusters=chosen.clusters or (10 if chosen.quick else province.CLUSTERS),
             seconds=seconds or province.SECONDS,
+            rounds=chosen.rounds or 1,
         )
 
 
@@ -338,7 +339,7 @@ def main():
     options.add_argument(
         "--rounds",
         type=parse_count,
-        help="compare, conference, home (5; with --quick, 2), start (3): how many",
+        help="compare, conference, home, rush (5; with --quick, 2), start (3), province (1)",
     )
     options.add_argument(
         "--clusters", type=parse_count, help="province, failover (200), rush (50): how many"

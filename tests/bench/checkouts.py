@@ -100,6 +100,13 @@ def prepare_each(checkouts, prepare):
         return dict(zip(names, threads.map(prepare, checkouts), strict=True))
 
 
+def take_turns(checkouts, rounds):
+    """Yield each round's number with each checkout. Every second round reverses their order."""
+    for number in range(1, rounds + 1):
+        for checkout in checkouts if number % 2 else reversed(checkouts):
+            yield number, checkout
+
+
 @contextmanager
 def open_checkouts(other, folder):
     """Yield this checkout, followed by the one at the path `other` unless that is None."""

@@ -19,7 +19,7 @@ from math import ceil, inf
 from random import Random
 from types import SimpleNamespace
 
-from tests.bench.checkouts import prepare_each
+from tests.bench.checkouts import prepare_each, take_turns
 from tests.bench.clients.tabs import POLL_SECONDS, Browser, Chat, Worksheet
 from tests.bench.clusters import read_rows
 from tests.bench.report import format_columns
@@ -253,21 +253,22 @@ def raise_file_limit():
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))  # servers inherit it
 
 
-def run(checkouts, kind, *, clusters, seconds):
-    """Measure one checkout after the other, and print."""
+def run(checkouts, kind, *, clusters, seconds, rounds=1):
+    """Let the checkouts take turns, each time on a fresh copy of its database, and print."""
     raise_file_limit()
     rate, measurements = clusters * CELLS_PER_CLUSTER, {}
     print(f"{clusters} clusters on {kind}, {rate:g} cells a second for {seconds} s", flush=True)
     with ExitStack() as stack:
 
         def fill(checkout):
-            url = stack.enter_context(checkout.migrate_database(kind)).template
-            return url, checkout.call("open_sheets", url, clusters)
+            databases = stack.enter_context(checkout.migrate_database(kind))
+            return databases, checkout.call("open_sheets", databases.template, clusters)
 
         filled = prepare_each(checkouts, fill)
-        for checkout in checkouts:
-            url, tokens = filled[checkout.name]
+        for number, checkout in take_turns(checkouts, rounds):
+            databases, tokens = filled[checkout.name]
+            url = databases.fresh()
             with checkout.serve(url, 1 if kind == "sqlite" else 2) as servers:
                 work = measure(servers, checkout.scripts, tokens, url, seconds, rate)
-                measurements[checkout.name] = asyncio.run(work)
+                measurements[f"{checkout.name}, round {number}"] = asyncio.run(work)
     print(format_columns("times are p50 / p95 / p99 / longest", measurements))

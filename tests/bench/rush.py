@@ -10,7 +10,7 @@ from collections import defaultdict
 from contextlib import AsyncExitStack, ExitStack
 from math import inf
 
-from tests.bench.checkouts import prepare_each
+from tests.bench.checkouts import prepare_each, take_turns
 from tests.bench.clients.tabs import Browser, Chat
 from tests.bench.province import pace, raise_file_limit
 from tests.bench.report import format_columns, format_spread
@@ -60,7 +60,7 @@ def run(checkouts, *, clusters, rounds):
             return url, checkout.call("open_sheets", url, clusters)
 
         filled = prepare_each(checkouts, fill)
-        for checkout in checkouts * rounds:
+        for _, checkout in take_turns(checkouts, rounds):
             url, tokens = filled[checkout.name]
             with checkout.serve(url) as (server,):
                 for arrival, rate in ARRIVALS.items():
