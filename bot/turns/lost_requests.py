@@ -8,8 +8,6 @@ from sqlmodel import Session
 
 from bot.sending.screen_json import restore_buttons
 from bot.turns.events import Event
-from bot.zalo.question_codes import find_codes
-from bot.zalo.stored_prompt import Prompt
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
 from models.people.refusals import LostByRestore, QuestionFromBackup
@@ -43,7 +41,7 @@ class LostTimes:
 
         used_at = card.used_at.timestamp()
         is_first = any(used_at < span.stop for span in self._load_spans(session))
-        if is_first and not event.from_group and _may_answer(event, card):
+        if is_first and not event.from_group and _has_question(card):
             raise QuestionFromBackup
 
     def _load_spans(self, session: Session) -> list[range]:
@@ -63,10 +61,7 @@ def _is_harmless(event: Event) -> bool:
     return event.from_group or event.kind not in ("text", "filled", "file")
 
 
-def _may_answer(event: Event, card: Card) -> bool:
-    """Say whether a message could be taken for an answer to the card. A code names its question."""
-    if find_codes(event.text, Prompt.from_stored(card.screen).questions):
-        return False
-
+def _has_question(card: Card) -> bool:
+    """Say whether a card takes a text or a file, or offers an act that words could confirm."""
     routes = (get_route_name(button.to) for button in restore_buttons(card.screen) if button.to)
     return bool(card.asks or card.takes) or any(route not in ROUTES for route in routes)

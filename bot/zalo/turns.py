@@ -119,6 +119,11 @@ def handle_message(
     return handle_event(turn, event, card).screen
 
 
+def has_code(text: str, card: Card) -> bool:
+    """Say whether a text names its question by a code, and so does not depend on the screen."""
+    return bool(find_codes(text, Prompt.from_stored(card.screen).questions))
+
+
 def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
     """Answer a message that is withheld or unreadable; None for any other."""
     if event.withheld:
