@@ -54,12 +54,12 @@ class PageReader:
     def __init__(self, database: Database, page: PageChannel, clock: Clock) -> None:
         self._database = database
         self._page = page
-        self._clock = clock
+        self.clock = clock
         self._visits = Visits(database, clock)
 
     def identify(self, session: Session, request: Request) -> int:
         """Return the chat that the browser is signed in to. Raises SignedOutError."""
-        chat = devices.find_signed_in_account(session, self._visits.token(request), self._clock())
+        chat = devices.find_signed_in_account(session, self._visits.token(request), self.clock())
         if chat is None:
             raise SignedOutError
         return chat
@@ -72,7 +72,7 @@ class PageReader:
         device = self._visits.device(request)
         language = read_chosen_language(request)
         event = Event("tap", who, private=True, user_id=who, language=language, device=device)
-        return self._page.dispatcher.make_read_only_turn(session, event, now or self._clock())
+        return self._page.dispatcher.make_read_only_turn(session, event, now or self.clock())
 
     async def run(self, request: Request, work: Callable[[Turn], T], chat: int = 0) -> T:
         """Run work in one transaction, bypassing the inbox. Its writes are committed."""

@@ -4,8 +4,11 @@ Its ids and questions may belong to other things by now, so a button or a form t
 that time, or a message that was written in it, must do nothing.
 """
 
+from operator import attrgetter
+
 from sqlmodel import Session
 
+from bot.database import Database
 from bot.sending.screen_json import restore_buttons
 from bot.turns.events import Event
 from handlers.route import get_route_name
@@ -26,7 +29,7 @@ class LostTimes:
         return any(second in span for span in self._load_spans(session))
 
     def check_event(self, session: Session, event: Event) -> None:
-        """Raise LostByRestore if an event stems from a lost time and could change something."""
+        """Raise LostByRestore if an event stems from a lost time, unless it is harmless."""
         second = event.drawn_at or event.sent_at // 1000
         if self.includes(session, second) and not _is_harmless(event):
             raise LostByRestore
@@ -36,13 +39,22 @@ class LostTimes:
 
         The card is the backup's, while its writer may be looking at a question of the lost time.
         """
-        if card.used_at is None or event.update_id or event.kind not in ("text", "file"):
-            return
-
-        used_at = card.used_at.timestamp()
-        is_first = any(used_at < span.stop for span in self._load_spans(session))
-        if is_first and not event.from_group and _has_question(card):
+        is_in_chat = not (event.update_id or event.from_group)
+        is_message = is_in_chat and event.kind in ("text", "file")
+        if is_message and self.is_from_backup(session, card) and _has_question(card):
             raise QuestionFromBackup
+
+    def is_from_backup(self, session: Session, card: Card) -> bool:
+        """Say whether a card's person has last used it before a restore."""
+        if card.used_at is None:
+            return False
+        used_at = card.used_at.timestamp()
+        return any(used_at < span.stop for span in self._load_spans(session))
+
+    async def find_last(self, database: Database) -> range:
+        """Return the seconds that the last restore has lost; none if there has been no restore."""
+        spans = await database.run(self._load_spans) if self._spans is None else self._spans
+        return max(spans, key=attrgetter("stop"), default=range(0))
 
     def _load_spans(self, session: Session) -> list[range]:
         """Return the lost times in whole seconds since the epoch, as Telegram gives them."""
@@ -55,9 +67,9 @@ class LostTimes:
 
 
 def _is_harmless(event: Event) -> bool:
-    """Say whether an event only asks for a screen, or answers none."""
+    """Say whether an event only asks for a screen that takes no id, or answers none."""
     if event.kind == "tap":
-        return get_route_name(event.text) in ROUTES
+        return event.text in ROUTES
     return event.from_group or event.kind not in ("text", "filled", "file")
 
 

@@ -281,7 +281,7 @@ class LostByRestore(Refusal):
 
 
 class PageFromLostTime(Refusal):
-    words = "This page dates from before the data were restored. Please reload it."
+    words = "That was entered before the data were restored. Please check it, and save it again."
 
 
 class QuestionFromBackup(Refusal):

@@ -1,5 +1,6 @@
 """After a restore, no answer or form is stored that may have been meant for the lost time."""
 
+from datetime import timedelta
 from pathlib import Path
 
 from models.people.tables import Cluster
@@ -75,7 +76,7 @@ async def test_a_request_is_served_at_once_where_the_backup_has_no_question(stag
     assert "Hạn nộp là" in phone.card
 
 
-async def test_a_worksheet_of_the_lost_time_saves_nothing_until_it_is_reloaded(stage, tmp_path):
+async def test_a_worksheet_of_the_lost_time_saves_nothing(stage, tmp_path):
     async with served(stage) as url:
         office = Office(stage, url)
         await begin_lost_time(stage, tmp_path)
@@ -100,6 +101,27 @@ async def test_a_worksheet_of_the_lost_time_saves_nothing_until_it_is_reloaded(s
 
         await grid.submit(cell)
         assert [entry.code for entry in stage.rows(Entry)] == [FIRST]
+
+
+async def test_an_older_worksheet_is_made_to_reload_and_warns_for_some_days(stage, tmp_path):
+    async with served(stage) as url:
+        office = Office(stage, url)
+        held = (await office.open()).fields["drawn"]
+        await run_for(stage, MINUTE)
+        await begin_lost_time(stage, tmp_path)
+    await end_lost_time(stage, tmp_path)
+
+    async with served(stage) as url:
+        office.url = url
+        grid = await office.open()
+        for drawn, status in ((held, 403), (grid.fields["drawn"], 200)):
+            query = {"seen": "outdated", "drawn": drawn}
+            news = await grid.wire.get(f"{grid.url}/moi", params=query, headers=IN_PLACE)
+            assert news.status_code == status
+        assert "từ 08:31 ngày 09/11" in grid.tree.get_element_by_id("restored").text
+
+        stage.clock.advance(timedelta(days=4))
+        assert not (await grid.load()).tree.xpath("//*[@id='restored']")
 
 
 async def test_an_admin_page_of_the_lost_time_removes_no_namesake(stage, tmp_path):

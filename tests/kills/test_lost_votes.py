@@ -48,6 +48,23 @@ async def test_a_held_button_casts_nothing_after_two_restores(stage, tmp_path):
     assert list_votes(stage) == {lost: ["no"]}
 
 
+async def test_a_button_that_showed_a_lost_vote_says_why_it_shows_none(stage, tmp_path):
+    voter = await stage.joins("Kho bạc")
+    await stage.head()
+    make_backup(stage, tmp_path)
+    await call_vote(SparseSitting(stage))
+    await voter.tap("Đồng ý")
+    to_vote = voter.prepare_press("Bỏ phiếu lại")
+    to_home = voter.prepare_press("Trang chính")
+    await restore_later(stage, tmp_path)
+
+    await voter.send_press(to_vote)
+    assert REFUSED in voter.card
+
+    await voter.send_press(to_home)
+    assert REFUSED not in voter.card
+
+
 async def test_the_heads_held_button_counts_no_other_vote(stage, tmp_path):
     head = await stage.head()
     sitting = SessionDriver(stage)

@@ -36,6 +36,26 @@ async def test_the_zalo_group_is_told_once_from_when_entries_are_lost(stage, tmp
     assert "sau 08:30 ngày 09/11" in news
 
 
+async def test_at_night_only_those_who_write_are_told_at_once(stage, tmp_path):
+    writer = await stage.joins("Kho bạc")
+    sleeper = await stage.head()
+    await run_for(stage, timedelta(hours=14))
+    make_backup(stage, tmp_path)
+    await restore(stage, tmp_path)
+
+    def list_told():
+        return [x for x in (writer, sleeper) if "khôi phục từ bản sao lưu" in " ".join(x.texts)]
+
+    assert list_told() == []
+
+    await writer.send("/start")
+    await run_for(stage, MINUTE)
+    assert list_told() == [writer]
+
+    await run_for(stage, timedelta(hours=9))
+    assert list_told() == [writer, sleeper]
+
+
 async def test_the_head_is_reminded_until_she_decides(stage, tmp_path):
     head = await stage.head()
     member = await stage.joins("Kho bạc")

@@ -1,6 +1,6 @@
 // What was typed into the worksheet, from the first key until the server has stored it.
-// An edit is {name, label, value, seen, finished, entry, fault}: `seen` is the stamp of the value
-// that it replaces, `entry` the id of the post that carries it.
+// An edit is {name, label, value, seen, drawn, finished, entry, fault}: `seen` is the stamp of the
+// value that it replaces, `drawn` the time of its page, `entry` the id of the post that carries it.
 
 import * as dom from "./grid-dom.js";
 import * as outbox from "./outbox.js";
@@ -39,7 +39,7 @@ function forget(edit) {
 export function record(field, finished, confirmed = false) {
   const { name, value } = field;
   const edit = edits.get(name) ?? { name, label: field.getAttribute("aria-label"), seen: dom.stampOf(field).value };
-  keep(edit, { value, finished, entry: null, fault: null, confirmed });
+  keep(edit, { value, drawn: dom.drawn, finished, entry: null, fault: null, confirmed });
 }
 
 /** Post a field that the person has left. */
@@ -65,7 +65,7 @@ function post(keys) {
   // Refused cells go along, as they may need this one: changed points need their reason.
   const rows = new Set(keys);
   const batch = [...edits.values()].filter((edit) => edit.finished && rows.has(keyOf(edit)));
-  const fields = { drawn: dom.drawn };
+  const fields = { drawn: Math.min(...batch.map((edit) => edit.drawn ?? dom.drawn)) };
   for (const edit of batch) {
     fields[edit.name] = edit.value;
     fields[edit.name.replace("v.", "s.")] = edit.seen;
@@ -125,7 +125,7 @@ export function discard(names) {
 function insist(key, { kind }) {
   for (const edit of editsOf(key)) {
     if (kind === "conflict") edit.seen = edit.theirs ?? edit.seen;
-    keep(edit, { finished: true, fault: null, confirmed: edit.confirmed || kind === "doubt" });
+    keep(edit, { drawn: dom.drawn, finished: true, fault: null, confirmed: edit.confirmed || kind === "doubt" });
   }
   send();
 }

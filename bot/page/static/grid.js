@@ -151,7 +151,7 @@ async function waitForNews(seen) {
   held = { url: gridUrl(), controller };
   try {
     const { ticket } = main.dataset;
-    const query = new URLSearchParams({ seen, ballot, ticket });
+    const query = new URLSearchParams({ seen, ballot, ticket, drawn });
     const reply = await fetch(`${held.url}/moi?${query}`, { signal: controller.signal, headers: { "X-Fragment": "1" } });
     if ([401, 403].includes(reply.status)) location.reload();
     // A cell that was saved meanwhile has brought a newer one.

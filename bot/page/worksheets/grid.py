@@ -7,6 +7,7 @@ transaction, which is repeated without the refused cells, so that the rest is sa
 import asyncio
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, replace
+from datetime import UTC, datetime, timedelta
 from functools import partial
 
 from starlette.datastructures import UploadFile
@@ -50,6 +51,7 @@ from models.shared.refusals import FileNotExpected, FileTooLarge, Refusal
 MAX_FIELDS = 20_000
 MAX_BODY = LARGEST_FILE + 2**16
 FILES_AT_ONCE = 2
+RESTORE_WARNING_LASTS = timedelta(days=3)
 Faults = Mapping[str, NotSavedError]
 Marks = Mapping[str, object]
 """A form's hidden fields: whose it is, and when it was drawn."""
@@ -96,7 +98,18 @@ class Grids:
         return response
 
     async def list_stamps(self, request: Request) -> Response:
-        """Send a stamp for each row, or nothing if the browser shows the present revision."""
+        """Send a stamp for each row, or nothing if the browser shows the present revision.
+
+        A page that was drawn before a restore is refused, upon which it reloads itself.
+        """
+        lost = await self._lost_times.find_last(self._database)
+        if (
+            0
+            < read_drawn_mark(request.query_params)
+            < lost.stop
+            <= self._reader.clock().timestamp()
+        ):
+            raise PageFromLostTime
         return await self._news.answer(request)
 
     async def show_rows(self, request: Request) -> Response:
@@ -248,6 +261,7 @@ class Grids:
         self, request: Request, route: str, edits: Sequence[Edit], faults: Faults
     ) -> Response:
         grid, turn = await self._read(request, route)
+        lost = await self._lost_times.find_last(self._database)
         typed = {edit.key: edit.values for edit in edits if edit.key in faults}
         editable = {row.key for row in grid.rows if row.cells}
         page = await asyncio.to_thread(
@@ -263,6 +277,7 @@ class Grids:
                 value for key in typed if key not in editable for value in typed[key].values()
             ],
             is_saved="saved" in request.query_params,
+            restore_warning=_warn_of_restore(lost, turn),
         )
         return respond_with_html(page, 422 if faults else 200)
 
@@ -278,6 +293,20 @@ def _read_length(request: Request) -> int:
 
 def _read_marks(form: Mapping[str, object]) -> Marks:
     return {name: form.get(name) for name in ("person", "drawn")}
+
+
+def _warn_of_restore(lost: range, turn: Turn) -> str:
+    """Say for some days which entries a restore has lost: the cells just show older values."""
+    since = datetime.fromtimestamp(lost.start, UTC)
+    until = datetime.fromtimestamp(lost.stop, UTC)
+    if turn.now > until + RESTORE_WARNING_LASTS:
+        return ""
+    return turn.t(
+        "The data have been restored from a backup. Whatever was entered between %(since)s and "
+        "%(until)s is lost, so please check this table.",
+        since=turn.t.moment(since),
+        until=turn.t.moment(until),
+    )
 
 
 def _describe_frame(turn: Turn, route: str) -> dict[str, object]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from sqlalchemy import func
+from sqlalchemy import func, update
 from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_daytime_letters, enqueue_group_news
@@ -69,6 +69,13 @@ def announce_restore(session: Session, restore: Restore) -> None:
     enqueue_daytime_letters(session, restore.at, "backup-restored", key, people, since=since)
     for cluster_id in session.exec(select(Cluster.id)).all():
         enqueue_group_news(session, restore.at, "backup-restored", key, cluster_id, since=since)
+
+
+def release_restore_notice(session: Session, person_id: int, now: datetime) -> None:
+    """Send a restore's notice now to somebody who is at work during her quiet hours."""
+    held = update(Letter).where(IS_WAITING, col(Letter.not_before) > now)
+    hers = held.filter_by(kind="backup-restored", person_id=person_id)
+    session.execute(hers.values(not_before=now))
 
 
 def _report_missed_sheet_deadlines(session: Session, gap: Gap) -> None:

@@ -15,6 +15,7 @@ from playwright.async_api import expect
 
 from bot.page.assets import asset_url
 from bot.page.worksheets import grid_updates
+from bot.turns.lost_requests import LostTimes
 from models.criteria.rules.points import closes_at
 from models.people.tables import Role
 from models.scoring.tables import Appraisal, Entry, Evidence, Sheet
@@ -449,3 +450,28 @@ async def test_a_column_that_may_be_points_is_asked_about_once(stage, page):
     await page.get_by_role("button", name="Dán 3 ô").click()
     await expect_saved(page, "55")
     await expect(cell(page, "I.2.3", "count0")).to_have_value("20 điểm")
+
+
+async def test_after_a_restore_it_reloads_and_asks_before_saving_older_input(
+    stage, page, monkeypatch
+):
+    await page.context.set_offline(True)
+    await enter(page, FIRST, "90")
+    await expect(row(page, FIRST)).to_contain_text("Chưa lưu")
+    backed_up = int(stage.clock().timestamp()) - 60
+    stage.clock.advance(timedelta(minutes=5))
+    lost = [range(backed_up, int(stage.clock().timestamp()))]
+
+    async def find_last(*_):
+        return lost[0]
+
+    monkeypatch.setattr(LostTimes, "find_last", find_last)
+    monkeypatch.setattr(LostTimes, "_load_spans", lambda *_: lost)
+    await page.context.set_offline(False)
+
+    await expect(page.locator("#restored")).to_be_visible()
+    await expect(row(page, FIRST)).to_contain_text("trước khi khôi phục")
+    assert not stage.rows(Entry)
+
+    await row(page, FIRST).get_by_text("Vẫn lưu").click()
+    await expect_saved(page, "90")
