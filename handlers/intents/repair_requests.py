@@ -19,6 +19,7 @@ from handlers.screen import button
 from handlers.turn import Turn
 from handlers.year.review_deadlines import choose_review_by_month
 from models.meetings.tables import MeetingKind
+from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import find_coming_review, find_meeting_step
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import YearStep
@@ -54,6 +55,7 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
         and request.command
         and (proposal := _propose_conference_day(facts, request.command))
     ):
+        refuse_leftovers((), request.unused)
         return proposal
     words = Sentence.read(turn.text)
     if is_head and words.find(_REOPENING) and (meeting_id := facts.held or facts.meeting):

@@ -20,7 +20,7 @@ TIME = (
 _SIGN = "(?:[-–−+]|(?<!tổng )(?:trừ|cộng|bớt|giảm|tăng)(?: thêm| cho| đi| mất)?)(?= ?[0-9])"
 _DENIAL = r"(?:không|ko|chưa|đừng)(?: phải| cho| gia hạn|(?=(?: \w+)? [0-9]))"
 _AMOUNT = "(?:cao|thấp|nhiều|ít)"
-_OBJECTION = f"(?:là|thì) (?:(?:hơi|quá) {_AMOUNT}|{_AMOUNT} quá)"
+_OBJECTION = f"(?:là|thì|(?<=[0-9] )điểm,?) (?:(?:hơi|quá) {_AMOUNT}|{_AMOUNT} quá)"
 """A figure that is called too high or too low is not the one that its writer wants."""
 _CONDITION = "nếu(?! được| tiện| có thể| không có gì)|miễn là|trừ khi|ngoại trừ|hoặc(?! không)"
 _TELLING = re.compile(

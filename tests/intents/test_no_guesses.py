@@ -265,7 +265,19 @@ async def test_a_denied_order_is_not_proposed(stage, denial, order):
     assert route_of(stage, head).startswith("ask.command")
 
 
-@pytest.mark.parametrize("objection", ["là cao quá so với các mục khác", "thì hơi thấp"])
+async def test_a_conference_that_is_only_planned_is_not_moved_against_a_denial(stage):
+    head = await stage.head()
+
+    await head.send("đừng dời hội nghị sang 28/12")
+    assert not route_of(stage, head).startswith(("schedule.", "calendar."))
+
+    await head.send("dời hội nghị sang 28/12")
+    assert route_of(stage, head).startswith(("schedule.", "calendar."))
+
+
+@pytest.mark.parametrize(
+    "objection", ["là cao quá so với các mục khác", "thì hơi thấp", "thấp quá"]
+)
 async def test_a_figure_that_is_objected_to_is_not_proposed(stage, objection):
     phone = await stage.joins("Kho bạc")
     stage.open_period()
