@@ -163,13 +163,17 @@ def split_off_poll_request(text: str) -> tuple[str, bool]:
 
 
 def amend_question(earlier: str, text: str) -> str | None:
-    """Return the question after a further text, which replaces it or corrects one of its figures.
+    """Return the question after a further text, which replaces it, its options or a figure.
 
     None is for a plain yes or no, and for a correction, as in “à nhầm, 3 triệu chứ”, that fits no
     single place.
     """
     if is_confirmation(text) or read_opinion(text):
         return None
+    question = earlier.partition("\n")[0]
+    if _lists_options_of(question, text):
+        return f"{question}\n{text}"
+
     correction = _CORRECTION.fullmatch(text.strip())
     if correction is None or not earlier:
         return text
@@ -179,6 +183,14 @@ def amend_question(earlier: str, text: str) -> str | None:
     with_any_figure = _FIGURE.join(map(re.escape, re.split(_FIGURE, words)))
     amended, places = re.subn(with_any_figure, lambda _: words, earlier)
     return amended if places == 1 else None
+
+
+def _lists_options_of(question: str, text: str) -> bool:
+    """Say whether a text has several lines, and begins with an option that the question names."""
+    first, _, others = text.strip().partition("\n")
+    option = fold_text(_BULLET.sub("", first))
+    is_question = "?" in text or _ASKS_WHICH.search(option)
+    return bool(others) and not is_question and fold_text(question).find(option) > 0
 
 
 def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:

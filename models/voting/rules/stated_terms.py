@@ -46,7 +46,7 @@ _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9
 _CLAUSE_BREAK = re.compile(r"[;()\n]|,(?![0-9])")
 _DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
 _DEADLINE = _compile(
-    r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|chốt(?= (?:lúc )?[0-9]+ ?[hg:])"
+    r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|chốt(?= (?:lúc |trước )?[0-9]+ ?[hg:])"
     r"|(?:trả lời|bỏ phiếu|biểu quyết) (?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
 )
 _MINUTES_IN = {"phut": 1, "tieng": 60, "gio": 60, "ngay": 24 * 60}

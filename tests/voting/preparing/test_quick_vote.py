@@ -263,6 +263,22 @@ def test_a_corrected_figure_changes_only_that_figure():
     assert amend_question(earlier, "Góp 3 triệu?") == "Góp 3 triệu?"
 
 
+@pytest.mark.parametrize(
+    ("answer", "keeps_question"),
+    [
+        ("Hạ Long\nSầm Sơn\nCửa Lò", True),
+        ("1. hạ long\n2. Sầm Sơn", True),
+        ("Năm nay đi tham quan\nHạ Long\nSầm Sơn", False),
+        ("Đi tham quan ở đâu\nHạ Long\nSầm Sơn", False),
+        ("Hạ Long", False),
+    ],
+)
+def test_options_that_come_without_their_question_stay_below_it(answer, keeps_question):
+    earlier = "Năm nay đi tham quan ở đâu, Hạ Long, Sầm Sơn hoặc Cửa Lò"
+
+    assert amend_question(earlier, answer) == (f"{earlier}\n{answer}" if keeps_question else answer)
+
+
 async def test_a_correction_never_becomes_the_question(stage):
     head = await stage.head()
     await head.send("/bieuquyet Góp 2 triệu?")
