@@ -178,8 +178,9 @@ async def test_the_head_votes_for_her_unit_until_her_successor_has_joined(stage)
     assert seat(head) is None
     assert seat(successor).offices == held.offices
 
-    await head.send("/start")
-    assert "không đại diện cho đơn vị nào" in head.texts[-1]
+    for text in ("/start", "đơn vị nào chưa nộp"):
+        await head.send(text)
+        assert head.texts[-1].startswith("Hiện đồng chí không đại diện cho đơn vị nào")
     assert len(stage.rows(Envelope)) == 1
     assert not stage.rows(ConsentRequest)
 
