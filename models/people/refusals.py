@@ -14,6 +14,12 @@ class Stranger(Refusal):
     words = "Please enter the invitation code that the head of the cluster gave you."
 
 
+class NoSeat(Stranger):
+    """A known person has no seat today. Her home screen says so, below this."""
+
+    words = "Nothing has been done yet."
+
+
 class WrongInvitation(Refusal):
     words = (
         "This code is not recognised. Please check it and try again, or ask the head of the "

@@ -180,7 +180,8 @@ async def test_the_head_votes_for_her_unit_until_her_successor_has_joined(stage)
 
     for text in ("/start", "đơn vị nào chưa nộp"):
         await head.send(text)
-        assert head.texts[-1].startswith("Hiện đồng chí không đại diện cho đơn vị nào")
+        assert "không đại diện cho đơn vị nào" in head.texts[-1]
+        assert "Cụm trưởng" not in head.texts[-1]
     assert len(stage.rows(Envelope)) == 1
     assert not stage.rows(ConsentRequest)
 
