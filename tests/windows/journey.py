@@ -1,6 +1,6 @@
 """From an empty folder to a counted secret vote, and from its backup to a second installation.
 
-It knows only the command and the page. It needs neither pytest nor anything that Windows lacks.
+It drives only the command and the page. It needs neither pytest nor anything that Windows lacks.
 """
 
 import json
@@ -9,6 +9,9 @@ from contextlib import AsyncExitStack
 
 from pypdfium2 import PdfDocument
 
+from bot.clock import system_clock
+from models.shared.dates import local_date
+from models.year.rules.steps import review_year
 from tests.criteria.own_tables import word_file
 from tests.windows.installation import Installation, find_free_port, wait_until
 from tests.windows.user import User
@@ -32,6 +35,7 @@ async def run_journey(program, folder):
     first = Installation(program, folder / CLUSTER, port)
     second = Installation(program, folder / "Máy chủ mới", port)
     backup = folder / "Bản sao lưu.tar"
+    year = review_year(local_date(system_clock()))  # in January a vote belongs to the last year
     async with AsyncExitStack() as stack:
         admin, *members = [User(port) for _ in range(1 + len(VOTERS))]
         for user in (admin, *members):
@@ -42,7 +46,7 @@ async def run_journey(program, folder):
             assert str(first.folder / "data" / "thidua.db") in first.read_log()
             first.drop_connections()
             assert str(port) in first.run("run", status=1), "a second start must be refused"
-            year, codes = await set_up_cluster(admin, first.read_log())
+            codes = await set_up_cluster(admin, first.read_log())
             for member, code, (_, name, _) in zip(members, codes, VOTERS, strict=True):
                 await join(member, code, name)
             await hold_secret_vote(members, first.folder / "keys")
@@ -63,7 +67,7 @@ async def run_journey(program, folder):
 
 
 async def set_up_cluster(admin, log):
-    """Follow the printed link to the invitations; return the cluster's year and their codes."""
+    """Follow the printed link to the invitations; return their codes."""
     link = re.search(r"http\S+#\w+", log)[0]
     await admin.open(link)
     await admin.tap("Đăng nhập", link=link)
@@ -76,7 +80,7 @@ async def set_up_cluster(admin, log):
     await admin.tap("Đúng, tiếp tục")
     await admin.tap("Dùng bảng này")
     await admin.tap("Mời các đại diện")
-    return year, admin.tree.xpath("string(//input[@name='line.codes']/@value)").split()
+    return admin.tree.xpath("string(//input[@name='line.codes']/@value)").split()
 
 
 async def join(member, code, name):
