@@ -14,6 +14,7 @@ from bot.turns.events import Event
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
 from models.people.refusals import LostByRestore, QuestionFromBackup
+from models.people.tables import identify_channel
 from models.shared.messaging_tables import Card
 from models.shared.restores import list_restores
 
@@ -41,20 +42,26 @@ class LostTimes:
         """
         is_in_chat = not (event.update_id or event.from_group)
         is_message = is_in_chat and event.kind in ("text", "file")
-        if is_message and self.is_from_backup(session, card) and _has_question(card):
+        if not (is_message and self.is_from_backup(session, card) and _has_question(card)):
+            return
+
+        # Zalo's notifications put questions too, and a message's id there is its time.
+        is_in_zalo = identify_channel(card.chat_id) == "zalo"
+        if not is_in_zalo or self._precedes_restore(session, (card.message_id or 0) / 1000):
             raise QuestionFromBackup
 
     def is_from_backup(self, session: Session, card: Card) -> bool:
         """Say whether a card's person has last used it before a restore."""
-        if card.used_at is None:
-            return False
-        used_at = card.used_at.timestamp()
-        return any(used_at < span.stop for span in self._load_spans(session))
+        used_at = card.used_at
+        return used_at is not None and self._precedes_restore(session, used_at.timestamp())
 
     async def find_last(self, database: Database) -> range:
         """Return the seconds that the last restore has lost; none if there has been no restore."""
         spans = await database.run(self._load_spans) if self._spans is None else self._spans
         return max(spans, key=attrgetter("stop"), default=range(0))
+
+    def _precedes_restore(self, session: Session, second: float) -> bool:
+        return any(second < span.stop for span in self._load_spans(session))
 
     def _load_spans(self, session: Session) -> list[range]:
         """Return the lost times in whole seconds since the epoch, as Telegram gives them."""
