@@ -35,7 +35,7 @@ def render_no_seat(t: Translator) -> Screen:
     """Tell somebody who has taken part before that she has no seat now."""
     layout = Layout(
         t("You do not represent any unit at present"),
-        question=t("If you get a new invitation code, enter it here."),
+        question=t("If you are invited again, enter your invitation code here."),
         placeholder=t("Invitation code"),
     )
     return compose(layout, route="home.show")
