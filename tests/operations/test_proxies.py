@@ -24,7 +24,7 @@ from tests.documents import sample_files
 from tests.kills.nursery import Forked
 from tests.operations.proxies_helpers import settings_of
 from tests.operations.servers import caddy, nginx, office_caddy
-from tests.page.server.kills_helpers import seated
+from tests.page.server.kills_helpers import adopt_this_years_table, seated
 from tests.page.visitor import Visitor
 from tests.page.voting.ballots_helpers import CHOICES
 from tests.scoring.attachments.evidence_helpers import B4
@@ -41,6 +41,7 @@ def open_installation(url):
     stage = Stage(url)
     stage.moment, stage.wires = system_clock(), []
     with closing(stage.database):
+        adopt_this_years_table(stage)
         yield stage
 
 
