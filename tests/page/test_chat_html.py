@@ -22,9 +22,8 @@ WORDS = Markup("Nội dung")
 
 def draw(screen, **view):
     stored = serialize_screen(screen)
-    page = fromstring(
-        chat_html.render_tab(View(stored, "a.b", {"form": "1"}, **view), translator("vi"))
-    )
+    hidden = {"form": "1", "drawn": "1"}
+    page = fromstring(chat_html.render_tab(View(stored, "a.b", hidden, **view), translator("vi")))
     assert_shows(page.get_element_by_id("card"), stored, "press")
     assert len(page.xpath("//h1")) == 1
     return page

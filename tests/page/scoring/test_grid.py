@@ -235,7 +235,8 @@ async def test_a_handed_in_sheet_is_read_only_and_returns_what_was_typed(office)
     assert (await grid.attach(FIRST, "ảnh.jpg", picture())).status_code == 403
     await grid.submit(grid.edit(FIRST, note="Số liệu bổ sung"))
     assert "Số liệu bổ sung" in grid.tree.get_element_by_id("stranded").text_content()
-    assert (grid.fields, len(office.stage.rows(Audit))) == ({}, changes)
+    assert [*grid.fields] == ["drawn"]
+    assert len(office.stage.rows(Audit)) == changes
 
 
 async def test_points_entered_for_a_unit_stay_a_draft_until_saved_in_the_chat(office):
