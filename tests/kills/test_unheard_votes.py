@@ -19,6 +19,7 @@ from handlers.voting.papers.resolution import list_vote_notes
 from models.shared.dates import end_of_working_day, to_local_time
 from models.shared.hearing import PROGRAM, Gap, choose_interval
 from models.voting.actions.counting import number_count_minutes
+from models.voting.actions.interruptions import choose_new_end
 from models.voting.queries.minutes import count_minutes
 from models.voting.refusals import VoteRestored
 from models.voting.rules.motion import VotingForm
@@ -307,6 +308,20 @@ async def test_a_restored_vote_takes_no_ballot_and_the_head_repeats_it(stage, tm
 
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID, MotionState.OPEN]
     assert "mục" in checked(stage)
+
+
+def test_only_an_opened_vote_is_given_a_new_end(flat):
+    sitting = SessionDriver(flat)
+    motion_id = sitting.add()
+
+    def choose_end(session):
+        return choose_new_end(session, [session.get_one(Motion, motion_id)], flat.clock())
+
+    with pytest.raises(ValueError, match="never opened"):
+        flat.do(choose_end)
+
+    sitting.open(minutes=15)
+    assert flat.do(choose_end) == flat.clock() + 16 * MINUTE
 
 
 # -- all of it, by chance -------------------------------------------------------------------------

@@ -231,6 +231,24 @@ def test_a_seat_that_was_moved_is_neither_moved_again_nor_handed_over(flat, seat
     )
 
 
+def test_an_observers_seat_is_not_handed_on(flat, seats):
+    leader = seats.find_leader("Kho bạc")
+    observer = Mandate(
+        person_id=leader.person_id,
+        cluster_id=seats.cluster_id,
+        role=Role.OBSERVER,
+        from_on=seats.today,
+    )
+    flat.do(lambda s: s.add(observer))
+    [observer] = flat.rows(Mandate, role=Role.OBSERVER, person_id=leader.person_id)
+    successor = "Lê Thị Lan", seats.now, seats.today
+
+    seats.refuse(
+        NotYourCluster, seats.run_as_head, person_moves.name_successor, observer.id, *successor
+    )
+    assert seats.run_as_head(person_moves.name_successor, leader.mandate_id, *successor)
+
+
 def test_the_head_does_not_rename_somebody_who_never_had_a_seat(flat, seats):
     flat.do(lambda s: s.add(Person(name="Người ngoài")))
     outsider, member = flat.rows(Person)[-1].id, seats.find_leader("Kho bạc").person_id
@@ -281,6 +299,8 @@ def test_only_a_subscribed_browser_confirms_a_notification(flat, seats):
 
     address = {"endpoint": "https://push.invalid/1", "p256dh": "key", "auth": "secret"}
     flat.do(lambda s: s.add(PushSubscription(device=token_hash, since=seats.now, **address)))
+    stranger = seats.find_actor(page), "b" * SHOWN
+    seats.refuse(NoSuchAddress, seats.run, push.confirm_shown, *stranger)
     seats.run(push.confirm_shown, *browser)
 
     assert [row.confirmed for row in flat.rows(PushSubscription)] == [True]
@@ -328,6 +348,19 @@ def test_codes_are_described_for_printing_only_while_they_are_good(flat, seats):
 
     flat.clock.advance(VALID_FOR)
     seats.refuse(InvitationsOutdated, seats.run, describe_codes, cluster, codes)
+
+
+def test_no_code_is_checked_and_no_test_is_sent_without_an_address(flat, seats):
+    person_id = seats.join(HOLDER, seats.find_leader("Kho bạc").mandate_id)
+    me = seats.find_actor(HOLDER)
+    send_test = notification_addresses.queue_test_message
+
+    seats.refuse(NoSuchAddress, seats.run, notification_addresses.confirm_mail, me, "123456")
+    seats.refuse(NoSuchAddress, seats.run, send_test, me, AddressKind.MAIL)
+
+    address = {"person_id": person_id, "kind": AddressKind.MAIL, "address": "lan@example.org"}
+    flat.do(lambda s: s.add(NotificationAddress(**address)))
+    assert seats.run(send_test, me, AddressKind.MAIL)
 
 
 def test_only_a_confirmed_address_may_get_codes_that_sign_in(flat, seats):
