@@ -36,13 +36,13 @@ class LostTimes:
             raise LostByRestore
 
     def check_reply(self, session: Session, event: Event, card: Card) -> None:
-        """Raise QuestionFromBackup for a chat's first message after a restore, at a question.
+        """Raise QuestionFromBackup for a message that would answer a card from the backup.
 
-        The card is the backup's, while its writer may be looking at a question of the lost time.
+        Its writer may be looking at another question, which was put in the lost time.
         """
         is_in_chat = not (event.update_id or event.from_group)
         is_message = is_in_chat and event.kind in ("text", "file")
-        if not (is_message and self.is_from_backup(session, card) and _has_question(card)):
+        if not (is_message and _has_question(card)):
             return
 
         # Zalo's notifications put questions too, and a message's id there is its time.

@@ -40,7 +40,7 @@ from bot.page.worksheets.grid_transactions import (
 )
 from bot.page.worksheets.grid_updates import GridNews, GridState, save_and_watch
 from bot.turns.lost_requests import LostTimes
-from handlers.grid import Edit, NotSavedError
+from handlers.grid import Edit, NotSavedError, Row
 from handlers.home.main_menu import SCORING
 from handlers.i18n import Translator
 from handlers.route import url_of
@@ -103,12 +103,9 @@ class Grids:
         A page that was drawn before a restore is refused, upon which it reloads itself.
         """
         lost = await self._lost_times.find_last(self._database)
-        if (
-            0
-            < read_drawn_mark(request.query_params)
-            < lost.stop
-            <= self._reader.clock().timestamp()
-        ):
+        is_older = 0 < read_drawn_mark(request.query_params) < lost.stop
+        # With the clock set back, a reloaded page would be older too, and reload for ever.
+        if is_older and lost.stop <= self._reader.clock().timestamp():
             raise PageFromLostTime
         return await self._news.answer(request)
 
@@ -211,13 +208,15 @@ class Grids:
         """Add a file to a row."""
         route = request.path_params["route"]
         key = request.path_params["key"]
+
+        def read_row(turn: Turn, marks: Marks) -> Row:
+            self._check_marks(turn, marks)
+            return open_grid(turn, route).read_row(key)
+
         turn = await self._admit(request)
         async with open_form(request, max_fields=10, max_files=1, max_bytes=MAX_BODY) as form:
-            await self._reader.read(request, partial(self._check_marks, marks=_read_marks(form)))
+            row = await self._reader.read(request, partial(read_row, marks=_read_marks(form)))
             file = form.get("file")
-            row = await self._reader.read(
-                request, lambda turn: open_grid(turn, route).read_row(key)
-            )
             if not row.takes_files or not isinstance(file, UploadFile):
                 raise FileNotExpected
             async with self._slots:
