@@ -186,11 +186,14 @@ def amend_question(earlier: str, text: str) -> str | None:
 
 
 def _lists_options_of(question: str, text: str) -> bool:
-    """Say whether a text has several lines, and begins with an option that the question names."""
+    """Say whether a text has several lines, and begins with an option that the question lists."""
     first, _, others = text.strip().partition("\n")
-    option = fold_text(_BULLET.sub("", first))
-    is_question = "?" in text or _ASKS_WHICH.search(option)
-    return bool(others) and not is_question and fold_text(question).find(option) > 0
+    option = _BULLET.sub("", first).strip().lower()
+    if not (option and others) or "?" in text or _ASKS_WHICH.search(fold_text(option)):
+        return False
+
+    before, _, after = question.lower().partition(option)
+    return bool(before and _ANY_DIVIDER.match(after))
 
 
 def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:

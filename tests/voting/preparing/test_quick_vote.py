@@ -270,6 +270,7 @@ def test_a_corrected_figure_changes_only_that_figure():
         ("1. hạ long\n2. Sầm Sơn", True),
         ("Năm nay đi tham quan\nHạ Long\nSầm Sơn", False),
         ("Đi tham quan ở đâu\nHạ Long\nSầm Sơn", False),
+        ("Tham quan\nHạ Long\nSầm Sơn", False),
         ("Hạ Long", False),
     ],
 )
