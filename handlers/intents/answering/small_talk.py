@@ -20,7 +20,7 @@ class Remark(StrEnum):
 def reply_to_remark(remark: Remark, t: Translator) -> Markup:
     """Say a polite word."""
     return {
-        Remark.LATER: t("Of course, whenever it suits you. What was saved stays saved."),
+        Remark.LATER: t("Of course, whenever it suits you."),
         Remark.THANKS: t("You are welcome."),
         Remark.NOTED: t("Just write if you need anything else."),
         Remark.GREETING: t("Good day! What can I do for you?"),
