@@ -1,5 +1,6 @@
 import asyncio
 import contextlib
+from datetime import timedelta
 
 import aiohttp
 import pytest
@@ -243,7 +244,7 @@ async def test_flood_limits_stop_a_group_after_20_and_refill_with_the_clock():
         message = {"chat_id": group["chat_id"], "text": "x"}
         first = [await post("/bot1:a/sendMessage", message) for _ in range(20)]
         refused = await post("/bot1:a/sendMessage", message)
-        world.clock.set(world.clock().replace(year=2027))
+        world.clock.advance(timedelta(minutes=1))
         again = await post("/bot1:a/sendMessage", message)
 
     assert all(answer["ok"] for answer in first)
