@@ -134,6 +134,13 @@ def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> HandlerResult:
     return _handle_text(turn, event, card)
 
 
+def render_view(turn: Turn, name: str) -> Screen:
+    """Call a route that only shows, home if it is unknown, and name the seat that it concerns."""
+    handler = ROUTES.get(name, home.show_home)
+    screen = handler(hide_conversation(strip_return_route(turn), name))
+    return name_concerned_seat(turn, screen)
+
+
 def render_card_route(turn: Turn, card: Card) -> Screen:
     """Render the card's route; the home screen if it has none or is now refused."""
     if not card.route:
@@ -141,10 +148,7 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
     try:
         name, args = unpack(card.route)
         shown = replace(turn, args=args, kept=card.kept)
-        screen = ROUTES.get(name, home.show_home)(
-            hide_conversation(strip_return_route(shown), name)
-        )
-        screen = name_concerned_seat(turn, screen)
+        screen = render_view(shown, name)
         return keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     except Refusal:
         return home.show_home(turn)
@@ -163,7 +167,8 @@ def render_after_refusal(turn: Turn, event: Event, card: Card) -> Screen:
     is_elsewhere = not is_current_message(card, event.message_id)
     if is_on_ballot and is_elsewhere and card.route.startswith(("ballot.show", "results.show")):
         with suppress(Refusal):
-            return ROUTES["ballot.show"](replace(turn, args=unpack(event.text)[1][:1], kept={}))
+            pressed = replace(turn, args=unpack(event.text)[1][:1], kept={})
+            return render_view(pressed, "ballot.show")
     return render_card_route(turn, card)
 
 

@@ -16,9 +16,8 @@ from bot.sending.screen_json import serialize_screen
 from bot.turns.browser_replies import list_replies
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event
-from bot.turns.routing import render_card_route
+from bot.turns.routing import render_card_route, render_view
 from handlers.home.draft_kinds import identify_draft
-from handlers.intents.conversation_keys import hide_conversation
 from handlers.intents.fields.unconfirmed_text import keep_conversation
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import ACTS, ROUTES
@@ -59,8 +58,7 @@ def render_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
     carried = drafts.turn.kept if _CHOICES.isdisjoint(drafts.turn.kept) else {}
     kept = here[0] if here else carried
     shown = replace(turn, args=args, kept=kept)
-    screen = ROUTES[name](hide_conversation(strip_return_route(shown), name))
-    screen = drafts.add_resume_buttons(screen)
+    screen = drafts.add_resume_buttons(render_view(shown, name))
     screen = keep_way_back(shown, keep_conversation(strip_return_route(shown), screen))
     return screen, hash_unconfirmed_input(kept) if kept.keys() & screen.kept.keys() else ""
 

@@ -6,6 +6,7 @@ from models.people.tables import Cluster, Mandate, Role
 from models.scoring.tables import Appraisal, Submission
 from models.voting.tables import Motion, MotionState
 from tests.databases import CLUSTER, OTHER_CLUSTER
+from tests.page.visitor import Visitor, served
 from tests.people.consents import invite, seat, use
 from tests.people.seats_helpers import gather
 from tests.scoring.sheets.filled_tables import open_own_table
@@ -67,6 +68,22 @@ async def test_a_typed_order_means_the_sheet_on_screen(stage):
 
     assert "Kiểm tra trước khi nộp" in phone.card
     assert named == [*units]
+
+
+async def test_a_screen_that_is_opened_by_its_address_names_its_unit(stage):
+    period = open_own_table(stage)
+    units = ("Hải quan", "Kho bạc")
+    named = []
+    async with served(stage) as url:
+        visitor = await Visitor(stage, url).joins("Hải quan")
+        await visitor.say(f"/start {stage.code_for('Kho bạc')}")
+        await visitor.tap("Đúng")
+        for unit in units:
+            await visitor.look(f"/s/sheet.check:{period.sheet_of(unit)}")
+            named.append([name for name in units if name in visitor.card])
+
+    assert "Kiểm tra trước khi nộp" in visitor.card
+    assert named == [["Hải quan"], ["Kho bạc"]]
 
 
 async def test_each_line_of_a_reminder_names_its_unit(stage):
