@@ -101,8 +101,11 @@ def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
     if event.kind == "edited":
         raise EditNotRead
+    if event.kind != "tap":
+        # A browser reaches a sheet by its address too, without a turn that selects its seat.
+        turn = select_seat_of_sheet(turn, card.route)
     result = _serve_event(turn, event, card)
-    select_seat_of_sheet(turn, result.screen)
+    select_seat_of_sheet(turn, result.screen.route, result.screen.topic)
     return replace(result, screen=name_concerned_seat(turn, result.screen))
 
 

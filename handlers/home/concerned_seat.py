@@ -12,6 +12,7 @@ from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Screen, join_paragraphs
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
+from models.people.access import find_actor
 from models.people.actions.preferences import switch_active_seat
 from models.scoring.tables import Period, Sheet
 from models.shared.topic_names import cluster_topic, read_topic_id, sheet_topic
@@ -33,7 +34,7 @@ def name_concerned_seat(turn: Turn, screen: Screen) -> Screen:
     if len(seats) <= 1 or screen.secret_version or screen.route.startswith("home."):
         return screen
 
-    cluster_id, unit_id = _find_subject(turn, screen)
+    cluster_id, unit_id = _find_subject(turn, screen.route, screen.topic)
     shown = screen.without_notice().text
     names = [name for name in name_seat(seats, cluster_id, unit_id) if escape(name) not in shown]
     if not names:
@@ -46,30 +47,36 @@ def name_concerned_seat(turn: Turn, screen: Screen) -> Screen:
     return replace(screen, layout=layout, text=text)
 
 
-def select_seat_of_sheet(turn: Turn, screen: Screen) -> None:
-    """Select the seat whose sheet a person works on, so that her next “nộp” means that sheet."""
+def select_seat_of_sheet(turn: Turn, route: str, topic: str = "") -> Turn:
+    """Select the seat whose sheet a route shows, so that a typed “nộp” means that sheet.
+
+    Returns the turn with the person as she is now stored.
+    """
     seats = turn.person.seats if turn.person and turn.user_id else ()
-    if len(seats) <= 1 or not screen.route.startswith("sheet."):
-        return
+    if len(seats) <= 1 or not route.startswith("sheet."):
+        return turn
 
-    subject = _find_subject(turn, screen)
+    subject = _find_subject(turn, route, topic)
     owners = [seat for seat in seats if (seat.cluster_id, seat.unit_id) == subject]
-    if owners and turn.me.seat not in owners:
-        switch_active_seat(turn.session, turn.me, owners[0].mandate_id)
+    if not owners or turn.me.seat in owners:
+        return turn
+
+    switch_active_seat(turn.session, turn.me, owners[0].mandate_id)
+    return replace(turn, person=find_actor(turn.session, turn.user_id, turn.today))
 
 
-def _find_subject(turn: Turn, screen: Screen) -> tuple[int | None, int | None]:
+def _find_subject(turn: Turn, route: str, topic: str) -> tuple[int | None, int | None]:
     """Return the ids of the cluster and unit that a screen's route or topic leads to."""
-    ids = _read_route_ids(screen.route)
-    sheet_id = ids.get("sheet_id") or read_topic_id(screen.topic, sheet_topic)
+    ids = _read_route_ids(route)
+    sheet_id = ids.get("sheet_id") or read_topic_id(topic, sheet_topic)
     if sheet_id and (sheet := turn.session.get(Sheet, sheet_id)):
         return turn.session.get_one(Period, sheet.period_id).cluster_id, sheet.unit_id
     for parameter, table in _SUBJECTS.items():
         if parameter in ids and (row := turn.session.get(table, ids[parameter])):
             return row.cluster_id, ids.get("unit_id")
 
-    cluster_id = ids.get("cluster_id") or read_topic_id(screen.topic, cluster_topic)
-    if cluster_id is None and screen.route.startswith("ask.") and turn.me.seat:
+    cluster_id = ids.get("cluster_id") or read_topic_id(topic, cluster_topic)
+    if cluster_id is None and route.startswith("ask.") and turn.me.seat:
         # A typed request is read for the selected seat.
         return turn.seat.cluster_id, turn.seat.unit_id
     return cluster_id, ids.get("unit_id")

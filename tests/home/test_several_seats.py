@@ -70,16 +70,37 @@ async def test_a_typed_order_means_the_sheet_on_screen(stage):
     assert named == [*units]
 
 
+async def join_twice_on_page(stage, url, first, second):
+    """Return the browser of somebody who leads both units; the second seat is selected."""
+    visitor = await Visitor(stage, url).joins(first)
+    await visitor.say(f"/start {stage.code_for(second)}")
+    await visitor.tap("Đúng")
+    return visitor
+
+
 async def test_a_screen_that_is_opened_by_its_address_names_its_unit(stage):
     period = open_own_table(stage)
     units = ("Hải quan", "Kho bạc")
     named = []
     async with served(stage) as url:
-        visitor = await Visitor(stage, url).joins("Hải quan")
-        await visitor.say(f"/start {stage.code_for('Kho bạc')}")
-        await visitor.tap("Đúng")
+        visitor = await join_twice_on_page(stage, url, *units)
         for unit in units:
             await visitor.look(f"/s/sheet.check:{period.sheet_of(unit)}")
+            named.append([name for name in units if name in visitor.card])
+
+    assert "Kiểm tra trước khi nộp" in visitor.card
+    assert named == [["Hải quan"], ["Kho bạc"]]
+
+
+async def test_a_typed_order_means_the_sheet_in_its_tab(stage):
+    period = open_own_table(stage)
+    units = ("Hải quan", "Kho bạc")
+    named = []
+    async with served(stage) as url:
+        visitor = await join_twice_on_page(stage, url, *units)
+        for unit in units:
+            await visitor.look(f"/s/sheet.show:{period.sheet_of(unit)}")
+            await visitor.say("nộp")
             named.append([name for name in units if name in visitor.card])
 
     assert "Kiểm tra trước khi nộp" in visitor.card
