@@ -2,6 +2,8 @@
 
 from random import Random
 
+import pytest
+
 from bot.playground.telegram.user_actions import migrate_to_supergroup, press_button
 from bot.sending.group_letters import requeue_vote_cards
 from models.people.tables import Role
@@ -19,6 +21,8 @@ MARKS = {"Đồng ý": ["yes"], "Không đồng ý": ["no"], "Không có ý ki�
 BOT = "@thidua_playground_bot"
 OPEN = "Mở biểu quyết"
 NOT_COUNTED = "Lần bấm này không được tính."
+
+pytestmark = pytest.mark.telegram
 
 
 async def gather_cluster(stage, size):
