@@ -4,7 +4,10 @@ from collections import defaultdict
 
 FACTS = {
     "office": """
-        SELECT office || ' on ' || day, unit_id
+        SELECT office || ' on ' || day, CASE
+            -- She may leave the rest of her own year to the unit that was elected for the next.
+            WHEN office = 'head' AND day < '2027' AND motion_id IS NOT NULL AND to_on > '2027-11'
+            THEN :own_unit ELSE unit_id END
         FROM officeterm JOIN (
             SELECT '2026-12-31' AS day UNION SELECT '2027-01-01' UNION SELECT '2027-12-31'
         ) ON day BETWEEN from_on AND to_on

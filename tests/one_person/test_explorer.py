@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from handlers.home import home
 from handlers.routing_tables import COMMANDS
-from models.people.tables import ConsentRequest, OfficeTerm
+from models.people.tables import ConsentRequest, Office, OfficeTerm
 from models.voting.actions.corrections import comparison
 from tests.architecture_helpers import ROOT
 from tests.one_person.decided_states import (
@@ -19,7 +19,7 @@ from tests.one_person.decided_states import (
     reject_criteria,
     reject_table,
 )
-from tests.one_person.decisions import MAY_BE_ADDED
+from tests.one_person.decisions import MAY_BE_ADDED, list_forbidden_changes, read_facts
 from tests.one_person.explorer import Explorer
 from tests.one_person.lone_head import LoneHead
 from tests.voting.room import SparseSitting
@@ -58,6 +58,24 @@ async def test_the_winner_who_never_joined_gets_its_term(stage):
     explorer = await explore(stage, elect_a_unit_that_never_joined, 0)
 
     assert explorer.next_head == [SparseSitting(stage).unit("Kho bạc")]
+
+
+@pytest.mark.parametrize(("last_day", "is_allowed"), [("20271231", True), ("20261231", False)])
+async def test_she_may_hand_over_early_but_only_for_the_whole_term(
+    stage, monkeypatch, last_day, is_allowed
+):
+    phone = await stage.head()
+    await elect_a_unit_that_never_joined(stage)
+    monkeypatch.setattr(comparison, "list_differences", lambda *_: [])
+    with closing(LoneHead(stage, phone.user_id)) as head:
+        before = read_facts(head)
+
+    await phone.tap_data(f"election.record:1:20261119:{last_day}:1")
+
+    with closing(LoneHead(stage, phone.user_id)) as head:
+        changes = list_forbidden_changes(before, read_facts(head))
+    assert len(stage.rows(OfficeTerm, office=Office.HEAD, motion_id=1)) == 1
+    assert (changes == []) == is_allowed
 
 
 @pytest.mark.parametrize(
