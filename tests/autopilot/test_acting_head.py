@@ -28,6 +28,7 @@ def appoint(stage, unit_id):
     stage.do(lambda session: appoint_head(session, 1, unit_id, 1, stage.clock()))
 
 
+@pytest.mark.telegram  # a browser is signed out when nobody uses it for so long
 async def test_she_acts_on_and_all_are_told_once_after_the_conference(either_stage):
     stage = either_stage
     head = await stage.head()

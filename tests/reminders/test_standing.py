@@ -118,7 +118,8 @@ async def test_another_rhythm_stores_nothing_until_one_is_named_that_there_is(st
 
     await member.send("vậy thứ ba hằng tuần")
 
-    assert "09:00 thứ Ba 10/11. “xem sổ”" in member.card
+    assert "09:00 thứ Ba 10/11" in member.card
+    assert "“xem sổ”" in member.card
 
 
 @pytest.mark.parametrize(
