@@ -32,6 +32,7 @@ STATEFUL_PARTS = (
     "app.card_sender",
     "app.counting",
     "app.dispatcher",
+    "app.dispatcher._lost_times",
     "app.papers",
     "app.reminders",
     "app.traffic",

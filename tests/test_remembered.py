@@ -4,7 +4,7 @@ import asyncio
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import update
+from sqlalchemy import event, update
 
 from models.people.tables import Cluster
 from tests.bot.backups.backup_helpers import rows_of
@@ -52,6 +52,25 @@ async def test_the_second_stage_goes_on_as_the_first(stages):
 
     assert played_on == stages[:1]
     assert ends[0] == ends[1]
+
+
+async def list_statements_of_next_message(stage, step):
+    phone, _ = await step(stage)
+    statements = []
+    event.listen(
+        stage.database.engine, "before_cursor_execute", lambda *call: statements.append(call[2])
+    )
+    await phone.send("/start")
+    return statements
+
+
+async def test_the_second_stage_does_not_read_again_what_the_first_has_cached(stages):
+    step, played_on = make_step()
+    first, second = [await list_statements_of_next_message(stage, step) for stage in stages]
+
+    assert played_on == stages[:1]
+    assert first
+    assert second == first
 
 
 @pytest.mark.parametrize(
