@@ -4,13 +4,14 @@ import asyncio
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import event, update
+from sqlalchemy import update
 
 from models.people.tables import Cluster
 from tests.bot.backups.backup_helpers import rows_of
 from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item
 from tests.stage import Stage
+from tests.statements import record_statements
 
 
 @pytest.fixture
@@ -56,11 +57,8 @@ async def test_the_second_stage_goes_on_as_the_first(stages):
 
 async def list_statements_of_next_message(stage, step):
     phone, _ = await step(stage)
-    statements = []
-    event.listen(
-        stage.database.engine, "before_cursor_execute", lambda *call: statements.append(call[2])
-    )
-    await phone.send("/start")
+    with record_statements(stage.database.engine) as statements:
+        await phone.send("/start")
     return statements
 
 
