@@ -118,8 +118,8 @@ async def test_another_rhythm_stores_nothing_until_one_is_named_that_there_is(st
 
     await member.send("vậy thứ ba hằng tuần")
 
-    assert "09:00 thứ Ba 10/11" in member.card
-    assert "“xem sổ”" in member.card
+    only_here = ", lời nhắc chỉ hiện trên trang này" if stage.by_page else ""
+    assert f"09:00 thứ Ba 10/11{only_here}. “xem sổ”" in member.card
 
 
 @pytest.mark.parametrize(

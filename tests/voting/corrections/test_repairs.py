@@ -467,7 +467,9 @@ async def test_a_conference_is_reopened_on_its_day_and_the_minutes_say_so(stage)
     await hall.tap("Bế mạc dù còn 2 việc chưa xong")
 
     assert await repair(hall, "Mở lại cuộc họp", "Mở lại cuộc họp") == 2
-    assert "Điểm danh (bước 1/4)" in hall.text
+    # The page puts the question into its text field.
+    roll_call = "Điểm danh (bước 1/4)" if stage.by_page else "Đơn vị nào vắng?"
+    assert roll_call in hall.text
     await hall.follow("Có mặt đủ 8")
 
     await elect(hall, "Kho bạc")
