@@ -12,11 +12,12 @@ from sqlmodel import Session
 from handlers.i18n import Translator
 from handlers.route import decode_moment
 from handlers.upload import Upload as Upload  # noqa: PLC0414 - handlers import it with Turn
-from models.people.access import Actor, Seat
+from models.people.access import Actor, Seat, get_year_kind
 from models.people.refusals import Stranger
 from models.people.tables import identify_channel
 from models.shared.dates import local_date
 from models.shared.refusals import FileNotExpected, TextTooLong, UnknownButton
+from models.shared.years import YearKind
 from models.voting.ballot_sealing import Keys, NoKeys
 
 _NUMBER = re.compile(r"-?[0-9]{1,9}")
@@ -95,6 +96,14 @@ class Turn:
     def today(self) -> date:
         """The date in Vietnam."""
         return local_date(self.now)
+
+    def year_kind(self, cluster_id: int) -> YearKind:
+        """Return the kind of year of one of the actor's clusters. Raises NotYourCluster."""
+        return get_year_kind(self.me, cluster_id)
+
+    def this_year(self, cluster_id: int) -> int:
+        """Return today's year in one of the actor's clusters. Raises NotYourCluster."""
+        return self.year_kind(cluster_id).year_of(self.today)
 
     @property
     def written(self) -> datetime:

@@ -39,6 +39,7 @@ from models.people.tables import (
     valid_on,
 )
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
+from models.shared.years import YearKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +63,7 @@ class Seat:
     """The last of `was_head`, while the unit still leads it: see `find_year_to_finish`."""
     cluster_kind: ClusterKind = ClusterKind.CUM
     unit_name: str = field(default="", compare=False)
+    year_kind: YearKind = YearKind.CALENDAR
 
     def list_offices(self, year: int | None) -> frozenset[Office]:
         """Return the offices in which the unit acts for an emulation year; for None, today's."""
@@ -203,6 +205,7 @@ _SEATS = (
         col(Cluster.name).label("cluster_name"),
         col(Cluster.short_name).label("cluster_short"),
         col(Cluster.kind).label("cluster_kind"),
+        Cluster.year_kind,
         _UNIT_NAME.label("unit_name"),
         Mandate.unit_id,
         Mandate.role,
@@ -299,6 +302,7 @@ def _actor(rows: Sequence[Row[Any]], today: date, chat: int = 0) -> Actor | None
                 cluster_short=row.cluster_short,
                 unit_name=row.unit_name or "",
                 cluster_kind=row.cluster_kind,
+                year_kind=row.year_kind,
             )
             seats[row.mandate_id] = _with_term(before, row, today)
     first = rows[0]
@@ -358,6 +362,12 @@ def seat_in(me: Actor, cluster_id: int) -> Seat:
         if seat is not None and seat.cluster_id == cluster_id:
             return seat
     raise NotYourCluster
+
+
+def get_year_kind(me: Actor, cluster_id: int) -> YearKind:
+    """Return the kind of year of a cluster in which the actor sits. Raises NotYourCluster."""
+    outside = (seat for seat in me.outside if seat.cluster_id == cluster_id)
+    return (next(outside, None) or seat_in(me, cluster_id)).year_kind
 
 
 def speaks_for(me: Actor, cluster_id: int, unit_id: int) -> bool:

@@ -26,6 +26,7 @@ from models.reports.tables import UnitReport
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, CrossRound, Period, Sheet
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
+from models.shared.years import YearKind
 from models.year.tables import CalendarStep, StepDone
 
 Rows = Sequence[Row[Any]]
@@ -63,6 +64,10 @@ class YearRecords:
         return frozenset(
             (row.cluster_id, row.year, row.code) for row in self.dates if row.is_chosen
         )
+
+    def get_year_kind(self, cluster_id: int) -> YearKind:
+        """Return the kind of year of one of these clusters."""
+        return next(YearKind(x.year_kind) for x in self.clusters if x.cluster_id == cluster_id)
 
     def has_year(self, year: int) -> bool:
         """Say whether the one cluster of these records existed in that year."""
@@ -153,6 +158,7 @@ _PARTS = {
         Cluster.scoring_scope,
         Cluster.opening_mode,
         Cluster.reminds_of_reviews,
+        Cluster.year_kind,
     ).where(col(Cluster.id).in_(CLUSTERS)),
     "members": select_columns(
         Membership.cluster_id,
@@ -166,7 +172,11 @@ _PARTS = {
         OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.office, OfficeTerm.from_on
     ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), holds_office_on(TODAY)),
     "years": _select_yearly(
-        EmulationYear, EmulationYear.theme, EmulationYear.planned_at, EmulationYear.is_tentative
+        EmulationYear,
+        EmulationYear.theme,
+        EmulationYear.planned_at,
+        EmulationYear.is_tentative,
+        EmulationYear.closing_chosen_on,
     ),
     "dates": DATES,
     "done": _select_yearly(StepDone, StepDone.code, StepDone.unit_id),

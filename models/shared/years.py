@@ -1,0 +1,111 @@
+"""A cluster's emulation year: its days, its usual dates and its names.
+
+A year is numbered by the calendar year in which it begins, so school year 2026 is 2026–2027.
+"""
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from enum import StrEnum
+
+from markupsafe import Markup
+
+from models.shared.language import Language
+
+_A_DAY = timedelta(days=1)
+_AUGUST = 8
+
+
+class YearKind(StrEnum):
+    """When a cluster's year begins: on 1 January, or for schools on 1 August."""
+
+    CALENDAR = "calendar"
+    SCHOOL = "school"
+
+    def year_of(self, day: date) -> int:
+        """Return the year to which a day belongs."""
+        return day.year if day >= self.first_day(day.year) else day.year - 1
+
+    def first_day(self, year: int) -> date:
+        """Return the day on which a year begins."""
+        return date(year, _AUGUST if self is YearKind.SCHOOL else 1, 1)
+
+    def last_day(self, year: int) -> date:
+        """Return the day on which a year ends."""
+        return self.first_day(year + 1) - _A_DAY
+
+    def span(self, year: int) -> tuple[date, date]:
+        """Return a year's first and last day."""
+        return self.first_day(year), self.last_day(year)
+
+    def end_of_month(self, year: int, number: int) -> date:
+        """Return the last day of a year's nth month. The 13th is the next year's first."""
+        years, month = divmod(self.first_day(year).month - 1 + number, 12)
+        return date(year + years, month + 1, 1) - _A_DAY
+
+    def closing_season(self, year: int) -> tuple[date, date]:
+        """Return the days between which clusters close a year: a quarter either side of its end."""
+        return self.end_of_month(year, 9) + _A_DAY, self.end_of_month(year, 15)
+
+    def usual_day(self, step: str, year: int) -> date:
+        """Return the default day of a `YearStep` in a year."""
+        years_later, month, day = _USUAL_DAYS[self][step]
+        return date(year + years_later, month, day)
+
+    def format_number(self, year: int) -> str:
+        """Return a year in figures: “2026” or “2026–2027”."""
+        return f"{year}–{year + 1}" if self is YearKind.SCHOOL else str(year)
+
+    def name_year(self, year: int, t: Language) -> Markup:
+        """Return a year's name within a sentence: “năm 2026” or “năm học 2026–2027”."""
+        if self is YearKind.SCHOOL:
+            return t("the school year %(year)s", year=self.format_number(year))
+        return t("the year %(year)s", year=year)
+
+    def name_mid_review(self, year: int, t: Language) -> Markup:
+        """Return the title of the review of a year's first half."""
+        if self is YearKind.SCHOOL:
+            return t("First-term review %(year)s", year=self.format_number(year))
+        return t("Mid-year review %(year)s", year=year)
+
+    def name_end_review(self, year: int, t: Language) -> Markup:
+        """Return the title of the review that closes a year."""
+        if self is YearKind.SCHOOL:
+            return t("School-year review %(year)s", year=self.format_number(year))
+        return t("Year-end review %(year)s", year=year)
+
+
+_USUAL_DAYS: Mapping[YearKind, Mapping[str, tuple[int, int, int]]] = {
+    # From clusters' own news (2012-2026) and provinces' instructions.
+    YearKind.CALENDAR: {
+        "plan": (0, 2, 28),
+        "signing": (0, 3, 15),
+        "registration": (0, 3, 31),
+        "mid_report": (0, 6, 15),
+        "mid_review": (0, 7, 10),
+        "guidance": (0, 10, 20),
+        "year_report": (0, 11, 15),
+        "appraisal": (0, 11, 25),
+        "cross": (0, 11, 25),
+        "preparatory": (0, 12, 10),
+        "dossier": (0, 12, 20),
+        "year_review": (1, 1, 15),
+        "handover": (1, 1, 31),
+    },
+    # The signing and the closing conference are one cluster's; the rest are placed around them.
+    YearKind.SCHOOL: {
+        "plan": (0, 9, 30),
+        "signing": (0, 10, 15),
+        "registration": (0, 10, 31),
+        "mid_report": (0, 12, 31),
+        "mid_review": (1, 1, 15),
+        "guidance": (1, 4, 10),
+        "year_report": (1, 5, 8),
+        "appraisal": (1, 5, 15),
+        "cross": (1, 5, 15),
+        "preparatory": (1, 5, 20),
+        "dossier": (1, 5, 22),
+        "year_review": (1, 5, 25),
+        "handover": (1, 8, 31),
+    },
+}
+"""For each step: the calendar years after the one that numbers the year, the month and the day."""

@@ -1,0 +1,106 @@
+"""Which review a cluster has under way, or comes to next."""
+
+from datetime import date, timedelta
+
+from sqlmodel import Session
+
+from models.meetings.tables import MeetingKind
+from models.scoring.tables import REVIEWS, PeriodCode
+from models.shared.dates import local_date
+from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.half_years import Half
+from models.year.rules.steps import DateSource, YearStep
+
+WAITS_FOR_HEAD = timedelta(days=75)
+"""How long after its last date an unfinished review stays the current one."""
+
+_CONFERENCES = {
+    PeriodCode.MID_YEAR: (YearStep.MID_REVIEW, MeetingKind.MID_YEAR),
+    PeriodCode.YEAR_END: (YearStep.YEAR_REVIEW, MeetingKind.YEAR_END),
+}
+
+
+def list_nearby_years(today: date) -> list[int]:
+    """List the years whose records `pick_current_review` needs, for either kind of year."""
+    return list(range(today.year - 2, today.year + 2))
+
+
+def find_current_review(session: Session, cluster_id: int, today: date) -> Half:
+    """Load a cluster's records, and return the review that is under way or next."""
+    records = load_records(session, [cluster_id], list_nearby_years(today), today)
+    return pick_current_review(records, cluster_id, today)
+
+
+def pick_current_review(records: YearRecords, cluster_id: int, today: date) -> Half:
+    """Return the review that is under way or next. Its year is the one that the cluster works on.
+
+    A closing review stays current at least until its year ends, for its papers and the handover.
+    """
+    year = records.get_year_kind(cluster_id).year_of(today)
+    stored = [row.year for row in records.years if row.cluster_id == cluster_id]
+    year = max(year, min(stored, default=year))  # a new cluster may begin with the coming year
+
+    this = records.narrow(cluster_id, year)
+    closing = Half(cluster_id, year - 1, PeriodCode.YEAR_END)
+    if _is_still_closing(records.narrow(cluster_id, year - 1), this, closing, today):
+        return closing
+
+    mid_year = Half(cluster_id, year, PeriodCode.MID_YEAR)
+    if not _has_begun_closing(this) and _is_unfinished(this, mid_year, today):
+        return mid_year
+    return Half(cluster_id, year, PeriodCode.YEAR_END)
+
+
+def _is_still_closing(last: YearRecords, this: YearRecords, review: Half, today: date) -> bool:
+    """Say whether a year that has ended still has its review, dossier or handover ahead."""
+    if not (last.years or last.periods or last.meetings):
+        return False
+    if any(row.period in REVIEWS for row in this.periods):
+        return False
+
+    has_moved_on = (
+        bool(last.dossiers)
+        or any(not row.is_tentative for row in this.planned)
+        or any(row.source is DateSource.CALENDAR for row in this.dates)
+    )
+    is_expected = last.planned or _has_begun_closing(last)
+    if is_expected and _is_unfinished(last, review, today):
+        return True
+
+    last_day = max(_find_day(last, review, step) for step in (YearStep.DOSSIER, YearStep.HANDOVER))
+    return today <= last_day and not has_moved_on
+
+
+def _has_begun_closing(own: YearRecords) -> bool:
+    return (
+        any(row.closing_chosen_on for row in own.years)
+        or any(row.period is PeriodCode.YEAR_END for row in own.periods)
+        or any(row.kind in (MeetingKind.PREPARATORY, MeetingKind.YEAR_END) for row in own.meetings)
+    )
+
+
+def _is_unfinished(own: YearRecords, review: Half, today: date) -> bool:
+    """Say whether a review's conference is ahead, or its work has lately been left undone."""
+    step, kind = _CONFERENCES[review.code]
+    if any(row.code == step for row in own.done):  # the head says that it was held on paper
+        return False
+
+    meeting = next((row for row in reversed(own.meetings) if row.kind is kind), None)
+    day = local_date(meeting.starts_at) if meeting else _find_day(own, review, step)
+    period = next((row for row in own.periods if row.period is review.code), None)
+    if period and not period.stage.is_fixed:
+        return today <= max(day, local_date(period.due_at)) + WAITS_FOR_HEAD
+    if meeting:
+        return today <= day and meeting.closed_at is None
+
+    # The usual day may have passed before the cluster was set up for this review.
+    chosen_on = next((row.closing_chosen_on for row in own.years), None)
+    is_dated = any(row.code == step and row.source is DateSource.CALENDAR for row in own.dates)
+    if chosen_on and not (is_dated or own.dossiers):
+        day = max(day, chosen_on + WAITS_FOR_HEAD)
+    return today <= day
+
+
+def _find_day(own: YearRecords, review: Half, step: YearStep) -> date:
+    usual = own.get_year_kind(review.cluster_id).usual_day(step, review.year)
+    return next((local_date(row.at) for row in own.dates if row.code == step), usual)
