@@ -1,0 +1,14 @@
+"""When a vote outside a meeting closes, unless the head names a time."""
+
+from datetime import UTC, datetime, time
+
+from models.shared.dates import ZONE, local_date, working_days_after
+
+_CLOSING_HOUR = time(16)
+"""An hour before offices close: the result is read that day, and the office's PC is still on."""
+
+
+def choose_closing_time(now: datetime, working_days: int = 1) -> datetime:
+    """Return 16:00 on the next working day, or so many working days ahead."""
+    day = working_days_after(local_date(now), working_days)
+    return datetime.combine(day, _CLOSING_HOUR, ZONE).astimezone(UTC)
