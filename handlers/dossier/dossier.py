@@ -22,9 +22,9 @@ from models.dossier.rules.dossier import PaperKind, parse_receipt
 from models.elections.queries.handover import find_handover
 from models.honours.actions import honours
 from models.honours.queries.doubtful_honours import list_doubtful_honours
-from models.honours.rules.honours import parse_past_day
 from models.people import access
 from models.people.access import Right
+from models.shared.dates import parse_past_day
 from models.shared.refusals import UnknownButton
 from models.voting.queries.provisional_results import list_provisional
 from models.year.queries.half_years import find_dossier_sent_day

@@ -1,5 +1,6 @@
 """Functions and values of `models` that only the scripts of released versions use."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date, datetime
@@ -26,6 +27,7 @@ from models.scoring.queries.sheets.evidence import count_evidence, find_items_la
 from models.scoring.rules.score_column import list_columns
 from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.channel_status import TrafficProof
+from models.shared.refusals import DateInFuture, NoSuchDay
 from models.shared.tables import select_columns
 from models.shared.topic_names import cluster_topic
 from models.voting.queries.minutes import NOBODY, Signatory
@@ -39,6 +41,8 @@ from models.year.rules.steps import YearStep
 
 TAKEN_OVER = RULE_KEYS
 """The rules that are taken from the cluster's last table if a file does not state them."""
+SHOWN = 40
+"""How much of an unreadable day a refusal quoted."""
 SHORT_AT_MOST = SHORT_NAME_LIMIT
 # The scripts of release 0.1.0 use these two names.
 Officer = Signatory
@@ -261,3 +265,19 @@ def list_unnamed_columns(rows: Sequence[FileRow]) -> Iterator[tuple[str, str]]:
 def warn_heads(session: Session, channel: str, proof: TrafficProof, now: datetime) -> None:
     """Write to each head whose people answer in a silent channel, once for each silence."""
     enqueue_channel_warning(session, channel, f"{channel}:{proof.unanswered_since:%y%m%d%H%M}", now)
+
+
+def resolve_past_day(match: re.Match[str], shown: str, today: date) -> date:
+    """Return the day of a match of day, month and optional year. Raises NoSuchDay, DateInFuture."""
+    day = int(match[1])
+    month = int(match[2])
+    year = int(match[3] or today.year)
+    try:
+        given = date(year, month, day)
+        if given > today and not match[3]:
+            given = date(year - 1, month, day)
+    except ValueError:
+        raise NoSuchDay(shown) from None
+    if given > today:
+        raise DateInFuture(given)
+    return given

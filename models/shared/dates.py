@@ -62,6 +62,55 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
     Raises:
         NotADate, NoSuchDay, DateInPast, DateTooFar (more than two years ahead).
     """
+    hour, wording, shown = _split_moment(text)
+    day = _read_day(wording, local_date(now), shown)
+    return _within_reach(_at(day, hour, now, end_of_day_default), now)
+
+
+def parse_day(text: str, today: date, days_back: int) -> date:
+    """Parse a day that may lie behind or ahead, in the wordings of `parse_moment`.
+
+    A date without its year is the first such day from `days_back` days ago. Raises NotADate,
+    NoSuchDay, DateTooFar.
+    """
+    _, wording, shown = _split_moment(text)
+    day = _read_day(wording, today, shown, {_dated: today - timedelta(days=days_back)})
+    _refuse_too_far(end_of_day(day), today)
+    return day
+
+
+def parse_past_day(text: str, today: date, months_back: int = 12) -> date:
+    """Parse a day that is not in the future, in the wordings of `parse_moment`.
+
+    `28/12`, `ngày 28` and `thứ Sáu` are the latest such day, today included. A date without its
+    year that would be `months_back` months old counts as a future one. Raises NotADate, NoSuchDay,
+    DateInFuture.
+    """
+    if numbers := _LOOSE_DATE.fullmatch(text.strip()):
+        text = "/".join(filter(None, numbers.groups()))
+    _, wording, shown = _split_moment(text)
+    earliest: dict[_DayReader, date] = {}
+    if not _COUNTS_FROM_TODAY.search(wording):
+        earliest = {
+            _dated: _add_months(today, -months_back) + timedelta(days=1),
+            _read_day_of_month: _add_months(today, -1) + timedelta(days=1),
+            _next_weekday: today - timedelta(days=6),
+        }
+
+    day = _read_day(wording, today, shown, earliest)
+    if day > today:
+        raise DateInFuture(day)
+    return day
+
+
+def _add_months(day: date, months: int) -> date:
+    years, month = divmod(day.month - 1 + months, 12)
+    last_day = monthrange(day.year + years, month + 1)[1]
+    return date(day.year + years, month + 1, min(day.day, last_day))
+
+
+def _split_moment(text: str) -> tuple[time | None, str, str]:
+    """Return a text's hour, the plain wording of its day, and the text as a refusal quotes it."""
     shown = normalize("NFC", " ".join(text.split()))
     wording = _reword(shown) if len(shown) <= 2 * LONGEST else shown
     shown = shown[:LONGEST] + "…" * (len(shown) > LONGEST)
@@ -70,8 +119,7 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
     hour, rest = _take_hour(wording, shown)
     if hour is None and not rest:
         raise NotADate(shown)
-    day = _read_day(rest, local_date(now), shown)
-    return _within_reach(_at(day, hour, now, end_of_day_default), now)
+    return hour, rest, shown
 
 
 def read_hour(text: str) -> Hour | None:
@@ -95,11 +143,13 @@ def _moment(day: date, hour: time) -> datetime:
 def _within_reach(moment: datetime, now: datetime) -> datetime:
     if moment < now:
         raise DateInPast(moment)
-    today = local_date(now)
-    last_day = min(today.day, monthrange(today.year + YEARS_AHEAD, today.month)[1])
-    if moment > end_of_day(date(today.year + YEARS_AHEAD, today.month, last_day)):
-        raise DateTooFar(moment)
+    _refuse_too_far(moment, local_date(now))
     return moment
+
+
+def _refuse_too_far(moment: datetime, today: date) -> None:
+    if moment > end_of_day(_add_months(today, 12 * YEARS_AHEAD)):
+        raise DateTooFar(moment)
 
 
 # -- spoken wordings --------------------------------------------------------------------------
@@ -201,15 +251,25 @@ _WEEKDAY_BEFORE = (
 _YEAR = r"(?P<year>[12][0-9]{3}|[0-9]{2})"
 _DAY = r"(?P<day>[0-9]{1,2})"
 _MONTH = r"(?P<month>[0-9]{1,2})"
+_LOOSE_DATE = re.compile(
+    rf"(?:ngày\s*)?{_DAY}\s*[/.-]\s*{_MONTH}(?:\s*[/.-]\s*{_YEAR})?", re.IGNORECASE
+)
+"""A date with spaced or mixed separators, which is clear only where no hour is expected."""
+_COUNTS_FROM_TODAY = re.compile(r"\b(?:nay|toi|next|(?<!thu )sau)\b")
+_DayReader = Callable[[re.Match[str], date], date | None]
 
 
-def _read_day(text: str, today: date, shown: str) -> date:
+def _read_day(
+    text: str, today: date, shown: str, earliest: Mapping[_DayReader, date] | None = None
+) -> date:
+    """Read a day. A shape's reader looks forward from today, or from its day in `earliest`."""
+    earliest = earliest or {}
     if not text:
         return today
     for shape, reader in _SHAPES:
         match = shape.fullmatch(text)
         if match:
-            day = reader(match, today)
+            day = reader(match, earliest.get(reader, today))
             if day is None:
                 raise NoSuchDay(shown)
             return day
@@ -302,7 +362,11 @@ def _ahead(match: re.Match[str], today: date) -> date:
     return today + timedelta(days=int(match["count"]) * (7 if weeks else 1))
 
 
-_SHAPES: tuple[tuple[re.Pattern[str], Callable[[re.Match[str], date], date | None]], ...] = (
+def _read_days_ago(match: re.Match[str], today: date) -> date:
+    return today - timedelta(days=2 if match["two"] else 1)
+
+
+_SHAPES: tuple[tuple[re.Pattern[str], _DayReader], ...] = (
     (
         re.compile(
             rf"{_WEEKDAY_BEFORE}{_DAY}(?P<sep> ?/ ?|[.-]){_MONTH}(?:(?:(?P=sep)| nam ){_YEAR})?"
@@ -325,6 +389,7 @@ _SHAPES: tuple[tuple[re.Pattern[str], Callable[[re.Match[str], date], date | Non
         ),
         _near,
     ),
+    (re.compile(r"(?:ngay )?hom (?:qua|(?P<two>kia))|yesterday"), _read_days_ago),
     (
         re.compile(
             r"(?:ngay )?(?:cuoi|het) (?P<unit>thang|quy|nam)"
@@ -454,19 +519,3 @@ def working_days_after(day: date, count: int) -> date:
 def end_of_working_day(moment: datetime, days: int) -> datetime:
     """Return the end of the `days`-th working day after the local day of `moment`."""
     return end_of_day(working_days_after(local_date(moment), days))
-
-
-def resolve_past_day(match: re.Match[str], shown: str, today: date) -> date:
-    """Return the day of a match of day, month and optional year. Raises NoSuchDay, DateInFuture."""
-    day = int(match[1])
-    month = int(match[2])
-    year = int(match[3] or today.year)
-    try:
-        given = date(year, month, day)
-        if given > today and not match[3]:
-            given = date(year - 1, month, day)
-    except ValueError:
-        raise NoSuchDay(shown) from None
-    if given > today:
-        raise DateInFuture(given)
-    return given

@@ -14,10 +14,9 @@ from handlers.intents.parsing.dates_and_times import (
     read_reminder_time,
 )
 from handlers.intents.parsing.sentence import Sentence
-from models.honours.rules.honours import parse_past_day
 from models.movements.rules import parse_days
 from models.people.rules.unit_change import read_effective_day
-from models.shared.dates import ZONE, end_of_day, local_date, parse_moment
+from models.shared.dates import ZONE, end_of_day, local_date, parse_moment, parse_past_day
 from models.shared.refusals import NoSuchDay, NotADate
 from tests.tiers import list_seeds
 

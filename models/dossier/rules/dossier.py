@@ -8,7 +8,7 @@ from datetime import date
 from enum import StrEnum
 
 from models.dossier.refusals import ReceiptUnread
-from models.shared.dates import resolve_past_day
+from models.shared.dates import parse_past_day
 from models.shared.text import one_line
 
 NUMBER_AT_MOST = 60
@@ -62,4 +62,5 @@ def parse_receipt(text: str, today: date) -> tuple[str, date]:
     number = _BEFORE.sub("", f"{line[: last.start()]} {line[last.end() :]}").strip(" ,;:.")
     if not number or len(number) > NUMBER_AT_MOST:
         raise ReceiptUnread
-    return number, resolve_past_day(last, last[0], today)
+    day = "/".join(filter(None, last.groups()))
+    return number, parse_past_day(day, today)

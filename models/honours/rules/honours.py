@@ -8,7 +8,6 @@ one is left, the conference must choose.
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
 from enum import StrEnum
 from itertools import groupby
 
@@ -16,16 +15,9 @@ from models.criteria.rules.settings import Honour
 from models.criteria.rules.table import CriteriaTable
 from models.honours.refusals import BallotNeeded, QuotaFull, UnitIneligible
 from models.scoring.rules.ties_and_honours import find_barred_honours
-from models.shared.dates import resolve_past_day
-from models.shared.month_names import write_months_as_numbers
-from models.shared.refusals import NotADate
 
 QUOTA_AT_MOST = 99
 _PROPOSE = re.compile(r"^\s*(?:đề nghị tặng(?: thưởng)?|propose)\s+", re.IGNORECASE)
-
-
-_DAY = re.compile(r"(?:ngày\s*)?([0-9]{1,2})\s*[/.\-]\s*([0-9]{1,2})(?:\s*[/.\-]\s*([0-9]{4}))?")
-SHOWN = 40
 
 
 class Why(StrEnum):
@@ -68,18 +60,6 @@ class HonourVerdict:
     rank: int | None
     why: Why | None
     ground: str = ""
-
-
-def parse_past_day(text: str, today: date) -> date:
-    """Parse a day that is not in the future: "20/12/2026", "20/12", "ngày 20-12-2026".
-
-    Without a year, the latest such day is meant. Raises NotADate, NoSuchDay, DateInFuture.
-    """
-    typed_day = " ".join(text.split())
-    match = _DAY.fullmatch(write_months_as_numbers(typed_day.lower()[:SHOWN]))
-    if match is None:
-        raise NotADate(typed_day[:SHOWN])
-    return resolve_past_day(match, typed_day[:SHOWN], today)
 
 
 def strip_honour_prefix(name: str) -> str:

@@ -2,15 +2,13 @@
 
 import re
 from dataclasses import asdict, dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from enum import StrEnum
 from hashlib import sha256
 from typing import Any
 
-from models.shared.dates import local_date, parse_moment
-from models.shared.month_names import write_months_as_numbers
-from models.shared.refusals import DateInPast
-from models.shared.text import fold_text, one_line
+from models.shared.dates import local_date, parse_day
+from models.shared.text import one_line
 
 NAME_LIMIT = 200
 SHORT_NAME_LIMIT = 24
@@ -24,8 +22,7 @@ _ABBREVIATIONS = {
     r"bảo hiểm xã hội": "BHXH",
     r"quản lý thị trường": "QLTT",
 }
-_DAY_AND_MONTH = re.compile(r"\d ?(?:[/.-]|thang) ?\d")
-_LOOK_BACK = timedelta(days=270)
+_DAYS_BACK = 270
 
 
 class ChangeKind(StrEnum):
@@ -122,9 +119,4 @@ def read_unit_names(text: str) -> tuple[str, str]:
 
 def read_effective_day(text: str, now: datetime) -> date:
     """Read a day, past or future. Without a year it is at most nine months back or three ahead."""
-    names_month = _DAY_AND_MONTH.search(fold_text(write_months_as_numbers(text)))
-    since = now - _LOOK_BACK if names_month else now
-    try:
-        return local_date(parse_moment(text, since))
-    except DateInPast as past:
-        return local_date(past.moment)
+    return parse_day(text, local_date(now), _DAYS_BACK)

@@ -150,9 +150,13 @@ async def test_the_day_received_decides_lateness(stage, typed, day, late):
     await stage.later(days=56)
     head = await way.type_in(typed)
     await head.tap("ngày nhận")
-    for wrong in ("20/01", "31/11"):
+    for wrong, reply in (
+        ("20/01", "Ngày 20/01/2027 chưa đến"),
+        ("31/11", "Không có ngày “31/11”"),
+        ("20/11/2025", "đến hôm nay"),
+    ):
         await head.send(wrong)
-        assert "đến hôm nay" in head.card
+        assert reply in head.card
     await head.send(day)
     await head.tap("Lưu")
 

@@ -1,7 +1,6 @@
 """Who can be proposed for an honour, and why others are left out."""
 
 from dataclasses import replace
-from datetime import date
 from itertools import permutations
 
 import pytest
@@ -14,14 +13,10 @@ from models.honours.rules.honours import (
     Why,
     judge_unit,
     judge_units,
-    parse_past_day,
     require_proposable,
     strip_honour_prefix,
 )
-from models.shared.refusals import DateInFuture, NoSuchDay, NotADate
 from tests.criteria.rules.criteria_tables import sample_table
-
-TODAY = date(2027, 1, 5)
 
 
 def table():
@@ -125,27 +120,3 @@ def test_a_proposal_needs_a_passed_vote_and_a_free_place():
         require_proposable(*args, unit(1), {1: False}, 1, 2)
     with pytest.raises(QuotaFull):
         require_proposable(*args, unit(1), {1: True}, 0, 2)
-
-
-@pytest.mark.parametrize(("typed", "day"), [
-    ("20/12/2026", date(2026, 12, 20)),
-    ("20/12", date(2026, 12, 20)),
-    ("5-1", TODAY),
-    (" ngày 05.01.2027 ", TODAY),
-])  # fmt: skip
-def test_days_that_lie_behind(typed, day):
-    assert parse_past_day(typed, TODAY) == day
-
-
-@pytest.mark.parametrize(("typed", "refusal"), [
-    ("hôm qua", NotADate),
-    ("", NotADate),
-    ("20/12/26", NotADate),
-    ("31/02/2026", NoSuchDay),
-    ("29/02", NoSuchDay),
-    ("06/01/2027", DateInFuture),
-    ("1" * 500, NotADate),
-])  # fmt: skip
-def test_days_that_are_none(typed, refusal):
-    with pytest.raises(refusal):
-        parse_past_day(typed, TODAY)

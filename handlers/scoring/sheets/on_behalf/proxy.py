@@ -1,9 +1,7 @@
 """The head or secretary enters a sheet on a unit's behalf; the unit confirms or replaces it."""
 
-import re
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date, timedelta
 from functools import partial
 from typing import Any
 
@@ -40,13 +38,11 @@ from models.scoring.queries.sheets.sheet import (
     sheet_status,
     sheet_view,
 )
-from models.scoring.refusals import OldWorkbook, ProxyChanged, ReceivedDayNeeded, SheetFilesFull
+from models.scoring.refusals import OldWorkbook, ProxyChanged, SheetFilesFull
 from models.scoring.rules.filled_table import FilledTable, fill_with_totals
 from models.scoring.tables import SheetState
+from models.shared.dates import parse_past_day
 from models.shared.refusals import Refusal, StaleCard
-from models.shared.text import fold_text
-
-_DAY = re.compile(r"(?:ngay )?([0-9]{1,2})[/.-]([0-9]{1,2})(?:[/.-](?:20)?([0-9]{2}))?")
 
 
 @on.show("proxy.units")
@@ -263,23 +259,9 @@ def ask_day_sheet_received(turn: Turn, sheet_id: int) -> Screen:
 def set_day_sheet_received(turn: Turn, sheet_id: int, pressed: str = "") -> Screen:
     """Set the day on which the sheet was received, from a button or typed text."""
     opened, draft = open_draft(turn, sheet_id)
-    try:
-        draft.received_on = _parse_past_day(fold_text(pressed or turn.text), turn.today)
-    except ValueError:
-        raise ReceivedDayNeeded(opened.period.year) from None
+    # A day just ahead is a slip, and must not become last year's, when the sheet was in time.
+    draft.received_on = parse_past_day(pressed or turn.text, turn.today, months_back=6)
     return _render_draft(turn, opened, draft)
-
-
-def _parse_past_day(text: str, today: date) -> date:
-    """Read a date; without a year it is the nearest such day. Raises ValueError."""
-    if text in ("hom nay", "hom qua"):
-        return today - timedelta(days=text == "hom qua")
-    match = _DAY.fullmatch(text)
-    if match is None:
-        return date.fromisoformat(text)
-    day = date(int(f"20{match[3]}") if match[3] else today.year, int(match[2]), int(match[1]))
-    is_last_year = not match[3] and day - today > timedelta(weeks=26)
-    return day.replace(year=today.year - 1) if is_last_year else day
 
 
 @on.act("proxy.save")
