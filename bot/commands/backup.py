@@ -33,7 +33,7 @@ def backup(
         typer.Option("--verify", help="Write nothing: check that file, or the newest nightly one."),
     ] = False,
 ) -> None:
-    """Write everything into one file while the bot runs on; the keys of secret ballots stay out."""
+    """Back up everything but the keys of secret ballots into one file. The bot may keep running."""
     with exit_on_error():
         if verify:
             _verify(path)
@@ -104,7 +104,7 @@ def restore(
         typer.Option("--allow-missing-files", help="Restore it even if some files are not in it."),
     ] = False,
 ) -> None:
-    """Make an installation of a backup: here, or on another machine or database."""
+    """Restore a backup: here, or on another machine or database."""
     config = load_config_or_exit(storage_only=True)
     with exit_on_error():
         from bot.backups.restore import restore_backup

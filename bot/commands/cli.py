@@ -14,7 +14,7 @@ import typer
 from bot import __version__
 from bot.commands.admin import administering, print_first_link
 from bot.commands.backup import backups
-from bot.commands.help_translation import Commands
+from bot.commands.help_translation import HELP_OPTIONS, Commands
 from bot.commands.import_export import clusters, criteria
 from bot.commands.invite import inviting
 from bot.commands.people import people
@@ -36,6 +36,7 @@ from bot.system.garbage_collector import pause_collector
 
 app = typer.Typer(
     cls=Commands,
+    context_settings={"help_option_names": HELP_OPTIONS},
     no_args_is_help=True,
     rich_markup_mode="markdown",
     help="Thi Đua Bot: the chat bot that runs an emulation cluster's year.\n\n"
@@ -45,7 +46,9 @@ app = typer.Typer(
 )
 app.add_typer(clusters, name="cluster")
 app.add_typer(criteria, name="criteria")
-files = typer.Typer(no_args_is_help=True, help="The files that people have sent.")
+files = typer.Typer(
+    no_args_is_help=True, help="Measure or clean up the files that people have sent."
+)
 app.add_typer(files, name="files")
 app.add_typer(record, name="record")
 app.add_typer(inviting)
@@ -92,7 +95,7 @@ def apply_global_options(
     ] = None,
     _version: Annotated[
         bool,
-        typer.Option("--version", help="Say the version.", callback=_say_version, is_eager=True),
+        typer.Option("--version", help="Show the version.", callback=_say_version, is_eager=True),
     ] = False,
 ) -> None:
     """What holds for every command."""
@@ -149,7 +152,7 @@ def run_bot(
         ),
     ] = False,
 ) -> None:
-    """Serve everybody: the page for browsers, and Zalo and Telegram if they are connected."""
+    """Start the bot: the web app, and Zalo and Telegram if they are connected."""
     from bot.system.event_loop import run_server
 
     choose_empty_folder()
@@ -206,7 +209,7 @@ def run_bot(
 
 @app.command()
 def playground(port: Port = 8081) -> None:
-    """Run the local Bot API server alone; a bot reaches it with TELEGRAM_API_URL."""
+    """Run a local imitation of Telegram; a bot reaches it with TELEGRAM_API_URL."""
     from bot.commands.startup_checks import require_free_port
     from bot.system.event_loop import run_server
 
@@ -219,7 +222,7 @@ def playground(port: Port = 8081) -> None:
 
 @app.command()
 def migrate() -> None:
-    """Bring the database to the newest schema."""
+    """Upgrade the database to the newest schema."""
     t = get_translator()
     with (
         exit_on_error(),
@@ -244,7 +247,7 @@ def show(name: Annotated[ServerFile, typer.Argument(help="The file to print.")])
 
 @app.command()
 def doctor() -> None:
-    """Check configuration, database, token, clock and disk; say how to mend each fault."""
+    """Check configuration, database, token, clock and disk; show how to fix each problem."""
     import asyncio
 
     from bot.commands.doctor import run_checks
@@ -264,7 +267,7 @@ def doctor() -> None:
 def files_sweep(
     days: Annotated[int, typer.Option(min=1, help="Spare what was sent in the last days.")] = 2,
 ) -> None:
-    """Delete files that belong to nothing: sent, and then not taken."""
+    """Delete uploaded files that nothing uses."""
     with exit_on_error(), open_migrated_database(config := load_config_or_exit()) as database:
         from bot.clock import system_clock
         from bot.files.store import Store
@@ -279,7 +282,7 @@ def files_sweep(
 
 @files.command("report")
 def files_report() -> None:
-    """How much the evidence of each cluster and year takes, the rest, and what is free."""
+    """Show the disk space that each cluster and year uses, and how much is free."""
     config = load_config_or_exit(storage_only=True)
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
         from bot.commands.disk_report import disk_report

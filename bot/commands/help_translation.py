@@ -1,4 +1,4 @@
-"""Translates the command line's English help into the language that LANGUAGE names."""
+"""Arranges the command line's help, and translates it into the language that LANGUAGE names."""
 
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
@@ -6,10 +6,13 @@ from typing import TYPE_CHECKING, Any
 import typer
 from typer.core import TyperGroup
 
+from bot.commands.help_sections import SECTIONS
 from bot.installation_folder import read_raw_setting
 
 if TYPE_CHECKING:
     from handlers.i18n import Translator
+
+HELP_OPTIONS = ["--help", "-h"]
 
 
 class Commands(TyperGroup):
@@ -17,6 +20,7 @@ class Commands(TyperGroup):
 
     def main(self, *args: Any, **options: Any) -> Any:
         """Translate the help if LANGUAGE is Vietnamese, then run the command line."""
+        _sort_into_sections(self)
         for part in _list_parts(self):
             if getattr(part, "is_flag", False):
                 part.metavar = ""  # Typer would show `<bool>`, as if the flag took a value
@@ -29,9 +33,19 @@ class Commands(TyperGroup):
         return super().main(*args, **options)
 
 
+def _sort_into_sections(group: Any) -> None:
+    """Give each command its heading and its place. One without a section comes first."""
+    for section in SECTIONS:
+        for name in section.commands:
+            command = group.commands.pop(name)
+            command.rich_help_panel = section.help
+            group.commands[name] = command
+
+
 def _list_parts(command: Any) -> Iterator[Any]:
     """Yield a command and its options, and those of its subcommands."""
-    yield from (command, *command.params, command.get_help_option(typer.Context(command)))
+    context = typer.Context(command, help_option_names=HELP_OPTIONS)
+    yield from (command, *command.params, command.get_help_option(context))
     for subcommand in getattr(command, "commands", {}).values():
         yield from _list_parts(subcommand)
 
@@ -46,6 +60,9 @@ def _translate(command: Any, t: "Translator") -> None:
     for part in _list_parts(command):
         if part.help:
             part.help = str(given.get(part.name) or t(part.help))
+    for subcommand in command.commands.values():
+        if subcommand.rich_help_panel:
+            subcommand.rich_help_panel = str(t(subcommand.rich_help_panel))
 
 
 def _name_the_parts(t: "Translator") -> None:

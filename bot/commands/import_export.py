@@ -31,8 +31,10 @@ class Format(StrEnum):
     XLSX = "xlsx"
 
 
-clusters = typer.Typer(no_args_is_help=True, help="Clusters, their units, offices and people.")
-criteria = typer.Typer(no_args_is_help=True, help="Criteria tables of a cluster's years.")
+clusters = typer.Typer(
+    no_args_is_help=True, help="Import or export clusters with their units and people."
+)
+criteria = typer.Typer(no_args_is_help=True, help="Check, import, adopt or export criteria tables.")
 Cluster = Annotated[str, typer.Option("--cluster", help="The cluster's code.")]
 Year = Annotated[int | None, typer.Option(help="The year; this year if left out.")]
 Form = Annotated[
@@ -91,7 +93,7 @@ def cluster_import(
         typer.Option("--same-units", help="Units that another cluster has, too, are the same."),
     ] = False,
 ) -> None:
-    """Bring clusters to what their files say; a file with faults changes nothing.
+    """Create or update clusters from files; a file with errors changes nothing.
 
     Who comes, moves and ends is said first. Who is taken out of a file speaks no longer: from now
     on or, in next year's file, from new year on. What is not certain is asked: whether a name
@@ -228,7 +230,7 @@ def _choice(question: str, answers: Sequence[str]) -> int:
 
 @criteria.command("adopt")
 def criteria_adopt(cluster: Cluster, year: Year = None) -> None:
-    """The members have adopted the year's newest version: periods opened from now on use it."""
+    """Mark the year's newest table as adopted: periods opened from now on use it."""
     now = system_clock()
     chosen = year or local_date(now).year
     with exit_on_error(), open_migrated_database(load_config_or_exit()) as database:

@@ -50,7 +50,7 @@ def invite(
         ),
     ] = None,
 ) -> None:
-    """Make one-time codes for people; each is shown once and kept nowhere.
+    """Create invitation codes; each is shown once and is not stored.
 
     Codes that are out stay good, unless you end them. Of several codes for one person the first
     that is used counts.

@@ -32,7 +32,7 @@ def person(
     ] = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask before deleting.")] = False,
 ) -> None:
-    """Say who somebody is, what they were sent and why not; hand out or delete their data.
+    """Look up a person and the delivery of their messages; export or delete their data.
 
     Messages are named by their subject; nothing that was written or voted is shown.
     """
@@ -52,7 +52,7 @@ def person(
 
 @people.command()
 def status() -> None:
-    """Say how it goes: clusters, who has joined, what waits, what failed, and the disk."""
+    """Show the clusters, who has joined, waiting and failed messages, and the disk space."""
     config = load_config_or_exit(storage_only=True)
     now = system_clock()
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:

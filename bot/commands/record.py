@@ -13,7 +13,7 @@ from bot.commands.terminal import (
     print_line,
 )
 
-record = typer.Typer(no_args_is_help=True, help="The record of a cluster's year, and its check.")
+record = typer.Typer(no_args_is_help=True, help="Export or verify the record of a cluster's year.")
 
 
 @record.command("export")
@@ -63,7 +63,7 @@ def record_verify(
         list[str] | None, typer.Option(help="UNIT:HASH, as an envelope's receipt shows it.")
     ] = None,
 ) -> None:
-    """Check an exported record: 0 if all is right, 1 if something is not, 2 if it is none."""
+    """Verify an exported record. Exits with 0 if it is valid, 1 if not, and 2 if unreadable."""
     from bot import verify
 
     words = ["verify", str(path)]

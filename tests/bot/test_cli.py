@@ -23,6 +23,7 @@ from sqlmodel import select
 
 from bot.clock import MovableClock, system_clock
 from bot.commands.doctor import run_checks
+from bot.commands.help_sections import SECTIONS
 from bot.commands.startup_checks import lock_sqlite_file
 from bot.config import load_config
 from bot.database import Database
@@ -75,7 +76,14 @@ def test_every_command_explains_itself(words):
 
     assert result.exit_code == 0
     assert "Usage" in result.output
-    assert re.search(r"--help +Show this message", result.output)  # a flag shows no type
+    assert re.search(r"--help +-h +Show this message", result.output)  # a flag shows no type
+    assert run(*words, "-h").output == result.output
+
+
+def test_the_help_puts_every_command_under_a_heading():
+    headings = re.findall(r"╭─ (.+?) ─", run("--help").output)
+
+    assert headings[1:] == [section.help for section in SECTIONS]
 
 
 def test_the_progress_bar_stops_after_a_faulty_file(place):
@@ -652,7 +660,7 @@ def test_the_help_is_in_vietnamese_where_the_language_is(monkeypatch):
     monkeypatch.setenv("LANGUAGE", "vi_VN:vi")
 
     assert "Kiểm tra" in run("doctor", "--help").stdout
-    assert "Cụm, khối" in run("--help").stdout
+    assert "Cụm, khối và thành viên" in run("--help").stdout
 
 
 def test_the_help_needs_nothing_of_the_product():
