@@ -1,4 +1,4 @@
-"""The commands and words that the bot advertises, for help, Telegram's menu and routing.
+"""The slash commands. A row here puts one into help, Telegram's menus, the groups and routing.
 
 Each row has one handler, which is registered with `@on.slash_command(*ROW.names)`.
 """
@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from handlers.i18n import N_, Translator
 from handlers.reply_words import Word
+from models.people.rules.zalo_posts import GroupQuestion
 from models.shared.text import fold_text
 
 
@@ -22,6 +23,8 @@ class Advertised:
     """What stands for it in Zalo, unless the last message offers that word for something."""
     request: str = ""
     """If given, further words after the command are read as a typed request that begins so."""
+    in_group: GroupQuestion = GroupQuestion.PERSONAL
+    """What it asks for in a cluster's group. By default it is answered in the writer's own chat."""
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -33,6 +36,7 @@ class Advertised:
         return f"/{t.pick(self.vi, self.en)}"
 
 
+# The rows stand in the order of the menu, which begins with the three main jobs.
 SCORE = Advertised(
     "tucham",
     "score",
@@ -41,11 +45,12 @@ SCORE = Advertised(
     word=Word.SCORE,
     request="tu cham",
 )
-SUBMIT = Advertised(
-    "nop", "submit", N_("Check and submit the sheet"), word=Word.SUBMIT, request="nop"
-)
 VOTE = Advertised(
-    "bieuquyet", "vote", N_("Open a vote, or cast yours"), aliases=("binhchon", "poll")
+    "bieuquyet",
+    "vote",
+    N_("Open a vote, or cast yours"),
+    aliases=("binhchon", "poll"),
+    in_group=GroupQuestion.NEW_VOTE,
 )
 REMIND = Advertised(
     "nhacviec",
@@ -54,16 +59,32 @@ REMIND = Advertised(
     aliases=("nhac", "nhacnho", "nhactoi", "remindme"),
     request="nhắc các đơn vị",
 )
+SUBMIT = Advertised(
+    "nop", "submit", N_("Check and submit the sheet"), word=Word.SUBMIT, request="nop"
+)
 RESULTS = Advertised(
-    "ketqua", "results", N_("See the voting results"), aliases=("result",), request="ket qua"
+    "ketqua",
+    "results",
+    N_("See the voting results"),
+    aliases=("result",),
+    request="ket qua",
+    in_group=GroupQuestion.RESULTS,
+)
+DEADLINE = Advertised(
+    "hannop",
+    "deadline",
+    N_("When the self-assessment is due"),
+    request="han nop",
+    in_group=GroupQuestion.DUE,
 )
 START = Advertised("start", "start", N_("What to do now"))
 TASKS = Advertised("tasks", "tasks", N_("Your unit's to-do list"))
-SETTINGS = Advertised("settings", "settings", N_("Language, notifications and current cluster"))
-HELP = Advertised("help", "help", N_("How to use the bot"))
+LANGUAGE = Advertised("language", "language", N_("Vietnamese or English"), aliases=("ngonngu",))
+SETTINGS = Advertised("settings", "settings", N_("Your name, notifications and current cluster"))
+HELP = Advertised("help", "help", N_("How to use the bot"), in_group=GroupQuestion.HELP)
 
-ADVERTISED = (SCORE, VOTE, REMIND, SUBMIT, RESULTS, START, TASKS, SETTINGS, HELP)
-"""In the order of the menu, which begins with the three main jobs."""
+ADVERTISED = tuple(row for row in globals().values() if isinstance(row, Advertised))
+"""All rows above."""
 BY_WORD = {command.word: command for command in ADVERTISED if command.word}
 
 

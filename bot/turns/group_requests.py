@@ -32,11 +32,6 @@ _BY_INTENT = {
     "vote": GroupQuestion.CHOICE,
     "quick_vote": GroupQuestion.NEW_VOTE,
 }
-_BY_COMMAND = {
-    advertised.VOTE: GroupQuestion.NEW_VOTE,
-    advertised.RESULTS: GroupQuestion.RESULTS,
-    advertised.HELP: GroupQuestion.HELP,
-}
 _PRIVATE = (GroupQuestion.PERSONAL, GroupQuestion.NEW_VOTE, GroupQuestion.UNKNOWN)
 _LONGEST_CHOICE = 8
 """In words. A longer statement that agrees with something is part of a discussion."""
@@ -76,7 +71,7 @@ def _read_command(text: str) -> GroupQuestion:
     """Classify a command by its name. Its further words can only show that it opens a vote."""
     name = fold_text(text.split(maxsplit=1)[0][1:]).replace("_", "")
     if command := advertised.find_advertised(name):
-        return _BY_COMMAND.get(command, GroupQuestion.PERSONAL)
+        return command.in_group
 
     words = " ".join(load_matcher().separate_words(name))
     question = _classify_sentence(Sentence.read(words), SURE)

@@ -52,6 +52,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from handlers.voting.conference.chair import return_to_chair_screen
+from models.people.queries.members import has_any_cluster
 from models.shared.messaging_tables import Card
 from models.shared.refusals import (
     EditNotRead,
@@ -99,6 +100,8 @@ class HandlerResult:
 
 def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
+    if event.private and turn.person is None and not has_any_cluster(turn.session):
+        return HandlerResult(home.show_home(turn), below=True)  # which points to the set-up
     if event.kind == "edited":
         raise EditNotRead
     if event.kind != "tap":

@@ -11,6 +11,15 @@ from handlers.screen import Button, Screen, compose, join_lines, join_paragraphs
 from models.people.access import Right, Seat, has_right
 from models.people.tables import Office
 
+_MAIN_COMMANDS = (
+    advertised.SCORE,
+    advertised.SUBMIT,
+    advertised.VOTE,
+    advertised.RESULTS,
+    advertised.REMIND,
+)
+"""The commands that `explain_main_jobs` puts into sentences."""
+
 
 def list_commands(t: Translator) -> list[tuple[str, str]]:
     """Return the name and description of each command."""
@@ -56,6 +65,19 @@ def explain_main_jobs(seat: Seat | None, t: Translator) -> Markup:
             remind=remind,
         )
     return join_lines(scoring, voting, reminding)
+
+
+def explain_other_commands(seat: Seat | None, t: Translator) -> Markup:
+    """Return a line on each command beyond the main jobs; nothing for somebody without a seat."""
+    if seat is None:
+        return Markup()
+
+    lines = [
+        Markup("{}: {}").format(command.spell(t), t(command.description))
+        for command in advertised.ADVERTISED
+        if command not in (*_MAIN_COMMANDS, advertised.HELP)
+    ]
+    return join_lines(*lines)
 
 
 def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:
@@ -107,6 +129,7 @@ def render_help(
         t("Help"),
         body=join_paragraphs(
             explain_main_jobs(seat, t),
+            explain_other_commands(seat, t),
             t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
             if seat is not None
             else t("Press a button, or type the answer when a question is asked."),

@@ -8,7 +8,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.formatting import bold
-from handlers.home.help_view import explain_main_jobs, link_guides
+from handlers.home.help_view import explain_main_jobs, explain_other_commands, link_guides
 from handlers.i18n import Translator
 from handlers.reply_words import Word, name_order
 from handlers.route import pack, url_of
@@ -271,6 +271,7 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
             ),
             page and t("• Send “sign in” to get a code for the web app."),
         ),
+        explain_other_commands(seat, t),
         page and join_lines(t("Secret ballots and documents are in the web app:"), page),
         not page and t("Print documents on the computer that runs the bot."),
         link_guides(seat, page, t),

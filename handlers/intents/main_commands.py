@@ -11,7 +11,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.replies import render_route
 from handlers.intents.reply_view import render_reply
 from handlers.route import pack
-from handlers.screen import Screen, join_lines
+from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
 from models.reminders.queries import own_duties
 from models.shared.duties import DutyKind
@@ -30,13 +30,21 @@ def check_own_sheet(turn: Turn) -> Screen:
 
 
 def _show_own_sheet(turn: Turn, route: str) -> Screen:
+    """Show the unit's sheet. Between two periods, whoever may open the next is offered that."""
     if not _is_in_cluster(turn):
         return show_home(turn)
     facts = Facts(turn)
-    if sheet_id := _choose_sheet(facts):
+    sheet_id = _choose_sheet(facts)
+    is_between_periods = facts.latest is None or (facts.fixed and sheet_id == facts.sheet)
+    opening = facts.find_target("open_period") if is_between_periods else None
+    if sheet_id and not opening:
         return render_route(turn, pack(route, sheet_id))
+
+    ways = [facts.make_button(opening)] if opening else []
+    if sheet_id:
+        ways.append(button(turn.t("Our sheet"), "sheet.show", sheet_id))
     sentence = join_lines(turn.t("You have no sheet to score just now."), describe_stage(facts))
-    return render_reply(sentence, [], turn.t, route="ask.offer")
+    return render_reply(sentence, ways, turn.t, route="ask.offer")
 
 
 def _choose_sheet(facts: Facts) -> int | None:
@@ -57,6 +65,14 @@ def show_latest_results(turn: Turn) -> Screen:
     facts = Facts(turn)
     target = facts.find_target("vote_results") or facts.find_target("ranking")
     return render_route(turn, facts.make_button(target).to) if target else show_home(turn)
+
+
+@on.slash_command(*advertised.DEADLINE.names)
+def tell_deadline(turn: Turn) -> Screen:
+    """Serve `/hannop`: say when the self-assessments are due."""
+    if not _is_in_cluster(turn):
+        return show_home(turn)
+    return render_route(turn, pack("ask.answer", "deadline"))
 
 
 @on.slash_command(*advertised.REMIND.names)

@@ -1,5 +1,6 @@
 """What the bot says before any cluster exists."""
 
+from handlers.advertised import ADVERTISED
 from tests.stage import Stage
 from tests.zalo.platforms import Chat
 from tests.zalo.zalo_chat_helpers import start
@@ -9,11 +10,14 @@ async def test_the_owner_is_told_where_the_set_up_link_is(empty_url):
     stage = Stage(empty_url, "")
     await stage.begin()
     owner, chat = stage.stranger(), Chat(await start(stage), "owner")
-    await owner.send("/start")
-    await chat.send("/start")
+    replies = set()
+    for text in (*(f"/{command.en}" for command in ADVERTISED), "/vote Họp?", "/xyz", "xin chào"):
+        await owner.send(text)
+        replies.add(owner.card)
+    await chat.send("/vote")
     await stage.end()
 
-    assert "liên kết thiết lập" in owner.card
+    assert replies == {chat.last}
     assert "liên kết thiết lập" in chat.last
 
 

@@ -25,6 +25,8 @@ IN_TOPIC = {"message_thread_id": 7, "is_topic_message": True}
         ("cho em hỏi hạn nộp là hôm nào", GroupQuestion.DUE),
         ("don vi nao chua nop", GroupQuestion.DUE),
         ("/hannop", GroupQuestion.DUE),
+        ("/deadline", GroupQuestion.DUE),
+        ("/language", GroupQuestion.PERSONAL),
         ("hội nghị họp ở đâu", GroupQuestion.MEETINGS),
         ("ai chưa bỏ phiếu", GroupQuestion.VOTES),
         ("kết quả", GroupQuestion.RESULTS),

@@ -4,15 +4,19 @@ import random
 import re
 
 import pytest
+from sqlalchemy import update
 
 from handlers.advertised import ADVERTISED
+from handlers.home.groups.posts_view import explain_questions
 from handlers.home.help_view import explain_main_jobs, list_commands
 from handlers.i18n import translator
 from handlers.intents.definitions import load_matcher
 from handlers.routing_tables import COMMANDS
-from models.scoring.tables import Entry, PeriodCode
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Entry, Period, PeriodCode
 from tests.architecture_helpers import ROOT
 from tests.people.consents import actor
+from tests.zalo.zalo_chat_helpers import start
 
 
 @pytest.mark.parametrize("words", ["ket qua", "tu cham", "nop", "bang xep hang", "remind", "xyz"])
@@ -40,6 +44,8 @@ async def test_commands_do_what_they_say(stage):
         (member, "/nop", "Kiểm tra trước khi nộp"),
         (member, "/nhacviec", "Việc cần làm"),
         (member, "/ketqua", "Thứ hạng sẽ có khi"),
+        (member, "/hannop", "23/11"),
+        (member, "/deadline", "23/11"),
         (member, "/xyz", "Bot chưa hiểu"),
         (head, "/remind 9h mai nộp báo cáo", "Sẽ nhắc đồng chí lúc 09:00 thứ Ba 10/11"),
     ]:
@@ -73,11 +79,29 @@ async def test_help_and_the_menu_begin_with_the_three_main_jobs(stage):
     assert [line.partition(":")[0] for line in lines] == ["Tự chấm điểm", "Biểu quyết", "Nhắc việc"]
     names = [name for name, _ in list_commands(translator("vi"))]
     assert names[:3] == ["tucham", "bieuquyet", "nhacviec"]
+    assert {"help", *re.findall(r"/(\w+)", head.card)} == set(names)
 
 
 @pytest.mark.parametrize("command", ADVERTISED, ids=lambda command: command.en)
 def test_all_names_of_an_advertised_command_have_the_same_handler(command):
     assert len({COMMANDS[name].__wrapped__ for name in command.names}) == 1
+
+
+def test_the_manual_lists_every_command():
+    manual = (ROOT / "docs/typed-requests.md").read_text("utf-8")
+    names = {name for command in ADVERTISED for name in (command.vi, command.en)}
+
+    assert names - set(re.findall(r"`/([a-z]+)`", manual)) == set()
+
+
+@pytest.mark.parametrize(
+    ("locale", "names"),
+    [("vi", ["bieuquyet", "ketqua", "hannop"]), ("en", ["vote", "results", "deadline"])],
+)
+def test_a_group_is_told_the_names_of_its_language(locale, names):
+    help_text = explain_questions("", translator(locale), is_telegram=True).striptags()
+
+    assert re.findall(r"/(\w+)", help_text) == names
 
 
 @pytest.mark.parametrize("readme", ["README.md", "README.vi.md"])
@@ -104,6 +128,49 @@ async def test_without_a_period_the_commands_say_what_there_is(stage):
     assert "không có bảng nào cần tự chấm" in head.card
     await head.send("/nhacviec")
     assert "Lịch nhắc" in head.card
+
+
+@pytest.mark.by_page_too
+async def test_only_the_head_is_offered_to_open_the_scoring(stage):
+    head = await stage.head()
+    member = await stage.joins("Kho bạc")
+
+    await member.send("/score")
+    await head.send("/score")
+    await head.tap("Mở đợt tự chấm")
+
+    assert "Mở đợt tự chấm" not in member.buttons
+    assert "Tổng kết" in " ".join(head.buttons)
+
+
+async def test_after_a_finished_period_the_head_is_offered_the_next_and_her_sheet(stage):
+    stage.open_period(code=PeriodCode.MID_YEAR)
+    stage.do(lambda session: session.execute(update(Period).values(stage=Stage.LOCKED)))
+    head = await stage.head()
+
+    await head.send("/score")
+
+    assert list(head.buttons)[:2] == ["Mở đợt tự chấm", "Bảng của đơn vị"]
+
+
+async def test_the_language_is_chosen_by_its_command(stage):
+    member = await stage.joins("Kho bạc")
+
+    await member.send("/language")
+    await member.tap("English")
+    await member.send("/help")
+
+    assert "/deadline: When the self-assessment is due" in member.card
+
+
+async def test_in_zalo_the_language_is_chosen_by_a_letter(stage):
+    zalo = await start(stage)
+    chat = await zalo.join("Kho bạc")
+
+    for text in ("/language", "B", "/help"):
+        await chat.send(text)
+
+    assert "/deadline: When the self-assessment is due" in chat.last
 
 
 async def test_once_the_latest_sheet_is_in_an_older_one_that_is_owed_is_opened(stage):

@@ -41,6 +41,13 @@ def _reload_person(turn: Turn) -> Turn:
     return replace(turn, person=person, t=translator(person.locale))
 
 
+@on.show("settings.languages")
+@on.slash_command(*advertised.LANGUAGE.names)
+def ask_language(turn: Turn) -> Screen:
+    """Ask in which language the person wants to read."""
+    return view.render_languages(turn.me, turn.t)
+
+
 @on.act("settings.language", light=True)
 def set_language(turn: Turn, locale: str) -> Screen:
     """Set the person's language."""

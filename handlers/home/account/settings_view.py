@@ -13,6 +13,7 @@ from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
+    Button,
     Screen,
     button,
     compose,
@@ -56,13 +57,7 @@ def render_settings(
         entries.insert(
             0, Entry(t("Cluster at hand"), note=seats[seat.mandate_id], to="settings.seats")
         )
-    is_english = me.locale == "en"
-    rows = [
-        (
-            make_choice("Tiếng Việt", "settings.language", "vi", selected=not is_english),
-            make_choice("English", "settings.language", "en", selected=is_english),
-        ),
-    ]
+    rows = [_make_language_row(me)]
     if not by_page:
         rows.append(
             (
@@ -72,6 +67,20 @@ def render_settings(
         )
     layout = Layout(t("Settings"), entries=tuple(entries))
     return compose(layout, (*rows, make_home_row(t)), route="settings.show")
+
+
+def render_languages(me: Actor, t: Translator) -> Screen:
+    """Offer the languages, each under its own name."""
+    rows = (_make_language_row(me), make_home_row(t))
+    return compose(Layout(t("Language")), rows, route="settings.languages")
+
+
+def _make_language_row(me: Actor) -> tuple[Button, ...]:
+    is_english = me.locale == "en"
+    return (
+        make_choice("Tiếng Việt", "settings.language", "vi", selected=not is_english),
+        make_choice("English", "settings.language", "en", selected=is_english),
+    )
 
 
 def render_seats(me: Actor, seats: Mapping[int, str], page: int, t: Translator) -> Screen:

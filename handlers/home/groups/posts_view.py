@@ -110,7 +110,10 @@ def explain_questions(page: str, t: Translator, *, is_telegram: bool) -> Markup:
             vote=advertised.VOTE.spell(t),
             results=advertised.RESULTS.spell(t),
         ),
-        t("To ask, reply to one of the bot's messages, or send /hannop.")
+        t(
+            "To ask, reply to one of the bot's messages, or send %(command)s.",
+            command=advertised.DEADLINE.spell(t),
+        )
         if is_telegram
         else t("To ask about deadlines or meetings, type @ and choose the bot."),
         t("Here you can ask: “deadline”, “when is the meeting” or “who has not voted”."),
