@@ -62,7 +62,9 @@ def write_acting_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | 
         return None
     unit, _ = unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
     is_head = access.may(turn.me, seat.cluster_id, Right.RUN)
-    return view.render_acting_head(seat, unit, turn.today.year, turn.t, is_head=is_head)
+    return view.render_acting_head(
+        seat, unit, turn.this_year(seat.cluster_id), turn.t, is_head=is_head
+    )
 
 
 @on.letter("head-appointed", daytime=True)

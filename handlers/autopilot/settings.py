@@ -4,6 +4,7 @@ from datetime import datetime
 
 from handlers import on
 from handlers.autopilot import view
+from handlers.autopilot.notices_view import ask_for_deadline
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year.review_deadlines import parse_review_code
@@ -14,13 +15,13 @@ from models.people import access
 from models.people.access import Right
 from models.people.tables import ScoringScope
 from models.shared.refusals import UnknownButton
-from models.year.rules.steps import review_year
 
 
 @on.show("autopilot.show")
 def show_settings(turn: Turn, cluster_id: int) -> Screen:
     """Show what the bot does by itself, with the choices that the reader has."""
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, review_year(turn.today))
+    seat = access.seat_in(turn.me, cluster_id)
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING, seat.finishes)
     cluster = access.load_own_cluster(turn.session, turn.me, cluster_id)
     reviews = list_coming_reviews(turn.session, cluster_id, turn.now)
     is_head = access.may(turn.me, cluster_id, Right.RUN)
@@ -37,7 +38,7 @@ def _confirm_change(turn: Turn, cluster_id: int) -> Screen:
 @on.act("autopilot.postpone", idempotent=True, light=True)
 def postpone_scoring(turn: Turn, cluster_id: int, year: int, code: str, at: datetime) -> Screen:
     """Let self-scoring open on a later day."""
-    if abs(year - turn.today.year) > 1:
+    if abs(year - turn.this_year(cluster_id)) > 1:
         raise UnknownButton
     postpone_opening(turn.session, turn.me, cluster_id, year, parse_review_code(code), at, turn.now)
     return _confirm_change(turn, cluster_id)
@@ -45,8 +46,12 @@ def postpone_scoring(turn: Turn, cluster_id: int, year: int, code: str, at: date
 
 @on.act("autopilot.opening", idempotent=True, light=True)
 def choose_opening_mode(turn: Turn, cluster_id: int, automatic: bool) -> Screen:
-    """Let self-scoring open by itself, or not."""
+    """Let self-scoring open by itself, or not. Say so if that comes too late for a review."""
     act.set_opening_mode(turn.session, turn.me, cluster_id, turn.now, automatic=automatic)
+
+    for review in list_coming_reviews(turn.session, cluster_id, turn.now):
+        if automatic and review.is_too_late_to_open:
+            return ask_for_deadline(review, turn.t, is_head=False)
     return _confirm_change(turn, cluster_id)
 
 

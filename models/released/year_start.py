@@ -23,6 +23,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import recheck_reminders
 from models.people.tables import EmulationYear
+from models.released.copied_dates import Copied, copy_dates, shift_plan
 from models.reminders.rules.schedule import UNIT, ReminderSchedule, Tone, _make_steps
 from models.shared.refusals import StaleCard
 from models.year.actions.calendar import (
@@ -33,17 +34,17 @@ from models.year.actions.calendar import (
     set_date,
 )
 from models.year.queries.calendar import (
+    StepState,
     YearCalendar,
-    _shift_plan,
-    copy_dates,
     year_calendar,
 )
+from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.coming_meetings import list_meetings_to_call
 from models.year.refusals import (
     CalendarInForce,
     NothingToCopy,
 )
 from models.year.rules.steps import (
-    Copied,
     Plan,
     YearStep,
     usual_moment,
@@ -215,7 +216,16 @@ def propose_dates(last: YearCalendar, calendar: YearCalendar) -> dict[YearStep, 
     steps = (*calendar.steps, *calendar.hidden)
     if calendar.planned_at or any(state.at != state.usual_at and not state.link for state in steps):
         return calendar.plan
-    return _shift_plan(last, calendar)
+    return shift_plan(last, calendar)
+
+
+def list_uncalled_meetings(
+    records: YearRecords,  # noqa: ARG001 - the calendar now knows what was read from them
+    calendar: YearCalendar,
+    now: datetime,
+) -> list[StepState]:
+    """List the meetings ahead that only the calendar knows."""
+    return list_meetings_to_call(calendar, now)
 
 
 HEAD_FOREWARNED = ReminderSchedule(_make_steps((21, Tone.PLAIN, UNIT), (10, Tone.PLAIN, UNIT)), 0)

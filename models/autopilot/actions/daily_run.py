@@ -41,14 +41,18 @@ def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
             if Review(session, calendar, code, now).is_near:
                 _prepare_review(session, cluster_id, calendar.year, code, now)
         # Until last year's conference is over, its dates may move and it may elect a successor.
-        if calendar.year < local_date(now).year and _awaits_conference(calendar, now):
+        if _is_closing_late(calendar, now):
             return
 
     _announce_acting_head(session, cluster_id, now)
 
 
-def _awaits_conference(calendar: YearCalendar, now: datetime) -> bool:
-    return local_date(now) <= local_date(calendar.state(YearStep.YEAR_REVIEW).at)
+def _is_closing_late(calendar: YearCalendar, now: datetime) -> bool:
+    """Say whether a past year's conference is ahead, or the head may yet say how it went."""
+    conference = calendar.state(YearStep.YEAR_REVIEW)
+    is_past_year = calendar.year < calendar.year_kind.year_of(local_date(now))
+    is_recent = days_between(conference.at, now) <= NOTICE.days
+    return is_past_year and is_recent and calendar.is_planned(conference.step)
 
 
 def _inherit_dates(session: Session, calendar: YearCalendar, now: datetime) -> None:

@@ -9,9 +9,7 @@ from models.autopilot.queries.reviews import list_coming_reviews
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.tables import Cluster, OpeningMode, ScoringScope
-from models.shared.dates import local_date
 from models.year.actions.change_log import log_duty_change
-from models.year.rules.steps import review_year
 
 
 def set_opening_mode(
@@ -21,7 +19,7 @@ def set_opening_mode(
 
     Who: the head or deputy. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.OPEN_SCORING, review_year(local_date(now)))
+    access.require(me, cluster_id, Right.OPEN_SCORING, access.seat_in(me, cluster_id).finishes)
     mode = OpeningMode.AUTOMATIC if automatic else OpeningMode.MANUAL
     _store_setting(session, me, cluster_id, "opening_mode", mode, now)
 

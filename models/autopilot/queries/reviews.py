@@ -27,8 +27,10 @@ from models.shared.dates import local_date
 from models.voting.queries.voted_criteria import is_rejected
 from models.year.queries.calendar import STEP_OF, StepState, YearCalendar, build_calendar
 from models.year.queries.calendar_rows import load_records
+from models.year.queries.coming_meetings import list_running_years
+from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import REVIEW_OF
-from models.year.rules.steps import DateSource, YearStep, review_year
+from models.year.rules.steps import DateSource, YearStep
 from models.year.tables import CalendarStep
 
 ASKED_AHEAD = UNITS_SCORE + 2 * NOTICE
@@ -94,7 +96,12 @@ class Review:
             return False
         if self.code is PeriodCode.MID_YEAR and self.calendar.state(YearStep.YEAR_REPORT).link:
             return False
-        return self.now < max(self.sheets.at, self.conference.starts_at)
+        has_deadline = self.sheets.source in (DateSource.CALENDAR, DateSource.LAST_YEAR)
+        return self._awaits_conference or (has_deadline and self.now < self.sheets.at)
+
+    @property
+    def _awaits_conference(self) -> bool:
+        return self.calendar.is_ahead(self.conference.step, self.now)
 
     @property
     def is_near(self) -> bool:
@@ -148,6 +155,13 @@ class Review:
         is_automatic = self.calendar.opening_mode is OpeningMode.AUTOMATIC
         return self.possible_opening if is_automatic else None
 
+    @property
+    def is_too_late_to_open(self) -> bool:
+        """Whether it has a table and a deadline, but the clock can no longer open it in time."""
+        if not self.is_near or self.sheets.source is DateSource.USUAL:
+            return False
+        return self.awaits_opening and self.table is not None and self.possible_opening is None
+
     def _find_planned_opening(self) -> datetime:
         usual = find_morning_before(self.sheets.at, UNITS_SCORE)
         key = (self.calendar.cluster_id, self.calendar.year, self.postponement_code)
@@ -164,7 +178,7 @@ class Review:
             yield Question.CONSENT
 
         lacks_deadline = self.awaits_opening and self.table and not self.possible_opening
-        if self.conference.source is DateSource.USUAL:
+        if self.conference.source is DateSource.USUAL and self._awaits_conference:
             if lacks_deadline or self.now >= self.conference.at - ASKED_AHEAD:
                 yield Question.CONFERENCE
         elif lacks_deadline and (
@@ -177,10 +191,10 @@ class Review:
 def list_running_calendars(session: Session, cluster_id: int, now: datetime) -> list[YearCalendar]:
     """Load this year's calendar, after last year's while that may still be under review."""
     today = local_date(now)
-    years = range(review_year(today), today.year + 1)
-    records = load_records(session, [cluster_id], [years.start - 1, *years], today)
+    records = load_records(session, [cluster_id], list_nearby_years(today), today)
     return [
-        build_calendar(records, cluster_id, year, now) for year in years if records.has_year(year)
+        build_calendar(records, cluster_id, year, now)
+        for year in list_running_years(records, today)
     ]
 
 

@@ -48,6 +48,7 @@ from models.voting.rules.motion import VotingForm
 from models.voting.tables import HandCheck, Motion, MotionState
 from models.year.queries.calendar import YearCalendar, build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import Schedules, build_schedules
 
 
@@ -142,9 +143,8 @@ class Survey:
 
     @property
     def years(self) -> list[int]:
-        """The years that can have duties: last year, this year and the next."""
-        this = local_date(self.now).year
-        return [this - 1, this, this + 1]
+        """The years that can have duties, in a cluster with either kind of year."""
+        return list_nearby_years(local_date(self.now))
 
     @cached_property
     def has(self) -> Row[Any]:
@@ -181,7 +181,12 @@ class Survey:
     def calendars(self) -> dict[tuple[int, int], YearCalendar]:
         """The calendars with dates, by cluster and year. Duties take their dates from these."""
         clusters = self.records_by_cluster
-        keys = ((row.cluster_id, row.year) for row in self.records.planned)
+        today = local_date(self.now)
+        keys = (
+            (row.cluster_id, row.year)
+            for row in self.records.planned
+            if row.year >= row.year_kind.year_of(today) - 1
+        )
         return {key: build_calendar(clusters[key[0]], *key, self.now) for key in keys}
 
     def find_users(self, feature: Feature) -> set[int]:

@@ -64,7 +64,7 @@ def list_duties(
             return {unit_id: due_for(state.at, joined[key[0], unit_id]) for unit_id in owing}
         if state.step is YearStep.HANDOVER and key in givers:
             return {givers[key]: state.at}
-        last = min(state.at, end_of_day(date(calendar.year, 12, 31)))
+        last = min(state.at, end_of_day(calendar.year_kind.last_day(calendar.year)))
         return dict.fromkeys(list_responsible_heads(survey.list_heads(*key), last), state.at)
 
     return [

@@ -12,8 +12,9 @@ from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import MEETING_OF, build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
-from models.year.queries.coming_meetings import list_uncalled_meetings
-from models.year.rules.steps import YearStep, review_year, usual_moment
+from models.year.queries.coming_meetings import list_meetings_to_call, list_running_years
+from models.year.queries.current_review import list_nearby_years
+from models.year.rules.steps import YearStep, usual_moment
 
 LOOKED_AHEAD = timedelta(days=40)
 """Long enough for a cluster's weekly check to come before the first reminder, even around Tết."""
@@ -25,27 +26,27 @@ def list_uncalled_conferences(
 ) -> list[Duty]:
     """List each unit's duty to attend the near conferences that nobody has called."""
     today = local_date(now)
-    years = range(review_year(today), today.year + 1)
-    records = load_records(session, cluster_ids, [years.start - 1, *years], today)
+    records = load_records(session, cluster_ids, list_nearby_years(today), today)
     return [
         duty
         for cluster in records.split_by_cluster().values()
-        for year in years
-        if cluster.has_year(year) and _has_near_date(cluster, year, now)
+        for year in list_running_years(cluster, today)
+        if _has_near_date(cluster, year, now)
         for duty in _list_for_year(cluster, year, now)
     ]
 
 
 def _has_near_date(records: YearRecords, year: int, now: datetime) -> bool:
     """Tell from the rows alone whether the year's calendar is worth building."""
-    dates = {step.value: usual_moment(step, year) for step in _CONFERENCES}
+    year_kind = records.clusters[0].year_kind
+    dates = {step.value: usual_moment(step, year, year_kind) for step in _CONFERENCES}
     dates |= {x.code: x.at for x in records.dates if x.year == year and x.code in MEETING_OF}
     return any(now < at <= now + LOOKED_AHEAD for at in dates.values())
 
 
 def _list_for_year(records: YearRecords, year: int, now: datetime) -> Iterator[Duty]:
     calendar = build_calendar(records, records.clusters[0].cluster_id, year, now)
-    for state in list_uncalled_meetings(records, calendar, now):
+    for state in list_meetings_to_call(calendar, now):
         code = state.step.value
         set_at = next((x.set_at for x in records.dates if (x.year, x.code) == (year, code)), None)
         for unit_id in calendar.units:

@@ -37,7 +37,8 @@ from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.calendar_rows import YearRecords
-from models.year.queries.coming_meetings import list_uncalled_meetings
+from models.year.queries.coming_meetings import list_meetings_to_call
+from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import REVIEW_OF, find_deadline
 from models.year.queries.scored_periods import find_latest_table, list_scored_periods
 from models.year.rules.review_deadlines import Milestone, Schedule
@@ -110,14 +111,14 @@ def list_duties(
     survey = survey or Survey(session, cluster_ids, now)
     if not survey.concerns(Office.HEAD):
         return []
-    this = local_date(now).year
-    periods = fetch_prepared(session, _PERIODS, clusters=cluster_ids, years=[this - 1, this])
+    periods = fetch_prepared(session, _PERIODS, clusters=cluster_ids, years=survey.years)
     if not survey.has.calendar and not periods:
         return []
-    planned = [row for row in survey.records.planned if row.year <= this]
     duties: list[Duty] = []
-    for row in planned:
+    for row in survey.records.planned:
         key = (row.cluster_id, row.year)
+        if key not in survey.calendars or not survey.calendars[key].has_begun(now):
+            continue
         opened = {x.code: x.due_at for x in periods if (x.cluster_id, x.year) == key}
         duties += _list_openings(survey, row, opened)
     return [*duties, *(duty for row in periods for duty in _of_period(survey, row))]
@@ -131,8 +132,8 @@ def find_next_duty_times(
 ) -> dict[int, datetime]:
     """Map each cluster to when a deadline next passes, which gives its head a new duty."""
     moments: dict[int, datetime] = {}
-    this = local_date(now).year
-    for row in fetch_prepared(session, _GOING_ON, clusters=cluster_ids, years=[this - 1, this]):
+    years = list_nearby_years(local_date(now))
+    for row in fetch_prepared(session, _GOING_ON, clusters=cluster_ids, years=years):
         ends = _last_moment(row) if row.stage is Stage.SCORING else row.review_due_at
         if ends is not None and ends >= now:
             near = ends + timedelta(seconds=1)
@@ -174,7 +175,7 @@ def _list_openings(
                 is_suggested=is_suggested,
             )
 
-    for state in list_uncalled_meetings(records, calendar, survey.now):
+    for state in list_meetings_to_call(calendar, survey.now):
         # Without a date she is asked for one instead, unless the review is under way.
         is_under_way = any(
             review.conference is state.step and code in opened for code, review in REVIEW_OF.items()

@@ -69,7 +69,7 @@ def _list_reports(survey: Survey) -> Iterator[tuple[YearCalendar, StepState, Per
     for calendar in survey.calendars.values():
         if not calendar.reminds_of_reviews:
             continue
-        if Feature.REPORTS in calendar.features and calendar.year <= local_date(survey.now).year:
+        if Feature.REPORTS in calendar.features and calendar.has_begun(survey.now):
             for step, code in PERIOD_OF.items():
                 if calendar.planned_at and calendar.planned_at < calendar.state(step).at:
                     yield calendar, calendar.state(step), code

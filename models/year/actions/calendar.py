@@ -98,8 +98,8 @@ def start_calendar(session: Session, cluster_id: int, year: int, now: datetime) 
     for state in (*calendar.steps, *calendar.hidden):
         # A linked step falls back on this date if its period or meeting is cancelled.
         at = state.at if state.is_suggested else state.usual_at
-        source = state.source if state.is_suggested else DateSource.USUAL
-        if source is DateSource.LAST_YEAR or at != usual_moment(state.step, year):
+        is_inherited = state.source is DateSource.LAST_YEAR
+        if is_inherited or at != usual_moment(state.step, year, calendar.year_kind):
             insert_new(
                 session,
                 CalendarStep,
@@ -109,7 +109,7 @@ def start_calendar(session: Session, cluster_id: int, year: int, now: datetime) 
                 at=at,
                 set_at=now,
                 is_chosen=False,
-                source=source,
+                source=DateSource.LAST_YEAR if is_inherited else DateSource.USUAL,
             )
     row.planned_at = now
     row.is_tentative = True
@@ -127,6 +127,9 @@ def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: d
     if row.planned_at is not None and not row.is_tentative:
         return
     start_calendar(session, cluster_id, year, now)
+    for state in year_calendar(session, cluster_id, year, now).steps:
+        if state.source is DateSource.DERIVED:
+            set_date(session, me, (cluster_id, year), state.step, state.at, now)
     row.is_tentative = False
     log_year_change(session, me, (cluster_id, year), "planned", now)
     told = list_other_people(session, me, cluster_id, local_date(now))
@@ -267,7 +270,9 @@ def list_step_changes(
     if at <= now:
         raise DateInPast(at)
     _require_within(calendar, step, at)
-    changes = list_move_changes(calendar.plan, step, at, calendar.fixed, along=along)
+    changes = list_move_changes(
+        calendar.plan, step, at, calendar.fixed, along=along, year_kind=calendar.year_kind
+    )
     return _take_dossier_along(calendar, changes) if along else changes
 
 
@@ -280,7 +285,7 @@ def _take_dossier_along(
     is_overtaken = find_unordered(calendar.plan) and not find_unordered(plan)
     if not is_overtaken or dossier.done or any(change.step is dossier.step for change in changes):
         return changes
-    at = place_dossier(plan, calendar.year, has_preparatory=False)
+    at = place_dossier(plan, calendar.year, has_preparatory=False, year_kind=calendar.year_kind)
     return (*changes, StepMove(dossier.step, dossier.at, at))
 
 
@@ -299,7 +304,7 @@ def require_order(calendar: YearCalendar, changes: Sequence[StepMove]) -> None:
 
 
 def _require_within(calendar: YearCalendar, step: YearStep, at: datetime) -> None:
-    first, last = first_and_last_day(calendar.year, step)
+    first, last = first_and_last_day(calendar.year, step, calendar.year_kind)
     if not first <= local_date(at) <= last:
         raise DateOutsideYear(calendar.year, first, last)
 

@@ -11,13 +11,17 @@ from sqlalchemy import Row
 from sqlmodel import Session, col, select
 
 from models.meetings.tables import MeetingKind
+from models.people.queries.year_kind import load_year_kind
 from models.people.rules.features import Feature, read_features
 from models.people.tables import ClusterKind, EmulationYear, Office, OpeningMode, ScoringScope
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, Sheet
 from models.shared.dates import local_date
+from models.shared.years import YearKind
 from models.year.queries.calendar_rows import Rows, YearRecords, load_records
+from models.year.queries.current_review import find_current_review, pick_current_review
+from models.year.queries.inherited_dates import map_inherited_dates
 from models.year.queries.progress import find_coming_term, list_done_steps
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
@@ -27,12 +31,12 @@ from models.year.queries.review_deadlines import (
 )
 from models.year.queries.scored_periods import is_in_scope
 from models.year.queries.suggested_dates import list_suggested_steps
+from models.year.rules.expected_dates import GivenDates, derive_dates
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
     FOLLOWERS,
     LATER,
     USUAL,
-    Copied,
     DateSource,
     StepMove,
     UsualDate,
@@ -42,12 +46,10 @@ from models.year.rules.steps import (
     find_disorder,
     find_unordered,
     first_and_last_day,
-    fit_unused_steps,
     is_usual,
     moved_plan,
     place_dossier,
     review_year,
-    shift_dates_to_year,
     usual_moment,
     usual_working_moment,
 )
@@ -69,6 +71,13 @@ _FEATURE_OF = {YearStep.REGISTRATION: Feature.REGISTRATION, YearStep.CROSS: Feat
 _STEP_CODES = frozenset(step.value for step in YearStep)
 _SCORED = (Stage.SCORING, Stage.APPRAISAL)
 _AFTER_SHEETS = (YearStep.APPRAISAL, YearStep.CROSS, YearStep.PREPARATORY, YearStep.DOSSIER)
+_SHEETS_OF = {review.conference: STEP_OF[code] for code, review in REVIEW_OF.items()}
+_ENDS_WITH = {
+    step: code
+    for code, review in REVIEW_OF.items()
+    for step in (review.conference, *review.steps.values())
+}
+_YEAR_END_ADOPTED = REVIEW_OF[PeriodCode.YEAR_END].get_code(Milestone.OBJECTIONS)
 _SKIPPABLE = (YearStep.GUIDANCE, YearStep.CROSS)
 _A_MEETING_LASTS = timedelta(hours=12)
 """A meeting that nobody has closed counts as over this long after its start."""
@@ -112,6 +121,8 @@ class StepState:
     is_sent: bool = False
     """Whether its date is that of an agreement which the units were sent."""
     source: DateSource = DateSource.CALENDAR
+    is_void: bool = False
+    """Whether it is a meeting whose day does not count: see `_list_void_meetings`."""
 
     @property
     def starts_at(self) -> datetime:
@@ -169,6 +180,40 @@ class YearCalendar:
     scoring_scope: ScoringScope = ScoringScope.ALL
     opening_mode: OpeningMode = OpeningMode.AUTOMATIC
     reminds_of_reviews: bool = True
+    year_kind: YearKind = YearKind.CALENDAR
+
+    def has_begun(self, now: datetime) -> bool:
+        """Say whether the year's first day has come."""
+        return self.year_kind.first_day(self.year) <= local_date(now)
+
+    def is_planned(self, step: YearStep) -> bool:
+        """Say whether the cluster has such a meeting, and nothing has overtaken its date."""
+        state = self.state(step)
+        if state.link is not None:
+            return True
+        if state.is_void or state in self.hidden:
+            return False
+        if step is YearStep.PREPARATORY:
+            is_own = state.source is not DateSource.USUAL
+            return state.is_chosen or (is_own and self.has_preparatory)
+
+        sheets = self.state(_SHEETS_OF[step])
+        is_overtaken = local_date(sheets.at) > local_date(state.at)
+        return not (state.is_suggested and is_overtaken)
+
+    def is_ahead(self, step: YearStep, now: datetime) -> bool:
+        """Say whether a meeting is still to come, whether or not it was called in the bot."""
+        state = self.state(step)
+        closing = self.state(YearStep.YEAR_REVIEW)
+        if state.done or state.starts_at <= now or (closing.link and closing.at <= now):
+            return False
+        return self.is_planned(step)
+
+    def has_ended(self, code: PeriodCode, now: datetime) -> bool:
+        """Say whether a review's conference was held, or its day has gone by in silence."""
+        state = self.state(REVIEW_OF[code].conference)
+        is_past = local_date(state.at) < local_date(now)
+        return state.done or (is_past and self.is_planned(state.step))
 
     def scores(self, code: PeriodCode) -> bool:
         """Say whether the cluster has not chosen to do without scoring in that period."""
@@ -181,14 +226,15 @@ class YearCalendar:
         if state.step is YearStep.GUIDANCE:
             return True
         left_out = state.step in (YearStep.CROSS, YearStep.PREPARATORY)
-        return left_out and (
-            YearStep.YEAR_REVIEW in self.scheduled or bool(find_unordered(self.plan))
-        )
+        return left_out and (self._follows_conference(state) or bool(find_unordered(self.plan)))
+
+    def _follows_conference(self, state: StepState) -> bool:
+        return YearStep.YEAR_REVIEW in self.scheduled or state.source is DateSource.DERIVED
 
     def is_undated(self, state: StepState) -> bool:
         """Return whether this is a preparatory meeting whose date only follows the conference."""
         is_left_out = state.step is YearStep.PREPARATORY and self.is_optional(state)
-        return is_left_out and YearStep.YEAR_REVIEW in self.scheduled
+        return is_left_out and self._follows_conference(state)
 
     @property
     def can_drop_preparatory(self) -> bool:
@@ -212,7 +258,7 @@ class YearCalendar:
     def has_preparatory(self) -> bool:
         """Whether the head has called a preparatory meeting, or has dated one that is needed."""
         state = self.state(YearStep.PREPARATORY)
-        is_dated = not is_usual(state.step, self.year, state.at)
+        is_dated = not is_usual(state.step, self.year, state.at, self.year_kind)
         return state.link is not None or (is_dated and not self.is_optional(state))
 
     @property
@@ -246,6 +292,8 @@ class YearCalendar:
         moved = {change.step for change in changes}
         ahead = (x for x in self.steps if x.at > now or x.is_held(now))
         coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
+        if moved & _SHEETS_OF.keys():  # expected dates will follow the conference
+            coming -= {x.step for x in self.steps if x.is_suggested and x.step not in _SHEETS_OF}
         ignored = {*YearStep} - coming - moved | find_unordered(plan)
         return find_disorder(plan, moved or coming, ignored)
 
@@ -253,11 +301,12 @@ class YearCalendar:
         """Return whether a step that is not done has lapsed, so that nobody is asked for it.
 
         Its date came before the calendar was in force, or the date is past and the step is optional
-        or a following step took place without it.
+        or its review has ended or a following step took place without it.
         """
         if state.done:
             return False
-        if self.is_optional(state):
+        review_code = _ENDS_WITH.get(state.step)
+        if self.is_optional(state) or (review_code and self.has_ended(review_code, now)):
             return state.at <= now
         followed = not state.asked and any(
             after in self.done for after in FOLLOWERS.get(state.step, ())
@@ -352,43 +401,18 @@ def build_calendar(
 
     Until the year's dates are stored, it shows those that it will inherit.
     """
-    calendar = _build_stored_calendar(records, cluster_id, year, now, sheets)
-    if calendar.planned_at is not None:
-        return calendar
+    is_stored = any((row.cluster_id, row.year) == (cluster_id, year) for row in records.planned)
+    inherited = {} if is_stored else map_inherited_dates(records, cluster_id, year)
 
-    last = records.narrow(cluster_id, year - 1)
-    if not (last.planned or last.dates or last.periods or last.meetings):
-        return calendar
-    return _inherit_dates(_build_stored_calendar(last, cluster_id, year - 1, now), calendar)
-
-
-def _inherit_dates(last: YearCalendar, calendar: YearCalendar) -> YearCalendar:
-    """Give last year's dates to the steps for which nobody has chosen one."""
-    dates = _shift_plan(last, calendar)
-
-    def inherit(state: StepState) -> StepState:
-        if not state.is_suggested:
-            return state
-        before = last.state(state.step)
-        was_used = before.source is not DateSource.USUAL and not last.is_optional(before)
-        source = DateSource.LAST_YEAR if was_used else DateSource.USUAL
-        return replace(state, at=dates[state.step], source=source)
-
-    steps = [inherit(state) for state in calendar.steps]
-    return replace(
-        calendar,
-        steps=tuple(sorted(steps, key=lambda state: find_listed_date(state, steps))),
-        hidden=tuple(inherit(state) for state in calendar.hidden),
-    )
-
-
-def _build_stored_calendar(
-    records: YearRecords, cluster_id: int, year: int, now: datetime, sheets: Sequence[Sheet] = ()
-) -> YearCalendar:
     records = records.narrow(cluster_id, year)
     schedules = build_schedules(records.dates, records.meetings, records.planned)
     reviews = {code: schedules[cluster_id, year, code] for code in REVIEW_OF}
     steps = _steps(records, (cluster_id, year), reviews[PeriodCode.YEAR_END], now)
+    steps = _replace_expected(steps, inherited, DateSource.LAST_YEAR)
+    steps = _follow_conferences(steps, records, (cluster_id, year))
+    void = _list_void_meetings(steps, records)
+    steps = [replace(state, is_void=True) if state.step in void else state for state in steps]
+
     own = {sheet.period_id: sheet for sheet in sheets}
     for period in (row for row in records.periods if row.period in reviews):
         reviews[period.period] = apply_period(reviews[period.period], period, own.get(period.id))
@@ -421,7 +445,86 @@ def _build_stored_calendar(
         scoring_scope=cluster.scoring_scope,
         opening_mode=cluster.opening_mode,
         reminds_of_reviews=cluster.reminds_of_reviews,
+        year_kind=cluster.year_kind,
     )
+
+
+def _replace_expected(
+    steps: Iterable[StepState], dates: Mapping[YearStep, datetime], source: DateSource
+) -> list[StepState]:
+    """Give these dates to the steps for which nobody has chosen one."""
+    return [
+        replace(state, at=dates[state.step], source=source)
+        if state.is_suggested and state.step in dates
+        else state
+        for state in steps
+    ]
+
+
+def _follow_conferences(steps: list[StepState], records: YearRecords, key: Key) -> list[StepState]:
+    """Derive the expected deadlines from the conferences, wherever these got their days."""
+    if not any(state.is_suggested for state in steps):
+        return steps
+
+    # Adopting a review's deadlines also dates a preparatory meeting, which nobody has planned.
+    is_scheduled = any(row.code == _YEAR_END_ADOPTED for row in records.dates)
+    fixed = {
+        state.step
+        for state in steps
+        if not state.is_suggested
+        if state.step is not YearStep.PREPARATORY
+        or state.is_chosen
+        or state.link
+        or not is_scheduled
+    }
+    given = GivenDates(
+        year=key[1],
+        year_kind=records.get_year_kind(key[0]),
+        plan={state.step: state.at for state in steps},
+        fixed=fixed,
+        inherited={state.step for state in steps if state.source is DateSource.LAST_YEAR},
+        known_since=_map_dating_times(records),
+    )
+    return _replace_expected(steps, derive_dates(given), DateSource.DERIVED)
+
+
+def _map_dating_times(records: YearRecords) -> dict[YearStep, datetime]:
+    """Map each meeting to when the head gave it a day that the calendar did not have before."""
+    rows = {row.code: row for row in records.dates if row.source is not DateSource.USUAL}
+    meetings = {row.kind: row for row in records.meetings}
+
+    times = {}
+    for step, kind in MEETING_OF.items():
+        row = rows.get(step)
+        meeting = meetings.get(kind)
+        if meeting and (row is None or local_date(row.at) != local_date(meeting.starts_at)):
+            times[step] = meeting.called_at
+        elif row and row.source is DateSource.CALENDAR:
+            times[step] = row.set_at
+    return times
+
+
+def _list_void_meetings(steps: Iterable[StepState], records: YearRecords) -> set[YearStep]:
+    """List the meetings that were called off and not dated again, and the defaults that lapsed.
+
+    A default lapses once the dossier is sent, or if the cluster was set up after that day.
+    """
+    dated_at = {row.code: row.set_at for row in records.dates}
+    set_up_on = next((row.closing_chosen_on for row in records.years), None)
+
+    def is_called_off(state: StepState) -> bool:
+        return any(
+            state.is_suggested or row.at >= dated_at.get(state.step, row.at)
+            for row in records.cancelled
+            if row.kind is MEETING_OF[state.step]
+        )
+
+    def has_lapsed(state: StepState) -> bool:
+        is_missed = set_up_on is not None and local_date(state.at) <= set_up_on
+        return state.source is DateSource.USUAL and (is_missed or bool(records.dossiers))
+
+    uncalled = (state for state in steps if state.step in MEETING_OF and state.link is None)
+    return {state.step for state in uncalled if is_called_off(state) or has_lapsed(state)}
 
 
 def _list_hidden_steps(
@@ -459,6 +562,7 @@ def find_listed_date(state: StepState, steps: Iterable[StepState]) -> datetime:
 
 def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) -> list[StepState]:
     year = key[1]
+    year_kind = records.get_year_kind(key[0])
     planned = bool(records.planned)
     units = frozenset(row.unit_id for row in records.members)
     chosen = group_dates(records.dates).get(key, {})
@@ -478,9 +582,13 @@ def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) ->
         done_units = set() if scored else told.get(step, set())
         by_units = USUAL[step].who is Who.UNITS
         done = over or (bool(done_units) and units <= done_units if by_units else step in finished)
-        usual_at = usual_working_moment(step, year)
+        if step in _SHEETS_OF and link is None:  # the head may have said that it was held on paper
+            done = step in told
+        usual_at = usual_working_moment(step, year, year_kind)
         # A calendar that an earlier version put in force keeps its days off.
-        at = at or chosen.get(step) or (usual_moment(step, year) if planned else usual_at)
+        at = (
+            at or chosen.get(step) or (usual_moment(step, year, year_kind) if planned else usual_at)
+        )
         last = periods.get(PeriodCode.YEAR_END)
         is_suggested = link is None and step in suggested
         if step is YearStep.APPRAISAL and last and last.closed_at:
@@ -513,11 +621,16 @@ def _steps(records: YearRecords, key: Key, year_end: Schedule, now: datetime) ->
                 source=DateSource.CALENDAR,
             )
         states.append(state)
-    return _date_dossier(states, chosen, year, planned=planned)
+    return _date_dossier(states, chosen, year, year_kind, planned=planned)
 
 
 def _date_dossier(
-    steps: list[StepState], chosen: Mapping[YearStep, datetime], year: int, *, planned: bool
+    steps: list[StepState],
+    chosen: Mapping[YearStep, datetime],
+    year: int,
+    year_kind: YearKind,
+    *,
+    planned: bool,
 ) -> list[StepState]:
     """Date a draft calendar's dossier after its meeting; a date in force or chosen stays."""
     states = {state.step: state for state in steps}
@@ -525,11 +638,11 @@ def _date_dossier(
     dossier = states[YearStep.DOSSIER]
     if planned or YearStep.DOSSIER in chosen:
         has_preparatory = not find_unordered(plan)
-        usual_at = place_dossier(plan, year, has_preparatory=has_preparatory)
+        usual_at = place_dossier(plan, year, has_preparatory=has_preparatory, year_kind=year_kind)
         states[dossier.step] = replace(dossier, usual_at=usual_at)
     else:
         has_preparatory = bool(states[YearStep.PREPARATORY].link) or YearStep.PREPARATORY in chosen
-        at = place_dossier(plan, year, has_preparatory=has_preparatory)
+        at = place_dossier(plan, year, has_preparatory=has_preparatory, year_kind=year_kind)
         states[dossier.step] = replace(dossier, at=at, usual_at=at)
     return list(states.values())
 
@@ -585,7 +698,7 @@ def load_coming_term(
     session: Session, cluster_id: int, unit_ids: Collection[int], today: date
 ) -> date | None:
     """Load the day from which one of these units heads the cluster, if that lies ahead."""
-    records = load_records(session, [cluster_id], [today.year], today)
+    records = load_records(session, [cluster_id], [], today)
     return find_coming_term(records, unit_ids, today)
 
 
@@ -597,8 +710,7 @@ def is_calendar_in_force(session: Session, cluster_id: int, year: int) -> bool:
 
 def find_working_year(session: Session, cluster_id: int, today: date) -> int:
     """Return the year that the cluster works on: last year until its final steps are over."""
-    records = load_records(session, [cluster_id], [today.year - 1, today.year], today)
-    return find_year_at_hand(records, cluster_id, today)
+    return find_current_review(session, cluster_id, today).year
 
 
 def find_review_year(session: Session, cluster_id: int, today: date) -> int:
@@ -610,89 +722,33 @@ def find_review_year(session: Session, cluster_id: int, today: date) -> int:
 
 
 def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int:
-    """Return `find_working_year` from records of this year and the last."""
-    year = today.year - 1
-    last = records.narrow(cluster_id, year)
-    this = records.narrow(cluster_id, today.year)
-    if review_year(today) == year and any(
-        row.period is PeriodCode.YEAR_END and not row.stage.is_fixed for row in last.periods
-    ):
-        return year
-    has_moved_on = any(not row.is_tentative for row in this.planned) or any(
-        row.source is DateSource.CALENDAR for row in this.dates
-    )
-    if (last.dossiers or has_moved_on) and _is_reviewed(last, year, today):
-        return today.year
-    if not last.planned:
-        is_set_up = has_moved_on or (this.years and not this.planned)
-        return year if today.month == 1 and last.years and not is_set_up else today.year
-    ends = _latest(group_dates(last.dates).get((cluster_id, year), {}), year)
-    return year if today <= ends else today.year
-
-
-def _is_reviewed(records: YearRecords, year: int, today: date) -> bool:
-    """Say whether the year's closing conference is neither called nor planned for a day ahead."""
-    if called := [row for row in records.meetings if row.kind is MeetingKind.YEAR_END]:
-        return local_date(called[-1].starts_at) < today
-    chosen = (row.at for row in records.dates if row.code == YearStep.YEAR_REVIEW)
-    at = next(chosen, usual_moment(YearStep.YEAR_REVIEW, year))
-    return not records.planned or local_date(at) < today
+    """Return `find_working_year` from the records of the nearby years."""
+    return pick_current_review(records, cluster_id, today).year
 
 
 def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime) -> bool:
-    """Say whether the year's closing conference has been held, or is not expected any more."""
-    today = local_date(now)
-    own = records.narrow(cluster_id, year)
-    review = build_calendar(own, cluster_id, year, now).state(YearStep.YEAR_REVIEW)
-    if review.link is not None:
-        return review.done
-    if year < today.year and local_date(review.at) < today:  # held without the bot, if at all
+    """Say whether the year's closing review has ended, or the cluster has gone on without one."""
+    calendar = build_calendar(records, cluster_id, year, now)
+    if calendar.has_ended(PeriodCode.YEAR_END, now):
         return True
-    sent = bool(own.dossiers) and _is_reviewed(own, year, today)
-    return sent or year < find_year_at_hand(records, cluster_id, today)
+    if calendar.is_planned(YearStep.YEAR_REVIEW):
+        return False
+
+    current = pick_current_review(records, cluster_id, local_date(now))
+    return calendar.state(YearStep.DOSSIER).done or year < current.year
 
 
 def years_under_way(session: Session, cluster_id: int, today: date) -> tuple[int, ...]:
     """Return those of the working year and the current year whose calendars are in force."""
-    years = sorted({find_working_year(session, cluster_id, today), today.year})
+    this_year = load_year_kind(session, cluster_id).year_of(today)
+    years = sorted({find_working_year(session, cluster_id, today), this_year})
     return tuple(year for year in years if is_calendar_in_force(session, cluster_id, year))
 
 
 def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:
     """Return the first and last year to browse; last year only if it was planned or may go on."""
-    planned = is_calendar_in_force(session, cluster_id, today.year - 1)
-    going_on = today <= first_and_last_day(today.year - 1)[1]
-    return today.year - (planned or going_on), today.year + 1
-
-
-def _latest(chosen: Mapping[YearStep, datetime], year: int) -> date:
-    moments: Iterable[datetime] = (chosen.get(step, usual_moment(step, year)) for step in YearStep)
-    return local_date(max(moments))
-
-
-def copy_dates(last: YearCalendar, calendar: YearCalendar) -> tuple[Copied, ...]:
-    """Return last year's own dates as this year's, for the steps that nothing has fixed yet."""
-    plan = last.plan
-    dossier = last.state(YearStep.DOSSIER)
-    if dossier.at == dossier.usual_at or is_usual(dossier.step, last.year, dossier.at):
-        del plan[dossier.step]  # nobody chose it, so it follows this year's review
-    plan = fit_unused_steps(plan, last.year)
-    unordered = find_unordered(plan) if dossier.step in plan else {dossier.step}
-    free = {step: at for step, at in plan.items() if calendar.state(step).link is None}
-    copies = shift_dates_to_year(free, calendar.year, calendar.plan, unordered)
-    return tuple(copied_date for copied_date in copies if _is_in_year(copied_date, calendar))
-
-
-def _is_in_year(copy: Copied, calendar: YearCalendar) -> bool:
-    first, last = first_and_last_day(calendar.year, copy.step)
-    return first <= local_date(copy.at) <= last
-
-
-def _shift_plan(last: YearCalendar, calendar: YearCalendar) -> dict[YearStep, datetime]:
-    """Return a date for every step: last year's, else the one that it has."""
-    copies = {copied_date.step: copied_date.at for copied_date in copy_dates(last, calendar)}
-    plan = calendar.plan | copies
-    has_preparatory = last.has_preparatory or calendar.has_preparatory
-    if YearStep.DOSSIER not in copies or not (has_preparatory or find_unordered(plan)):
-        plan[YearStep.DOSSIER] = place_dossier(plan, calendar.year, has_preparatory=has_preparatory)
-    return plan
+    year_kind = load_year_kind(session, cluster_id)
+    year = year_kind.year_of(today)
+    planned = is_calendar_in_force(session, cluster_id, year - 1)
+    going_on = today <= first_and_last_day(year - 1, year_kind=year_kind)[1]
+    return year - (planned or going_on), year + 1

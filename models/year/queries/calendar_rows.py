@@ -147,7 +147,13 @@ DATES = _select_yearly(
     CalendarStep.source,
 )
 CALLED = _select_yearly(
-    Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at, Meeting.roll_until
+    Meeting,
+    Meeting.id,
+    Meeting.kind,
+    Meeting.starts_at,
+    Meeting.closed_at,
+    Meeting.roll_until,
+    Meeting.called_at,
 ).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None))
 _PARTS = {
     "clusters": select_columns(
@@ -177,7 +183,8 @@ _PARTS = {
         EmulationYear.planned_at,
         EmulationYear.is_tentative,
         EmulationYear.closing_chosen_on,
-    ),
+        Cluster.year_kind,
+    ).join(Cluster, col(Cluster.id) == EmulationYear.cluster_id),
     "dates": DATES,
     "done": _select_yearly(StepDone, StepDone.code, StepDone.unit_id),
     "periods": _select_yearly(
@@ -185,6 +192,7 @@ _PARTS = {
         Period.id,
         col(Period.code).label("period"),
         Period.stage,
+        Period.opened_by,
         Period.due_at,
         Period.grace_days,
         Period.late_until,

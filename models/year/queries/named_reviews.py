@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 from sqlmodel import Session
 
+from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import local_date
 from models.year.queries.calendar import MEETING_OF, find_working_year, year_calendar
 from models.year.rules.steps import YearStep
@@ -40,11 +41,12 @@ def find_coming_review(
 ) -> ReviewDate:
     """Return the first date of a step that lies ahead, or at most `days_back` days behind."""
     today = local_date(now)
+    this_year = load_year_kind(session, cluster_id).year_of(today)
     working_year = find_working_year(session, cluster_id, today)
-    for year in (today.year - 1, today.year):
+    for year in (this_year - 1, this_year):
         review = load_review_date(session, cluster_id, year, step, now)
         # The calendar also has usual dates for a year that the cluster never worked on.
         is_real = year >= working_year or not review.is_expected
         if is_real and local_date(review.at) >= today - timedelta(days=days_back):
             return review
-    return load_review_date(session, cluster_id, today.year + 1, step, now)
+    return load_review_date(session, cluster_id, this_year + 1, step, now)

@@ -15,6 +15,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet
 from models.shared.dates import end_of_working_day
 from models.shared.tables import fetch_prepared
+from models.shared.years import YearKind
 from models.year.queries.calendar_rows import CALLED, DATES, Rows, load_records
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
@@ -75,7 +76,8 @@ def load_schedules(session: Session, cluster_ids: Sequence[int], years: Sequence
 def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedules:
     """Derive schedules from the calendars' dates, the called meetings and the years in force."""
     usual = {
-        (row.cluster_id, row.year): usual_moment(YearStep.APPRAISAL, row.year) for row in in_force
+        (row.cluster_id, row.year): usual_moment(YearStep.APPRAISAL, row.year, row.year_kind)
+        for row in in_force
     }
     dates = {(row.cluster_id, row.year, row.code): row for row in steps}
     called = {(row.cluster_id, row.year, row.kind): row.starts_at for row in meetings}
@@ -104,27 +106,39 @@ def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedul
     return schedules
 
 
-def choose_review(schedules: Schedules, cluster_id: int, year: int, now: datetime) -> PeriodCode:
+def choose_review(
+    schedules: Schedules,
+    cluster_id: int,
+    year: int,
+    now: datetime,
+    year_kind: YearKind = YearKind.CALENDAR,
+) -> PeriodCode:
     """Return the mid-year review while a day entered for it lies ahead, else the year-end one."""
-    mid_year = _find_entered_day(schedules, cluster_id, year, PeriodCode.MID_YEAR)
+    mid_year = _find_entered_day(schedules, cluster_id, year, PeriodCode.MID_YEAR, year_kind)
     return PeriodCode.MID_YEAR if mid_year and mid_year > now else PeriodCode.YEAR_END
 
 
 def choose_conference(
-    schedules: Schedules, cluster_id: int, year: int, now: datetime
+    schedules: Schedules,
+    cluster_id: int,
+    year: int,
+    now: datetime,
+    year_kind: YearKind = YearKind.CALENDAR,
 ) -> datetime | None:
     """Return the day that was entered for the conference of `choose_review`, if any."""
-    code = choose_review(schedules, cluster_id, year, now)
-    return _find_entered_day(schedules, cluster_id, year, code)
+    code = choose_review(schedules, cluster_id, year, now, year_kind)
+    return _find_entered_day(schedules, cluster_id, year, code, year_kind)
 
 
 def _find_entered_day(
-    schedules: Schedules, cluster_id: int, year: int, code: PeriodCode
+    schedules: Schedules, cluster_id: int, year: int, code: PeriodCode, year_kind: YearKind
 ) -> datetime | None:
     """Ignore a usual day: a calendar stores those too, when it moves them to a working day."""
     schedule = schedules[cluster_id, year, code]
     at = schedule.conference_at
-    is_default = at and not schedule.adopted_at and is_usual(REVIEW_OF[code].conference, year, at)
+    is_default = (
+        at and not schedule.adopted_at and is_usual(REVIEW_OF[code].conference, year, at, year_kind)
+    )
     return None if is_default else at
 
 
@@ -137,7 +151,7 @@ def load_current_schedule(
     session: Session, cluster_id: int, year: int, code: PeriodCode
 ) -> Schedule:
     """Load a schedule as it stands: without finished stages, and with the period's own limits."""
-    records = load_records(session, [cluster_id], [year], date(year, 12, 31))
+    records = load_records(session, [cluster_id], [year], date.max)  # it needs no members
     schedule = build_schedules(records.dates, records.meetings, records.planned)[
         cluster_id, year, code
     ]

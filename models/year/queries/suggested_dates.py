@@ -20,9 +20,10 @@ def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> fr
     The steps that follow the conference bind nobody either, if it is called for after their dates.
     """
     key = (cluster_id, year)
+    year_kind = records.get_year_kind(cluster_id)
     rows = [row for row in records.dates if (row.cluster_id, row.year) == key]
     stored = {row.code: row.at for row in rows}
-    plan = {step: stored.get(step.value, at) for step, at in usual_plan(year).items()}
+    plan = {step: stored.get(step.value, at) for step, at in usual_plan(year, year_kind).items()}
     overtaken = frozenset(
         step
         for row in records.meetings
@@ -32,9 +33,11 @@ def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> fr
     )
     if any((row.cluster_id, row.year) == key and not row.is_tentative for row in records.planned):
         return overtaken
-    suggested = {step for step, at in plan.items() if is_usual(step, year, at)}
+    suggested = {step for step, at in plan.items() if is_usual(step, year, at, year_kind)}
     # These follow the conference and its deadlines by themselves.
-    if plan[YearStep.DOSSIER] == place_dossier(plan, year, has_preparatory=False):
+    if plan[YearStep.DOSSIER] == place_dossier(
+        plan, year, has_preparatory=False, year_kind=year_kind
+    ):
         suggested.add(YearStep.DOSSIER)
     if plan[YearStep.HANDOVER] == plan[YearStep.DOSSIER]:
         suggested.add(YearStep.HANDOVER)

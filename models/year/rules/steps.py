@@ -1,12 +1,8 @@
-"""The steps of a cluster's year, with their usual dates; all of them can be moved.
+"""The steps of a cluster's year, their order, and how they move."""
 
-Source: the dates found in clusters' own news (2012-2026) and provinces' instructions.
-"""
-
-from calendar import monthrange
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, replace
-from datetime import UTC, date, datetime, time, timedelta
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import MINYEAR, UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
 from markupsafe import Markup
@@ -19,12 +15,12 @@ from models.shared.dates import (
     is_working,
     local_date,
     parse_moment,
-    to_local_time,
     working_day_by,
     working_day_from,
 )
 from models.shared.language import Language
 from models.shared.refusals import Refusal
+from models.shared.years import YearKind
 
 
 class Who(StrEnum):
@@ -40,6 +36,8 @@ class DateSource(StrEnum):
     CALENDAR = "calendar"
     LAST_YEAR = "last_year"
     USUAL = "usual"
+    DERIVED = "derived"
+    """It follows from a conference. This is worked out on reading, and never stored."""
 
 
 class YearStep(StrEnum):
@@ -80,7 +78,7 @@ class YearStep(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class UsualDate:
-    """A step's default date (month and day, `years` after the emulation year) and its owner.
+    """A step's owner, and its default date in a calendar year (`years` after the year itself).
 
     If `asked`, the calendar itself sends reminders until the step is done. The other steps have
     their own duty elsewhere: a sheet, an appraisal or an invitation to a meeting.
@@ -97,31 +95,36 @@ class UsualDate:
         return date(year + self.years, self.month, self.day)
 
 
-USUAL: Mapping[YearStep, UsualDate] = {
-    YearStep.PLAN: UsualDate(2, 28, Who.HEAD, asked=True),
-    YearStep.SIGNING: UsualDate(3, 15, Who.HEAD, asked=True),
-    YearStep.REGISTRATION: UsualDate(3, 31, Who.UNITS, asked=True),
-    YearStep.MID_REPORT: UsualDate(6, 15, Who.UNITS),
-    YearStep.MID_REVIEW: UsualDate(7, 10, Who.HEAD),
-    YearStep.GUIDANCE: UsualDate(10, 20, Who.HEAD, asked=True),
-    YearStep.YEAR_REPORT: UsualDate(11, 15, Who.UNITS),
-    YearStep.APPRAISAL: UsualDate(11, 25, Who.HEAD),
-    YearStep.CROSS: UsualDate(11, 25, Who.UNITS),
-    YearStep.PREPARATORY: UsualDate(12, 10, Who.HEAD),
-    YearStep.DOSSIER: UsualDate(12, 20, Who.HEAD, asked=True),
-    YearStep.YEAR_REVIEW: UsualDate(1, 15, Who.HEAD, years=1),
-    YearStep.HANDOVER: UsualDate(1, 31, Who.HEAD, years=1, asked=True),
-}
+_BY_UNITS = (YearStep.REGISTRATION, YearStep.MID_REPORT, YearStep.YEAR_REPORT, YearStep.CROSS)
+_ASKED = (
+    YearStep.PLAN,
+    YearStep.SIGNING,
+    YearStep.REGISTRATION,
+    YearStep.GUIDANCE,
+    YearStep.DOSSIER,
+    YearStep.HANDOVER,
+)
 
 
-def usual_moment(step: YearStep, year: int) -> datetime:
+def _describe_usual(step: YearStep) -> UsualDate:
+    day = YearKind.CALENDAR.usual_day(step, MINYEAR)
+    who = Who.UNITS if step in _BY_UNITS else Who.HEAD
+    return UsualDate(day.month, day.day, who, years=day.year - MINYEAR, asked=step in _ASKED)
+
+
+USUAL: Mapping[YearStep, UsualDate] = {step: _describe_usual(step) for step in YearStep}
+
+
+def usual_moment(step: YearStep, year: int, year_kind: YearKind = YearKind.CALENDAR) -> datetime:
     """Return the step's default deadline: the end of its usual day."""
-    return end_of_day(USUAL[step].on(year))
+    return end_of_day(year_kind.usual_day(step, year))
 
 
-def usual_working_moment(step: YearStep, year: int) -> datetime:
+def usual_working_moment(
+    step: YearStep, year: int, year_kind: YearKind = YearKind.CALENDAR
+) -> datetime:
     """Return the end of the step's usual day, or of the last working day before it."""
-    return end_of_day(working_day_by(USUAL[step].on(year)))
+    return end_of_day(working_day_by(year_kind.usual_day(step, year)))
 
 
 def compute_meeting_start(at: datetime) -> datetime:
@@ -130,9 +133,11 @@ def compute_meeting_start(at: datetime) -> datetime:
     return at_hour(day) if at == end_of_day(day) else at
 
 
-def is_usual(step: YearStep, year: int, at: datetime) -> bool:
+def is_usual(
+    step: YearStep, year: int, at: datetime, year_kind: YearKind = YearKind.CALENDAR
+) -> bool:
     """Return whether `at` is the step's default deadline, or that moved to a working day."""
-    return at in (usual_moment(step, year), usual_working_moment(step, year))
+    return at in (usual_moment(step, year, year_kind), usual_working_moment(step, year, year_kind))
 
 
 NEWCOMERS_HAVE = timedelta(days=14)
@@ -223,22 +228,28 @@ class MoveMode(StrEnum):
     ALONE = "alone"
 
 
-def first_and_last_day(year: int, step: YearStep = YearStep.HANDOVER) -> tuple[date, date]:
+def first_and_last_day(
+    year: int, step: YearStep = YearStep.HANDOVER, year_kind: YearKind = YearKind.CALENDAR
+) -> tuple[date, date]:
     """Return the first and last day on which that step of the emulation year may lie.
 
-    Only the handover may lie after March: a later review would count as the next year's.
+    A year's reviews end with its closing season. The handover may take a quarter longer.
     """
-    last = LAST_MONTH if step is YearStep.HANDOVER else LATEST_MONTH
-    return date(year, 1, 1), date(year + 1, last, monthrange(year + 1, last)[1])
+    first_day = year_kind.first_day(year)
+    if step is YearStep.HANDOVER:
+        return first_day, year_kind.end_of_month(year + 1, LAST_MONTH)
+    return first_day, year_kind.closing_season(year)[1]
 
 
-def parse_in_year(text: str, now: datetime, year: int) -> datetime:
+def parse_in_year(
+    text: str, now: datetime, year: int, year_kind: YearKind = YearKind.CALENDAR
+) -> datetime:
     """Parse a typed moment; if `year` has not begun, a date such as “15/11” falls in that year.
 
     Raises what `parse_moment` raises.
     """
     moment = parse_moment(text, now)
-    begins = end_of_day(date(year - 1, 12, 31))
+    begins = end_of_day(year_kind.last_day(year - 1))
     if moment > begins:
         return moment
     try:
@@ -250,9 +261,9 @@ def parse_in_year(text: str, now: datetime, year: int) -> datetime:
     return later if (day.month, day.day) == (same.month, same.day) else moment
 
 
-def usual_plan(year: int) -> dict[YearStep, datetime]:
+def usual_plan(year: int, year_kind: YearKind = YearKind.CALENDAR) -> dict[YearStep, datetime]:
     """Return the default deadline of every step of the year."""
-    return {step: usual_moment(step, year) for step in YearStep}
+    return {step: usual_moment(step, year, year_kind) for step in YearStep}
 
 
 def find_disorder(
@@ -280,6 +291,7 @@ def list_move_changes(
     fixed: Collection[YearStep] = (),
     *,
     along: bool = True,
+    year_kind: YearKind = YearKind.CALENDAR,
 ) -> tuple[StepMove, ...]:
     """Return the changes that moving `step` to `at` causes, in the order of the year.
 
@@ -295,7 +307,7 @@ def list_move_changes(
             if (
                 after in moved
                 or after in fixed
-                or not _squeezed(plan, moved[before], before, after)
+                or not _squeezed(plan, moved[before], before, after, year_kind)
             ):
                 continue
             moved[after] = plan[after] + timedelta(days=days)
@@ -307,9 +319,11 @@ def list_move_changes(
     )
 
 
-def _squeezed(plan: Plan, at: datetime, before: YearStep, after: YearStep) -> bool:
+def _squeezed(
+    plan: Plan, at: datetime, before: YearStep, after: YearStep, year_kind: YearKind
+) -> bool:
     """Return whether moving `before` to `at` leaves `after` less time than both usual and now."""
-    usual = USUAL[after].on(1) - USUAL[before].on(1)
+    usual = year_kind.usual_day(after, MINYEAR) - year_kind.usual_day(before, MINYEAR)
     left = days_between(at, plan[after])
     return left < min(usual.days, days_between(plan[before], plan[after]))
 
@@ -331,40 +345,6 @@ def working_moment(at: datetime, now: datetime) -> datetime | None:
     return earlier if earlier > now else at + (working_day_from(day) - day)
 
 
-# -- the year after ----------------------------------------------------------------------------
-
-
-@dataclass(frozen=True, slots=True)
-class Copied:
-    """A date copied from last year; `instead_of` is the day off that it was moved from."""
-
-    step: YearStep
-    at: datetime
-    instead_of: date | None = None
-
-
-_ROOM = timedelta(days=7)
-"""The gap between a step left at its default date and the moved step that overtook it."""
-
-
-def fit_unused_steps(plan: Plan, year: int) -> dict[YearStep, datetime]:
-    """Put the steps that kept their usual dates back in order with those that were moved.
-
-    A cluster that met on 20 November never moved its preparatory meeting from 10 December. Copied
-    as it stands, such a year would lose the dates that were really used.
-    """
-    used = {step: at for step, at in plan.items() if not is_usual(step, year, at)}
-    fitted = dict(plan)
-    for step in (step for step in YearStep if step in plan and step not in used):
-        earlier = [at for other, at in fitted.items() if step in LATER[other]]
-        if earlier and max(earlier) > fitted[step]:
-            fitted[step] = end_of_day(local_date(max(earlier) + _ROOM))
-        later = [at for other, at in used.items() if other in LATER[step]]
-        if later and step is not YearStep.DOSSIER:  # the dossier may follow the conference
-            fitted[step] = min(fitted[step], *later)
-    return fitted
-
-
 def find_unordered(plan: Plan) -> frozenset[YearStep]:
     """Return the dossier if it follows the conference, whose minutes it then includes."""
     dossier = plan.get(YearStep.DOSSIER)
@@ -377,85 +357,21 @@ DAYS_FOR_DOSSIER = 7
 """Working days after the conference, whose minutes the dossier needs."""
 
 
-def place_dossier(plan: Plan, year: int, *, has_preparatory: bool) -> datetime:
+def place_dossier(
+    plan: Plan, year: int, *, has_preparatory: bool, year_kind: YearKind = YearKind.CALENDAR
+) -> datetime:
     """Return the day of a dossier that nobody has dated: after the meeting whose minutes it holds.
 
     That is the conference, unless a preparatory meeting is planned in time for the usual day.
     """
-    usual = usual_working_moment(YearStep.DOSSIER, year)
+    usual = usual_working_moment(YearStep.DOSSIER, year, year_kind)
     if has_preparatory and plan[YearStep.PREPARATORY] <= usual:
         return usual
     review = plan[YearStep.YEAR_REVIEW]
     handover = plan[YearStep.HANDOVER]
-    last = end_of_day(first_and_last_day(year, YearStep.DOSSIER)[1])
+    last = end_of_day(first_and_last_day(year, YearStep.DOSSIER, year_kind)[1])
     at = min(end_of_working_day(review, DAYS_FOR_DOSSIER), last)
     return min(at, handover) if days_between(review, handover) > 0 else at
-
-
-def shift_dates_to_year(
-    last: Plan, year: int, present: Plan | None = None, unordered: Collection[YearStep] = ()
-) -> tuple[Copied, ...]:
-    """Return last year's non-default dates as dates of `year`.
-
-    Each keeps its day of the month (29/02 becomes 28/02), moved back to a working day. A step that
-    this would put out of order keeps its day off; if it is still out of order, it is not copied and
-    keeps its date in `present` (by default the usual one). The order of `unordered` steps is
-    ignored.
-    """
-    copies = {copy.step: copy for copy in _copies(last, year)}
-    while pair := find_disorder(_with(copies, present or usual_plan(year)), copies, unordered):
-        step = next(step for step in reversed(pair) if step in copies)
-        before = copies.pop(step)
-        if before.instead_of is not None:
-            back = days_between(before.at, end_of_day(before.instead_of))
-            copies[step] = Copied(step, before.at + timedelta(days=back))
-    for step in (step for step in _DEADLINES if step in copies):
-        plan = _with(copies, present or usual_plan(year))
-        earlier = _keep_before_meetings(step, plan, last)
-        if not find_disorder(plan | {step: earlier}, {step}, unordered):
-            copies[step] = replace(copies[step], at=earlier)
-    return tuple(copies[step] for step in YearStep if step in copies)
-
-
-_MEETINGS = frozenset({YearStep.MID_REVIEW, YearStep.PREPARATORY, YearStep.YEAR_REVIEW})
-_DEADLINES = (
-    YearStep.MID_REPORT,
-    YearStep.GUIDANCE,
-    YearStep.YEAR_REPORT,
-    YearStep.APPRAISAL,
-    YearStep.CROSS,
-)
-
-
-def _keep_before_meetings(step: YearStep, plan: Plan, last: Plan) -> datetime:
-    """Return a deadline, a working day earlier if it no longer precedes its meeting."""
-    at = plan[step]
-    day = local_date(plan[step])
-    meetings = (meeting for meeting in LATER[step] & _MEETINGS if meeting in last)
-    if any(last[step] < last[meeting] and at >= plan[meeting] for meeting in meetings):
-        return at - (day - working_day_by(day - timedelta(days=1)))
-    return at
-
-
-def _with(copies: Mapping[YearStep, Copied], present: Plan) -> dict[YearStep, datetime]:
-    return {**present, **{step: copy.at for step, copy in copies.items()}}
-
-
-def _copies(last: Plan, year: int) -> Iterator[Copied]:
-    for step, moment in last.items():
-        if is_usual(step, year - 1, moment):
-            continue
-        day = _a_year_later(local_date(moment))
-        open_day = working_day_by(day)
-        at = datetime.combine(open_day, to_local_time(moment).timetz()).astimezone(moment.tzinfo)
-        yield Copied(step, at, None if is_working(day) else day)
-
-
-def _a_year_later(day: date) -> date:
-    try:
-        return day.replace(year=day.year + 1)
-    except ValueError:  # 29/02
-        return day.replace(year=day.year + 1, day=day.day - 1)
 
 
 def review_year(day: date) -> int:

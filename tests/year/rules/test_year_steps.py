@@ -5,6 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from models.released.copied_dates import fit_unused_steps, shift_dates_to_year
 from models.shared.dates import days_between, end_of_day, is_working, local_date
 from models.year.rules.steps import (
     FOLLOWERS,
@@ -15,11 +16,9 @@ from models.year.rules.steps import (
     find_disorder,
     find_unordered,
     first_and_last_day,
-    fit_unused_steps,
     list_move_changes,
     moved_plan,
     parse_in_year,
-    shift_dates_to_year,
     usual_moment,
     usual_plan,
 )
