@@ -36,6 +36,7 @@ from models.meetings.queries.meeting import (
     planned_day,
     suggest_repetition,
 )
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.rules import (
     MAY_BE_EMPTY,
     TIMES,
@@ -53,7 +54,7 @@ from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
 from models.year.queries.calendar import year_calendar
-from models.year.rules.steps import at_hour, review_year
+from models.year.rules.steps import at_hour
 
 
 @on.show("meeting.new")
@@ -61,10 +62,10 @@ def ask_meeting_kind_and_start(
     turn: Turn, cluster_id: int, kind: MeetingKind | None = None
 ) -> Screen:
     """Ask for the kind of meeting, and then for its start."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    access.require(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
     if kind is None:
         return meeting_view.ask_meeting_kind(cluster_id, turn.t)
-    year = act.find_meeting_year(kind, turn.now)
+    year = choose_meeting_year(turn.session, cluster_id, kind, turn.now)
     day = planned_day(turn.session, cluster_id, kind, year)
     offers = suggest_start_times(day, turn.now)
     planned = offers[0] if offers and day and offers[0] <= at_hour(day) else None
@@ -91,9 +92,11 @@ def copy_meeting_to_draft(turn: Turn, earlier_id: int, starts_at: datetime) -> S
 @on.act("meeting.make", light=True)
 def create_draft(turn: Turn, cluster_id: int, kind: MeetingKind, starts_at: datetime) -> Screen:
     """Create a draft with this start. A second press shows the same draft."""
-    title = propose_title(kind, act.find_meeting_year(kind, starts_at), turn.t)
+    access.seat_in(turn.me, cluster_id)
+    year = choose_meeting_year(turn.session, cluster_id, kind, starts_at)
+    title = propose_title(kind, year, turn.t)
     meeting_id = act.create_draft(
-        turn.session, turn.me, cluster_id, kind, title, starts_at, turn.now
+        turn.session, turn.me, cluster_id, kind, title, starts_at, turn.now, year
     )
     return _show_draft(turn, meeting_id)
 

@@ -28,6 +28,7 @@ from models.meetings.queries.meeting import (
     meeting_state,
     own_invitation,
 )
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import count_attending_units
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.rules import MeetingField, clean_reason
@@ -41,19 +42,21 @@ from models.voting.queries.conferences.substitutes import add_proxy
 from models.year.queries.calendar import find_working_year, year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.rules.review_deadlines import propose_deadlines
-from models.year.rules.steps import review_year
 
 
 @on.show("meeting.list")
 def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's meetings."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    is_head = may(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    is_head = may(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
     meetings = list_cluster_meetings(turn.session, cluster_id, turn.now, runs=is_head)
-    years = {kind: act.find_meeting_year(kind, turn.now) for kind in MeetingKind}
-    like = (
-        find_next_repeatable_meeting(turn.session, cluster_id, years, turn.now) if is_head else None
-    )
+    like = None
+    if is_head:
+        years = {
+            kind: choose_meeting_year(turn.session, cluster_id, kind, turn.now)
+            for kind in MeetingKind
+        }
+        like = find_next_repeatable_meeting(turn.session, cluster_id, years, turn.now)
     dated = _find_next_dated_meeting(turn, cluster_id) if is_head else None
     return view.render_list(
         cluster_id, name, meetings, page, turn.now, turn.t, runs=is_head, like=like, dated=dated

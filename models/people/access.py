@@ -370,6 +370,11 @@ def get_year_kind(me: Actor, cluster_id: int) -> YearKind:
     return (next(outside, None) or seat_in(me, cluster_id)).year_kind
 
 
+def get_year_to_finish(me: Actor, cluster_id: int) -> int | None:
+    """Return the year that the actor still leads as outgoing head, for a check that admits her."""
+    return next((x.finishes for x in me.seats if x.cluster_id == cluster_id and x.finishes), None)
+
+
 def speaks_for(me: Actor, cluster_id: int, unit_id: int) -> bool:
     """Return whether the actor represents that unit in that cluster today."""
     return any(seat.cluster_id == cluster_id and seat.unit_id == unit_id for seat in me.seats)

@@ -29,6 +29,7 @@ from models.meetings.queries.meeting import (
     list_invited_units,
     meeting_for,
 )
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.rules import MeetingField, Value, checked_text
 from models.meetings.tables import Meeting, MeetingKind, Reply
 from models.shared.dates import local_date
@@ -79,7 +80,9 @@ class CallMeeting(CommandKind):
         kind = MeetingKind(command.title)
         t = in_cluster_language(facts.turn, facts.cluster).t
         start = command.moment if command.at else facts.turn.now
-        return propose_title(kind, meeting.find_meeting_year(kind, start), t)
+        return propose_title(
+            kind, choose_meeting_year(facts.session, facts.cluster, kind, start), t
+        )
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
         t = facts.turn.t

@@ -7,6 +7,7 @@ from sqlmodel import Session
 
 from models.meetings.actions import meeting as act
 from models.meetings.queries.meeting import invited_ids, meeting_for
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.tables import Meeting
 from models.people.access import Actor, Right
 from models.people.queries.members import member_units
@@ -29,7 +30,7 @@ def prepare_like(
     keeps later edits. Refuses: as `create_draft`.
     """
     last = meeting_for(session, me, last_id, Right.RUN)
-    years = act.find_meeting_year(last.kind, starts_at) - last.year
+    years = choose_meeting_year(session, last.cluster_id, last.kind, starts_at) - last.year
     title = advance_years_in_text(last.title, years)
     meeting_id = act.create_draft(session, me, last.cluster_id, last.kind, title, starts_at, now)
     draft = session.get_one(Meeting, meeting_id)

@@ -12,6 +12,7 @@ from models.meetings.queries.meeting import (
     lock_editable_meeting,
     meeting_for,
 )
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.refusals import (
     MeetingCancelled,
     MeetingChanged,
@@ -288,6 +289,11 @@ def find_meeting_year(kind: MeetingKind, moment: datetime) -> int:
     return review_year(day) if kind in _REVIEWS else day.year
 
 
+def require_chair(me: Actor, cluster_id: int, kind: MeetingKind, year: int) -> None:
+    """Admit the head in office, and to a year's closing meetings also the head of that year."""
+    access.require(me, cluster_id, Right.RUN, year if kind in _REVIEWS else None)
+
+
 def create_draft(
     session: Session,
     me: Actor,
@@ -296,15 +302,18 @@ def create_draft(
     title: str,
     starts_at: datetime,
     now: datetime,
+    year: int | None = None,
 ) -> int:
-    """Create the draft of a meeting, and return its id.
+    """Create the draft of a meeting, for `year` if the caller knows it, and return its id.
 
     Who: the cluster's head. When: its start lies ahead. Does: the draft, which nobody else sees,
     has the default quorum and answer deadline, and all current members as invitees. Repeating it
     returns the same draft. Refuses: NotForYou, NotYourCluster, DateInPast, and what `checked_text`
     raises for the title.
     """
-    access.require(me, cluster_id, Right.RUN, find_meeting_year(kind, starts_at))
+    access.seat_in(me, cluster_id)
+    year = year or choose_meeting_year(session, cluster_id, kind, starts_at)
+    require_chair(me, cluster_id, kind, year)
     check_times(starts_at, None, None, now)
     # Locked, so that two simultaneous presses create one draft.
     session.get(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -314,12 +323,12 @@ def create_draft(
         return same
     meeting = Meeting(
         cluster_id=cluster_id,
-        year=find_meeting_year(kind, starts_at),
+        year=year,
         kind=kind,
         title=checked_text(MeetingField.TITLE, title),
         starts_at=starts_at,
         answer_by=usual_answer_by(starts_at, now),
-        quorum=_quorum(session, cluster_id, find_meeting_year(kind, starts_at)),
+        quorum=_quorum(session, cluster_id, year),
         made_by=me.person_id,
         made_at=now,
     )
@@ -367,8 +376,10 @@ def change_meeting(
         _check_order(meeting, fresh, now)
     for part, to in fresh.items():
         setattr(meeting, part.value, to)
-    if MeetingField.STARTS in fresh:
-        meeting.year = find_meeting_year(meeting.kind, meeting.starts_at)
+    if MeetingField.STARTS in fresh and meeting.kind not in (MeetingKind.MID_YEAR, *_REVIEWS):
+        meeting.year = choose_meeting_year(
+            session, meeting.cluster_id, meeting.kind, meeting.starts_at
+        )
     log_meeting_change(session, me, meeting, "changed", now, old=_written(old), new=_written(fresh))
     if meeting.called_at is not None:
         _tell_change(session, meeting, old, now)

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from sqlmodel import Session
 
-from models.meetings.actions.meeting import create_draft, find_meeting_year, log_meeting_change
+from models.meetings.actions.meeting import create_draft, log_meeting_change, require_chair
 from models.meetings.actions.rollcall import (
     begin_stay,
     list_stays,
@@ -15,6 +15,7 @@ from models.meetings.actions.rollcall import (
     strike_stay,
 )
 from models.meetings.queries.meeting import find_unfinished, invited_ids, meeting_for
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import load_roll_call
 from models.meetings.refusals import MeetingOfNobody
 from models.meetings.rules import is_roll_time
@@ -59,13 +60,15 @@ def start_unplanned(
 
     Who: the head. Refuses: what `create_draft` and `start_meeting` refuse.
     """
-    access.require(me, cluster_id, Right.RUN, find_meeting_year(kind, now))
+    access.seat_in(me, cluster_id)
+    year = choose_meeting_year(session, cluster_id, kind, now)
+    require_chair(me, cluster_id, kind, year)
     # Locked, so that two presses at one moment start one meeting.
     session.get(Cluster, cluster_id, with_for_update={"key_share": True})
-    meeting_id = find_unfinished(session, cluster_id, kind, find_meeting_year(kind, now), now)
+    meeting_id = find_unfinished(session, cluster_id, kind, year, now)
     if meeting_id is None:
         ahead = now + timedelta(seconds=1)  # only a meeting that lies ahead can be prepared
-        meeting_id = create_draft(session, me, cluster_id, kind, title, ahead, now)
+        meeting_id = create_draft(session, me, cluster_id, kind, title, ahead, now, year)
     start_meeting(session, me, meeting_id, now)
     return meeting_id
 

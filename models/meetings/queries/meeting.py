@@ -13,6 +13,7 @@ from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper, 
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.queries.members import Speaker, list_representatives, unit_names
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, ClusterKind, Membership, Person, valid_on
 from models.shared.dates import local_date, to_local_time
 from models.shared.tables import same_fields, select_columns
@@ -174,6 +175,7 @@ def list_cluster_meetings(
     Drafts are included only with `runs`, and dropped drafts never.
     """
     today = local_date(now)
+    last_year = load_year_kind(session, cluster_id).year_of(today) - 1
     members = col(Invitee.unit_id).in_(
         select_columns(Membership.unit_id).where(
             col(Membership.cluster_id) == cluster_id,
@@ -183,7 +185,7 @@ def list_cluster_meetings(
     query = (
         select_columns(Meeting, func.count(_STANDS), func.count(col(Invitee.unit_id)))
         .outerjoin(Invitee, (col(Invitee.meeting_id) == Meeting.id) & members)
-        .where(col(Meeting.cluster_id) == cluster_id, col(Meeting.year) >= today.year - 1)
+        .where(col(Meeting.cluster_id) == cluster_id, col(Meeting.year) >= last_year)
         .where(col(Meeting.called_at).is_not(None) | col(Meeting.cancelled_at).is_(None))
         .group_by(col(Meeting.id))
         .order_by(col(Meeting.starts_at), col(Meeting.id))

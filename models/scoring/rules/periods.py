@@ -4,32 +4,37 @@ from calendar import monthrange
 from datetime import date, datetime, timedelta
 
 from models.shared.dates import days_between, end_of_day, working_day_from
+from models.shared.years import YearKind
 
 _DAYS_TO_SCORE = {"Q": 10, "T": 5}
 """The usual number of days for self-scoring after a quarter and after a month."""
 A_WEEK = timedelta(days=7)
 
 
-def find_period_days(code: str, year: int) -> tuple[date, date]:
+def find_period_days(
+    code: str, year: int, year_kind: YearKind = YearKind.CALENDAR
+) -> tuple[date, date]:
     """Return the first and last day of a quarter (Q1), month (T1), half (SK6) or year (TK).
 
-    Not for weeks, which have no dates: schools count them from the start of their own year.
+    Quarters and months are the calendar's, and belong to the year in which they end. Not for weeks,
+    which have no dates: schools count them from the start of their own year.
     """
-    number = int(code[1:]) if code[1:].isdigit() else 0
     if code == "SK6":
-        first, last = 1, 6
-    elif not number:
-        first, last = 1, 12
-    else:
-        months = 3 if code.startswith("Q") else 1
-        first, last = (number - 1) * months + 1, number * months
-    return date(year, first, 1), date(year, last, monthrange(year, last)[1])
+        return year_kind.first_day(year), year_kind.end_of_month(year, 6)
+    if not code[1:].isdigit():
+        return year_kind.span(year)
+
+    months = 3 if code.startswith("Q") else 1
+    last = int(code[1:]) * months
+    if date(year, last, 1) < year_kind.first_day(year):
+        year += 1
+    return date(year, last - months + 1, 1), date(year, last, monthrange(year, last)[1])
 
 
-def usual_due(code: str, year: int) -> datetime:
+def usual_due(code: str, year: int, year_kind: YearKind = YearKind.CALENDAR) -> datetime:
     """Return the usual deadline: a few days after a quarter or month, when results are known."""
     after = timedelta(days=_DAYS_TO_SCORE.get(code[:1], 0))
-    return end_of_day(working_day_from(find_period_days(code, year)[1] + after))
+    return end_of_day(working_day_from(find_period_days(code, year, year_kind)[1] + after))
 
 
 def end_of_week(today: date) -> datetime:

@@ -13,6 +13,8 @@ from models.year.rules.steps import DateSource, YearStep
 
 WAITS_FOR_HEAD = timedelta(days=75)
 """How long after its last date an unfinished review stays the current one."""
+PLANNED_AHEAD = timedelta(days=30)
+"""How long before a year's last sheets are due the cluster turns to the next year's documents."""
 
 _CONFERENCES = {
     PeriodCode.MID_YEAR: (YearStep.MID_REVIEW, MeetingKind.MID_YEAR),
@@ -49,6 +51,41 @@ def pick_current_review(records: YearRecords, cluster_id: int, today: date) -> H
     if not _has_begun_closing(this) and _is_unfinished(this, mid_year, today):
         return mid_year
     return Half(cluster_id, year, PeriodCode.YEAR_END)
+
+
+def find_closing_year(session: Session, cluster_id: int, day: date) -> int:
+    """Load a cluster's records, and return the year that “the year-end review” means on a day."""
+    records = load_records(session, [cluster_id], list_nearby_years(day), day)
+    return pick_closing_year(records, cluster_id, day)
+
+
+def pick_closing_year(records: YearRecords, cluster_id: int, day: date) -> int:
+    """Return the year that “the year-end review” means, with its conference and dossier.
+
+    That is the current review's year, or the one before while its review is recent or unfinished.
+    """
+    _, year, code = pick_current_review(records, cluster_id, day)
+    last = records.narrow(cluster_id, year - 1)
+    has_past = any(row.cluster_id == cluster_id and row.year < year for row in records.years)
+    if code is PeriodCode.YEAR_END or not (has_past or _has_begun_closing(last)):
+        return year
+
+    is_recent = day <= records.get_year_kind(cluster_id).closing_season(year - 1)[1]
+    is_overtaken = any(row.period in REVIEWS for row in records.narrow(cluster_id, year).periods)
+    is_left_over = _has_begun_closing(last) and not (last.dossiers or is_overtaken)
+    return year - 1 if is_recent or is_left_over else year
+
+
+def find_year_to_plan(session: Session, cluster_id: int, day: date) -> int:
+    """Return the year that a new agreement or draft is for: the next, once this one is closing."""
+    records = load_records(session, [cluster_id], list_nearby_years(day), day)
+    review = pick_current_review(records, cluster_id, day)
+    if review.code is PeriodCode.MID_YEAR:
+        return review.year
+
+    sheets_day = _find_day(records.narrow(cluster_id, review.year), review, YearStep.YEAR_REPORT)
+    usual_day = records.get_year_kind(cluster_id).usual_day(YearStep.YEAR_REPORT, review.year)
+    return review.year + 1 if day >= min(sheets_day, usual_day) - PLANNED_AHEAD else review.year
 
 
 def _is_still_closing(last: YearRecords, this: YearRecords, review: Half, today: date) -> bool:
