@@ -8,6 +8,7 @@ from inspect import signature
 from types import NoneType, UnionType
 from typing import Annotated, Any, Concatenate, TypeVar, get_args
 
+from handlers.subject_cluster import follow_subject
 from handlers.turn import Turn
 from models.shared.refusals import UnknownButton
 
@@ -34,6 +35,7 @@ def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[T
     """
     parameters = list(signature(handler, eval_str=True).parameters.values())[1:]
     named = [x for x in parameters if x.kind is x.POSITIONAL_OR_KEYWORD]
+    names = [x.name for x in named]
     readers = [_choose_reader(x.annotation) for x in named]
     rest = [_choose_reader(x.annotation) for x in parameters if x.kind is x.VAR_POSITIONAL]
     required = sum(x.default is x.empty for x in named)
@@ -42,7 +44,8 @@ def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[T
     def call(turn: Turn) -> _Result:
         count = max(required, len(turn.args))
         given = (readers + rest * count)[:count]
-        return handler(turn, *(read(turn, position) for position, read in enumerate(given)))
+        values = [read(turn, position) for position, read in enumerate(given)]
+        return handler(follow_subject(turn, zip(names, values, strict=False)), *values)
 
     return call
 

@@ -3,11 +3,14 @@
 Message ids are English and may hold simple HTML; whatever is put into a message is escaped unless
 it is already `Markup`. A message is always formatted, so a literal percent sign is written `%%`.
 The catalogues are `locales/<locale>/messages.po`, read at first use.
+
+A number that is passed as `year` is an emulation year. A school cluster's translator writes it as
+“2026–2027”, and words the message with the terms of `models.shared.years`.
 """
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, tzinfo
 from decimal import Decimal
 from functools import cache, lru_cache
@@ -26,6 +29,7 @@ from markupsafe import Markup, escape
 from models.shared.dates import local_date, to_local_time
 from models.shared.points import round_points
 from models.shared.text import is_placeholder_name
+from models.shared.years import YearKind
 
 LOCALES = ("vi", "en")
 SOURCE_LOCALE = "en"
@@ -79,6 +83,18 @@ class _Substituting(NullTranslations):
         return super().gettext(self._substitutes.get(message, message))
 
 
+class _SchoolWording(NullTranslations):
+    def __init__(self, catalogue: NullTranslations) -> None:
+        super().__init__()
+        self.catalogue = catalogue
+
+    def gettext(self, message: str) -> str:
+        return YearKind.SCHOOL.adapt_wording(self.catalogue.gettext(message))
+
+    def ngettext(self, msgid1: str, msgid2: str, n: int) -> str:
+        return YearKind.SCHOOL.adapt_wording(self.catalogue.ngettext(msgid1, msgid2, n))
+
+
 @dataclass(frozen=True, slots=True)
 class Translator:
     """One language: its words, and its way of writing numbers and dates."""
@@ -88,7 +104,7 @@ class Translator:
 
     def __reduce__(self) -> tuple[object, ...]:
         """Travel to a worker process by name, since a catalogue cannot be pickled."""
-        return translator, (self.locale,)
+        return translator, (self.locale, self.year_kind)
 
     def __call__(self, message: str, /, **params: object) -> Markup:
         """Translate a message, and fill its `%(name)s` with the escaped `params`."""
@@ -97,12 +113,36 @@ class Translator:
             return _format_constant(text)
         if self.locale == SOURCE_LOCALE:
             text = _make_one_point_singular(text, params)
-        return Markup(_drop_titles(text, params)) % params  # noqa: S704 - ids are our own
+        return self._format(_drop_titles(text, params), params)
 
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
         """Translate the plural form that goes with `count`, which it may show as `%(count)s`."""
         message = self._translations.ngettext(singular, plural, count)
-        return Markup(message) % {"count": count, **params}  # noqa: S704 - ids are our own
+        return self._format(message, {"count": count, **params})
+
+    def _format(self, message: str, params: Mapping[str, object]) -> Markup:
+        year = params.get("year")
+        if isinstance(year, int):
+            params = {**params, "year": self.year(year)}
+        return Markup(message) % params  # noqa: S704 - ids are our own
+
+    @property
+    def year_kind(self) -> YearKind:
+        """The kind of year that this translator's messages speak of."""
+        is_school = isinstance(self._translations, _SchoolWording)
+        return YearKind.SCHOOL if is_school else YearKind.CALENDAR
+
+    def for_years(self, kind: YearKind) -> "Translator":
+        """Return a translator that names years and reviews as a cluster of that kind does."""
+        if kind == self.year_kind:
+            return self
+        if isinstance(self._translations, _SchoolWording):
+            return replace(self, _translations=self._translations.catalogue)
+        return replace(self, _translations=_SchoolWording(self._translations))
+
+    def year(self, year: int) -> str:
+        """Format an emulation year: "2026", or for a school "2026–2027"."""
+        return self.year_kind.format_number(year)
 
     def reword(self, substitutes: Mapping[str, str]) -> "Translator":
         """Return a translator that takes other message ids in place of some."""
@@ -264,10 +304,10 @@ def _load_locale(locale: str) -> Locale:
     return Locale.parse(_CLDR_NAMES[locale])
 
 
-def translator(locale: str | None) -> Translator:
+def translator(locale: str | None, year_kind: YearKind = YearKind.CALENDAR) -> Translator:
     """Return the translator for "vi", "en-GB" and the like; Vietnamese for any other."""
     language = (locale or "").replace("_", "-").partition("-")[0].lower()
-    return _translator(language if language in LOCALES else LOCALES[0])
+    return _translator(language if language in LOCALES else LOCALES[0]).for_years(year_kind)
 
 
 class HasLocale(Protocol):
@@ -276,6 +316,19 @@ class HasLocale(Protocol):
     @property
     def locale(self) -> str:
         """The stored language: "vi" or "en"."""
+
+
+class HasYears(HasLocale, Protocol):
+    """A cluster."""
+
+    @property
+    def year_kind(self) -> YearKind:
+        """Whether it works in calendar years or school years."""
+
+
+def load_cluster_translator(cluster: HasYears) -> Translator:
+    """Return the translator for what a whole cluster reads: its papers, titles and group."""
+    return translator(cluster.locale, cluster.year_kind)
 
 
 def choose_translator(

@@ -80,6 +80,19 @@ class Turn:
     """When the text was written, in milliseconds of its channel's clock; 0 if unknown."""
     chosen_language: str = ""
     """The language that somebody who has not joined yet has chosen; empty if none."""
+    about_cluster: int = 0
+    """The cluster whose years `t` names; 0 for that of the person's selected seat."""
+
+    def __post_init__(self) -> None:
+        """Keep `t` in step with the person, who may join or change seats during a turn."""
+        if self.person is None:
+            return
+        seat = self.person.body or self.person.seat
+        if self.about_cluster:
+            seats = self.person.everywhere
+            seat = next((held for held in seats if held.cluster_id == self.about_cluster), None)
+        if seat is not None:
+            object.__setattr__(self, "t", self.t.for_years(seat.year_kind))
 
     def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.

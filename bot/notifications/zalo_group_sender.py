@@ -23,7 +23,7 @@ from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from bot.sending.styled_text import drop_middle_lines, measure_markup, split_bold
 from handlers.home.groups.posts import Params, merge_posts, write_post
-from handlers.i18n import choose_translator
+from handlers.i18n import load_cluster_translator
 from handlers.turn import Turn
 from models.people.actions.channels.zalo_group import record_posting
 from models.people.rules.zalo_posts import (
@@ -108,7 +108,7 @@ class GroupSender:
         cluster = session.get_one(Cluster, group.cluster_id)
         topics = [topic for topic in PostTopic if topic not in read_topics(group.muted)]
         posts = {post.id: post for post in _select_posts(session, group, cluster, now)}
-        t = choose_translator(cluster=cluster)
+        t = load_cluster_translator(cluster)
         turn = Turn(session, now, t, self._rng, "", 0, private=False, page=self._page)
         waiting = [(post.id, post.kind, post.params) for post in posts.values()]
         written = [

@@ -19,7 +19,7 @@ from bot.page.signing_in.rate_limit import WrongTries
 from bot.page.signing_in.sign_in_view import render_missing_cookie_page
 from bot.page.signing_in.visitor_cookies import Visits, get_client_address, respond_with_html
 from bot.page.templating import render_template
-from handlers.i18n import choose_translator
+from handlers.i18n import load_cluster_translator
 from handlers.voting.conference.hall_codes import PATH
 from handlers.voting.conference.hall_slides import list_agenda, render_hall_slide
 from models.shared.topic_versions import count_changes
@@ -120,7 +120,7 @@ class Hall:
         # Counted first: a change that comes while drawing is then fetched once more, never missed.
         seen = count_changes(session, list_topics(session, meeting))
         conference = load_conference(session, meeting, now)
-        t = choose_translator(cluster=conference.cluster)
+        t = load_cluster_translator(conference.cluster)
         slide = render_hall_slide(session, conference, now, t)
         return render_template(
             template,

@@ -16,7 +16,7 @@ from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
 from bot.sending.screen_json import serialize_screen
-from handlers.i18n import choose_translator
+from handlers.i18n import choose_translator, load_cluster_translator
 from handlers.reminders.letters import write_letter
 from handlers.routing_tables import (
     DAYTIME_LETTERS,
@@ -375,7 +375,7 @@ def _make_group_turn(blank: Turn, letter: Letter) -> Turn | None:
     cluster = blank.session.get_one(Cluster, letter.cluster_id, populate_existing=True)
     if cluster.group_chat_id is None:
         return None
-    words = choose_translator(cluster=cluster)
+    words = load_cluster_translator(cluster)
     return replace(blank, t=words, chat_id=cluster.group_chat_id, private=False)
 
 

@@ -168,8 +168,8 @@ def _explain_missing_table(state: CriteriaScreenState, t: Translator) -> Markup:
     if state.before is None:
         return t("There is no adopted table yet.")
     return t(
-        "There is no adopted table yet. You can reuse the %(before)s table.",
-        before=state.before,
+        "There is no adopted table yet. You can reuse the %(year)s table.",
+        year=state.before,
     )
 
 

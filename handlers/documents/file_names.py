@@ -9,6 +9,8 @@ import re
 from models.scoring.queries.period import PeriodState
 from models.scoring.tables import PeriodCode
 from models.shared.text import fold_text
+from models.shared.years import YearKind
+from models.year.queries.half_years import Half
 
 LONGEST = 40
 """The most letters of a file's name that name its owner."""
@@ -27,14 +29,16 @@ def _slugify(name: str) -> str:
     return "-".join(words)[:LONGEST]
 
 
-def name_period_in_file(period: PeriodState) -> str:
-    """Name a period in a file name: “2026”, “6-thang-2026”, “quy-1-2026”, “tuan-12-2026”."""
+def name_period_in_file(period: PeriodState | Half, year_kind: YearKind = YearKind.CALENDAR) -> str:
+    """Name a period in a file name: “2026”, “6-thang-2026”, “quy-1-2026”, “hoc-ky-1-2026-2027”."""
     code = period.code
+    year = year_kind.format_number(period.year).replace("–", "-")
     if code is PeriodCode.YEAR_END:
-        return f"{period.year}"
+        return year
     if code is PeriodCode.MID_YEAR:
-        return f"6-thang-{period.year}"
-    return f"{_KINDS[code[0]]}-{code[1:]}-{period.year}"
+        return f"{_FIRST_HALF[year_kind]}-{year}"
+    return f"{_KINDS[code[0]]}-{code[1:]}-{year}"
 
 
 _KINDS = {"Q": "quy", "T": "thang", "W": "tuan"}
+_FIRST_HALF = {YearKind.CALENDAR: "6-thang", YearKind.SCHOOL: "hoc-ky-1"}

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from handlers.documents.paper_content import add_footnote, to_paper_text
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import File
 from handlers.turn import Turn
 from models.people.tables import Cluster
@@ -14,7 +14,8 @@ from models.shared.issued_papers import Edition, add_edition, list_files
 
 def in_cluster_language(turn: Turn, cluster_id: int) -> Turn:
     """Return the turn in the cluster's language: everybody gets the same stored paper."""
-    return replace(turn, t=translator(turn.session.get_one(Cluster, cluster_id).locale))
+    t = load_cluster_translator(turn.session.get_one(Cluster, cluster_id))
+    return replace(turn, t=t, about_cluster=cluster_id)
 
 
 def store_edition(turn: Turn, edition: Edition, files: Iterable[File]) -> None:

@@ -6,7 +6,7 @@ from handlers import on
 from handlers.field_kinds import ForOthers, OwnValue
 from handlers.honours import honour_plan_view as view
 from handlers.honours.honour_year_view import render_planned_honours, render_proposals
-from handlers.i18n import translator
+from handlers.i18n import load_cluster_translator
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import (
@@ -173,8 +173,8 @@ def prepare_votes(turn: Turn, cluster_id: int, year: int) -> Screen:
     if plan.lacks_level:
         return view.ask_level(plan, 0, turn.t)
 
-    words, source = make_motion_wording(cluster.locale, cluster.kind, year)
-    t = translator(cluster.locale)
+    words, source = make_motion_wording(cluster.locale, cluster.kind, year, cluster.year_kind)
+    t = load_cluster_translator(cluster)
     title = t("Proposals for honours in %(year)s", year=year).unescape()
     session_id = act.prepare_votes(turn.session, turn.me, plan, title, source, words, turn.now)
     return opening.preview_drafts(turn, session_id)

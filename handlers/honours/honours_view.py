@@ -246,7 +246,7 @@ def render_history(
         entries=tuple(
             Entry(
                 name_proposed_honour(proposal, t),
-                str(proposal.year),
+                t.year(proposal.year),
                 note=describe_state(proposal, t),
             )
             for proposal in current_page.rows

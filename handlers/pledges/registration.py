@@ -12,7 +12,7 @@ from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.formatting import describe_reminded
-from handlers.i18n import translator
+from handlers.i18n import load_cluster_translator
 from handlers.pledges import registration_draft_view as draft_view
 from handlers.pledges import registration_view as view
 from handlers.pledges.registration_draft_view import RegistrationDraft
@@ -187,7 +187,7 @@ def copy_last_year(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Scre
 def _list_offered_titles(turn: Turn, draft: RegistrationDraft) -> Sequence[str]:
     """List the usual titles, the honours of the criteria table, and those that were typed."""
     cluster = turn.session.get_one(Cluster, draft.cluster_id)
-    t = translator(cluster.locale)
+    t = load_cluster_translator(cluster)
     years = (draft.year, draft.year - 1)
     tables = (find_current(turn.session, draft.cluster_id, year) for year in years)
     row = next((table for table in tables if table is not None), None)

@@ -49,6 +49,11 @@ class Names:
         unit = name_own_unit(self.seats, duty.cluster_id, duty.unit_id)
         return " · ".join(filter(None, (unit, self.clusters.get(duty.cluster_id))))
 
+    def adapt_translator(self, duty: Duty, t: Translator) -> Translator:
+        """Return the translator that names years as the duty's cluster does."""
+        kinds = (seat.year_kind for seat in self.seats if seat.cluster_id == duty.cluster_id)
+        return t.for_years(next(kinds, t.year_kind))
+
 
 NO_NAMES = Names({})
 """For texts that name no unit or cluster."""
@@ -66,7 +71,7 @@ def name_duty(duty: Duty, names: Names, t: Translator) -> Markup:
         DutyKind.DOCUMENT: _name_year_step,
         DutyKind.MOVEMENT: _name_movement,
         DutyKind.BALLOT: _name_ballot,
-    }[duty.kind](duty, names, t)
+    }[duty.kind](duty, names, names.adapt_translator(duty, t))
 
 
 def name_shared_duty(duty: Duty, t: Translator) -> Markup:
@@ -305,6 +310,7 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
 
 def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Button:
     """Make the button that opens a duty. It names the duty, so that no two are alike."""
+    t = names.adapt_translator(duty, t)
     style = "primary" if first else ""
     owner = names.name_owner(duty)
     label = t("See the calendar") if duty.is_expected else _label_action(duty, names, t)

@@ -14,6 +14,7 @@ from handlers.reminders.duty_view import format_duty_deadline, name_shared_duty
 from handlers.route import get_route_name
 from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Button, Screen, join_lines
+from handlers.subject_cluster import follow_subject
 from handlers.turn import Turn
 from models.reminders.queries import own_duties
 from models.shared.dates import days_between
@@ -53,6 +54,7 @@ def find_letter_subject(kind: str) -> str:
 
 def write_letter(turn: Turn, kind: str, params: Mapping[str, Any]) -> Screen | None:
     """Write a letter with the deadline of the duty that it calls to; None if it is outdated."""
+    turn = follow_subject(turn, params.items())
     try:
         letter = LETTERS[kind](turn, params)
     except Refusal:

@@ -77,7 +77,7 @@ class PublicTranslator(Translator):
             words = self.stand_ins.get(str(params[name])) or self(_ANONYMOUS[name])
             params[name] = words if re.match(rf"\W*%\({name}\)", template) else words.lower()
             private.remove(name)
-        text = Markup(template) % params  # noqa: S704 - ids are our own
+        text = self._format(template, params)
         if not private:
             lines = {line.striptags() for line in text.splitlines()} - self.phrases - {""}
             self.phrases.update(lines, *(line.split(" · ") for line in lines))

@@ -4,7 +4,7 @@ from functools import partial
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.documents.file_names import build_file_name
+from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.formatting import describe_reminded
@@ -285,7 +285,7 @@ def export_report(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit
     """Send the written report as a Word file, to be signed."""
     overview = _load_reports(turn, cluster_id, year, code)
     report = overview.unit(unit_id)
-    period = f"6-thang-{year}" if code is PeriodCode.MID_YEAR else str(year)
+    period = name_period_in_file(Half(cluster_id, year, code), turn.t.year_kind)
     name = build_file_name("bao-cao", report.unit_name, period, "docx")
     paper_t = in_cluster_language(turn, cluster_id).t
     file = File(name, partial(render_unit_report, report, paper_t))

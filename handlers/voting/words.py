@@ -24,6 +24,7 @@ from handlers.screen import (
 from models.people.tables import ClusterKind, Office
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
+from models.shared.years import YearKind
 from models.voting.queries.agenda import MotionItem, Warnings
 from models.voting.queries.open_votes import OnRoll, VoteProgress
 from models.voting.refusals import OptionsNeeded, SeatsBeyond, ShareNeeded, SubjectNeeded
@@ -74,9 +75,11 @@ def label_motion_kind(kind: MotionKind, cluster: ClusterKind, t: Translator) -> 
     }[kind]
 
 
-def make_motion_wording(locale: str, cluster: ClusterKind, year: int) -> tuple[Wording, str]:
+def make_motion_wording(
+    locale: str, cluster: ClusterKind, year: int, year_kind: YearKind = YearKind.CALENDAR
+) -> tuple[Wording, str]:
     """Return a writer of titles and the default source of majorities, in the cluster's language."""
-    t = translator(locale)
+    t = translator(locale, year_kind)
 
     def write_title(draft: MotionDraft) -> str:
         return make_usual_title(draft, cluster, year, t)
@@ -84,9 +87,9 @@ def make_motion_wording(locale: str, cluster: ClusterKind, year: int) -> tuple[W
     return write_title, t("The %(year)s criteria table", year=year).unescape()
 
 
-def make_session_title(locale: str, year: int) -> str:
+def make_session_title(locale: str, year: int, year_kind: YearKind = YearKind.CALENDAR) -> str:
     """Return a session's default title in the given language."""
-    t = translator(locale)
+    t = translator(locale, year_kind)
     return t("Voting session %(year)s", year=year).unescape()
 
 

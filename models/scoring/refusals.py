@@ -130,6 +130,9 @@ class ReceivedDayNeeded(Refusal):
     year: int
     words = "Please type a day between 01/01/%(year)s and today, such as 28/12."
 
+    def _values(self, _t: Language) -> dict[str, object]:
+        return {"year": str(self.year)}  # a part of a date, also for a school
+
 
 @dataclass(eq=False)
 class NotTypedPoints(Refusal):

@@ -3,13 +3,11 @@
 A year is numbered by the calendar year in which it begins, so school year 2026 is 2026–2027.
 """
 
+import re
 from collections.abc import Mapping
 from datetime import date, timedelta
 from enum import StrEnum
-
-from markupsafe import Markup
-
-from models.shared.language import Language
+from functools import cache
 
 _A_DAY = timedelta(days=1)
 _AUGUST = 8
@@ -55,23 +53,49 @@ class YearKind(StrEnum):
         """Return a year in figures: “2026” or “2026–2027”."""
         return f"{year}–{year + 1}" if self is YearKind.SCHOOL else str(year)
 
-    def name_year(self, year: int, t: Language) -> Markup:
-        """Return a year's name within a sentence: “năm 2026” or “năm học 2026–2027”."""
-        if self is YearKind.SCHOOL:
-            return t("the school year %(year)s", year=self.format_number(year))
-        return t("the year %(year)s", year=year)
+    def adapt_wording(self, message: str) -> str:
+        """Put this kind's names for a year and its halves into a message that is not yet filled.
 
-    def name_mid_review(self, year: int, t: Language) -> Markup:
-        """Return the title of the review of a year's first half."""
-        if self is YearKind.SCHOOL:
-            return t("First-term review %(year)s", year=self.format_number(year))
-        return t("Mid-year review %(year)s", year=year)
+        Messages are written for calendar years. What users typed is filled in later, and stays.
+        """
+        return _use_school_terms(message) if self is YearKind.SCHOOL else message
 
-    def name_end_review(self, year: int, t: Language) -> Markup:
-        """Return the title of the review that closes a year."""
-        if self is YearKind.SCHOOL:
-            return t("School-year review %(year)s", year=self.format_number(year))
-        return t("Year-end review %(year)s", year=year)
+
+_SCHOOL_TERMS = {
+    "6 tháng đầu năm %(year)s": "học kỳ I năm học %(year)s",
+    "6 tháng cuối năm %(year)s": "học kỳ II năm học %(year)s",
+    "6 tháng năm %(year)s": "học kỳ I năm học %(year)s",
+    "6 tháng đầu năm": "học kỳ I",
+    "6 tháng cuối năm": "học kỳ II",
+    "báo cáo 6 tháng": "báo cáo học kỳ I",
+    "năm thi đua %(year)s": "năm học %(year)s",
+    "năm %(year)s": "năm học %(year)s",
+    "Năm %(year)s": "Năm học %(year)s",
+    "NĂM %(year)s": "NĂM HỌC %(year)s",
+    "Quý %(quarter)s/": "Quý %(quarter)s năm học ",
+    "Tháng %(month)s/": "Tháng %(month)s năm học ",
+    "Tuần %(week)s/": "Tuần %(week)s năm học ",
+    "Quarter %(quarter)s/": "Quarter %(quarter)s of ",
+    "Month %(month)s/": "Month %(month)s of ",
+    "Week %(week)s/": "Week %(week)s of ",
+    "the first half of": "the first term of",
+    "the second half of": "the second term of",
+    "the second half-year": "the second term",
+    "six-month report": "first-term report",
+    "Mid-year": "First-term",
+    "At mid-year": "After the first term",
+    "at mid-year": "after the first term",
+    "mid-year": "first-term",
+    "the year %(year)s": "the school year %(year)s",
+    "Year %(year)s": "School year %(year)s",
+}
+"""What schools say for each term of the calendar year. Of two that fit, the earlier is taken."""
+_CALENDAR_TERM = re.compile("|".join(map(re.escape, _SCHOOL_TERMS)))
+
+
+@cache
+def _use_school_terms(message: str) -> str:
+    return _CALENDAR_TERM.sub(lambda term: _SCHOOL_TERMS[term[0]], message)
 
 
 _USUAL_DAYS: Mapping[YearKind, Mapping[str, tuple[int, int, int]]] = {

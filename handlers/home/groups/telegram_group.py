@@ -6,7 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.home.groups import telegram_group_view as view
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right, has_right
@@ -42,7 +42,7 @@ def link_group_chat(turn: Turn) -> Screen:
 
 
 def _show_status(turn: Turn, cluster: Cluster) -> Screen:
-    t = translator(cluster.locale)
+    t = load_cluster_translator(cluster)
     votes = list_open_vote_progress(turn.session, cluster.id, turn.now)
     screen = view.add_open_votes(_render_progress(turn, cluster, t), votes, turn.now, t)
     if find_group_restriction(turn.session, turn.chat_id):

@@ -7,7 +7,7 @@ from handlers import on
 from handlers.home.groups import zalo_group_view as view
 from handlers.home.groups.posts import describe_topic
 from handlers.home.reader_facts import Situation
-from handlers.i18n import translator
+from handlers.i18n import load_cluster_translator
 from handlers.layout import Entry
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -30,7 +30,7 @@ def _can_join(turn: Turn) -> bool:
 
 def _preview(turn: Turn, cluster_id: int, topic: PostTopic, right: Right) -> str:
     cluster = access.cluster_for(turn.session, turn.me, cluster_id, right)
-    return describe_topic(replace(turn, t=translator(cluster.locale)), cluster_id, topic)
+    return describe_topic(replace(turn, t=load_cluster_translator(cluster)), cluster_id, topic)
 
 
 @on.show("zalo.show")

@@ -376,9 +376,9 @@ def show_history(turn: Turn, sheet_id: int, number: int) -> Screen:
 # -- pictures and files ---------------------------------------------------------------------------
 
 
-def _name_file(state: ScoreTable, suffix: str, page_mark: str = "") -> str:
+def _name_file(turn: Turn, state: ScoreTable, suffix: str, page_mark: str = "") -> str:
     """Return the name of a file of the table; `page_mark` tells several pictures apart."""
-    period = name_period_in_file(state.period) + page_mark
+    period = name_period_in_file(state.period, turn.t.year_kind) + page_mark
     return build_file_name("bang-tong-hop-diem", state.period.cluster_name, period, suffix)
 
 
@@ -388,7 +388,7 @@ def export_pictures(turn: Turn, period_id: int) -> Screen:
     state = read_table(turn, access.period_for(turn.session, turn.me, period_id))
     files = [
         File(
-            _name_file(state, "png", f"-{page + 1}"),
+            _name_file(turn, state, "png", f"-{page + 1}"),
             make=partial(render_score_picture, state, turn.t, turn.now, page),
             kind="photo",
         )
@@ -411,7 +411,7 @@ def make_table_file(turn: Turn, state: ScoreTable, head: Letterhead) -> File:
     """Return the table as a PDF under that letterhead."""
     turn = in_cluster_language(turn, state.period.cluster_id)
     data = build_score_paper_data(state, turn.t, turn.now, head)
-    return make_deferred_template_pdf(_name_file(state, "pdf"), TEMPLATE, data, turn.now)
+    return make_deferred_template_pdf(_name_file(turn, state, "pdf"), TEMPLATE, data, turn.now)
 
 
 @on.show("ranking.excel", needs="file")
@@ -419,7 +419,7 @@ def export_workbook(turn: Turn, period_id: int) -> Screen:
     """Send the table as an Excel workbook with its formulas."""
     state = read_table(turn, access.period_for(turn.session, turn.me, period_id))
     make = partial(build_score_workbook, state, turn.t, turn.now)
-    return show_table(turn, period_id).with_files(File(_name_file(state, "xlsx"), make=make))
+    return show_table(turn, period_id).with_files(File(_name_file(turn, state, "xlsx"), make=make))
 
 
 # -- what if --------------------------------------------------------------------------------------

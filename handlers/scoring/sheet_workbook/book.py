@@ -63,6 +63,7 @@ from models.scoring.queries.sheets.sheet import (
 )
 from models.shared.dates import to_local_time
 from models.shared.points import ZERO
+from models.shared.years import YearKind
 
 if TYPE_CHECKING:
     from xlsxwriter import Workbook
@@ -152,9 +153,9 @@ def add_validation(page: "Worksheet", block: ItemBlock, t: Translator) -> None:
 # -- book -----------------------------------------------------------------------------------------
 
 
-def name_sheet_workbook(view: SheetView) -> str:
+def name_sheet_workbook(view: SheetView, year_kind: YearKind = YearKind.CALENDAR) -> str:
     """Return the file name of the sheet's workbook."""
-    period = name_period_in_file(view.status.period)
+    period = name_period_in_file(view.status.period, year_kind)
     return build_file_name("bang-tu-cham-diem", view.status.unit_name, period, "xlsx")
 
 

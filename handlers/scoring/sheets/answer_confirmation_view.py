@@ -154,7 +154,7 @@ def _name_period(view: SheetView, t: Translator) -> Markup:
     """Name the time that a sheet's results are of, as it stands inside a sentence."""
     period = view.status.period
     if period.code is PeriodCode.YEAR_END:
-        return t("the year %(year)s", year=str(period.year))
+        return t("the year %(year)s", year=period.year)
     name = period_of(period, t)
     return name[:1].lower() + name[1:]
 

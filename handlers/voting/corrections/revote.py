@@ -11,7 +11,7 @@ from handlers.correction_preview import Correction, preview_correction
 from handlers.field_kinds import ForOthers
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, load_cluster_translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.paging import select_page
@@ -207,7 +207,7 @@ def _read_reason(vote: EarlierVote, mistake: Mistake) -> str:
     """Return the reason that the head typed for this vote, or else the usual one."""
     turn = vote.turn
     typed = turn.kept_text("why") if turn.kept.get("revote") == vote.motion.id else ""
-    return typed or plans.state_usual_reason(mistake, translator(vote.cluster.locale))
+    return typed or plans.state_usual_reason(mistake, load_cluster_translator(vote.cluster))
 
 
 @on.show("revote.preview")
@@ -277,7 +277,7 @@ def _draft_new_vote(vote: EarlierVote, mistake: Mistake, choice: str) -> Motion:
     turn = vote.turn
     question = plans.plan_question(vote, mistake, choice)
     reason = _read_reason(vote, mistake)
-    t = translator(vote.cluster.locale)
+    t = load_cluster_translator(vote.cluster)
     title = t("New vote of %(day)s", day=t.date(turn.today))
     return draft_revote(
         turn.session, turn.me, vote.motion.id, question, reason, title.unescape(), turn.now

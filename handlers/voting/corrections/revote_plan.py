@@ -9,7 +9,7 @@ from sqlmodel import Session
 
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, load_cluster_translator
 from handlers.turn import Turn
 from handlers.voting.open_votes.opening import DEFAULT_DAYS
 from handlers.voting.words import make_motion_wording
@@ -177,7 +177,7 @@ def _plan_honour(
     cluster = vote.cluster
     if plan is None or result.honour is None:
         raise UnknownButton
-    t = translator(cluster.locale)
+    t = load_cluster_translator(cluster)
     honour: Honour | None
     if mistake.changes_unit:
         row = next((x for x in list_other_units(vote, plan) if str(x.unit_id) == choice), None)
@@ -190,7 +190,9 @@ def _plan_honour(
         replaced = format_honour_name(result.honour, t)
     if row is None or honour is None:
         raise UnknownButton
-    write_title, _ = make_motion_wording(cluster.locale, cluster.kind, result.year)
+    write_title, _ = make_motion_wording(
+        cluster.locale, cluster.kind, result.year, cluster.year_kind
+    )
     draft = MotionDraft(result.kind, result.form, result.terms, unit_name=row.name, honour=honour)
     # The ballot must tell the units what their yes takes away.
     title = t("%(title)s (in place of %(earlier)s)", title=write_title(draft), earlier=replaced)

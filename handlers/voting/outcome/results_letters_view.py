@@ -193,7 +193,8 @@ def _sum_up_results(results: Sequence[Result], t: Translator) -> Markup:
 def _sum_up_result(result: Result, t: Translator, *, is_alone: bool) -> Markup:
     is_election = result.kind in OFFICE_OF
     if is_election and result.passed and not (result.standing_correction or result.is_provisional):
-        return describe_outcome(result, translator(t.locale))  # the elected unit may be named
+        # The elected unit may be named.
+        return describe_outcome(result, translator(t.locale, t.year_kind))
     verdict = name_verdict(result, t).label
     if is_alone:
         if result.count is None:

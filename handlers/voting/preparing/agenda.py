@@ -95,8 +95,12 @@ def create_session(
     if existing_id is not None:
         return show_agenda(turn, existing_id)
     meeting = _load_meeting(turn, meeting_id)
-    locale = turn.session.get_one(Cluster, cluster_id).locale
-    title = meeting.title if meeting else make_session_title(locale, review_year(turn.today))
+    cluster = turn.session.get_one(Cluster, cluster_id)
+    title = (
+        meeting.title
+        if meeting
+        else make_session_title(cluster.locale, review_year(turn.today), cluster.year_kind)
+    )
     title = find_free_title(turn.session, cluster_id, title)
     session_id = act.create_session(
         turn.session, turn.me, cluster_id, meeting_id or None, title, draft_id, turn.now
@@ -114,7 +118,9 @@ def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) ->
         return view.ask_honour_level(session_id, turn.t)
 
     cluster = turn.session.get_one(Cluster, review.cluster_id)
-    wording, source = make_motion_wording(cluster.locale, cluster.kind, review.year)
+    wording, source = make_motion_wording(
+        cluster.locale, cluster.kind, review.year, cluster.year_kind
+    )
     count, waiting = act.add_usual_motions(
         turn.session, turn.me, session_id, source, wording, turn.now, asks_level=True
     )

@@ -3,7 +3,7 @@
 from handlers import on
 from handlers.consultation import commenting
 from handlers.consultation.words import name_commented_article, name_document
-from handlers.i18n import Translator, translator
+from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.preparing.agenda import show_agenda
@@ -21,15 +21,15 @@ def put_comments_to_vote(turn: Turn, consultation_id: int, comment_id: int) -> S
     consultation = commenting.load_consultation(turn, consultation_id)
     cluster = turn.session.get_one(Cluster, consultation.cluster_id)
     year = review_year(turn.today)
-    _, source = make_motion_wording(cluster.locale, cluster.kind, year)
+    _, source = make_motion_wording(cluster.locale, cluster.kind, year, cluster.year_kind)
     session_id, added = put_to_vote(
         turn.session,
         turn.me,
         consultation.consultation_id,
         comment_id,
-        make_session_title(cluster.locale, year),
+        make_session_title(cluster.locale, year, cluster.year_kind),
         turn.draft_id,
-        _make_title_writer(translator(cluster.locale)),
+        _make_title_writer(load_cluster_translator(cluster)),
         source,
         turn.now,
     )

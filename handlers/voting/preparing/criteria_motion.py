@@ -34,14 +34,16 @@ def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int
     if version is None:
         return show_criteria_table(turn, cluster_id, year)
     cluster = session.get_one(Cluster, cluster_id)
-    title = make_session_title(cluster.locale, review_year(turn.today))
+    title = make_session_title(cluster.locale, review_year(turn.today), cluster.year_kind)
     review_id = session_id or ensure_current_session(
         session, me, cluster_id, title, turn.draft_id, turn.now
     )
     review = session_for(session, me, review_id, Right.RUN)
     if review.cluster_id != cluster_id:
         raise UnknownButton
-    wording, source = make_motion_wording(cluster.locale, cluster.kind, review.year)
+    wording, source = make_motion_wording(
+        cluster.locale, cluster.kind, review.year, cluster.year_kind
+    )
     motion_id = add_criteria_motion(session, me, review_id, year, source, wording, turn.now)
     screen = (
         show_motion(turn, motion_id) if session_id else preview_drafts(turn, review_id, motion_id)

@@ -103,7 +103,7 @@ def add_motion(turn: Turn, session_id: int, kind: MotionKind, after: int) -> Scr
 
 def _load_wording(turn: Turn, review: ReviewSession) -> tuple[Wording, str]:
     cluster = turn.session.get_one(Cluster, review.cluster_id)
-    return make_motion_wording(cluster.locale, cluster.kind, review.year)
+    return make_motion_wording(cluster.locale, cluster.kind, review.year, cluster.year_kind)
 
 
 # -- one motion -------------------------------------------------------------------------------

@@ -8,12 +8,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from models.shared.document_validation import read_translations
+from models.shared.years import YearKind
 
 TITLE = "Bảng tiêu chí năm {year}"
 ONLY_PART = "Các tiêu chí"
 FIRST_PART = "Nội dung chung"
 
-_TITLE = re.compile(TITLE.format(year="([0-9]{4})"))
+_TITLE = re.compile(TITLE.format(year="(?:học )?([0-9]{4}(?:–[0-9]{4})?)"))
 _ENGLISH = {
     ONLY_PART: "Criteria",
     FIRST_PART: "General",
@@ -39,3 +40,13 @@ def translate_default_name(name: str) -> str:
     if title := _TITLE.fullmatch(name):
         return f"Criteria table for {title[1]}"
     return _ENGLISH.get(name, name)
+
+
+def fit_default_title(data: Mapping[str, Any], kind: YearKind) -> Mapping[str, Any]:
+    """Let a table that has the default title name its year as the cluster does."""
+    year = int(data["year"])
+    message = TITLE.format(year="%(year)s")
+    titles = {
+        each: each.adapt_wording(message) % {"year": each.format_number(year)} for each in YearKind
+    }
+    return {**data, "title_vi": titles[kind]} if data["title_vi"] in titles.values() else data

@@ -60,7 +60,7 @@ def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     make = partial(build_sheet_workbook, sheet, turn.t, turn.now)
     caption = workbook_view.format_caption(turn.t) if sheet.status.editable else turn.t("A copy.")
     return workbook_view.render_instructions(sheet, turn.t).with_files(
-        File(name_sheet_workbook(sheet), make, caption=caption)
+        File(name_sheet_workbook(sheet, turn.t.year_kind), make, caption=caption)
     )
 
 

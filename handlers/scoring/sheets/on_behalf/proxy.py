@@ -232,7 +232,8 @@ def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     """Send the unit's blank workbook, to be passed on to it."""
     opened, draft = open_draft(turn, sheet_id)
     blank = _load_blank_sheet(turn, opened)
-    file = File(name_sheet_workbook(blank), partial(build_sheet_workbook, blank, turn.t, turn.now))
+    name = name_sheet_workbook(blank, turn.t.year_kind)
+    file = File(name, partial(build_sheet_workbook, blank, turn.t, turn.now))
     return _render_draft(turn, opened, draft).with_files(file)
 
 

@@ -61,12 +61,18 @@ def move_to_year(data: Data, year: int) -> Node:
     moved = {**write_lines(data, lines), "year": year, "source": None}
     for key in ("title_vi", "title_en"):
         if moved.get(key):
-            moved[key] = re.sub(
-                rf"(?<![-–/0-9]){data['year']}(?! ?[-–/] ?[0-9]|/)", str(year), moved[key]
-            )
+            moved[key] = _move_title(moved[key], data["year"], year)
     if moved.get("adopted_by"):
         moved["adopted_by"] |= {"document_no": None, "document_date": None}
     return moved
+
+
+def _move_title(title: str, old: int, new: int) -> str:
+    """Replace the year or school year that a title names, but no date or span of several years."""
+    school_year = re.compile(rf"(năm học |school year ){old}( ?[-–] ?){old + 1}", re.IGNORECASE)
+    if school_year.search(title):
+        return school_year.sub(rf"\g<1>{new}\g<2>{new + 1}", title)
+    return re.sub(rf"(?<![-–/0-9]){old}(?! ?[-–/] ?[0-9]|/)", str(new), title)
 
 
 def set_grades(data: Data, typed: str) -> Node:

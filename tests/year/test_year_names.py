@@ -1,0 +1,95 @@
+"""A cluster of schools reads of school years and terms, wherever others read of calendar years."""
+
+import pickle
+import re
+from pathlib import Path
+
+import pytest
+from babel.messages.pofile import read_po
+from sqlmodel import update
+
+import handlers
+from handlers.formatting import period_name
+from handlers.i18n import translator
+from handlers.reminders.public_wording import PublicTranslator
+from models.criteria.rules.default_names import fit_default_title, translate_default_name
+from models.people.tables import Cluster
+from models.shared.years import YearKind
+from tests.databases import CLUSTER, OTHER_CLUSTER
+from tests.scoring.way import PeriodDriver
+
+HANDLERS = Path(handlers.__file__).parent
+
+
+@pytest.mark.parametrize(
+    ("locale", "code", "calendar", "school"),
+    [
+        ("vi", "SK6", "Sơ kết 6 tháng đầu năm 2026", "Sơ kết học kỳ I năm học 2026–2027"),
+        ("vi", "TK", "Tổng kết năm 2026", "Tổng kết năm học 2026–2027"),
+        ("vi", "T3", "Tháng 3/2026", "Tháng 3 năm học 2026–2027"),
+        ("en", "SK6", "Mid-year review 2026", "First-term review 2026–2027"),
+        ("en", "W12", "Week 12/2026", "Week 12 of 2026–2027"),
+    ],
+)
+def test_a_period_is_named_by_its_kind_of_year(locale, code, calendar, school):
+    t = translator(locale, YearKind.SCHOOL)
+    in_worker = pickle.loads(pickle.dumps(t))  # noqa: S301 - our own bytes
+
+    assert period_name(code, 2026, t) == school
+    assert period_name(code, 2026, in_worker) == school
+    assert period_name(code, 2026, PublicTranslator.wrap(t, {})) == school
+    assert period_name(code, 2026, t.for_years(YearKind.CALENDAR)) == calendar
+
+
+def test_what_a_user_typed_keeps_its_words():
+    t = translator("vi", YearKind.SCHOOL)
+
+    text = t("%(document)s of %(year)s", document="Quỹ 6 tháng đầu năm", year=2026)
+
+    assert text == "Quỹ 6 tháng đầu năm năm học 2026–2027"
+
+
+def test_no_message_tells_a_school_of_half_years_or_calendar_years():
+    with (HANDLERS / "locales/vi/messages.po").open("rb") as file:
+        messages = [str(message.string) for message in read_po(file)]
+    calendar_term = re.compile(r"(6|sáu) tháng|năm (<b>)?%\(\w*year|học học", re.IGNORECASE)
+
+    adapted = map(YearKind.SCHOOL.adapt_wording, messages)
+
+    assert any(map(calendar_term.search, messages))
+    assert list(filter(calendar_term.search, adapted)) == []
+
+
+def test_no_handler_takes_a_clusters_language_without_its_kind_of_year():
+    language_alone = re.compile(r"\btranslator\([\w.]*cluster\.locale\)")
+    paths = (path for path in HANDLERS.rglob("*.py") if path.name != "i18n.py")
+
+    assert [path.name for path in paths if language_alone.search(path.read_text("utf-8"))] == []
+
+
+def test_only_a_default_title_is_fitted_to_the_school_year():
+    default = {"year": 2026, "title_vi": "Bảng tiêu chí năm 2026"}
+    own = {"year": 2026, "title_vi": "Thang điểm năm 2026"}
+
+    fitted = fit_default_title(default, YearKind.SCHOOL)
+
+    assert fitted["title_vi"] == "Bảng tiêu chí năm học 2026–2027"
+    assert translate_default_name(fitted["title_vi"]) == "Criteria table for 2026–2027"
+    assert fit_default_title(fitted, YearKind.CALENDAR) == default
+    assert fit_default_title(own, YearKind.SCHOOL) == own
+
+
+async def test_somebody_in_both_kinds_of_cluster_reads_each_in_its_own_terms(either_stage):
+    stage = either_stage
+    to_school = update(Cluster).filter_by(code=CLUSTER).values(year_kind=YearKind.SCHOOL)
+    stage.do(lambda session: session.execute(to_school))
+    phone = await stage.joins("Kho bạc")
+    await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
+    await phone.tap("Đúng")
+
+    names = []
+    for code in (CLUSTER, OTHER_CLUSTER):
+        await phone.tap_data(f"sheet.show:{PeriodDriver(stage, code).sheet_of('Kho bạc')}")
+        names.append(re.search(r"Tổng kết năm (học )?[\d–]+", phone.card)[0])
+
+    assert names == ["Tổng kết năm học 2026–2027", "Tổng kết năm 2026"]
