@@ -1,11 +1,20 @@
 import re
 import subprocess
 import sys
+from argparse import ArgumentTypeError
 from types import SimpleNamespace
 
 import pytest
 
-from tests.tiers import QUICK_FILES, RELEASE_FILES, TESTS, find_tier, pytest_ignore_collect
+from tests.tiers import (
+    CI_FILES,
+    QUICK_FILES,
+    QUICK_TESTS,
+    TESTS,
+    find_tier,
+    parse_shard,
+    pytest_ignore_collect,
+)
 
 NEEDS_A_PROGRAM = re.compile(r"^from tests\.(browser|office) import", re.MULTILINE)
 
@@ -24,6 +33,11 @@ def collect(*options):
     return [line for line in result.stdout.splitlines() if "::" in line]
 
 
+def list_collected_files(**options):
+    config = SimpleNamespace(getoption={"without": [], **options}.get)
+    return [path for path in TESTS.rglob("test_*.py") if not pytest_ignore_collect(path, config)]
+
+
 @pytest.mark.before_release
 def test_each_test_of_a_subject_is_in_exactly_one_tier():
     quick, ci, release = (collect(f"--tier={tier}") for tier in ("quick", "ci", "release"))
@@ -38,16 +52,18 @@ def test_each_test_of_a_subject_is_in_exactly_one_tier():
     [
         ("voting/rules/test_tally.py", "", "", "quick"),
         ("voting/rules/test_tally.py", "", "slow", "ci"),
-        ("voting/test_not_listed.py", "", "", "ci"),
-        ("voting/test_not_listed.py", "", "before_release", "release"),
-        ("voting/test_not_listed.py", "[postgresql]", "", "release"),
-        ("voting/test_not_listed.py", "[postgresql]", "race", "ci"),
+        ("voting/test_vote.py", "", "", "ci"),
+        ("voting/test_vote.py", "", "before_release", "release"),
+        ("voting/test_vote.py", "[postgresql]", "", "release"),
+        ("voting/test_vote.py", "[postgresql]", "race", "ci"),
         ("voting/casting/test_ballot.py", "[postgresql]", "", "ci"),
+        ("test_docs.py", "", "", "ci"),
+        ("voting/test_not_listed.py", "", "", "release"),
         ("page/test_crawl.py", "", "", "release"),
-        ("page/test_crawl.py", "", "postgresql_url", "ci"),
+        ("page/test_crawl.py", "", "postgresql_url", "release"),
     ],
 )
-def test_a_test_waits_only_if_it_is_listed_marked_or_a_repeat(path, variant, uses, tier):
+def test_ci_runs_the_listed_files_without_marked_tests_and_repeats(path, variant, uses, tier):
     item = SimpleNamespace(
         path=TESTS / path,
         name=f"test_it{variant}",
@@ -58,8 +74,36 @@ def test_a_test_waits_only_if_it_is_listed_marked_or_a_repeat(path, variant, use
     assert find_tier(item) == tier
 
 
-def test_the_files_that_wait_exist():
-    assert [name for name in RELEASE_FILES if not (TESTS / name).exists()] == []
+def test_the_files_of_ci_exist():
+    assert [name for name in CI_FILES if not (TESTS / name).exists()] == []
+
+
+def test_ci_needs_no_office_program_and_a_browser_for_one_journey():
+    files = list_collected_files(tier="ci")
+
+    needy = [file.name for file in files if NEEDS_A_PROGRAM.search(file.read_text("utf-8"))]
+    assert needy == ["test_english_first_use.py"]
+
+
+@pytest.mark.parametrize("name", QUICK_TESTS)
+def test_the_single_tests_of_the_quick_tier_exist(name):
+    defined = re.findall(r"def (test_\w+)", (TESTS / name).read_text("utf-8"))
+
+    assert set(QUICK_TESTS[name]) - set(defined) == set()
+    assert TESTS / name in list_collected_files(tier="quick")
+
+
+def test_each_file_is_in_exactly_one_shard():
+    shards = [list_collected_files(shard=parse_shard(text)) for text in ("1/3", "2/3", "3/3")]
+
+    assert all(shards)
+    assert sorted(file for shard in shards for file in shard) == sorted(TESTS.rglob("test_*.py"))
+
+
+@pytest.mark.parametrize("text", ["0/3", "4/3", "1/0", "2", "a/b"])
+def test_a_shard_that_does_not_exist_is_refused(text):
+    with pytest.raises(ArgumentTypeError):
+        parse_shard(text)
 
 
 @pytest.mark.parametrize(
@@ -74,7 +118,7 @@ def test_a_subject_can_be_left_out(path, is_left_out):
 
 
 def test_the_files_of_the_quick_tier_exist_and_need_no_other_program():
-    for pattern in QUICK_FILES:
+    for pattern in (*QUICK_FILES, *QUICK_TESTS):
         files = list(TESTS.glob(pattern))
 
         assert files, pattern

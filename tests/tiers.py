@@ -1,11 +1,15 @@
-"""A pytest plugin that selects tests by tier (`--tier`) and subject (`--subject`, `--without`).
+"""A pytest plugin that selects tests by `--tier`, `--subject`, `--without` and `--shard`.
 
-Each test is in one tier: `quick` needs nothing but Python, `release` waits for the run before a
-release, and `ci` is the rest. So a new file runs in CI without being listed here.
+Each test is in one tier. `quick` and `ci` are listed here, and `release` is the rest. So a new file
+makes neither `make test` nor CI longer until somebody decides that it should.
 """
 
+import re
+from argparse import ArgumentTypeError
 from fnmatch import fnmatch
+from functools import cache
 from pathlib import Path
+from zlib import crc32
 
 import pytest
 
@@ -13,115 +17,108 @@ TESTS = Path(__file__).parent
 QUICK = {
     "reminders": "reminding",
     "reminders/rules": "*",
-    "scoring/rules": "*",
+    "scoring/rules": """
+        appraiser_replies clauses evidence filled_table final_points item_matching periods ranking
+        sheet_shortcuts typed_points verdict visibility
+    """,
     "scoring/sheets": "submission",
     "voting/casting": "ballot",
     "voting/preparing": "quick_vote",
     "voting/rules": "*",
     "zalo": "main_jobs",
 }
-"""Folder -> its files in the quick tier, without `test_` and `.py`."""
-BEFORE_RELEASE = {
-    "the crawl, and all but one journey in a browser": {
-        "admin": "browser",
-        "bot": "demo demo_tour",
-        "page": "crawl engines grid_look guides_browser look main_action_browser notices_browser",
-        "page/scoring": "file_grid_browser grid_browser parts_browser scoring_fits",
-        "page/signing_in": "invitations_browser way_in_browser",
-        "page/updates": "double_tap_browser live_browser unsent_browser",
-        "page/voting": """
-            chair_browser dossier_browser hall_browser hands_browser honours_browser
-            repairs_browser scoring_session_browser
-        """,
-        "playground": "clients page",
+"""Folder -> its files in the quick tier, without `test_` and `.py`. They need only Python."""
+QUICK_TESTS = {
+    "autopilot/test_conferences.py": ["test_opening_the_scoring_leaves_the_conferences_reminders"],
+    "voting/test_vote.py": ["test_without_quorum_nothing_is_read"],
+}
+"""File -> the tests that are in the quick tier without the rest of it."""
+CI = {
+    "a vote is lost, doubled or miscounted": {
+        "kills": "lost_votes unheard_votes votes",
+        "meetings/rules": "quorum",
+        "page/voting": "ballots",
+        "record": "record_votes verify",
+        "voting": "vote vote_edges",
+        "voting/casting": "ballot_machine casting double_taps one_tap show_of_hands",
+        "voting/conference": "table_vote",
+        "voting/corrections": "decision_guard score_table_votes",
+        "voting/open_votes": "group_vote voting",
+        "voting/outcome": "counting tellers",
+        "zalo": "ballot_delivery zalo_votes",
     },
-    "proxies, installations and other processes": {
-        "bot": "channel_imports cli worker_pool",
-        "operations": "installed plain_http proxies read_only relocate settings",
-        "page/server": "long_input serving",
-        "page/updates": "tabs two_processes",
+    "a secret choice leaks": {
+        "bot": "ballot_key_store logs",
+        "notifications": "public_wording",
+        "secrecy": "secrecy secrecy_attacks secrecy_schema secrecy_talks",
     },
-    "LibreOffice, and the wording and layout of papers": {
-        "documents": "corrected_papers documents formats paper_layout papers_agree plain_papers",
-        "documents/dossier": "dossier_details dossier_screens",
-        "documents/minutes": "minutes_wording",
-        "documents/workbooks": "documents_workbook workbook workbook_recalculated",
+    "somebody acts or reads without the right": {
+        "admin": "sign_in",
+        "authorization": "admin_pages grids matrix pin_tries text_fields",
+        "page/server": "http",
+        "page/signing_in": "pin_guessing",
+        "people": "joining",
+        "scoring": "visibility",
+        "zalo": "allowed_routes",
     },
-    "long stories and simulations": {
-        "bot": "demo_detours",
-        "home": "demo_statements repair_list",
-        "kills": "kills outages",
-        "late_starter": "late_starter late_starter_screens",
-        "newcomer": "head_taps news_items preparatory_year",
-        "notifications": "every_letter",
-        "one_person": "explorer",
-        "people": "repairs",
-        "reminders": "year_messages year_simulated",
-        "scoring": "whole_way",
-        "screens": "held_screens payloads",
-        "voting/conference": "conference_journey conferences",
-        "voting/corrections": "repairs",
-        "zalo": "ballot_answers",
+    "stored data, a script or an old button stops working": {
+        ".": "scripts",
+        "bot/backups": "backup",
+        "bot/storage": "database group_commit lock_order migrations",
+        "criteria/rules": "stored_tables",
+        "reminders": "daily_migration",
+        "voting/open_votes": "old_buttons",
     },
-    "variants of imported tables and typed requests": {
-        "criteria": "long_tables outline_talk transcript_talk xlsx_file",
-        "criteria/rules/transcript": """
-            transcript_grid transcript_issues transcript_leftovers transcript_random_nesting
-            transcript_structure
-        """,
-        "intents": """
-            accuracy appraisal_corrections appraising_in_words follow_ups intents
-            running_conversation
-        """,
-        "scoring": "spoken_replies",
-        "scoring/sheets": "acts filled_table_talk ways_of_entering workbook_talk",
-        "zalo": "whole_channel zalo_keywords",
+    "a self-assessment is lost or scored wrongly": {
+        "criteria": "csv_import own_table_import",
+        "criteria/rules": "scoring summing totals typed_answers",
+        "scoring": "one_moment",
+        "scoring/rules": "cross_aggregate",
+        "scoring/sheets": "both_ways sheet",
+        "zalo": "zalo_sheet",
     },
-    "side paths of screens whose main way the journeys take": {
-        "elections": "handover naming outgoing_head",
-        "home": "brevity features",
-        "honours": "honour_plan",
-        "page": "page",
-        "page/scoring": "grid grid_updates",
-        "page/voting": "hall_screen vote_auto_open",
-        "reminders": "passing_on reminder_plan",
-        "scoring": "review_edges",
-        "scoring/appraising": "explanations",
-        "scoring/attachments": "evidence misplaced_photos papers",
-        "scoring/period_changes": "time_limits",
-        "scoring/periods": "progress_board",
-        "scoring/score_table": "correcting stage_changes",
-        "voting": "vote_talk",
-        "voting/conference": "chair consensus criteria_vote programmes scoring_session",
-        "voting/open_votes": "messages paper_fallback stand_ins substitute_seats substitutes",
-        "voting/preparing": "agenda agenda_motion",
-        "year": "calendar next_year schedule_talk suggested_dates",
+    "a reminder does not come": {
+        "autopilot": "conferences opening",
+        "bot": "scheduler",
+        "bot/sending": "delivery outbox",
+        "reminders": "reminding_edges",
+        "shared": "calendar working_days",
+        "year/rules": "review_deadlines year_steps",
     },
-    "optional features, apart from their rules": {
-        "admin": "cluster_overview clusters",
-        "announcements": "announcing",
-        "consultation": "consultation criteria_consultation",
-        "movements": "movement",
-        "notifications": "mail push",
-        "pledges": "agreement_text goal_items goals registration",
-        "scoring/appraising": "outside_bodies",
-        "scoring/cross_scoring": "cross cross_blind cross_round",
-        "scoring/sheets": "proxy",
-        "zalo": "zalo_group",
+    "a main journey breaks; the first use runs in a browser": {
+        "bot": "first_start",
+        "intents": "slash_commands",
+        "journeys": "chat_alone english_first_use english_year zalo_year",
+    },
+    "a translation, the manual or a check is wrong": {
+        ".": "absent_words architecture catalogs docs docs_labels guards release_check tiers",
+        "web": "new_scripts",
     },
 }
-"""Reason -> folder -> the files that wait. The races in them still run in CI."""
+"""A harm -> folder -> the files that CI runs after the quick tier."""
 ON_BOTH_DATABASES = {"sending", "storage", "kills", "secrecy", "casting"}
 """Outside these folders CI runs a test on PostgreSQL only if it is a race."""
 SUBJECTS = sorted({path.parent.name for path in TESTS.glob("*/test_*.py")})
 
 
 def list_patterns(files):
-    return [f"{folder}/test_{name}.py" for folder in files for name in files[folder].split()]
+    return [
+        Path(folder, f"test_{name}.py").as_posix()
+        for folder, names in files.items()
+        for name in names.split()
+    ]
 
 
 QUICK_FILES = list_patterns(QUICK)
-RELEASE_FILES = [name for files in BEFORE_RELEASE.values() for name in list_patterns(files)]
+CI_FILES = [name for files in CI.values() for name in list_patterns(files)]
+
+
+def parse_shard(text):
+    """Read `2/6` as the second of six shards."""
+    match = re.fullmatch(r"(\d+)/(\d+)", text)
+    if not (match and 1 <= int(match[1]) <= int(match[2])):
+        raise ArgumentTypeError("give the shard and the number of shards, such as 2/6")
+    return int(match[1]), int(match[2])
 
 
 def pytest_addoption(parser):
@@ -134,26 +131,28 @@ def pytest_addoption(parser):
     parser.addoption(
         "--without", choices=SUBJECTS, action="append", default=[], help="leave a folder out"
     )
+    parser.addoption("--shard", type=parse_shard, help="run a share of the files, such as 2/6")
 
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "slow: not in the quick tier, although its file is")
     config.addinivalue_line("markers", "before_release: waits, although its file runs in CI")
-    config.addinivalue_line("markers", "race: runs in CI on both databases, whatever its file")
+    config.addinivalue_line("markers", "race: if CI runs its file, it does so on both databases")
 
 
 def pytest_ignore_collect(collection_path, config):
     """Skip whole files before they are imported."""
-    if not collection_path.match("test_*.py"):
+    if not (collection_path.match("test_*.py") and collection_path.is_relative_to(TESTS)):
         return None
-    subject = config.getoption("subject")
-    if subject and not collection_path.is_relative_to(TESTS / subject):
-        return True
-    if any(collection_path.is_relative_to(TESTS / name) for name in config.getoption("without")):
-        return True
-    if config.getoption("tier") == "quick" and not is_quick_file(collection_path):
-        return True
-    return None
+    name = collection_path.relative_to(TESTS).as_posix()
+    folder = name.partition("/")[0]
+    is_wanted = (
+        config.getoption("subject") in (None, folder)
+        and folder not in config.getoption("without")
+        and may_hold_tier(name, config.getoption("tier"))
+        and is_in_shard(name, config.getoption("shard"))
+    )
+    return None if is_wanted else True
 
 
 def pytest_collection_modifyitems(config, items):
@@ -168,18 +167,41 @@ def list_seeds(count):
     return [*range(count // 5), *(pytest.param(x, marks=marks) for x in range(count // 5, count))]
 
 
-def is_quick_file(path):
-    return any(fnmatch(path.relative_to(TESTS).as_posix(), pattern) for pattern in QUICK_FILES)
+def is_in_shard(name, shard):
+    """Say whether a file is in a shard. Its name decides, so a new file moves no other."""
+    if shard is None:
+        return True
+    number, count = shard
+    return crc32(name.encode()) % count == number - 1
+
+
+@cache
+def is_quick_file(name):
+    return any(fnmatch(name, pattern) for pattern in QUICK_FILES)
+
+
+def may_hold_tier(name, tier):
+    """Say whether a file can have tests of a tier."""
+    if tier == "quick":
+        return is_quick_file(name) or name in QUICK_TESTS
+    if tier == "ci":
+        return is_quick_file(name) or name in CI_FILES
+    return True
 
 
 def find_tier(item):
     name = item.path.relative_to(TESTS).as_posix()
-    is_repeat = "postgresql" in item.name.partition("[")[2]
-    needs_postgresql = "postgresql_template" in item.fixturenames
+    function, _, variant = item.name.partition("[")
+    is_repeat = "postgresql" in variant
     is_race = item.get_closest_marker("race") or "postgresql_url" in item.fixturenames
-    is_needless_repeat = is_repeat and item.path.parent.name not in ON_BOTH_DATABASES
-    is_listed = name in RELEASE_FILES or is_needless_repeat
-    if item.get_closest_marker("before_release") or (is_listed and not is_race):
+    is_needless_repeat = (
+        is_repeat and not is_race and item.path.parent.name not in ON_BOTH_DATABASES
+    )
+    if item.get_closest_marker("before_release") or is_needless_repeat:
         return "release"
-    is_slow = is_repeat or needs_postgresql or item.get_closest_marker("slow")
-    return "quick" if is_quick_file(item.path) and not is_slow else "ci"
+
+    is_listed_as_quick = is_quick_file(name) or function in QUICK_TESTS.get(name, ())
+    needs_postgresql = is_repeat or "postgresql_template" in item.fixturenames
+    if is_listed_as_quick and not (needs_postgresql or item.get_closest_marker("slow")):
+        return "quick"
+    return "ci" if may_hold_tier(name, "ci") else "release"

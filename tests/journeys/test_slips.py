@@ -1,7 +1,7 @@
 """The approved year, with one slip at a time at each message: a double, news, a remark, a restart.
 
 The facts must then be those of the clean run, or else unchanged with the question put again.
-CI tries a seeded sample; `make test-all SUBJECT=journeys SLIPS=1` tries every slip.
+`make test-all` tries a seeded sample, and with `SLIPS=1` every slip.
 """
 
 import pytest

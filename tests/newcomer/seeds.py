@@ -5,11 +5,9 @@ from argparse import ArgumentTypeError
 from functools import cache
 from pathlib import Path
 
-import pytest
-
 ALL_SEEDS = range(20)
 SEEDS_A_RUN = 4
-"""Four seeds in a row have every way of voting, with and without a tie. CI plays the first."""
+"""Four seeds in a row have every way of voting, with and without a tie."""
 
 
 def parse_seeds(text):
@@ -46,13 +44,11 @@ def pytest_addoption(parser):
 
 
 def pytest_report_header(config):
-    if config.getoption("tier") == "quick":
+    if config.getoption("tier") in ("quick", "ci"):
         return None
     return f"newcomers: SEEDS={','.join(map(str, get_seeds(config)))}"
 
 
 def pytest_generate_tests(metafunc):
     if "newcomer_seed" in metafunc.fixturenames:
-        first, *others = get_seeds(metafunc.config)
-        later = (pytest.param(seed, marks=pytest.mark.before_release) for seed in others)
-        metafunc.parametrize("newcomer_seed", [first, *later])
+        metafunc.parametrize("newcomer_seed", get_seeds(metafunc.config))
