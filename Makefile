@@ -34,7 +34,7 @@ $(VENV)/.dev: COMPILE = --no-compile
 FETCHED = || { echo "The libraries could not be fetched: check the network, then run make again."; exit 1; }
 
 PYTEST = $(BIN)/python -m pytest -n auto --dist loadfile --no-loadscope-reorder \
-  $(SUBJECT:%=--subject=%) $(WITHOUT:%=--without=%) $(SEEDS:%=--seeds=%) \
+  $(SUBJECT:%=--subject=%) $(WITHOUT:%=--without=%) $(SHARD:%=--shard=%) $(SEEDS:%=--seeds=%) \
   $(STEPS:%=--steps=%) $(SLIPS:%=--slips=%) $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
 FEATURES := practices movements announcements consultation pledges reports meetings honours elections dossier autopilot
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
@@ -67,11 +67,11 @@ test-ci: $(VENV)/.dev ## what CI runs after make lint and make test
 	$(PYTEST) --tier=ci
 
 # Only a whole run can tell which guards no test reaches.
-test-all: GUARDS = $(if $(SUBJECT)$(WITHOUT),,1)
+test-all: GUARDS = $(if $(SUBJECT)$(WITHOUT)$(SHARD),,1)
 test-all: $(VENV)/.dev ## every test, with PostgreSQL, browsers and LibreOffice (SUBJECT=voting)
 	@rm -rf .guards
 	$(PYTEST)
-	$(if $(SUBJECT)$(WITHOUT),,$(BIN)/python -m tests.guards check)
+	$(if $(SUBJECT)$(WITHOUT)$(SHARD),,$(BIN)/python -m tests.guards check)
 
 test-slow: $(VENV)/.dev ## only what make test leaves out
 	$(PYTEST) --tier=slow
@@ -85,14 +85,8 @@ test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine
 pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page
 	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
 
-release-check: ## lint, test-all, all newcomer seeds and slips, a long exploration, pages, test-install, test-windows
-	$(MAKE) lint test-all
-	$(MAKE) test-all SUBJECT=newcomer SEEDS=all
-	$(MAKE) test-all SUBJECT=one_person STEPS=5000
-	$(MAKE) test-all SUBJECT=journeys SLIPS=1
-	$(MAKE) pages
-	$(MAKE) test-install
-	$(MAKE) test-windows
+release-check: $(VENV)/.dev ## every check that has not yet passed at this commit (PARTS="lint slips")
+	$(BIN)/python -m tests.release_check $(PARTS)
 
 bench: $(VENV)/.dev ## measure, on SQLite and PostgreSQL, beside a minimal aiohttp bot
 	$(BIN)/python -m tests.bench
@@ -123,7 +117,7 @@ lock: ## resolve the dependencies anew (needs uv); what tests add bounds what ru
 	$(LOCK) --group training -o tests/intents/training/requirements.lock
 
 clean: ## remove what the targets made
-	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis .guards .wine
+	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis .guards .release .wine
 	find bot handlers models tests -name __pycache__ -prune -exec rm -r {} +
 
 $(VENV)/bin/python:

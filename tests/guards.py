@@ -11,6 +11,7 @@ the tests take no longer; what they run in a subprocess does not count. After al
 import argparse
 import ast
 import builtins
+import os
 import re
 import sys
 import uuid
@@ -21,7 +22,9 @@ from importlib import import_module
 from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
-RESULTS = ROOT / ".guards"
+RESULTS_VARIABLE = "THIDUA_TEST_GUARDS"
+"""Names another folder for the markers. The release check keeps one for each commit."""
+RESULTS = Path(os.environ.get(RESULTS_VARIABLE, ROOT / ".guards"))
 ALLOWED = ROOT / "tests" / "unreached_guards.txt"
 NEVER_ALLOWED = (
     "models.voting.*",

@@ -16,21 +16,13 @@ concurrency:
 
 jobs:
   linux:
-    name: ${{ matrix.part }}
+    name: Tests (${{ matrix.part }})
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - part: quick
-            target: lint test
-          - part: newcomers
-            target: test-slow SUBJECT=newcomer
-          - part: page
-            target: test-slow SUBJECT=page
-          - part: rest
-            target: test-slow WITHOUT="newcomer page"
+        part: [quick, 1, 2, 3, 4, 5, 6]
     env:
       DEBIAN_FRONTEND: noninteractive
     container:
@@ -63,7 +55,10 @@ jobs:
           sed -i '/^host/s/scram-sha-256$/trust/' /etc/postgresql/*/main/pg_hba.conf
           service postgresql restart
           .ci/install
-      - run: make ${{ matrix.target }} GUARDS=1 DURATIONS=40
+      - if: matrix.part == 'quick'
+        run: make lint test GUARDS=1
+      - if: matrix.part != 'quick'
+        run: make test-slow SHARD=${{ matrix.part }}/6 GUARDS=1 DURATIONS=40
       - uses: actions/upload-artifact@v4
         with:
           name: guards-${{ matrix.part }}
