@@ -52,7 +52,7 @@ def name_paper(kind: PaperKind, t: Translator) -> Markup:
         PaperKind.REPORT: t("Report of the cluster"),
         PaperKind.SCORES: t("Summary table of points"),
         PaperKind.MINUTES: t("Minutes of the review"),
-        PaperKind.COUNT: t("Minutes of the vote count"),
+        PaperKind.COUNT: t("Count minutes"),
         PaperKind.PROPOSALS: t("List of proposals"),
     }[kind]
 
