@@ -39,20 +39,20 @@ from models.people.access import Right
 from models.shared.dates import end_of_day, parse_moment, working_day_from
 from models.shared.refusals import DateInPast, OldWordUnreadable, UnknownButton
 from models.year.queries.calendar import year_calendar
+from models.year.queries.current_review import find_year_to_plan
 
 USUAL_DAYS = 10
 OFFERED_DAYS = (3, 7, 10, 15, 20, 30)
-NEXT_YEAR_FROM = 10
-"""The month from which the next year's documents are drafted."""
 
 
 @on.show("consult.new")
 def ask_document_kind(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Ask which document is drafted, for this year or the next."""
     access.require(turn.me, cluster_id, Right.RUN)
-    this_year, next_year = turn.today.year, turn.today.year + 1
+    this_year = turn.this_year(cluster_id)
+    next_year = this_year + 1
     if year is None:
-        year = next_year if turn.today.month >= NEXT_YEAR_FROM else this_year
+        year = find_year_to_plan(turn.session, cluster_id, turn.today)
     if year not in (this_year, next_year):
         raise UnknownButton
     other_year = next_year if year == this_year else this_year
@@ -73,7 +73,7 @@ def open_consultation(turn: Turn, cluster_id: int, year: int, kind: ConsultedKin
     state = find_consultation(turn.session, cluster_id, year, kind, turn.today)
     if state and state.drafts:
         return show_consultation(turn, state.consultation_id)
-    if abs(year - turn.today.year) > 1:
+    if abs(year - turn.this_year(cluster_id)) > 1:
         raise UnknownButton
     state, draft = _load_unsent(turn, _start_draft(turn, cluster_id, year, kind))
     if not draft.articles:

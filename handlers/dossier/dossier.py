@@ -27,13 +27,13 @@ from models.people.access import Right
 from models.shared.dates import parse_past_day
 from models.shared.refusals import UnknownButton
 from models.voting.queries.provisional_results import list_provisional
+from models.year.queries.current_review import find_closing_year
 from models.year.queries.half_years import find_dossier_sent_day
-from models.year.rules.steps import review_year
 
 
 def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     access.seat_in(turn.me, cluster_id)
-    if abs(year - turn.today.year) > 1 and not find_dossier_sent_day(
+    if abs(year - turn.this_year(cluster_id)) > 1 and not find_dossier_sent_day(
         turn.session, cluster_id, year
     ):
         raise UnknownButton
@@ -70,7 +70,8 @@ def _offer_handover(turn: Turn, dossier: DossierState) -> Button | None:
     if handover := find_handover(turn.session, *key):
         is_due = not (handover.outgoing_at and handover.incoming_at)
     else:
-        is_due = dossier.year >= review_year(turn.today) and not dossier.received_on
+        closing_year = find_closing_year(turn.session, dossier.cluster_id, turn.today)
+        is_due = dossier.year >= closing_year and not dossier.received_on
     return button(turn.t("🤝 On to the handover"), "handover.show", *key) if is_due else None
 
 

@@ -55,6 +55,7 @@ from models.honours.queries.proposed import group_proposals
 from models.meetings.queries.rollcall import load_roll_call
 from models.people.access import Right, may
 from models.people.queries.unit_spelling import find_corrected_names
+from models.people.queries.year_kind import load_year_kind
 from models.record.rules import hash_value
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
@@ -155,7 +156,9 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
     issuer = load_issuer(turn.session, dossier.cluster_id, turn.today, dossier.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
     differences = list_differences(turn.session, *key) if dossier.sent_on else ()
-    year_began = end_of_day(date(dossier.year - 1, 12, 31))
+    year_began = end_of_day(
+        load_year_kind(turn.session, dossier.cluster_id).last_day(dossier.year - 1)
+    )
     names = len(find_corrected_names(turn.session, dossier.cluster_id, year_began))
     return DossierSnapshot(
         dossier, turn.now, dated, issuer, report, table, details, differences, names

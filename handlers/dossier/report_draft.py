@@ -40,7 +40,9 @@ _NUMBERS = {
 def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> Half:
     """Return the review that a button names, for the head of its year."""
     access.require(turn.me, cluster_id, Right.RUN, year)
-    is_known = abs(year - turn.today.year) <= 1 or dossiers_sent(turn.session, cluster_id, [year])
+    is_known = abs(year - turn.this_year(cluster_id)) <= 1 or dossiers_sent(
+        turn.session, cluster_id, [year]
+    )
     if code not in _NUMBERS or not is_known:
         raise UnknownButton
     return Half(cluster_id, year, PeriodCode(code))

@@ -79,7 +79,7 @@ def _load_outlook(turn: Turn, cluster_id: int, year: int) -> Outlook:
 def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Button | None:
     """Return the button that leads the next year's head to that year's calendar."""
     is_head = may(turn.me, cluster_id, Right.RUN) and speaks_for(turn.me, cluster_id, head_id)
-    if not is_head or year + 1 < turn.today.year:
+    if not is_head or year + 1 < turn.this_year(cluster_id):
         return None
     label = turn.t("Calendar for %(year)s", year=year + 1)
     return button(label, "calendar.show", cluster_id, year + 1, style="primary")
@@ -92,7 +92,7 @@ def confirm_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> S
     outlook = _load_outlook(turn, cluster_id, year)
     if not outlook.needs_successor or unit_id not in outlook.units:
         return show_handover(turn, cluster_id, year)
-    days = usual_term(year, turn.today)
+    days = usual_term(year, turn.today, turn.year_kind(cluster_id))
     return view.confirm_successor(cluster_id, year, (unit_id, outlook.units[unit_id]), days, turn.t)
 
 

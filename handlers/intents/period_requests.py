@@ -12,7 +12,7 @@ from handlers.screen import Button, button
 from models.autopilot.queries.criteria import find_standing_table
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import Refusal
-from models.year.rules.steps import review_year
+from models.year.queries.current_review import find_closing_year
 
 _DEADLINE = f"(?:hạn|đến|trước)(?: [^,; ]+)* (?:{'|'.join(TIMES)})"
 
@@ -30,7 +30,9 @@ def link_named_period(
     if not code:
         return None
     turn = facts.turn
-    year = year or (review_year(turn.today) if code == PeriodCode.YEAR_END else turn.today.year)
+    if code == PeriodCode.YEAR_END:
+        year = year or find_closing_year(turn.session, facts.cluster, turn.today)
+    year = year or turn.this_year(facts.cluster)
 
     due_at = None
     if deadline := sentence.find(_DEADLINE):

@@ -85,10 +85,10 @@ def _set_review_offset(turn: Turn, draft: Draft, when: Sentence) -> Draft | None
 
 def _choose_year(turn: Turn, distance: ReviewDistance) -> int | None:
     """Return the year of the review that is meant; None if the calendar does not reach it."""
-    if distance.year:
-        return distance.year if abs(distance.year - turn.today.year) <= 1 else None
-    days_back = max(0, -distance.days)
     cluster_id = turn.seat.cluster_id
+    if distance.year:
+        return distance.year if abs(distance.year - turn.this_year(cluster_id)) <= 1 else None
+    days_back = max(0, -distance.days)
     return find_coming_review(turn.session, cluster_id, distance.step, turn.now, days_back).year
 
 

@@ -270,7 +270,7 @@ def _load_draft(turn: Turn, cluster_id: int) -> MovementDraft:
     """Return the person's unsent draft, or a new one. Members may draft a proposal."""
     if not list_own_unit_ids(turn.me, cluster_id):
         access.require(turn.me, cluster_id, Right.RUN)
-    theme = load_theme(turn.session, cluster_id, turn.today.year)
+    theme = load_theme(turn.session, cluster_id, turn.this_year(cluster_id))
     unsent = movement_draft_view.read_draft(turn.kept, cluster_id)
     return unsent or MovementDraft(cluster_id, turn.draft_id, theme)
 
@@ -344,8 +344,9 @@ def choose_report_days(turn: Turn, cluster_id: int, quarterly: bool) -> Screen:
 def _update_default_theme(turn: Turn, draft: MovementDraft) -> MovementDraft:
     """Use the theme of the movement's first year, unless the head has typed another."""
     theme_in = partial(load_theme, turn.session, draft.cluster_id)
-    if draft.starts and draft.theme == theme_in(turn.today.year):
-        return replace(draft, theme=theme_in(draft.starts.year))
+    year_of = turn.year_kind(draft.cluster_id).year_of
+    if draft.starts and draft.theme == theme_in(year_of(turn.today)):
+        return replace(draft, theme=theme_in(year_of(draft.starts)))
     return draft
 
 

@@ -49,7 +49,7 @@ from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Cluster, Mandate, Role
 from models.shared.refusals import Refusal, UnknownButton
-from models.year.rules.steps import review_year
+from models.year.queries.current_review import find_closing_year
 
 
 @on.show("people.show")
@@ -297,7 +297,8 @@ def ask_corrected_name(turn: Turn, mandate_id: int) -> Screen:
 
 def describe_sent_dossier(turn: Turn, cluster_id: int) -> Markup:
     """Say that a corrected name leaves the dossier to be corrected; empty if none was sent."""
-    if not dossiers_sent(turn.session, cluster_id, [review_year(turn.today)]):
+    year = find_closing_year(turn.session, cluster_id, turn.today)
+    if not dossiers_sent(turn.session, cluster_id, [year]):
         return Markup()
     return turn.t("The dossier that was sent needs a correction if it has this name.")
 

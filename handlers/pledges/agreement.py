@@ -20,7 +20,6 @@ from handlers.turn import Turn
 from models.consultation.queries import find_open_consultation
 from models.consultation.refusals import WordNeeded
 from models.consultation.rules.consultation import ConsultedKind
-from models.meetings.rules import signing_year
 from models.people import access
 from models.people.access import Right, list_own_unit_ids, may
 from models.people.queries.members import member_units
@@ -39,6 +38,7 @@ from models.shared.dates import end_of_day, parse_moment, working_day_from
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.text import checked_reason, many_lines
 from models.year.queries.calendar import year_calendar
+from models.year.queries.current_review import find_year_to_plan
 from models.year.rules.steps import YearStep
 
 USUAL_DAYS = 10
@@ -52,8 +52,8 @@ def _load_agreement(turn: Turn, agreement_id: int) -> AgreementState:
 @on.show("agreement.year")
 def open_year_agreement(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Show a year's agreement, or that there is none; by default the year that is being signed."""
-    year = signing_year(turn.today) if year is None else year
     name = access.seat_in(turn.me, cluster_id).cluster_name
+    year = find_year_to_plan(turn.session, cluster_id, turn.today) if year is None else year
     if agreement_id := find_current_agreement_id(turn.session, cluster_id, year):
         return show_agreement(turn, agreement_id)
     is_head = may(turn.me, cluster_id, Right.RUN, year - 1)

@@ -29,7 +29,7 @@ from models.practices.queries import (
 )
 from models.practices.refusals import PracticeWithdrawn, UnitsShare
 from models.shared.refusals import UnknownButton
-from models.year.rules.steps import review_year
+from models.year.queries.current_review import find_closing_year
 
 
 @on.show("practice.list")
@@ -47,9 +47,9 @@ def list_practices(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 def export_commended_practices(turn: Turn, cluster_id: int, file_format: str) -> Screen:
     """Send the year's commended practices as a Word or PDF paper for the conference."""
     access.seat_in(turn.me, cluster_id)
-    year = review_year(turn.today)
+    year = find_closing_year(turn.session, cluster_id, turn.today)
     if not list_cluster_practices(turn.session, cluster_id, turn.today, commended_in=year):
-        year = turn.today.year
+        year = turn.this_year(cluster_id)
     rows = list_cluster_practices(turn.session, cluster_id, turn.today, commended_in=year)
     head = load_letterhead(turn.session, cluster_id, turn.today, year=year)
     suffix = "docx" if file_format == "docx" else "pdf"

@@ -74,7 +74,7 @@ def launch_movement(
         Movement,
         cluster_id=cluster_id,
         draft=key,
-        year=plan.starts_on.year,
+        year=access.get_year_kind(me, cluster_id).year_of(plan.starts_on),
         name=one_line(plan.name, NAME_AT_MOST),
         goal=many_lines(plan.goal),
         theme=plan.theme[:THEME_AT_MOST],

@@ -9,9 +9,9 @@ outgoing head who still leads it. One without a year admits only who is in offic
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from enum import Enum, auto
-from typing import Any, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol, TypeVar
 
 from sqlalchemy import Row, bindparam, column, func, or_
 from sqlalchemy import table as table_named
@@ -19,7 +19,7 @@ from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
 
 from models.people.refusals import NotForYou, NotYourCluster
-from models.people.rules.year_head import find_year_to_finish, list_years_headed
+from models.people.rules.year_head import find_year_head, has_time_to_finish, list_years_headed
 from models.people.tables import (
     Account,
     Cluster,
@@ -60,7 +60,7 @@ class Seat:
     cluster_short: str = ""
     """The cluster's abbreviation in the numbers of its papers."""
     finishes: int | None = None
-    """The last of `was_head`, while the unit still leads it: see `find_year_to_finish`."""
+    """The last of `was_head`, while the unit still leads it: see `_read_year_to_finish`."""
     cluster_kind: ClusterKind = ClusterKind.CUM
     unit_name: str = field(default="", compare=False)
     year_kind: YearKind = YearKind.CALENDAR
@@ -154,8 +154,8 @@ _ARCHIVED = (
     .exists()
 )
 _NEXT_TERM = aliased(OfficeTerm)
-_NEXT_TERM_ENDS = (
-    select_columns(func.min(_NEXT_TERM.to_on))
+_NEXT_TERM_BEGINS, _NEXT_TERM_ENDS = (
+    select_columns(func.min(day))
     .where(
         col(_NEXT_TERM.cluster_id) == OfficeTerm.cluster_id,
         col(_NEXT_TERM.office) == OfficeTerm.office,
@@ -163,8 +163,11 @@ _NEXT_TERM_ENDS = (
     )
     .correlate(OfficeTerm)
     .scalar_subquery()
+    for day in (_NEXT_TERM.from_on, _NEXT_TERM.to_on)
 )
-# Named in SQL, because the handover's package builds on this one.
+# Named in SQL, because the packages of these tables build on this one.
+_PERIOD = table_named("period", *map(column, ("cluster_id", "year", "code", "stage")))
+_DOSSIER = table_named("dossier", *map(column, ("cluster_id", "year")))
 _HANDOVER = table_named(
     "handover", *map(column, ("cluster_id", "year", "outgoing_id", "incoming_at"))
 )
@@ -178,11 +181,31 @@ _HANDED_OVER = (
     .correlate(OfficeTerm)
     .scalar_subquery()
 )
+_LAST_SCORED = (
+    select_columns(func.max(_PERIOD.c.year))
+    .where(
+        _PERIOD.c.cluster_id == OfficeTerm.cluster_id,
+        _PERIOD.c.code == "TK",
+        _PERIOD.c.stage != "cancelled",
+    )
+    .correlate(OfficeTerm)
+    .scalar_subquery()
+)
+_LAST_SENT = (
+    select_columns(func.max(_DOSSIER.c.year))
+    .where(_DOSSIER.c.cluster_id == OfficeTerm.cluster_id)
+    .correlate(OfficeTerm)
+    .scalar_subquery()
+)
+_IS_HEAD = col(OfficeTerm.office) == Office.HEAD
 _TERM = (
     OfficeTerm.from_on,
     OfficeTerm.to_on,
+    _NEXT_TERM_BEGINS.label("next_from_on"),
     _NEXT_TERM_ENDS.label("next_to_on"),
     _HANDED_OVER.label("handed_over"),
+    _LAST_SCORED.label("last_scored"),
+    _LAST_SENT.label("last_sent"),
 )
 _UNIT_NAME = (
     select_columns(UnitName.short_name)
@@ -212,6 +235,7 @@ _SEATS = (
         OfficeTerm.office,
         *_TERM,
         ((col(OfficeTerm.to_on) >= TODAY) | not_followed(TODAY)).label("held"),
+        ended_lately(TODAY).label("ended_lately"),
     )
     .select_from(Person)
     .outerjoin(
@@ -227,7 +251,9 @@ _SEATS = (
         (col(OfficeTerm.cluster_id) == Mandate.cluster_id)
         & (col(OfficeTerm.unit_id) == Mandate.unit_id)
         & (col(OfficeTerm.from_on) <= TODAY)
-        & ((col(OfficeTerm.to_on) >= TODAY) | ended_lately(TODAY) | awaits_next_head(TODAY)),
+        & or_(
+            _IS_HEAD, col(OfficeTerm.to_on) >= TODAY, ended_lately(TODAY), awaits_next_head(TODAY)
+        ),
     )
     .order_by(col(Mandate.id))
 )
@@ -239,10 +265,13 @@ _BY_ACCOUNT = (
     )
 )
 _BY_PERSON = _SEATS.where(col(Person.id) == bindparam("person_id"))
-_FORMER_HEADS = select_columns(OfficeTerm.cluster_id, OfficeTerm.unit_id, *_TERM).where(
+_FORMER_HEADS = select_columns(
+    OfficeTerm.cluster_id, OfficeTerm.unit_id, Cluster.year_kind, *_TERM
+).where(
+    col(Cluster.id) == OfficeTerm.cluster_id,
     col(OfficeTerm.cluster_id).in_(CLUSTERS),
-    col(OfficeTerm.office) == Office.HEAD,
-    ended_lately(TODAY),
+    _IS_HEAD,
+    col(OfficeTerm.to_on) < TODAY,
     ~not_followed(TODAY),
     select_columns(Mandate.id)
     .where(
@@ -334,12 +363,40 @@ def _with_term(seat: Seat, row: Row[Any], today: date) -> Seat:
         return replace(seat, offices=seat.offices | {row.office})
     if row.office is not Office.HEAD:
         return seat
-    years = seat.was_head.union(list_years_headed(row.from_on, row.to_on))
-    return replace(seat, was_head=years, finishes=_read_year_to_finish(row, today) or seat.finishes)
+
+    if row.ended_lately:
+        years = list_years_headed(row.from_on, row.to_on, seat.year_kind)
+        seat = replace(seat, was_head=seat.was_head.union(years))
+    if year := _read_year_to_finish(row, today):
+        seat = replace(
+            seat, was_head=seat.was_head | {year}, finishes=max(year, seat.finishes or 0)
+        )
+    return seat
+
+
+class _Term(NamedTuple):
+    from_on: date
+    to_on: date
 
 
 def _read_year_to_finish(row: Row[Any], today: date) -> int | None:
-    return find_year_to_finish(row.from_on, row.to_on, row.next_to_on, row.handed_over, today)
+    """Return the year that a former head still leads, if there is one.
+
+    She leads it until she hands over: for some months in any case, and beyond them while it is the
+    last year that was scored and its dossier has not been sent.
+    """
+    own = _Term(row.from_on, row.to_on)
+    terms = (own, _Term(row.next_from_on, row.next_to_on))
+    left_on = row.next_from_on - timedelta(days=1)
+    years = list_years_headed(own.from_on, left_on, row.year_kind)
+    year = max((x for x in years if find_year_head(terms, x, row.year_kind) == own), default=None)
+    if year is None or year == row.handed_over:
+        return None
+
+    is_unfinished = year == row.last_scored and year > (row.last_sent or 0)
+    if year < years[-1]:  # her successor took over in the middle of a later year
+        left_on = row.year_kind.last_day(year)
+    return year if is_unfinished or has_time_to_finish(left_on, today) else None
 
 
 def map_outgoing_heads(

@@ -8,18 +8,18 @@ from sqlmodel import Session
 from models.people import access
 from models.people.access import Actor, Right, draft_key, list_own_unit_ids, unit_for
 from models.people.outbox import outdate_letters
+from models.people.queries.year_kind import load_year_kind
 from models.practices.queries import find_practice_by_key
 from models.practices.refusals import OwnPractice, PracticeWithdrawn, UnitsShare
 from models.practices.tables import Practice, PracticeFollower
 from models.scoring.queries.period import find_period
 from models.scoring.rules.evidence import shown_name
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.tables import insert_new
 from models.shared.text import many_lines, one_line
 from models.year.actions.change_log import log_change, tell_others
-from models.year.rules.steps import review_year
+from models.year.queries.current_review import find_current_review
 
 NAME_AT_MOST = 150
 SAID_AT_MOST = 1500
@@ -45,8 +45,10 @@ def find_practice_year(session: Session, cluster_id: int, today: date) -> int:
 
     That is last year only while the units are still scoring themselves for it.
     """
-    period = find_period(session, cluster_id, review_year(today), PeriodCode.YEAR_END)
-    return period.year if period and period.stage is Stage.SCORING else today.year
+    period = find_period(session, *find_current_review(session, cluster_id, today))
+    if period and period.stage is Stage.SCORING:
+        return period.year
+    return load_year_kind(session, cluster_id).year_of(today)
 
 
 def share_practice(

@@ -38,7 +38,11 @@ def list_outside_bodies(turn: Turn, cluster_id: int, year: int | None = None) ->
     """List a year's outside bodies; by default in the year of the period under way."""
     if year is None:
         period = latest_period(turn.session, cluster_id)
-        year = period.year if period and period.stage is not Stage.PUBLISHED else turn.today.year
+        year = (
+            period.year
+            if period and period.stage is not Stage.PUBLISHED
+            else turn.this_year(cluster_id)
+        )
     return view.render_outside_bodies(_load_bodies(turn, cluster_id, year), turn.t)
 
 

@@ -57,7 +57,7 @@ def show_current_criteria(turn: Turn, cluster_id: int, named_year: int | None = 
     access.seat_in(turn.me, cluster_id)
     if named_year:
         return _show_named_year(turn, cluster_id, named_year)
-    year = turn.today.year
+    year = turn.this_year(cluster_id)
     version = (
         find_current(turn.session, cluster_id, find_default_year(turn, cluster_id))
         or find_current(turn.session, cluster_id, year)
@@ -72,7 +72,7 @@ def _show_named_year(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the year's adopted table; without one, the head gets the screen that makes it."""
     if version := find_current(turn.session, cluster_id, year):
         return _render_part(turn, version, 0, 0)
-    if may(turn.me, cluster_id, Right.RUN) and year in list_editable_years(turn):
+    if may(turn.me, cluster_id, Right.RUN) and year in list_editable_years(turn, cluster_id):
         return show_criteria_table(turn, cluster_id, year)
     raise NoCriteria(year)
 

@@ -43,14 +43,12 @@ from models.scoring.rules.periods import find_period_days
 from models.scoring.tables import REVIEWS, Period, PeriodCode
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
+from models.shared.years import YearKind
 from models.year.queries.calendar import find_working_year, planned_due
+from models.year.queries.current_review import find_closing_year
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.rules.review_deadlines import Milestone
 
-LATEST_MONTH = 3
-"""Reviews of the year before are held until March (seen: 12 November to 15 March)."""
-LATEST_SCHOOL_MONTH = 8
-"""Clusters that score by weeks count them through a school year, which ends by August."""
 OFFERED_DAYS = (7, 14, 21, 30)
 OFFERED_FOR_A_WEEK = (1, 2, 3)
 GRACE_OF_A_WEEK = 5
@@ -61,16 +59,31 @@ STILL_TIMELY = timedelta(days=45)
 @on.show("period.new")
 def ask_period(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """Ask which period to open; a quarter or a month is offered once it has begun."""
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING)
-    year = turn.today.year
-    offered = {year: _list_openable(turn, cluster_id, year)}
-    if turn.today.month <= LATEST_SCHOOL_MONTH:
-        of_last_year = _list_openable(turn, cluster_id, year - 1)
-        is_review_due = turn.today.month <= LATEST_MONTH and PeriodCode.YEAR_END in of_last_year
-        if is_review_due or any(code.is_week for code in of_last_year):
-            offered[year - 1] = of_last_year
+    finishes = access.get_year_to_finish(turn.me, cluster_id)
+    access.require(turn.me, cluster_id, Right.OPEN_SCORING, finishes)
+    offered = {
+        year: codes
+        for year, codes in _map_openable(turn, cluster_id).items()
+        if access.may(turn.me, cluster_id, Right.OPEN_SCORING, year)
+    }
     proposed = _propose_period(turn, cluster_id, offered)
     return view.ask_period(cluster_id, offered, page, turn.t, proposed)
+
+
+def _map_openable(turn: Turn, cluster_id: int) -> dict[int, list[PeriodCode]]:
+    """Map this year to its openable periods, and last year while it is still being scored."""
+    year = turn.this_year(cluster_id)
+    offered = {year: _list_openable(turn, cluster_id, year)}
+
+    left_over = _list_openable(turn, cluster_id, year - 1)
+    is_closing = find_closing_year(turn.session, cluster_id, turn.today) < year
+    # Weeks are counted through a school year and its holidays, also in a cluster of calendar years.
+    has_weeks_left = turn.today <= YearKind.SCHOOL.end_of_month(year, 1) and any(
+        code.is_week for code in left_over
+    )
+    if has_weeks_left or (is_closing and PeriodCode.YEAR_END in left_over):
+        offered[year - 1] = left_over
+    return offered
 
 
 def _propose_period(
@@ -81,6 +94,7 @@ def _propose_period(
         if offered[year] and offered[year][0].is_week:
             return offered[year][0], year
     first = find_working_year(turn.session, cluster_id, turn.today)
+    year_kind = turn.year_kind(cluster_id)
     timely = (
         (code, year)
         for year in sorted(offered)
@@ -88,7 +102,7 @@ def _propose_period(
         if year >= first
         and (
             code is PeriodCode.YEAR_END
-            or turn.today <= find_period_days(code, year)[1] + STILL_TIMELY
+            or turn.today <= find_period_days(code, year, year_kind)[1] + STILL_TIMELY
         )
     )
     return next(timely, None)
@@ -100,10 +114,12 @@ def _list_openable(turn: Turn, cluster_id: int, year: int) -> list[PeriodCode]:
     opened = opened_codes(turn.session, cluster_id, year)
     weeks = [code for code in periods if code.is_week]
     reached = max((number for number, code in enumerate(weeks, 1) if code in opened), default=0)
+    year_kind = turn.year_kind(cluster_id)
     longer = [
         code
         for code in periods
-        if not code.is_week and (code in REVIEWS or find_period_days(code, year)[0] <= turn.today)
+        if not code.is_week
+        and (code in REVIEWS or find_period_days(code, year, year_kind)[0] <= turn.today)
     ]
     following = weeks[reached:]
     passed = weeks[:reached]
@@ -116,7 +132,8 @@ def _list_period_codes(turn: Turn, cluster_id: int, year: int) -> Sequence[Perio
     criteria = find_standing_table(turn.session, cluster_id, year)
     if criteria is None:
         return REVIEWS
-    return periods_in(get_cached_table(turn.session, criteria.id, criteria.content_hash).table)
+    table = get_cached_table(turn.session, criteria.id, criteria.content_hash).table
+    return periods_in(table, turn.year_kind(cluster_id))
 
 
 @on.show("period.all")
@@ -166,7 +183,7 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
 def draft_sample_table(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Make the sample the draft of a year without a criteria table, for the head to adopt."""
     access.require(turn.me, cluster_id, Right.RUN)
-    if turn.read_sample_table is None or year not in list_editable_years(turn):
+    if turn.read_sample_table is None or year not in list_editable_years(turn, cluster_id):
         raise UnknownButton
     if find_current(turn.session, cluster_id, year) is not None:
         return ask_deadline(turn, cluster_id, year, code)
@@ -273,7 +290,7 @@ def open_period(
     """Open the period. A second press opens no second one."""
     access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
     _check_grace_days(grace_days)
-    if abs(year - turn.today.year) <= 1:
+    if abs(year - turn.this_year(cluster_id)) <= 1:
         keep_last_table(turn.session, cluster_id, year, turn.now)
     act.open_period(turn.session, turn.me, cluster_id, year, code, due_at, grace_days, turn.now)
     period = latest_period(turn.session, cluster_id)

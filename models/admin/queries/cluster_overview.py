@@ -3,6 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import date, datetime
+from statistics import mode
 
 from sqlalchemy import func
 from sqlmodel import Session, col, select
@@ -25,13 +26,16 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.text import sort_key
+from models.shared.years import YearKind
+from models.year.queries.calendar_rows import load_records
+from models.year.queries.current_review import list_nearby_years, pick_closing_year
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
     choose_conference,
     choose_review,
     load_schedules,
 )
-from models.year.rules.steps import YearStep, review_year
+from models.year.rules.steps import YearStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,9 +67,18 @@ class DeskRow:
 
 
 def list_years(session: Session, today: date) -> tuple[list[int], int]:
-    """Return the selectable years and the default, which until March is the previous year."""
-    first = min(session.scalar(select(func.min(EmulationYear.year))) or today.year, today.year)
-    return list(range(first, today.year + 1)), max(first, review_year(today))
+    """Return the selectable years, and as the default the one that most clusters are closing."""
+    cluster_ids = session.exec(select(Cluster.id).filter_by(archived_at=None)).all()
+    records = load_records(session, cluster_ids, list_nearby_years(today), today)
+    closing = sorted(
+        pick_closing_year(own, cluster_id, today)
+        for cluster_id, own in records.split_by_cluster().items()
+    )
+
+    this_year = YearKind.CALENDAR.year_of(today)
+    first = session.scalar(select(func.min(EmulationYear.year))) or this_year
+    years = [first, this_year, *closing]
+    return list(range(min(years), max(years) + 1)), mode(closing or [this_year])
 
 
 def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:

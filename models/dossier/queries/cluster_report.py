@@ -1,7 +1,7 @@
 """Gather the data for a cluster's mid-year or annual report (*báo cáo sơ kết, tổng kết*)."""
 
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from sqlalchemy import func
 from sqlmodel import Session, col, select
@@ -24,6 +24,7 @@ from models.movements.queries import (
 )
 from models.people.access import Actor
 from models.people.queries.members import member_units, unit_names
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import EmulationYear, Office, OfficeTerm
 from models.pledges.queries.agreement import (
     AgreementState,
@@ -36,7 +37,7 @@ from models.pledges.tables import Agreement
 from models.practices.queries import PracticeState, list_cluster_practices
 from models.reports.queries.report import ReportState, list_unit_reports
 from models.scoring.tables import PeriodCode
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import end_of_day, local_date
 from models.shared.tables import select_columns
 from models.voting.queries.criteria_changes import CriteriaChanges
 from models.voting.queries.minutes import find_office_day
@@ -157,11 +158,12 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
 
 
 def _find_mid_year_end(session: Session, half: Half) -> datetime:
-    """Return the end of July, or the time of a mid-year conference that was later."""
+    """Return the end of the year's seventh month, or the time of a later mid-year conference."""
     query = select_columns(Meeting.starts_at).filter_by(
         cluster_id=half.cluster_id, year=half.year, kind=MeetingKind.MID_YEAR, cancelled_at=None
     )
-    moments: list[datetime] = [datetime(half.year, 8, 1, tzinfo=ZONE), *session.scalars(query)]
+    last_day = load_year_kind(session, half.cluster_id).end_of_month(half.year, 7)
+    moments: list[datetime] = [end_of_day(last_day), *session.scalars(query)]
     return max(moments)
 
 
@@ -177,7 +179,8 @@ def _select_terms(half: Half, day: date) -> SelectOfScalar[OfficeTerm]:
 def _list_elected(session: Session, half: Half, now: datetime) -> tuple[OfficeHolder, ...]:
     """Return the next year's head and deputies, as far as a vote had elected them by `now`."""
     votes = select_columns(Motion.id).where(col(Motion.closed_at) <= now)
-    terms = _select_terms(half, date(half.year + 1, 7, 1))
+    half_way = load_year_kind(session, half.cluster_id).end_of_month(half.year + 1, 6)
+    terms = _select_terms(half, half_way + timedelta(days=1))
     return _name_holders(
         session, terms.where(col(OfficeTerm.motion_id).in_(votes)), local_date(now)
     )
@@ -216,7 +219,7 @@ def _movements(session: Session, cluster_id: int, year: int) -> list[MovementSta
 
 def _figures(session: Session, cluster_id: int, year: int, now: datetime) -> Figures:
     today = local_date(now)
-    day = min(today, date(year, 12, 31))
+    day = min(today, load_year_kind(session, cluster_id).last_day(year))
     agreement_id = find_current_agreement_id(session, cluster_id, year)
     signed = None
     if agreement_id is not None:

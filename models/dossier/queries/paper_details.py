@@ -149,7 +149,11 @@ def suggest_details(session: Session, details: PaperDetails, today: date) -> dic
     cluster = session.get_one(Cluster, half.cluster_id)
     drafts = session.exec(select(DossierDraft).filter_by(cluster_id=half.cluster_id)).all()
     # Numbers begin anew each calendar year, and an annual report may be issued in either of two.
-    reports = [draft.mid_report_no for draft in drafts if draft.year == today.year]
+    reports = [
+        draft.mid_report_no
+        for draft in drafts
+        if cluster.year_kind.end_of_month(draft.year, 6).year == today.year
+    ]
     annual = [draft for draft in drafts if draft.numbered_in == today.year]
     reports += [draft.report_no for draft in annual]
     submissions = [draft.submission_no for draft in annual]

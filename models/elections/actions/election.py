@@ -28,6 +28,7 @@ from models.people.queries.members import (
     map_unit_codes,
     member_units,
 )
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.record.actions import append_entry
 from models.shared.dates import local_date
@@ -87,7 +88,8 @@ def record_due_term(session: Session, motion_id: int, now: datetime) -> bool:
     office = OFFICE_OF[motion.kind]
     session.get_one(Cluster, motion.cluster_id, with_for_update={"key_share": True})
     require_final_vote(session, motion)
-    days = usual_term(session.get_one(ReviewSession, motion.session_id).year, local_date(now))
+    year = session.get_one(ReviewSession, motion.session_id).year
+    days = usual_term(year, local_date(now), load_year_kind(session, motion.cluster_id))
     check_term(*days, local_date(now))
     rivals = list_conflicting_terms(session, motion.cluster_id, office, unit_id, days)
     if (

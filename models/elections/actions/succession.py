@@ -47,6 +47,7 @@ from models.people.queries.members import (
     map_unit_codes,
     member_units,
 )
+from models.people.queries.year_kind import load_year_kind
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
@@ -86,7 +87,7 @@ def name_successor(
     require_final_year(session, cluster_id, year)
     if unit_id not in outlook.units:
         raise WinnerLeft
-    days = usual_term(year, today)
+    days = usual_term(year, today, load_year_kind(session, cluster_id))
     check_term(*days, today)
     added, former_ends = _add_terms(session, cluster_id, unit_id, days, today)
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
@@ -137,7 +138,9 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
     if all(unit.unit_id != unit_id for unit in member_units(session, cluster_id, today)):
         raise WinnerLeft
 
-    days = (today, date(today.year, 12, 31))
+    year_kind = load_year_kind(session, cluster_id)
+    year = year_kind.year_of(today)
+    days = (today, year_kind.last_day(year))
     _add_terms(session, cluster_id, unit_id, days, today)
     write_audit_entry(
         session,
@@ -149,10 +152,10 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
         unit_id=unit_id,
     )
     facts = _describe_naming(session, unit_id, days)
-    entry = append_entry(session, cluster_id, today.year, "elected", facts, now)
+    entry = append_entry(session, cluster_id, year, "elected", facts, now)
 
     people = joined_people(session, cluster_id, today)
-    key = f"{cluster_id}:{today.year}:{entry.seq}"
+    key = f"{cluster_id}:{year}:{entry.seq}"
     enqueue_daytime_letters(
         session,
         now,
@@ -160,7 +163,7 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
         key,
         people,
         cluster=cluster_id,
-        year=today.year,
+        year=year,
         unit=unit_id,
     )
     invalidate_screens(session, cluster_topic(cluster_id))

@@ -184,7 +184,7 @@ def load_election(
     cluster = session.get_one(Cluster, motion.cluster_id)
     today = local_date(now)
     cluster_id = motion.cluster_id
-    days = days or usual_term(agenda.year, today)
+    days = days or usual_term(agenda.year, today, cluster.year_kind)
     rows = list_conflicting_terms(session, cluster_id, office, unit_id, days)
     given = find_term_of_vote(session, motion_id)
     present = find_office_holder(session, cluster_id, office, today)

@@ -7,6 +7,7 @@ from sqlmodel import Session, select
 from models.elections.queries.election import find_elected_unit
 from models.elections.queries.succession import list_election_states
 from models.people.queries.members import member_units
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Office, OfficeTerm, holds_office_on
 from models.voting.queries.conferences.conference import find_unrecorded_election
 from models.voting.rules.motion import MotionKind
@@ -24,7 +25,8 @@ def is_office_vacant(session: Session, cluster_id: int, today: date) -> bool:
     if any(unit_id in members for unit_id in session.exec(heads)):
         return False
 
-    for year in (today.year - 1, today.year):
+    this_year = load_year_kind(session, cluster_id).year_of(today)
+    for year in (this_year - 1, this_year):
         if MotionState.OPEN in list_election_states(session, cluster_id, year):
             return False
         won = find_unrecorded_election(session, cluster_id, year)

@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 from models.elections.refusals import TermDays
+from models.shared.years import YearKind
 
 MONTHS_AT_MOST = 15
 
@@ -19,22 +20,27 @@ LEEWAY = timedelta(days=31)
 """By how much the head alone may postpone or shorten an elected term."""
 
 
-def usual_term(year: int, today: date) -> tuple[date, date]:
+def usual_term(
+    year: int, today: date, year_kind: YearKind = YearKind.CALENDAR
+) -> tuple[date, date]:
     """Return the first and last day of the term that follows an emulation year.
 
-    Clusters elect for one year, in rotation, at the year-end review. If that is held in January,
-    the term begins the next day.
+    Clusters elect for one year, in rotation, at the year-end review. If the next year has begun
+    by then, the term begins the next day.
     """
-    return max(date(year + 1, 1, 1), today + timedelta(days=1)), date(year + 1, 12, 31)
+    first, last = year_kind.span(year + 1)
+    return max(first, today + timedelta(days=1)), last
 
 
-def is_term_due(year: int, elected_on: date, today: date) -> bool:
+def is_term_due(
+    year: int, elected_on: date, today: date, year_kind: YearKind = YearKind.CALENDAR
+) -> bool:
     """Tell whether an election of this emulation year can wait no longer for its term.
 
     It stays due while that term could begin, because the last head would otherwise act on.
     """
-    due_on = max(date(year, 12, 31), elected_on + timedelta(days=1))
-    return due_on <= today < date(year + 1, 12, 31)
+    due_on = max(year_kind.last_day(year), elected_on + timedelta(days=1))
+    return due_on <= today < year_kind.last_day(year + 1)
 
 
 def check_term(from_on: date, to_on: date, today: date) -> None:

@@ -368,7 +368,7 @@ def year_honours(
         other_years=tuple(
             other_year
             for other_year in (year - 1, year + 1)
-            if other_year == today.year
+            if other_year == cluster.year_kind.year_of(today)
             or find_period(session, cluster_id, other_year, PeriodCode.YEAR_END)
         ),
     )

@@ -13,6 +13,7 @@ from models.people import access
 from models.people.outbox import enqueue_letters
 from models.people.queries.consent import find_admin_arrivals, is_administrator, list_past_holders
 from models.people.queries.members import joined_people, list_representatives, office_people
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import ConsentRequest, Mandate, Role, Unit, has_account
 from models.record.actions import append_entry
 from models.shared.dates import local_date
@@ -112,7 +113,7 @@ def notify_holder_of_end(session: Session, mandate: Mandate, cause: Cause, day: 
 def record_voter(
     session: Session, cluster_id: int, unit_id: int, how: str, day: date, cause: Cause
 ) -> None:
-    """Add a change of a unit's voter to the record of the calendar year, naming nobody."""
+    """Add a change of a unit's voter to the record of today's year, naming nobody."""
     today = local_date(cause.now)
     unasked = "none" if cause.by else "operator"
     facts = {
@@ -122,7 +123,8 @@ def record_voter(
         "consent": cause.consent.given_as if cause.consent else unasked,
     }
     actor = access.load_person_as_actor(session, cause.by, today) if cause.by else None
-    append_entry(session, cluster_id, today.year, "voter-changed", facts, cause.now, actor)
+    year = load_year_kind(session, cluster_id).year_of(today)
+    append_entry(session, cluster_id, year, "voter-changed", facts, cause.now, actor)
 
 
 def _carries_vote(session: Session, mandate: Mandate, day: date) -> bool:

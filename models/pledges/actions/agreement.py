@@ -10,6 +10,7 @@ from models.consultation.queries import find_open_consultation
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
 from models.people.access import Actor, Right, draft_key
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, Role
 from models.pledges.queries.agreement import (
     AgreementState,
@@ -235,7 +236,8 @@ def settle_agreement(session: Session, me: Actor, cluster_id: int, now: datetime
     Called by actions that change the membership. It has the effect of the last signature, once.
     """
     today = local_date(now)
-    if agreement_id := find_current_agreement_id(session, cluster_id, today.year):
+    year = load_year_kind(session, cluster_id).year_of(today)
+    if agreement_id := find_current_agreement_id(session, cluster_id, year):
         agreement = agreement_for(session, me, agreement_id, today)
         if agreement.complete:
             _completed(session, me, agreement, agreement.units[0].unit_id, now)

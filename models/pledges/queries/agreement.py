@@ -87,7 +87,8 @@ def agreement_for(session: Session, me: Actor, agreement_id: int, today: date) -
 
 def agreement_state(session: Session, row: Agreement, today: date) -> AgreementState:
     """Build an agreement's state with today's members, or those at the end of a past year."""
-    day = min(today, date(row.year, 12, 31))
+    cluster = session.get_one(Cluster, row.cluster_id)
+    day = min(today, cluster.year_kind.last_day(row.year))
     words = {
         word.unit_id: (word, name)
         for word, name in session.exec(
@@ -127,7 +128,7 @@ def agreement_state(session: Session, row: Agreement, today: date) -> AgreementS
     return AgreementState(
         **same_fields(AgreementState, row),
         agreement_id=row.id,
-        cluster_name=session.get_one(Cluster, row.cluster_id).name,
+        cluster_name=cluster.name,
         contents=as_contents(row.contents),
         replaced=row.replaced_at is not None,
         renewed=session.scalars(earlier.limit(1)).first() is not None,

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import Row
 from sqlmodel import Session, col
 
-from models.people.tables import Membership, valid_on
+from models.people.tables import Cluster, Membership, valid_on
 from models.pledges.rules.agreement import sign_until
 from models.pledges.tables import Agreement, AgreementWord
 from models.reminders.duties.active_subjects import Survey
@@ -27,7 +27,9 @@ _OPEN = (
         Agreement.at,
         Membership.unit_id,
         Membership.from_on,
+        Cluster.year_kind,
     )
+    .join(Cluster, col(Cluster.id) == Agreement.cluster_id)
     .join(Membership, col(Membership.cluster_id) == Agreement.cluster_id)
     .outerjoin(
         AgreementWord,
@@ -50,7 +52,7 @@ def list_duties(
     if survey and not survey.has.unsigned_agreement:
         return []
     rows = fetch_prepared(session, _OPEN, clusters=cluster_ids, today=local_date(now))
-    return [_duty(row) for row in rows if row.from_on.year <= row.year]
+    return [_duty(row) for row in rows if row.from_on <= row.year_kind.last_day(row.year)]
 
 
 def _duty(row: Row[Any]) -> Duty:

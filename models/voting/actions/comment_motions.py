@@ -53,8 +53,9 @@ def put_to_vote(
     if review_session:
         session_id = review_session.id
     else:
+        year = access.get_year_kind(me, row.cluster_id).year_of(local_date(now))
         session_id = agenda.create_session(
-            session, me, row.cluster_id, None, title, idempotency_key, now
+            session, me, row.cluster_id, None, title, idempotency_key, now, year
         )
     review_session = agenda.lock_agenda(session, me, session_id)
     ballot = load_voting_rules(session, review_session.cluster_id, review_session.year)

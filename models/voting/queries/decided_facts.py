@@ -22,6 +22,7 @@ from models.honours.tables import HonourProposal, HonourState
 from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.queries.members import member_units
 from models.people.queries.unit_changes import load_memberships
+from models.people.queries.year_kind import load_year_kind
 from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest, Office, OfficeTerm
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
@@ -31,6 +32,7 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Entry, Period, Sheet
 from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
+from models.shared.years import YearKind
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.decisions import list_rejected_candidates
 from models.voting.queries.score_table_votes import find_approval
@@ -63,6 +65,7 @@ class Term(NamedTuple):
     rivals: frozenset[int]
     """The units that hold the office against the vote."""
     has_left: bool
+    year_kind: YearKind = YearKind.CALENDAR
 
 
 class Scores(NamedTuple):
@@ -110,7 +113,8 @@ def read_decided_facts(
     session: Session, me: Actor | None, cluster_id: int, now: datetime
 ) -> DecidedFacts:
     """Read a cluster's terms, honours, criteria and score tables, whether passed or rejected."""
-    since = local_date(now).year - YEARS_BACK
+    year_kind = load_year_kind(session, cluster_id)
+    since = year_kind.year_of(local_date(now)) - YEARS_BACK
     counted = session.exec(
         select(Motion, ReviewSession.year)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
@@ -133,7 +137,7 @@ def read_decided_facts(
     )
     return DecidedFacts(
         cluster_id,
-        _read_terms(session, cluster_id, counted),
+        _read_terms(session, cluster_id, counted, year_kind),
         _read_honours(session, cluster_id, {year for _, year in counted}),
         dict(session.exec(adopted).all()),
         {
@@ -146,7 +150,7 @@ def read_decided_facts(
 
 
 def _read_terms(
-    session: Session, cluster_id: int, counted: Sequence[tuple[Motion, int]]
+    session: Session, cluster_id: int, counted: Sequence[tuple[Motion, int]], year_kind: YearKind
 ) -> dict[int, Term]:
     elections = [(x, year) for x, year in counted if x.kind in OFFICE_OF and not is_set_aside(x)]
     if not elections:
@@ -165,11 +169,11 @@ def _read_terms(
         if days is None and last_word[vote.kind, year] != vote.id:
             continue
         elected_on = local_date(vote.closed_at) if vote.closed_at else date.min
-        first, last = days or usual_term(year, elected_on)
+        first, last = days or usual_term(year, elected_on, year_kind)
         holders = {x.unit_id for x in held if elected_on < x.from_on <= last and x.to_on >= first}
         rivals = holders - {winner} if winner else holders & list_rejected_candidates(vote)
         has_left = winner in memberships and (memberships[winner].to_on or last) < last
-        terms[vote.id] = Term(office, year, winner, days, frozenset(rivals), has_left)
+        terms[vote.id] = Term(office, year, winner, days, frozenset(rivals), has_left, year_kind)
     return terms
 
 
@@ -224,7 +228,8 @@ def _compare_terms(
     for motion_id, (old, new) in pairs.items():
         if old.days:
             is_cut = new.days != old.days and new.unit_id not in promoted
-            is_cut &= new.days is None or new.days[1].year <= new.year or _is_short(new, today)
+            last_day = new.year_kind.last_day(new.year)
+            is_cut &= new.days is None or new.days[1] <= last_day or _is_short(new, today)
         else:
             is_cut = _is_short(new, today)
         rivals = sorted(new.rivals - old.rivals)
@@ -245,7 +250,7 @@ def _is_short(term: Term, today: date) -> bool:
     if term.days is None:
         return False
     eve = min(today, term.days[0] - timedelta(days=1))
-    return is_curtailed(term.days, usual_term(term.year, eve))
+    return is_curtailed(term.days, usual_term(term.year, eve, term.year_kind))
 
 
 def _compare_honours(

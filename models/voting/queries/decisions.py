@@ -8,6 +8,7 @@ from sqlmodel import Session, col, select
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
 from models.honours.queries.honour_list import identify_honour, is_about_honour, list_honours
 from models.honours.queries.honours import votes_of_year
+from models.people.queries.year_kind import load_year_kind
 from models.scoring.tables import Period, Sheet
 from models.voting.queries.corrections import find_year
 from models.voting.queries.motion import list_unit_ids_on_ballot
@@ -109,7 +110,9 @@ def _binds(session: Session, vote: Motion, draft: Motion, today: date) -> bool:
 def _was_by_election(session: Session, motion: Motion, today: date) -> bool:
     """Tell whether a winner has taken office only for the rest of the year before the voted one."""
     term = find_term_of_vote(session, motion.id) if motion.kind in OFFICE_OF else None
-    return bool(term and term.from_on <= today and term.to_on.year < motion.subject["year"])
+    if term is None or term.from_on > today:
+        return False
+    return term.to_on < load_year_kind(session, motion.cluster_id).first_day(motion.subject["year"])
 
 
 def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:

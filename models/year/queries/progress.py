@@ -4,9 +4,11 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 
+from models.people.rules.year_head import find_year_head
 from models.scoring.tables import PeriodCode
+from models.shared.years import YearKind
 from models.year.queries.calendar_rows import YearRecords
-from models.year.rules.steps import LATEST_MONTH, YearStep
+from models.year.rules.steps import YearStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,13 +26,15 @@ class Succession:
 
 def find_succession(records: YearRecords, year: int) -> Succession | None:
     """Find the year's outgoing and incoming head in one cluster's terms; None without a head."""
+    year_kind = records.clusters[0].year_kind if records.clusters else YearKind.CALENDAR
     terms = sorted(records.heads, key=lambda term: term.from_on)
+    outgoing = find_year_head(terms, year, year_kind)
+    if outgoing is None:
+        return None
+
     # A term that ends in the first quarter only runs on until the year-end conference.
-    following = next((x for x in terms if x.to_on > date(year + 1, LATEST_MONTH, 31)), None)
-    begun = [term for term in terms if term.from_on.year <= year]
-    # Who takes office in the last quarter, straight after the election, is the successor.
-    led = [x for x in begun if x is not following or x.from_on < date(year, 10, 1)] or begun
-    return Succession(led[-1].unit_id, following.unit_id if following else None) if led else None
+    following = (x.unit_id for x in terms if x.to_on > year_kind.closing_season(year)[1])
+    return Succession(outgoing.unit_id, next(following, None))
 
 
 def find_coming_term(records: YearRecords, unit_ids: Collection[int], today: date) -> date | None:

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from sqlmodel import Session, col, select
 
 from models.people.queries.unit_changes import load_memberships
+from models.people.queries.year_kind import load_year_kind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date
@@ -21,7 +22,7 @@ def map_departures(
     A unit that left after the period was over is among them only if it is `unranked`. A year's
     honours are decided after its table is locked, at the latest in the next year's first quarter.
     """
-    over_on = date(period.year + 1, 3, 31)
+    _, over_on = load_year_kind(session, period.cluster_id).closing_season(period.year)
     if period.code is not PeriodCode.YEAR_END and period.stage.is_fixed and period.locked_at:
         over_on = local_date(period.locked_at)
     return {
@@ -35,12 +36,13 @@ def list_ranking_stages(
     session: Session, cluster_id: int, unit_ids: Collection[int], day: date, today: date
 ) -> set[Stage]:
     """Return the stages of the recent periods that rank these units if they leave on `day`."""
+    last_year = load_year_kind(session, cluster_id).year_of(today) - 1
     query = (
         select(Period.stage)
         .join(Sheet, col(Sheet.period_id) == Period.id)
         .where(
             Period.cluster_id == cluster_id,
-            IS_UNFIXED | (col(Period.year) >= today.year - 1),
+            IS_UNFIXED | (col(Period.year) >= last_year),
             Period.stage != Stage.CANCELLED,
             col(Sheet.unit_id).in_(unit_ids),
             NOT_EXCUSED,

@@ -12,6 +12,7 @@ from models.elections.rules.terms_of_office import usual_term
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.rollcall import end_meeting, find_check_in_window, lock_ongoing_meeting
 from models.people.access import Actor, Right, may, require
+from models.people.queries.year_kind import load_year_kind
 from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
@@ -135,7 +136,7 @@ def record_terms(session: Session, me: Actor, conference: Conference, now: datet
     """
     meeting = conference.meeting
     require(me, meeting.cluster_id, Right.RUN)
-    days = usual_term(meeting.year, local_date(now))
+    days = usual_term(meeting.year, local_date(now), load_year_kind(session, meeting.cluster_id))
     for kind, motion in find_won_elections(session, meeting).items():
         rivals = list_conflicting_terms(
             session, meeting.cluster_id, OFFICE_OF[kind], find_elected_unit(motion), days

@@ -18,6 +18,7 @@ from models.honours.queries.honours import list_proposals, read_votes
 from models.people.access import Actor, Right, load_actor, may
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_reachable_people
+from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Office, OfficeTerm
 from models.shared.dates import local_date
 from models.voting.actions.corrections.correction_notes import note_correction
@@ -134,7 +135,8 @@ def _replace_term(session: Session, earlier: Motion, motion: Motion, now: dateti
     year = find_year(session, earlier)
     chair = load_actor(session, motion.made_by, today)
     has_begun = term.from_on <= today
-    days = (usual_term(year, today)[0] if has_begun else term.from_on, term.to_on)
+    earliest, _ = usual_term(year, today, load_year_kind(session, cluster_id))
+    days = (earliest if has_begun else term.from_on, term.to_on)
     if not has_begun:  # a running term ends on the day before the new one
         for row in session.exec(select(OfficeTerm).filter_by(motion_id=earlier.id)).all():
             session.delete(row)

@@ -18,6 +18,7 @@ from models.people.queries.unit_changes import (
     list_terms,
     load_memberships,
 )
+from models.people.queries.year_kind import load_year_kind
 from models.people.refusals import (
     DayOutOfRange,
     HeadCannotLeave,
@@ -122,7 +123,9 @@ def find_earliest_day(session: Session, cluster_id: int, request: UnitRequest, t
         raise NotYourCluster
     if len({*request.unit_ids}) < len(request.unit_ids):
         raise UnknownButton
-    days = [date(today.year - 1, 1, 1), *(members[unit_id].from_on for unit_id in request.unit_ids)]
+    year_kind = load_year_kind(session, cluster_id)
+    last_year_began = year_kind.first_day(year_kind.year_of(today) - 1)
+    days = [last_year_began, *(members[unit_id].from_on for unit_id in request.unit_ids)]
     days += [members[unit_id].from_on + _DAY for unit_id in request.leaving]
     days += [day + _DAY for day in _list_active_days(session, cluster_id, request.leaving, today)]
     if request.kind is ChangeKind.RENAME:
