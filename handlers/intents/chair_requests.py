@@ -26,6 +26,7 @@ _MANNERS = {
     Manner.HANDS: "giơ tay|hands",
     Manner.PHONES: "điện thoại|phones?",
     Manner.PAPER: "phiếu giấy|paper",
+    Manner.NAMED: "điện thoại|phones?|ghi tên|công khai|name",
 }
 
 

@@ -86,7 +86,7 @@ def _find_topic(turn: Turn, params: Params) -> int:
 def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
     forms = {vote.form for vote in votes}
     first = votes[0]
-    if forms == {VotingForm.PAPER}:
+    if all(vote.form is VotingForm.PAPER or vote.is_by_hands for vote in votes):
         return Markup()
     if turn.page:
         several = pack("ballot.list", first.session_id)

@@ -1,20 +1,21 @@
 """The question "hands, phones or paper?" of every step that decides something."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
+from markupsafe import Markup
+
+from handlers.i18n import Translator
 from handlers.layout import Details
 from handlers.screen import Button, join_lines
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.words import make_choice_button
 from models.people.access import Right
-from models.voting.queries.conferences.conference import Conference
-from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.rules.voting_method import (
     Manner,
-    choose_form,
-    find_manner,
+    find_offered_manner,
     fit_form,
-    list_manners,
+    list_possible_manners,
 )
 
 
@@ -25,24 +26,15 @@ def offer_voting_methods(context: StepContext) -> tuple[Button, ...]:
     planned = context.next_votes.planned
     if not planned or not context.may(Right.RUN) or conference.meeting.closed_at is not None:
         return ()
-    labels = {
-        Manner.HANDS: t("By show of hands"),
-        Manner.PHONES: t("On phones"),
-        Manner.PAPER: t("Paper ballots"),
-    }
-    allowed = [
-        manner
-        for manner in Manner
-        if all(_is_possible(manner, motion.kind, conference) for motion in planned)
-    ]
+    allowed = _list_manners(context)
     forms = {
         fit_form(motion.form, motion.kind, is_paper_only=conference.is_paper_only)
         for motion in planned
     }
-    chosen = {find_manner(form, conference.manner) for form in forms}
+    chosen = {find_offered_manner(form, conference.manner, allowed) for form in forms}
     choices = tuple(
         make_choice_button(
-            labels[manner],
+            name_manner(manner, allowed, t),
             "chair.manner",
             conference.meeting_id,
             context.step.kind,
@@ -60,15 +52,9 @@ def explain_voting_method(context: StepContext, panel: Panel) -> Panel:
     t = context.turn.t
     layout = panel.layout
     choices = panel.choices
-    planned = context.next_votes.planned if choices else ()
     notes = []
-    if not all(_is_possible(Manner.PHONES, x.kind, context.conference) for x in planned):
-        notes.append(
-            t(
-                "Voting by phone is not available: some units only have Zalo, where votes are not "
-                "secret."
-            )
-        )
+    if choices and Manner.PHONES not in _list_manners(context):
+        notes.append(t("A secret ballot by phone is not available: some units only have Zalo."))
     if not context.turn.by_page:
         choices = tuple(replace(choice, role="link") for choice in choices)
         if notes:
@@ -80,8 +66,19 @@ def explain_voting_method(context: StepContext, panel: Panel) -> Panel:
     return replace(panel, layout=layout, choices=choices)
 
 
-def _is_possible(manner: Manner, kind: MotionKind, conference: Conference) -> bool:
-    if manner not in list_manners(kind, conference.ballot):
-        return False
-    is_secret = choose_form(manner, kind, conference.ballot) is VotingForm.SECRET
-    return not (is_secret and conference.is_paper_only)
+def _list_manners(context: StepContext) -> list[Manner]:
+    conference = context.conference
+    kinds = [motion.kind for motion in context.next_votes.planned]
+    return list_possible_manners(kinds, conference.ballot, is_paper_only=conference.is_paper_only)
+
+
+def name_manner(manner: Manner, offered: Collection[Manner], t: Translator) -> Markup:
+    """Name one of the manners on offer; where phones can vote in two, each says which it is."""
+    if manner is Manner.PHONES and Manner.NAMED in offered:
+        return t("On phones, secret")
+    return {
+        Manner.HANDS: t("By show of hands"),
+        Manner.PHONES: t("On phones"),
+        Manner.NAMED: t("On phones, by name"),
+        Manner.PAPER: t("Paper ballots"),
+    }[manner]

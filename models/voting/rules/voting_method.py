@@ -1,5 +1,6 @@
 """How a meeting votes: by hands, on phones or on paper, and which form each gives a motion."""
 
+from collections.abc import Collection
 from enum import StrEnum
 
 from models.criteria.rules.settings import BallotRules
@@ -12,6 +13,8 @@ class Manner(StrEnum):
     HANDS = "hands"
     PHONES = "phones"
     PAPER = "paper"
+    NAMED = "named"
+    """On phones and by name, also where `PHONES` would be a secret ballot."""
 
 
 _NOT_COUNTABLE = frozenset({MotionKind.RANKING, MotionKind.QUESTION})
@@ -25,14 +28,16 @@ def list_manners(kind: MotionKind, ballot: BallotRules) -> tuple[Manner, ...]:
         return (Manner.PHONES,)
     if ballot.is_form_binding and kind in _ABOUT_UNITS:
         return (Manner.PHONES, Manner.PAPER) if ballot.secret else (Manner.HANDS, Manner.PHONES)
-    return tuple(Manner)
+    if get_default_voting_form(kind, ballot) is VotingForm.SECRET:
+        return tuple(Manner)
+    return (Manner.HANDS, Manner.PHONES, Manner.PAPER)
 
 
 def choose_form(manner: Manner, kind: MotionKind, ballot: BallotRules) -> VotingForm:
     """Return a motion's form in this manner, or its usual form where the manner is not allowed."""
     if manner is Manner.PHONES or manner not in list_manners(kind, ballot):
         return get_default_voting_form(kind, ballot)
-    return VotingForm.OPEN if manner is Manner.HANDS else VotingForm.PAPER
+    return VotingForm.PAPER if manner is Manner.PAPER else VotingForm.OPEN
 
 
 def fit_form(form: VotingForm, kind: MotionKind, *, is_paper_only: bool) -> VotingForm:
@@ -44,10 +49,34 @@ def fit_form(form: VotingForm, kind: MotionKind, *, is_paper_only: bool) -> Voti
     return VotingForm.PAPER if moves else form
 
 
+def list_possible_manners(
+    kinds: Collection[MotionKind], ballot: BallotRules, *, is_paper_only: bool
+) -> list[Manner]:
+    """List the manners in which motions of these kinds can be held together.
+
+    `is_paper_only`: some voter can cast no secret ballot.
+    """
+    possible = []
+    for manner in Manner:
+        is_allowed = all(manner in list_manners(kind, ballot) for kind in kinds)
+        is_secret = any(choose_form(manner, kind, ballot) is VotingForm.SECRET for kind in kinds)
+        if is_allowed and not (is_secret and is_paper_only):
+            possible.append(manner)
+    return possible
+
+
+def find_offered_manner(form: VotingForm, preferred: Manner, offered: Collection[Manner]) -> Manner:
+    """Return the manner that a form stands for, as a choice among these calls it."""
+    manner = find_manner(form, preferred)
+    if form is not VotingForm.OPEN or manner is Manner.HANDS:
+        return manner
+    return Manner.NAMED if Manner.NAMED in offered else Manner.PHONES
+
+
 def find_manner(form: VotingForm, preferred: Manner) -> Manner:
     """Return the manner that a form stands for. A named vote is held by hands or on phones."""
     if form is VotingForm.OPEN:
-        return Manner.PHONES if preferred is Manner.PHONES else Manner.HANDS
+        return preferred if preferred in (Manner.PHONES, Manner.NAMED) else Manner.HANDS
     return Manner.PAPER if form is VotingForm.PAPER else Manner.PHONES
 
 

@@ -24,8 +24,12 @@ async def present_table(stage, **options):
 @pytest.mark.parametrize(
     ("rules", "from_file", "forms"),
     [
-        ({}, True, {"hands": "open", "phones": "secret", "paper": "paper"}),
-        ({"secret": True}, False, {"hands": "open", "phones": "secret", "paper": "paper"}),
+        ({}, True, {"hands": "open", "phones": "secret", "paper": "paper", "named": "open"}),
+        (
+            {"secret": True},
+            False,
+            {"hands": "open", "phones": "secret", "paper": "paper", "named": "open"},
+        ),
         ({"secret": True}, True, {"phones": "secret", "paper": "paper"}),
         ({"secret": False}, True, {"hands": "open", "phones": "open"}),
     ],
@@ -35,7 +39,7 @@ def test_only_the_clusters_own_rules_limit_how_it_elects(rules, from_file, forms
     allowed = list_manners(MotionKind.HEAD, ballot)
     assert {manner: choose_form(manner, MotionKind.HEAD, ballot) for manner in allowed} == forms
     assert {choose_form(manner, MotionKind.HEAD, ballot) for manner in Manner} == {*forms.values()}
-    assert list_manners(MotionKind.SCORE_TABLE, ballot) == tuple(Manner)
+    assert list_manners(MotionKind.SCORE_TABLE, ballot) == ("hands", "phones", "paper")
 
 
 async def test_hands_are_suggested_while_a_unit_in_the_room_has_no_phone(stage):
