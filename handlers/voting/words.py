@@ -21,7 +21,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from models.people.tables import ClusterKind, Office
+from models.people.tables import Cluster, ClusterKind, Office
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.shared.years import YearKind
@@ -87,6 +87,11 @@ def make_motion_wording(
     return write_title, t("The %(year)s criteria table", year=year).unescape()
 
 
+def make_cluster_wording(cluster: Cluster, year: int) -> tuple[Wording, str]:
+    """Return `make_motion_wording` for a cluster's row."""
+    return make_motion_wording(cluster.locale, cluster.kind, year, cluster.year_kind)
+
+
 def make_session_title(locale: str, year: int, year_kind: YearKind = YearKind.CALENDAR) -> str:
     """Return a session's default title in the given language."""
     t = translator(locale, year_kind)
@@ -117,13 +122,20 @@ def _format_usual_title(
         office_label = office_name(office, cluster, t)
         return t("Election of the %(office)s for %(year)s", office=office_label, year=year + 1)
     return {
-        MotionKind.SCORE_TABLE: t("Approval of the %(year)s score table", year=year),
+        MotionKind.SCORE_TABLE: name_table_motion(year, t, is_mid_year=draft.is_mid_year),
         MotionKind.CHOICE: t("Choice of outstanding units for %(year)s", year=year),
         MotionKind.RANKING: t("Ranking of the units for %(year)s", year=year),
         MotionKind.DOCUMENT: t("Adoption of the cluster's %(year)s document", year=year + 1),
         MotionKind.QUESTION: t("Opinions on the work for %(year)s", year=year + 1),
         MotionKind.QUICK: Markup(),
     }[draft.kind]
+
+
+def name_table_motion(year: int, t: Translator, *, is_mid_year: bool) -> Markup:
+    """Name the approval of a review's score table."""
+    if is_mid_year:
+        return t("Approval of the %(year)s mid-year scores", year=year)
+    return t("Approval of the %(year)s score table", year=year)
 
 
 def _format_honour_title(draft: MotionDraft, t: Translator) -> Markup:

@@ -77,7 +77,7 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
 
 
 def _list_scoring_session(situation: Situation) -> Iterator[Task]:
-    """Offer a unit in the room to propose a change while its meeting agrees the scores."""
+    """Offer a unit to propose a change while it takes part in agreeing the scores."""
     turn = situation.turn
     t = situation.t
     period = situation.period
@@ -88,7 +88,7 @@ def _list_scoring_session(situation: Situation) -> Iterator[Task]:
         is_ranked = sheet and sheet.state == SheetState.SUBMITTED
         place = ("ranking.unit", sheet.id) if sheet and is_ranked else ("ranking.show", period.id)
         action = button(t("Propose a score change"), *place, 0)
-        yield Task(Layout(t("The meeting is reviewing the scores")), action)
+        yield Task(Layout(t("The units are reviewing the scores")), action)
 
 
 def _list_office_tasks(situation: Situation) -> Iterator[Task]:

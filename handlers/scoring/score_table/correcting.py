@@ -47,10 +47,13 @@ from models.scoring.visibility import build_reader
 from models.shared.refusals import Refusal
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.queries.conferences.scoring_session import (
-    find_open_score_vote,
     find_scoring_meeting,
 )
-from models.voting.queries.score_table_votes import find_approval, find_open_table_vote
+from models.voting.queries.score_table_votes import (
+    find_approval,
+    find_open_table_vote,
+    find_open_vote_on_scores,
+)
 from models.voting.queries.standing_changes import find_retractable_change
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -85,7 +88,7 @@ def weigh_change(
     is_head = leads_period(turn, period)
     last = find_retractable_change(session, period, opened.sheet.id, code, turn.today)
     meeting = find_scoring_meeting(session, period, turn.now) if is_head else None
-    running = find_open_score_vote(session, meeting) if meeting else None
+    running = find_open_vote_on_scores(session, period) if meeting else None
     approval = find_approval(session, period)
     return view.ChangeEffect(
         *tables,

@@ -5,15 +5,14 @@ from functools import cached_property
 
 from markupsafe import Markup
 
-from handlers.i18n import translator
+from handlers.i18n import load_cluster_translator
 from handlers.layout import Layout
-from handlers.screen import Button, Rows, WideTable, button, join_lines
+from handlers.screen import Button, Rows, WideTable, button, join_lines, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference.words import name_step
-from handlers.voting.words import as_links, make_motion_wording
+from handlers.voting.words import as_links, make_cluster_wording
 from models.consultation.queries import find_consultation
 from models.consultation.rules.consultation import ConsultedKind
-from models.meetings.tables import MeetingKind
 from models.people.access import Right, may
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
@@ -50,9 +49,8 @@ class Panel:
         """Return the action as the primary button, and the links two in a row."""
         links = as_links(*(link and replace(link, style="") for link in self.links))
         action = (replace(self.action, style="primary", role=""),) if self.action else ()
-        return tuple(
-            row for row in (*self.nominees, self.choices, action, *self.rows, *links) if row
-        )
+        choices = split_into_rows(self.choices, 2 if self.choices[3:] else 3)
+        return tuple(row for row in (*self.nominees, *choices, action, *self.rows, *links) if row)
 
 
 @dataclass(frozen=True)
@@ -83,7 +81,7 @@ class StepContext:
         """What would be put to the vote next."""
         turn = self.turn
         cluster = self.conference.cluster
-        _, source = make_motion_wording(cluster.locale, cluster.kind, self.conference.meeting.year)
+        _, source = make_cluster_wording(cluster, self.conference.meeting.year)
         return plan_votes(turn.session, self.conference, self.step, source, turn.now)
 
     @property
@@ -96,7 +94,7 @@ class StepContext:
         """Return a new motion's title in the cluster's language."""
         cluster = self.conference.cluster
         meeting = self.conference.meeting
-        t = translator(cluster.locale)
+        t = load_cluster_translator(cluster)
         if year := draft.subject.get("criteria"):
             regulation = find_consultation(
                 self.turn.session,
@@ -109,9 +107,7 @@ class StepContext:
                 return t(
                     "Adoption of the criteria and regulations for %(year)s", year=year
                 ).unescape()
-        if meeting.kind is MeetingKind.MID_YEAR:
-            return t("Approval of the %(year)s mid-year scores", year=meeting.year).unescape()
-        return make_motion_wording(cluster.locale, cluster.kind, meeting.year)[0](draft)
+        return make_cluster_wording(cluster, meeting.year)[0](draft)
 
     def may(self, right: Right) -> bool:
         """Return whether the reader has this right in the meeting's cluster."""

@@ -20,10 +20,10 @@ from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
 from models.voting.queries.conferences.scoring_session import (
-    find_open_score_vote,
     find_scoring_meeting,
 )
 from models.voting.queries.motion import motion_for, session_for
+from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.rules.score_motion import ScoreMotion
@@ -79,7 +79,7 @@ def change_points_and_restart_vote(
     """Make the change on screen, and hold the running vote on the table again."""
     opened, _, _ = load_editable_item(turn, sheet_id, number)
     meeting = find_scoring_meeting(turn.session, opened.period, turn.now)
-    if meeting and (vote := find_open_score_vote(turn.session, meeting)):
+    if meeting and (vote := find_open_vote_on_scores(turn.session, opened.period)):
         motion_for(turn.session, turn.me, vote.id, Right.RUN, lock=True)  # first, as a count does
     table = record_change(turn, sheet_id, number, exchange_id, is_as_proposed, stamp)
     if meeting is None:

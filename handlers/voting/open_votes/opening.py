@@ -461,7 +461,7 @@ def end_vote(turn: Turn, motion_id: int, is_warned: bool = False) -> Screen:
     """Count now; ask first if that would make the vote void or leave out a unit in the room."""
     state = _find_open_board(turn, motion_id)
     if state is not None and progress_view.is_count_overdue(state.progress, turn.now):
-        counting.close_due(turn.session, turn.keys, motion_id, turn.now)
+        counting.close_due(turn.session, turn.keys, motion_id, turn.now, turn.me)
     elif state and state.progress.form is not VotingForm.PAPER and not (state.can_end or is_warned):
         return confirm_end(turn, motion_id)
     else:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from models.people.access import Actor, Right
 from models.people.actions.consent import ask_consent, settle_request
@@ -17,7 +17,6 @@ from models.people.outbox import (
 )
 from models.people.queries.members import (
     joined_people,
-    list_other_people,
     map_unit_codes,
 )
 from models.people.rules.consent import ConsentState
@@ -37,6 +36,11 @@ from models.scoring.queries.score_table.reopening import (
     require_say_in_request,
     waiting_reopening,
 )
+from models.scoring.queries.score_table.unfinished_work import (
+    count_unanswered,
+    count_unsent_appraisals,
+    is_cross_scoring_open,
+)
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.refusals import (
     CrossOpen,
@@ -53,20 +57,15 @@ from models.scoring.refusals import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
-    Appraisal,
-    CrossRound,
-    Exchange,
     ExchangeKind,
     Period,
     Reopening,
     Sheet,
-    SheetState,
     TableVersion,
 )
 from models.shared import audit_verbs
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast
-from models.shared.tables import select_columns
 from models.shared.text import checked_reason
 from models.shared.topic_names import sheet_topic
 
@@ -74,19 +73,25 @@ from models.shared.topic_names import sheet_topic
 
 
 def store_agreed_table(
-    session: Session, me: Actor, period: Period, content: Mapping[str, Any], now: datetime
+    session: Session,
+    me: Actor | None,
+    period: Period,
+    content: Mapping[str, Any],
+    now: datetime,
+    mover_id: int = 0,
 ) -> None:
     """Store the agreed table as a version that never changes, and append it to the record.
 
     The record's entry has every unit's final score, rank and grade and the hash of the whole table,
-    and is posted in the group. Call it late in the transaction.
+    and is posted in the group. Call it late in the transaction. If the clock acts (`me` is none),
+    the version is stored in the name of `mover_id`, who put the table to the vote.
     """
     session.add(
         TableVersion(
             period_id=period.id,
             version=period.version,
             at=now,
-            by=me.person_id,
+            by=me.person_id if me else mover_id,
             content=json.dumps(content, ensure_ascii=False, sort_keys=True),
         )
     )
@@ -102,7 +107,7 @@ def store_agreed_table(
 
 def record_step(
     session: Session,
-    me: Actor,
+    me: Actor | None,
     period: Period,
     kind: str,
     now: datetime,
@@ -180,12 +185,12 @@ def open_table(session: Session, me: Actor, period_id: int, until: datetime, now
     period = _period(session, me, period_id, Stage.APPRAISAL)
     if until <= now:
         raise DateInPast(until)
-    crossing = session.get(CrossRound, period_id)
-    if crossing is not None and crossing.closed_at is None:
+    if is_cross_scoring_open(session, period_id):
         raise CrossOpen
-    if untold := _half_appraised(session, period, now):
+    awaited = list_limits(session, period, Timer.SHEETS, now)
+    if untold := count_unsent_appraisals(session, period_id) + len(awaited):
         raise NotAppraised(untold)
-    if waiting := _waiting(session, period_id, ExchangeKind.EXPLANATION):
+    if waiting := count_unanswered(session, period_id, ExchangeKind.EXPLANATION):
         raise ExplanationsWaiting(waiting)
     freeze_targets(session, period)
     compute_leaders(session, period, now)  # without what was returned and never came back
@@ -193,41 +198,6 @@ def open_table(session: Session, me: Actor, period_id: int, until: datetime, now
     period.review_due_at = until
     begin_version(session, period, now)
     _moved(session, me, period, audit_verbs.TABLE_OPENED, now, until=until.isoformat())
-
-
-def _half_appraised(session: Session, period: Period, now: datetime) -> int:
-    """Count the sheets whose appraisal is begun but not sent, and those that may still come in.
-
-    One that was returned and is no longer accepted does not count, as if it had never been sent.
-    """
-    begun = set(
-        session.scalars(
-            select_columns(Appraisal.sheet_id)
-            .join(Sheet, col(Sheet.id) == Appraisal.sheet_id)
-            .where(col(Sheet.period_id) == period.id)
-        ).all()
-    )
-    sheets = session.exec(select(Sheet).where(Sheet.period_id == period.id)).all()
-    untold = sum(
-        sheet.state == SheetState.SUBMITTED and sheet.id in begun and sheet.appraised_at is None
-        for sheet in sheets
-    )
-    return untold + len(list_limits(session, period, Timer.SHEETS, now))
-
-
-def _waiting(session: Session, period_id: int, kind: ExchangeKind) -> int:
-    """Count unanswered exchanges of a kind; explanations count only on submitted sheets."""
-    query = select_columns(Exchange.id).where(
-        col(Exchange.period_id) == period_id,
-        col(Exchange.kind) == kind,
-        col(Exchange.answered_at).is_(None),
-    )
-    if kind is ExchangeKind.EXPLANATION:
-        query = query.join(Sheet, col(Sheet.id) == Exchange.sheet_id).where(
-            col(Sheet.state) == SheetState.SUBMITTED
-        )
-    waiting = session.scalars(query).all()
-    return len(waiting)
 
 
 def lock_agreed_table(
@@ -245,23 +215,47 @@ def lock_agreed_table(
 
     `delivery` has the parameters with which the letter edits the last one about the period.
     """
-    period = _period(session, me, period_id, Stage.REVIEW)
+    period = access.period_to_finish(session, me, period_id, lock=True)
+    if period.is_locked_as_voted:  # its count has done this
+        return
+
+    _at(period, Stage.REVIEW)
     if period.review_due_at is not None and now <= period.review_due_at:
         raise ObjectionsUntil(period.review_due_at)
-    if waiting := _waiting(session, period_id, ExchangeKind.OBJECTION):
+    if waiting := count_unanswered(session, period_id, ExchangeKind.OBJECTION):
         raise ObjectionsWaiting(waiting)
     lock_present_points(session, me, period, now)
     _moved(session, me, period, "agreed", now, delivery=delivery)
 
 
-def lock_present_points(session: Session, me: Actor, period: Period, now: datetime) -> None:
+def lock_voted_table(
+    session: Session,
+    me: Actor | None,
+    period: Period,
+    mover_id: int,
+    now: datetime,
+    delivery: Mapping[str, int],
+) -> None:
+    """Lock a table that the units have approved, which ends the time for objections.
+
+    Who: the count, by the head or by the clock (`me` is none). Raises PointsMissing before any
+    write.
+    """
+    lock_present_points(session, me, period, now, mover_id)
+    period.review_due_at = min(period.review_due_at or now, now)
+    _moved(session, me, period, "agreed", now, delivery=delivery)
+
+
+def lock_present_points(
+    session: Session, me: Actor | None, period: Period, now: datetime, mover_id: int = 0
+) -> None:
     """Lock and store the table as it is. The caller has checked the right. Raises PointsMissing."""
     content = serialize_score_table(session, period, now)
     if lacking := sum(unit["submitted"] and unit["final"] is None for unit in content["units"]):
         raise PointsMissing(lacking)
     period.stage = Stage.LOCKED
     period.locked_at = now
-    store_agreed_table(session, me, period, content, now)
+    store_agreed_table(session, me, period, content, now, mover_id)
 
 
 def publish_table(
@@ -281,7 +275,7 @@ def publish_table(
 
 def mark_published(
     session: Session,
-    me: Actor,
+    me: Actor | None,
     period: Period,
     now: datetime,
     delivery: Mapping[str, int] | None = None,
@@ -430,7 +424,13 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
 
 
 def _note(
-    session: Session, me: Actor, period: Period, verb: str, now: datetime, why: str = "", **new: str
+    session: Session,
+    me: Actor | None,
+    period: Period,
+    verb: str,
+    now: datetime,
+    why: str = "",
+    **new: str,
 ) -> None:
     log_change(
         session,
@@ -445,7 +445,7 @@ def _note(
 
 def _moved(
     session: Session,
-    me: Actor,
+    me: Actor | None,
     period: Period,
     verb: str,
     now: datetime,
@@ -456,7 +456,8 @@ def _moved(
 ) -> None:
     """Log a change of stage, notify everybody else, and update screens and reminders."""
     _note(session, me, period, verb, now, why, **new)
-    people = list_other_people(session, me, period.cluster_id, local_date(now))
+    joined = joined_people(session, period.cluster_id, local_date(now))
+    people = [person for person in joined if me is None or person != me.person_id]
     key = f"{verb}:{period.id}:{period.version}"
     until = {"until": new["until"]} if "until" in new else {}
     thread = {"thread": f"period:{period.id}", **(delivery or {})}
@@ -477,12 +478,14 @@ def _moved(
     _refresh(session, me, period, now)
 
 
-def _refresh(session: Session, me: Actor, period: Period, now: datetime) -> None:
+def _refresh(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
     sheets = session.exec(select(Sheet.id).where(Sheet.period_id == period.id))
-    invalidate_screens(session, *(sheet_topic(sheet_id) for sheet_id in sheets), but=me.chat)
+    invalidate_screens(
+        session, *(sheet_topic(sheet_id) for sheet_id in sheets), but=me.chat if me else None
+    )
     _mark(session, period, me)
     recheck_reminders(session, period.cluster_id, now)
 
 
-def _mark(session: Session, period: Period, me: Actor) -> None:
-    invalidate_screens(session, *list_period_topics(period), but=me.chat)
+def _mark(session: Session, period: Period, me: Actor | None) -> None:
+    invalidate_screens(session, *list_period_topics(period), but=me.chat if me else None)

@@ -44,6 +44,9 @@ def end_timer(session: Session, me: Actor, period_id: int, timer: Timer, now: da
     changes nothing. Refuses: NotForYou, NotYourCluster, WrongStage.
     """
     period = access.period_to_finish(session, me, period_id, lock=True)
+    if timer is Timer.OBJECTIONS and period.is_locked_as_voted:  # its count has ended them
+        return
+
     if list_limits(session, period, timer, now):
         # A limit is the last moment that still counts, so it has to lie before this one.
         _change_limit(session, me, period, timer, now - timedelta(seconds=1), now)

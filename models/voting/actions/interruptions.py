@@ -235,7 +235,7 @@ def count_held_votes(
     """
     for motion in _lock_held_votes(session, me, motion_id):
         log_action(session, me, motion.cluster_id, f"motion:{motion.id}", "held-vote-counted", now)
-        close_due(session, keys, motion.id, now)
+        close_due(session, keys, motion.id, now, me)
 
 
 def _lock_held_votes(session: Session, me: Actor, motion_id: int) -> list[Motion]:

@@ -1,27 +1,24 @@
-"""Lock a score table after its approval, and hold back results whose approval is outdated."""
+"""Present a score table for the vote, lock it once approved, and hold back an outdated result."""
 
 from contextlib import suppress
 from datetime import datetime
 
 from sqlmodel import Session
 
-from models.meetings.tables import Meeting
 from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions import stage_changes
 from models.scoring.actions.time_limits import end_timer
-from models.scoring.queries.score_table.ranking import objections_in
 from models.scoring.queries.score_table.reopening import was_published
+from models.scoring.queries.score_table.unfinished_work import count_unanswered
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import ApprovalOutdated, PointsMissing
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.scoring.tables import ExchangeKind, Period
 from models.voting.actions.vote_messages import make_table_params
-from models.voting.queries.agenda import is_running
 from models.voting.queries.provisional_results import list_provisional, require_final_year
 from models.voting.queries.score_table_votes import find_approval, find_voted_period
-from models.voting.tables import Motion, ReviewSession
+from models.voting.tables import Motion
 
 
 def refuse_outdated(session: Session, period: Period | None) -> None:
@@ -60,49 +57,46 @@ def lock_table(
     stage_changes.lock_agreed_table(session, me, period_id, now, delivery)
 
 
-def find_table_to_lock(session: Session, motion: Motion, now: datetime) -> Period | None:
-    """Return the period whose open table a running meeting votes on, and hold its row lock.
+def present_table(
+    session: Session, me: Actor, period_id: int, until: datetime, now: datetime
+) -> None:
+    """Close self-scoring, and open the table to the units, which may object until `until`.
+
+    Who: the head. A table that is open stays as it is. Refuses: what `open_table` refuses.
+    """
+    period = access.period_to_finish(session, me, period_id, lock=True)
+    if period.stage.is_open:
+        return
+
+    end_timer(session, me, period_id, Timer.SHEETS, now)
+    stage_changes.open_table(session, me, period_id, until, now)
+
+
+def lock_voted_period(session: Session, motion: Motion) -> None:
+    """Take the row lock of the period whose table a motion approves, if there is one.
 
     When: before the count writes to the record, since scoring takes the two locks in this order.
     """
-    period = find_voted_period(session, motion)
-    if period is None:
-        return None
-    meeting_id = session.get_one(ReviewSession, motion.session_id).meeting_id
-    if meeting_id is None or not is_running(session.get_one(Meeting, meeting_id), now):
-        return None
-    session.refresh(period, with_for_update=True)
-    return period if period.stage is Stage.REVIEW else None
+    if period := find_voted_period(session, motion):
+        session.refresh(period, with_for_update=True)
 
 
-def lock_approved_table(session: Session, me: Actor, period: Period, now: datetime) -> None:
-    """Lock a table whose present version has just been approved.
+def apply_table_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
+    """Lock the table that a counted motion has approved, and publish a corrected one again.
 
-    Who: the head. While an objection waits or points are missing, the table stays open.
+    Who: the count, by the head or by the clock (`me` is none). While an objection waits or points
+    are missing, the table stays open.
     """
-    is_disputed = any(
-        objection.waits for objection in objections_in(session, period.id, local_date(now))
-    )
-    if not is_disputed and find_approval(session, period) is TableApproval.APPROVED:
+    period = find_voted_period(session, motion)
+    if period is None or find_approval(session, period) is not TableApproval.APPROVED:
+        return
+
+    is_disputed = count_unanswered(session, period.id, ExchangeKind.OBJECTION)
+    if period.stage is Stage.REVIEW and not is_disputed:
+        delivery = make_table_params(is_closing=False)
         with suppress(PointsMissing):
-            lock_table(session, me, period.id, now, after_vote=True)
+            stage_changes.lock_voted_table(session, me, period, motion.made_by, now, delivery)
 
-
-def find_table_to_republish(session: Session, motion: Motion) -> Period | None:
-    """Return the period whose published result was corrected for this vote, and hold its row lock.
-
-    When: as `find_table_to_lock`.
-    """
-    period = find_voted_period(session, motion)
-    if period is None or not was_published(session, period.id):
-        return None
-    session.refresh(period, with_for_update=True)
-    return period
-
-
-def republish_approved_table(session: Session, me: Actor, period: Period, now: datetime) -> None:
-    """Publish a corrected table again once its approval is final. The caller checks the right."""
-    is_final = not list_provisional(session, period.cluster_id, period.year)
-    is_approved = find_approval(session, period) is TableApproval.APPROVED
-    if period.stage is Stage.LOCKED and is_approved and is_final:
-        stage_changes.publish_table(session, me, period.id, now)
+    is_corrected = period.stage is Stage.LOCKED and was_published(session, period.id)
+    if is_corrected and not list_provisional(session, period.cluster_id, period.year):
+        stage_changes.mark_published(session, me, period, now)

@@ -3,16 +3,19 @@
 from sqlalchemy import func
 from sqlmodel import Session, col, select
 
+from models.criteria.rules.settings import BallotRules
 from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.period import find_period
-from models.scoring.rules.stages import TableApproval
+from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period, PeriodCode, Reopening, ScoreChange, Sheet
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
-from models.voting.rules.motion import YES, MotionKind
+from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.rules.motion import YES, MotionKind, VotingForm, usual_terms
 from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.rules.tally import read_count
+from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import OWN_HAND, HandDispute, Motion, MotionState, OpenVote, ReviewSession
 
 _VERSION_VERBS = (audit_verbs.TABLE_OPENED, audit_verbs.POINTS_AGREED, audit_verbs.TABLE_REOPENED)
@@ -26,12 +29,43 @@ def find_voted_period(session: Session, motion: Motion) -> Period | None:
     if "period" in motion.subject:
         return session.get_one(Period, motion.subject["period"])
     review = session.get_one(ReviewSession, motion.session_id)
+    if motion.state is MotionState.DRAFT:
+        return find_period_to_approve(session, review)
+
+    # Opened without a table, or by a version that did not store the period.
     meeting = session.get(Meeting, review.meeting_id) if review.meeting_id else None
     is_mid_year = meeting is not None and meeting.kind is MeetingKind.MID_YEAR
     code = PeriodCode.MID_YEAR if is_mid_year else PeriodCode.YEAR_END
     period = find_period(session, review.cluster_id, review.year, code)
     began_later = period and motion.opened_at and period.opened_at > motion.opened_at
     return None if began_later else period
+
+
+def find_period_to_approve(session: Session, agenda: ReviewSession) -> Period | None:
+    """Return the period whose table a new motion of this session would approve.
+
+    A review's meeting has its own. Elsewhere it is the year's latest review, unless that is a
+    mid-year one whose result is published.
+    """
+    meeting = session.get(Meeting, agenda.meeting_id) if agenda.meeting_id else None
+    if meeting and meeting.kind in REVIEWED:
+        return find_reviewed_period(session, meeting)
+
+    if year_end := find_period(session, agenda.cluster_id, agenda.year, PeriodCode.YEAR_END):
+        return year_end
+    mid_year = find_period(session, agenda.cluster_id, agenda.year, PeriodCode.MID_YEAR)
+    return mid_year if mid_year and mid_year.stage is not Stage.PUBLISHED else None
+
+
+def draft_table_motion(period: Period, ballot: BallotRules, source: str) -> MotionDraft:
+    """Draft the approval of a period's table; its opening binds it to the version of that time."""
+    return MotionDraft(
+        MotionKind.SCORE_TABLE,
+        VotingForm.OPEN,
+        usual_terms(MotionKind.SCORE_TABLE, ballot, source),
+        subject={"period": period.id, "version": period.version},
+        is_mid_year=period.code is PeriodCode.MID_YEAR,
+    )
 
 
 def find_voted_version(session: Session, motion: Motion) -> int:
@@ -83,6 +117,20 @@ def find_open_table_vote(session: Session, period: Period) -> int | None:
     """Find the id of an open vote on the table's present version."""
     votes = (x for x in list_table_motions(session, period) if x.state is MotionState.OPEN)
     return next((x.id for x in votes if find_voted_version(session, x) == period.version), None)
+
+
+def is_about_scores(session: Session, motion: Motion, period: Period) -> bool:
+    """Say whether a motion approves this period's table, or changes points in it."""
+    if change := read_score_motion(motion.subject):
+        return session.get_one(Sheet, change.sheet_id).period_id == period.id
+    return find_voted_period(session, motion) is period
+
+
+def find_open_vote_on_scores(session: Session, period: Period) -> Motion | None:
+    """Find the open vote on a period's table or on one change; one is held at a time."""
+    query = select(Motion).filter_by(cluster_id=period.cluster_id, state=MotionState.OPEN)
+    running = session.exec(query.order_by(col(Motion.id))).all()
+    return next((motion for motion in running if is_about_scores(session, motion, period)), None)
 
 
 def find_approval(session: Session, period: Period) -> TableApproval:

@@ -134,7 +134,7 @@ class AgreedTable:
 
 @dataclass(frozen=True, slots=True)
 class MotionDraft:
-    """A motion to be put on an agenda. `unit_name` and `honour` are what its title needs."""
+    """A motion to be put on an agenda. The fields after `subject` are what its title needs."""
 
     kind: MotionKind
     form: VotingForm
@@ -143,6 +143,7 @@ class MotionDraft:
     subject: Mapping[str, Any] = field(default_factory=dict, hash=False)
     unit_name: str = ""
     honour: Honour | None = field(default=None, hash=False)
+    is_mid_year: bool = False
 
 
 @dataclass(frozen=True, slots=True)

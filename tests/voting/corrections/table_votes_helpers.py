@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from decimal import Decimal
+from unittest.mock import patch
 
 from models.criteria.rules.answers import Answer
 from models.scoring.actions import stage_changes as steps
@@ -51,8 +52,12 @@ class Review(SessionDriver):
         return motion
 
     def decide(self, motion, mark="yes"):
-        """Let the clock count, which leaves the table unlocked."""
+        """Count a vote and leave the table unlocked, as the clock did up to version 0.8.0."""
         self.cast_all(motion, *[mark] * 8)
+        with patch.object(counting, "apply_table_vote"):
+            self.count_by_clock(motion)
+
+    def count_by_clock(self, motion):
         clock = self.stage.clock
         clock.set(self.motion(motion).closes_at)
         self.stage.do(lambda session: counting.close_due(session, self.stage.keys, motion, clock()))

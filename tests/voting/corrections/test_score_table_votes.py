@@ -1,5 +1,6 @@
 """A vote on the score table approves one version, and no later one."""
 
+import json
 from datetime import timedelta
 from decimal import Decimal
 
@@ -11,6 +12,7 @@ from models.honours.actions import honours
 from models.honours.tables import HonourProposal
 from models.people.actions.roster import assign_target
 from models.people.tables import Membership
+from models.record.tables import RecordEntry
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table import review as agreeing
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
@@ -51,8 +53,9 @@ def test_every_change_needs_approval_again(stage, change):
         ("objection", "yes", Stage.REVIEW),
     ],
 )
-def test_the_chairs_count_locks_only_an_approved_and_undisputed_table(
-    either_stage, meanwhile, mark, stage_after
+@pytest.mark.parametrize("count", [Review.close_early, Review.count_by_clock])
+def test_any_count_locks_only_an_approved_and_undisputed_table(
+    either_stage, count, meanwhile, mark, stage_after
 ):
     review = Review(either_stage)
     motion = review.open_vote()
@@ -61,8 +64,23 @@ def test_the_chairs_count_locks_only_an_approved_and_undisputed_table(
     if meanwhile == "objection":
         review.by(agreeing.object_to, review.sheet_id, "I.1.1", WHY, who="Hải quan")
     review.cast_all(motion, *[mark] * 8)
-    review.close_early(motion)
+    count(review, motion)
     assert either_stage.period().stage is stage_after
+
+
+@pytest.mark.parametrize(("count", "is_named"), [("close_early", True), ("count_by_clock", False)])
+def test_the_record_says_who_counted_and_a_later_lock_adds_nothing(stage, count, is_named):
+    review = Review(stage)
+    motion = review.open_vote()
+    review.cast_all(motion, *["yes"] * 8)
+    getattr(review, count)(motion)
+    review.lock()
+
+    entries = [
+        *stage.rows(RecordEntry, kind="closed"),
+        *stage.rows(RecordEntry, kind="table-agreed"),
+    ]
+    assert [json.loads(entry.body)["by"] is not None for entry in entries] == [is_named, is_named]
 
 
 async def test_a_change_during_the_vote_is_told_once_and_not_approved_by_it(stage):

@@ -1,30 +1,32 @@
-"""Propose a change of points during a meeting, and put one to the vote."""
+"""Propose a change of points, and put one to the vote, at a meeting or without one."""
 
 from datetime import datetime
 
 from sqlmodel import Session
 
-from models.meetings.actions.rollcall import lock_ongoing_meeting
-from models.people.access import Actor, Right
+from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions.score_table.correcting import draft_request
 from models.scoring.actions.score_table.review import object_to
 from models.shared.dates import local_date
-from models.voting.actions.agenda import ensure_session, lock_agenda
 from models.voting.actions.conferences.conference import draft_votes
 from models.voting.actions.corrections.revoting import tighten_draft
+from models.voting.actions.review_votes import ensure_review_session
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall
 from models.voting.queries.conferences.scoring_session import (
-    find_open_score_vote,
-    find_scoring_meeting,
     is_in_scoring_session,
 )
+from models.voting.queries.due_decisions import load_review
+from models.voting.queries.motion import list_session_motions
+from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.refusals import AlreadyBeingVoted, NoScoringSession
 from models.voting.rules.motion import MotionKind, VotingForm, usual_terms
 from models.voting.rules.score_motion import CHANGE, ScoreMotion
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState
+from models.year.queries.half_years import Half
 
 
 def propose_change(
@@ -40,36 +42,45 @@ def propose_change(
 
 
 def draft_score_motion(
-    session: Session, me: Actor, change: ScoreMotion, title: str, now: datetime
+    session: Session,
+    me: Actor,
+    change: ScoreMotion,
+    title: str,
+    now: datetime,
+    session_title: str = "",
 ) -> Motion:
-    """Put a change of points on the running meeting's agenda, under the cluster's voting rule.
+    """Put a change of points on its review's agenda, under the cluster's voting rule.
 
-    Who: the head. When: no other vote about the scores is open. Does: makes it as strict and secret
-    as earlier votes on the item or its table. The same change again returns its draft. Refuses:
-    NoScoringSession, AlreadyBeingVoted, and what `draft_request` refuses.
+    Who: the head. When: the table is open, and no other vote about it is. Does: makes it as strict
+    and secret as earlier votes on the item or its table. The same change again returns its draft.
+    Without a meeting it needs a `session_title`. Refuses: NoScoringSession, AlreadyBeingVoted, and
+    what `draft_request` refuses.
     """
     period = access.any_sheet(session, me, change.sheet_id, local_date(now)).period
-    running = find_scoring_meeting(session, period, now)
-    if running is None:
+    review = load_review(session, Half(period.cluster_id, period.year, period.code), now)
+    if not (period.stage.is_open and (review.meeting or session_title)):
         raise NoScoringSession
-    meeting = lock_ongoing_meeting(session, me, running.id, Right.RUN)
-    session_id = ensure_session(session, me, meeting, meeting.title, now)
-    lock_agenda(session, me, session_id)  # before the period, as a count does
+
+    # The session is locked before the period, as in a count.
+    session_id = ensure_review_session(session, me, review, session_title, now)
     request = draft_request(
         session, me, change.sheet_id, change.code, change.typed, change.why, now, change.exchange_id
     )
+    if running_vote := find_open_vote_on_scores(session, period):
+        raise AlreadyBeingVoted(running_vote.title)
+
     change = change._replace(typed=request.typed, why=request.why, version=period.version)
     subject = {CHANGE: change._asdict()}
-    if running_vote := find_open_score_vote(session, meeting):
-        raise AlreadyBeingVoted(running_vote.title)
-    conference = load_conference(session, meeting, now)
-    for motion in conference.motions:
+    for motion in list_session_motions(session, session_id):
         if (motion.state, motion.subject, motion.title) == (MotionState.DRAFT, subject, title):
             tighten_draft(session, motion, now)
             return motion
-    terms = usual_terms(MotionKind.QUICK, conference.ballot)
+
+    ballot = load_voting_rules(session, period.cluster_id, period.year)
+    terms = usual_terms(MotionKind.QUICK, ballot)
     draft = MotionDraft(MotionKind.QUICK, VotingForm.OPEN, terms, subject=subject)
-    votes = NextVotes(new=(fit_to_hall(draft, conference),))
-    (motion,) = draft_votes(session, me, session_id, votes, lambda _: title, now)
+    if review.meeting:
+        draft = fit_to_hall(draft, load_conference(session, review.meeting, now))
+    (motion,) = draft_votes(session, me, session_id, NextVotes(new=(draft,)), lambda _: title, now)
     tighten_draft(session, motion, now)
     return motion

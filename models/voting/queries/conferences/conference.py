@@ -12,8 +12,7 @@ from sqlmodel import Session, col, select
 from models.criteria.rules.settings import BallotRules
 from models.elections.queries.election import OFFICE_OF, find_elected_unit, find_term_of_vote
 from models.elections.rules.terms_of_office import is_term_due
-from models.honours.queries.honour_plan import load_plan, read_choices
-from models.honours.queries.honours import list_proposals, votes_of_year
+from models.honours.queries.honour_plan import read_choices
 from models.meetings.queries.rollcall import RollUnit, list_roll_units
 from models.meetings.rules import Quorum
 from models.meetings.tables import Meeting, MeetingKind
@@ -25,20 +24,24 @@ from models.pledges.queries.agreement import (
 )
 from models.pledges.tables import Agreement
 from models.record.rules import hash_value
-from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, TableVersion
 from models.shared.dates import local_date
 from models.voting.queries.conferences.programme import (
+    REVIEWED,
     find_reviewed_period,
     group_by_step,
     list_motions,
     list_spoken_steps,
 )
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    is_decision_due,
+    map_won_elections,
+)
 from models.voting.queries.motion import find_repetition, map_meeting_voters
 from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.score_table_votes import find_approval
 from models.voting.queries.secret_ballot_access import excludes_any_voter
-from models.voting.refusals import NotClosed
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress, order_steps
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
 from models.voting.rules.tally import read_count
@@ -102,6 +105,12 @@ class Conference:
     def meeting_id(self) -> int:
         """The meeting's id."""
         return self.meeting.id
+
+    @property
+    def review(self) -> ReviewState:
+        """The review that a mid-year, preparatory or year-end meeting decides."""
+        meeting = self.meeting
+        return ReviewState(self.cluster, meeting.year, REVIEWED[meeting.kind], self.period, meeting)
 
     @property
     def quorum(self) -> Quorum:
@@ -189,7 +198,7 @@ def load_conference(
 
 def find_won_elections(session: Session, meeting: Meeting) -> dict[MotionKind, Motion]:
     """Return the last vote that filled each office, head first, at any meeting of the year."""
-    return _find_winners(session, meeting.cluster_id, meeting.year)
+    return map_won_elections(session, meeting.cluster_id, meeting.year)
 
 
 def find_last_vacancy(session: Session, conference: Conference) -> Office | None:
@@ -201,7 +210,7 @@ def find_last_vacancy(session: Session, conference: Conference) -> Office | None
 
 def find_unrecorded_election(session: Session, cluster_id: int, year: int) -> Motion | None:
     """Return a vote of the year that filled an office and has no term yet, the head's first."""
-    won = _find_winners(session, cluster_id, year).values()
+    won = map_won_elections(session, cluster_id, year).values()
     return next((motion for motion in won if not find_term_of_vote(session, motion.id)), None)
 
 
@@ -223,28 +232,15 @@ def list_due_elections(session: Session, today: date) -> list[int]:
     return [
         motion.id
         for cluster_id, year in sorted(set(due.values()))
-        for motion in _find_winners(session, cluster_id, year).values()
+        for motion in map_won_elections(session, cluster_id, year).values()
         if motion.id in due
     ]
 
 
 def find_other_winners(session: Session, cluster_id: int, year: int, kind: MotionKind) -> set[int]:
     """Return the units that the year's votes have elected to another office than this one."""
-    won = _find_winners(session, cluster_id, year)
+    won = map_won_elections(session, cluster_id, year)
     return {find_elected_unit(motion) for other, motion in won.items() if other is not kind}
-
-
-def _find_winners(session: Session, cluster_id: int, year: int) -> dict[MotionKind, Motion]:
-    motions = list_motions(session, cluster_id=cluster_id, year=year)
-    won = {motion.kind: motion for motion in motions if _has_winner(motion)}
-    return {kind: won[kind] for kind in OFFICE_OF if kind in won}
-
-
-def _has_winner(motion: Motion) -> bool:
-    try:
-        return motion.state is MotionState.CLOSED and bool(find_elected_unit(motion))
-    except NotClosed:
-        return False
 
 
 def was_locked(session: Session, period: Period) -> bool:
@@ -295,23 +291,12 @@ def _had_quorum(_session: Session, conference: Conference, _step: Step) -> bool:
     return came >= max(conference.quorum.needed, 1)
 
 
-def _is_table_settled(session: Session, conference: Conference, _step: Step) -> bool:
-    period = conference.period
-    if period is None or not period.stage.is_fixed:
-        return False
-    return conference.waives_approval or find_approval(session, period) is TableApproval.APPROVED
+def _is_decided(session: Session, conference: Conference, step: Step) -> bool:
+    return not is_decision_due(session, conference.review, Decision(step.kind))
 
 
 def _are_honours_proposed(session: Session, conference: Conference, step: Step) -> bool:
-    key = (session, conference.meeting.cluster_id, conference.meeting.year)
-    if step.drafts or step.undecided or not (list_proposals(*key) or votes_of_year(*key)):
-        return False
-    plan = load_plan(*key, suggests=conference.meeting.closed_at is None, asks_level=True)
-    return plan is not None and plan.is_settled
-
-
-def _are_offices_filled(session: Session, conference: Conference, _step: Step) -> bool:
-    return len(find_won_elections(session, conference.meeting)) == len(OFFICE_OF)
+    return not (step.drafts or step.undecided) and _is_decided(session, conference, step)
 
 
 def _are_criteria_adopted(_session: Session, _conference: Conference, step: Step) -> bool:
@@ -330,9 +315,9 @@ def _was_held(_session: Session, conference: Conference, step: Step) -> bool:
 _IS_DONE: dict[StepKind, Callable[[Session, Conference, Step], bool]] = {
     **dict.fromkeys(SPOKEN_STEPS, _was_held),
     StepKind.ROLL: _had_quorum,
-    StepKind.TABLE: _is_table_settled,
+    StepKind.TABLE: _is_decided,
     StepKind.HONOURS: _are_honours_proposed,
-    StepKind.ELECTION: _are_offices_filled,
+    StepKind.ELECTION: _is_decided,
     StepKind.CRITERIA: _are_criteria_adopted,
     StepKind.AGREEMENT: _has_every_unit_answered,
     StepKind.OTHER: lambda _session, _conference, step: not (step.drafts or step.undecided),

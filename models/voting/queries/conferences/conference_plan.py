@@ -1,15 +1,26 @@
-"""What a step of a meeting puts to the vote next."""
+"""What a step of a meeting, or a decision outside one, puts to the vote next."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from sqlmodel import Session
 
+from models.criteria.rules.settings import BallotRules
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
 from models.honours.queries.honour_plan import list_honour_drafts
 from models.scoring.rules.stages import TableApproval
-from models.voting.queries.conferences.conference import Conference, Step, find_won_elections
-from models.voting.queries.score_table_votes import find_approval
+from models.scoring.tables import Period
+from models.voting.queries.conferences.conference import Conference, Step
+from models.voting.queries.conferences.programme import list_motions
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    is_motion_on,
+    list_vacant_offices,
+    map_won_elections,
+)
+from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.score_table_votes import draft_table_motion, find_approval
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.motion import (
     Absent,
@@ -17,6 +28,7 @@ from models.voting.rules.motion import (
     OwnUnitRule,
     TieStep,
     VotingForm,
+    get_default_voting_form,
     read_terms,
     usual_terms,
 )
@@ -68,16 +80,39 @@ def plan_votes(
     return replace(votes, new=tuple(fit_to_hall(draft, conference) for draft in votes.new))
 
 
+def plan_decision(
+    session: Session, review: ReviewState, decision: Decision, source: str
+) -> NextVotes:
+    """Find the next votes on a review's table, honours or offices, each in its usual form.
+
+    They go on from those of its running meeting, or else from those held without a meeting.
+    """
+    meeting_id = review.meeting.id if review.meeting else None
+    held = list_motions(
+        session, cluster_id=review.cluster.id, year=review.year, meeting_id=meeting_id
+    )
+    motions = tuple(motion for motion in held if is_motion_on(session, motion, review, decision))
+    step = Step(StepKind(decision), number=0, state=StepProgress.PENDING, motions=motions)
+    ballot = load_voting_rules(session, review.cluster.id, review.year)
+    return _plan_review_step(session, review, step, ballot, source)
+
+
 def _plan_step(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
-    if step.kind is StepKind.ELECTION:
-        return _plan_election(session, conference, step, source)
+    if step.kind in (StepKind.TABLE, StepKind.HONOURS, StepKind.ELECTION):
+        return _plan_review_step(session, conference.review, step, conference.ballot, source)
     if step.kind is StepKind.CRITERIA:
         return _continue_votes(step) or _plan_criteria(conference, step, source)
-    if step.kind is StepKind.TABLE:
-        return _plan_approval(session, conference, step, source)
-    if step.kind is StepKind.HONOURS:
-        return _plan_honours(session, conference, step, source)
     return _continue_votes(step, at_once=1) or NextVotes()
+
+
+def _plan_review_step(
+    session: Session, review: ReviewState, step: Step, ballot: BallotRules, source: str
+) -> NextVotes:
+    if step.kind is StepKind.TABLE:
+        return _plan_approval(session, review.period, step, ballot, source)
+    if step.kind is StepKind.HONOURS:
+        return _plan_honours(session, review, step, source)
+    return _plan_election(session, review, step, ballot, source)
 
 
 def _continue_votes(step: Step, at_once: int | None = None) -> NextVotes | None:
@@ -96,17 +131,16 @@ def _take(motions: list[Motion], at_once: int | None) -> tuple[Motion, ...]:
     )
 
 
-def _plan_approval(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
-    period = conference.period
+def _plan_approval(
+    session: Session, period: Period | None, step: Step, ballot: BallotRules, source: str
+) -> NextVotes:
     if period is None or find_approval(session, period) is TableApproval.APPROVED:
         return NextVotes()
     approvals = (motion for motion in step.motions if motion.kind is MotionKind.SCORE_TABLE)
     step = replace(step, motions=tuple(approvals))
     if step.drafts:
         return NextVotes(drafts=(step.drafts[0],))
-    terms = usual_terms(MotionKind.SCORE_TABLE, conference.ballot, source)
-    about = {"period": period.id, "version": period.version}
-    draft = MotionDraft(MotionKind.SCORE_TABLE, VotingForm.OPEN, terms, subject=about)
+    draft = draft_table_motion(period, ballot, source)
     return NextVotes(new=(_keep_rules(draft, step),))
 
 
@@ -125,33 +159,35 @@ def _keep_rules(draft: MotionDraft, step: Step) -> MotionDraft:
     return replace(draft, terms=read_terms(earlier[-1].terms))
 
 
-def _plan_honours(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
+def _plan_honours(session: Session, review: ReviewState, step: Step, source: str) -> NextVotes:
     """Open what the year's plan asks for together with what is drafted."""
     begun = _continue_votes(step) or NextVotes()
     if step.undecided:
         return begun
     drafted = [draft.subject for draft in step.drafts]
-    wanted = list_honour_drafts(
-        session, conference.cluster.id, conference.meeting.year, source, asks_level=True
-    )
+    wanted = list_honour_drafts(session, review.cluster.id, review.year, source, asks_level=True)
     return replace(begun, new=tuple(draft for draft in wanted if draft.subject not in drafted))
 
 
-def _plan_election(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
+def _plan_election(
+    session: Session, review: ReviewState, step: Step, ballot: BallotRules, source: str
+) -> NextVotes:
     """Plan the next election: the head's first, so that the winner is off the deputy's ballot."""
-    won = find_won_elections(session, conference.meeting)
+    won = map_won_elections(session, review.cluster.id, review.year)
+    vacant = list_vacant_offices(session, review)
     for revote in step.waiting_revotes:
         won.pop(revote.kind, None)
-    kind = next((kind for kind in OFFICE_OF if kind not in won), None)
+        vacant.append(revote.kind)
+    kind = next((kind for kind in OFFICE_OF if kind in vacant), None)
     if kind is None:
         return NextVotes()
     elected = frozenset(map(find_elected_unit, won.values()))
     step = replace(step, motions=tuple(motion for motion in step.motions if motion.kind is kind))
     if begun := _continue_votes(step, at_once=1):
         return replace(begun, elected=elected)
-    terms = usual_terms(kind, conference.ballot, source)
-    year = conference.meeting.year + 1
-    draft = MotionDraft(kind, VotingForm.OPEN, terms, subject={"year": year})
+    form = get_default_voting_form(kind, ballot)
+    terms = usual_terms(kind, ballot, source)
+    draft = MotionDraft(kind, form, terms, subject={"year": review.year + 1})
     return NextVotes(new=(_keep_rules(draft, step),), elected=elected)
 
 

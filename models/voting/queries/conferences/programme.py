@@ -86,7 +86,7 @@ def find_report_cutoff(session: Session, meeting_id: int) -> datetime | None:
     return end_of_day(local_date(meeting.starts_at)) if is_presented else None
 
 
-def list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
+def list_motions(session: Session, **of_sessions: int | None) -> Sequence[Motion]:
     """List the motions of the sessions with these column values, except sessions given up."""
     sessions = select(ReviewSession.id).filter_by(dropped_at=None, **of_sessions)
     query = select(Motion).where(col(Motion.session_id).in_(sessions))

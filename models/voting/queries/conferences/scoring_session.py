@@ -13,10 +13,10 @@ from models.scoring.tables import Period
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period, list_motions
+from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.queries.standing_changes import drop_slips
-from models.voting.rules.conference import StepKind, classify_motion
-from models.voting.tables import Motion, MotionState
+from models.voting.rules.conference import StepKind
 
 
 def find_scoring_meeting(session: Session, period: Period, now: datetime) -> Meeting | None:
@@ -28,22 +28,16 @@ def find_scoring_meeting(session: Session, period: Period, now: datetime) -> Mee
     return meeting if is_same else None
 
 
-def find_open_score_vote(session: Session, meeting: Meeting) -> Motion | None:
-    """Find a meeting's open vote on the table or on one change; it holds one at a time."""
-    for motion in list_motions(session, meeting_id=meeting.id):
-        is_about_scores = classify_motion(motion.kind, motion.subject) is StepKind.TABLE
-        if is_about_scores and motion.state is MotionState.OPEN:
-            return motion
-    return None
-
-
 def is_in_scoring_session(session: Session, me: Actor, period: Period, now: datetime) -> bool:
-    """Tell whether the actor's unit is present at a meeting that is agreeing these scores now."""
-    meeting = find_scoring_meeting(session, period, now) if period.stage is Stage.REVIEW else None
-    if meeting is None:
-        return False
-    conference = load_conference(session, meeting, now)
+    """Tell whether the actor's unit is agreeing these scores now: at a meeting, or by a vote."""
     own = list_own_unit_ids(me, period.cluster_id)
+    if period.stage is not Stage.REVIEW or not own:
+        return False
+
+    meeting = find_scoring_meeting(session, period, now)
+    if meeting is None:
+        return find_open_vote_on_scores(session, period) is not None
+    conference = load_conference(session, meeting, now)
     is_present = any(unit.here and unit.unit_id in own for unit in conference.units)
     return is_present and conference.current.kind is StepKind.TABLE
 

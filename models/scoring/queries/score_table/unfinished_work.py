@@ -1,0 +1,30 @@
+"""The work that has to be finished before a score table is opened or locked."""
+
+from sqlmodel import Session, col, select
+
+from models.scoring.tables import Appraisal, CrossRound, Exchange, ExchangeKind, Sheet, SheetState
+
+
+def is_cross_scoring_open(session: Session, period_id: int) -> bool:
+    """Say whether the period has a round of cross-scoring that is not closed."""
+    crossing = session.get(CrossRound, period_id)
+    return crossing is not None and crossing.closed_at is None
+
+
+def count_unsent_appraisals(session: Session, period_id: int) -> int:
+    """Count the submitted sheets whose appraisal is begun, but not sent to their units."""
+    is_begun = select(Appraisal.sheet_id).where(Appraisal.sheet_id == Sheet.id).exists()
+    unsent = select(Sheet.id).filter_by(
+        period_id=period_id, state=SheetState.SUBMITTED, appraised_at=None
+    )
+    return len(session.exec(unsent.where(is_begun)).all())
+
+
+def count_unanswered(session: Session, period_id: int, kind: ExchangeKind) -> int:
+    """Count unanswered exchanges of a kind; explanations count only on submitted sheets."""
+    query = select(Exchange.id).filter_by(period_id=period_id, kind=kind, answered_at=None)
+    if kind is ExchangeKind.EXPLANATION:
+        query = query.join(Sheet, col(Sheet.id) == Exchange.sheet_id).where(
+            Sheet.state == SheetState.SUBMITTED
+        )
+    return len(session.exec(query).all())

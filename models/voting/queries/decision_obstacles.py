@@ -1,0 +1,89 @@
+"""What keeps a due decision from being put to the vote now."""
+
+from enum import Enum, auto
+
+from sqlmodel import Session
+
+from models.scoring.queries.progress_board import sheets_in
+from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.queries.score_table.unfinished_work import (
+    count_unanswered,
+    count_unsent_appraisals,
+    is_cross_scoring_open,
+)
+from models.scoring.rules.stages import TableApproval
+from models.scoring.tables import ExchangeKind, Period, SheetState
+from models.voting.queries.conferences.conference import was_locked
+from models.voting.queries.conferences.programme import list_motions
+from models.voting.queries.due_decisions import Decision, ReviewState, is_motion_on
+from models.voting.queries.score_table_votes import find_approval, is_table_changed
+from models.voting.tables import Motion, MotionState
+
+
+class Obstacle(Enum):
+    """What a decision waits for."""
+
+    OPEN_VOTE = auto()
+    SHEETS = auto()
+    """No unit has submitted one."""
+    CROSS_SCORING = auto()
+    APPRAISAL = auto()
+    """An appraisal is begun, and its unit has not been told."""
+    EXPLANATIONS = auto()
+    OBJECTIONS = auto()
+    REQUEST = auto()
+    """A second office has yet to answer a request to change the table."""
+    LOCK = auto()
+    """The table is approved or was reopened, and has to be locked."""
+    TABLE = auto()
+    """Honours follow from a table that is locked, and not rejected or changed since."""
+
+
+def find_obstacle(session: Session, review: ReviewState, decision: Decision) -> Obstacle | None:
+    """Find the first thing that a due decision waits for; None if its vote can be opened."""
+    running = find_running_vote(session, review, decision)
+    if running and not (decision is Decision.TABLE and is_table_changed(session, running)):
+        return Obstacle.OPEN_VOTE
+
+    period = review.period
+    if period is None or decision is Decision.ELECTION:
+        return None
+    if decision is Decision.HONOURS and not _is_agreed(session, period):
+        return Obstacle.TABLE
+    if not period.stage.is_open:
+        return _find_obstacle_to_presenting(session, period)
+    if waiting_reopening(session, period.id):
+        return Obstacle.REQUEST
+    return _find_obstacle_to_approval(session, period) if decision is Decision.TABLE else None
+
+
+def find_running_vote(session: Session, review: ReviewState, decision: Decision) -> Motion | None:
+    """Find an open vote on a matter of the review, in whichever session it is held."""
+    motions = list_motions(session, cluster_id=review.cluster.id, year=review.year)
+    running = (motion for motion in motions if motion.state is MotionState.OPEN)
+    return next((vote for vote in running if is_motion_on(session, vote, review, decision)), None)
+
+
+def _is_agreed(session: Session, period: Period) -> bool:
+    return period.stage.is_fixed and not find_approval(session, period).needs_vote
+
+
+def _find_obstacle_to_presenting(session: Session, period: Period) -> Obstacle | None:
+    if all(sheet.state != SheetState.SUBMITTED for sheet in sheets_in(session, period)):
+        return Obstacle.SHEETS
+    if is_cross_scoring_open(session, period.id):
+        return Obstacle.CROSS_SCORING
+    if count_unsent_appraisals(session, period.id):
+        return Obstacle.APPRAISAL
+    if count_unanswered(session, period.id, ExchangeKind.EXPLANATION):
+        return Obstacle.EXPLANATIONS
+    return None
+
+
+def _find_obstacle_to_approval(session: Session, period: Period) -> Obstacle | None:
+    if period.stage.is_fixed:
+        return None
+    if count_unanswered(session, period.id, ExchangeKind.OBJECTION):
+        return Obstacle.OBJECTIONS
+    is_approved = find_approval(session, period) is TableApproval.APPROVED
+    return Obstacle.LOCK if is_approved or was_locked(session, period) else None

@@ -1,0 +1,218 @@
+"""What a cluster has yet to decide in a review, with or without a meeting.
+
+Nothing here checks rights.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from sqlmodel import Session, col, select
+
+from models.elections.queries.election import OFFICE_OF, find_elected_unit
+from models.honours.queries.honour_plan import Stand, load_plan
+from models.honours.queries.honours import list_proposals, votes_of_year
+from models.meetings.tables import Meeting
+from models.people.tables import Cluster, Office, OfficeTerm
+from models.scoring.queries.period import find_period
+from models.scoring.rules.stages import Stage, TableApproval
+from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode
+from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.conferences.programme import REVIEWED, find_review, list_motions
+from models.voting.queries.score_table_votes import find_approval, is_about_scores
+from models.voting.refusals import NotClosed
+from models.voting.rules.conference import StepKind, classify_motion
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Motion, MotionState
+from models.year.queries.half_years import Half, find_dossier_sent_day
+from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.tables import StepDone
+
+
+class Decision(StrEnum):
+    """A matter on which a review votes, in the usual order."""
+
+    TABLE = "table"
+    POINTS = "points"
+    """A change of one unit's points, which can be moved until the table is decided."""
+    HONOURS = "honours"
+    ELECTION = "election"
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewState:
+    """A mid-year or year-end review. Its rows are valid within the transaction only."""
+
+    cluster: Cluster
+    year: int
+    code: PeriodCode
+    period: Period | None
+    """None if the units were not scored here."""
+    meeting: Meeting | None
+    """The meeting at which it is being decided; None while the units vote from afar."""
+
+    @property
+    def key(self) -> Half:
+        """The cluster's id, the year and the kind, as routes take them."""
+        return Half(self.cluster.id, self.year, self.code)
+
+
+def load_review(session: Session, key: Half, now: datetime) -> ReviewState:
+    """Read a review, with its meeting if that is being held."""
+    running = find_running_meeting(session, key.cluster_id, now)
+    is_own = running is not None and running.kind in REVIEWED and find_review(running) == key
+    return ReviewState(
+        cluster=session.get_one(Cluster, key.cluster_id),
+        year=key.year,
+        code=key.code,
+        period=find_period(session, *key),
+        meeting=running if is_own else None,
+    )
+
+
+def find_review_to_decide(session: Session, cluster_id: int, now: datetime) -> ReviewState | None:
+    """Find the review of the running meeting, or else the last that has sheets or an invitation.
+
+    There is none once the head has said that its conference was held on paper.
+    """
+    running = find_running_meeting(session, cluster_id, now)
+    if running and running.kind in REVIEWED:
+        return load_review(session, find_review(running), now)
+
+    begun = _list_begun_reviews(session, cluster_id)
+    if not begun:
+        return None
+    latest = max(begun, key=lambda key: (key.year, REVIEWS.index(key.code)))
+    return None if _was_held_on_paper(session, latest) else load_review(session, latest, now)
+
+
+def _list_begun_reviews(session: Session, cluster_id: int) -> list[Half]:
+    periods = select(Period).where(
+        Period.cluster_id == cluster_id, col(Period.code).in_(REVIEWS), NOT_CANCELLED
+    )
+    scored = [Half(cluster_id, period.year, period.code) for period in session.exec(periods)]
+    return [*scored, *map(find_review, _list_called_meetings(session, cluster_id))]
+
+
+def _list_called_meetings(session: Session, cluster_id: int) -> Sequence[Meeting]:
+    query = select(Meeting).filter_by(cluster_id=cluster_id, cancelled_at=None)
+    query = query.where(col(Meeting.kind).in_(REVIEWED), col(Meeting.called_at).is_not(None))
+    return session.exec(query.order_by(col(Meeting.starts_at))).all()
+
+
+def _was_held_on_paper(session: Session, key: Half) -> bool:
+    conference = REVIEW_OF[key.code].conference
+    done = select(StepDone).filter_by(cluster_id=key.cluster_id, year=key.year, code=conference)
+    return session.exec(done).first() is not None
+
+
+def list_review_meetings(session: Session, review: ReviewState) -> list[Meeting]:
+    """List the meeting that is deciding a review; without one, all that were called for it."""
+    if review.meeting:
+        return [review.meeting]
+    called = _list_called_meetings(session, review.cluster.id)
+    return [meeting for meeting in called if find_review(meeting) == review.key]
+
+
+# -- what is due ----------------------------------------------------------------------------------
+
+
+def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
+    """List what is undecided, whether it can be voted on now or waits for something."""
+    return [decision for decision in Decision if is_decision_due(session, review, decision)]
+
+
+def is_decision_due(session: Session, review: ReviewState, decision: Decision) -> bool:
+    """Say whether a review has this matter, and has not decided it yet."""
+    if decision in (Decision.TABLE, Decision.POINTS):
+        return _is_table_due(session, review)
+    if review.code is not PeriodCode.YEAR_END:
+        return False
+    if decision is Decision.HONOURS:
+        return _are_honours_due(session, review)
+    return bool(list_vacant_offices(session, review))
+
+
+def _is_table_due(session: Session, review: ReviewState) -> bool:
+    period = review.period
+    if period is None or period.is_unreviewed:
+        return False
+    if not period.stage.is_fixed:
+        return True
+
+    approval = find_approval(session, period)
+    if approval is TableApproval.APPROVED:
+        return False
+    if approval.needs_vote and review.meeting is None:
+        return True
+    meetings = list_review_meetings(session, review)
+    if any(StepKind.APPROVAL in meeting.skipped_steps for meeting in meetings):
+        return False
+
+    # A meeting also approves a table that has become final without a vote.
+    is_final = period.stage is Stage.PUBLISHED or approval is TableApproval.OVERRULED
+    return review.meeting is not None or not (is_final or _is_dossier_sent(session, review))
+
+
+def _are_honours_due(session: Session, review: ReviewState) -> bool:
+    if review.period is None or _is_dossier_sent(session, review):
+        return False
+    cluster_id = review.cluster.id
+    proposals = list_proposals(session, cluster_id, review.year)
+    if not (proposals or votes_of_year(session, cluster_id, review.year)):
+        return True
+
+    # What a closed meeting has left unproposed is not suggested again.
+    is_over = any(meeting.closed_at for meeting in list_review_meetings(session, review))
+    plan = load_plan(session, cluster_id, review.year, suggests=not is_over, asks_level=True)
+    return plan is None or not plan.is_settled or bool(plan.select(Stand.VOTING))
+
+
+def _is_dossier_sent(session: Session, review: ReviewState) -> bool:
+    """Say whether the dossier has ended a year-end review. A later meeting still decides."""
+    if review.meeting or review.code is not PeriodCode.YEAR_END:
+        return False
+    return find_dossier_sent_day(session, review.cluster.id, review.year) is not None
+
+
+def list_vacant_offices(session: Session, review: ReviewState) -> list[MotionKind]:
+    """List the elections that next year's offices still need, the head's first.
+
+    A meeting also elects to an office that somebody was named to. Once the dossier is sent, a
+    cluster may go without a new deputy.
+    """
+    won = map_won_elections(session, review.cluster.id, review.year)
+    unelected = [kind for kind in OFFICE_OF if kind not in won]
+    if review.meeting or not unelected:
+        return unelected
+
+    # This year's terms may run on for some weeks, but not into next year's second half.
+    midyear = review.cluster.year_kind.end_of_month(review.year + 1, 6)
+    terms = select(OfficeTerm.office).filter_by(cluster_id=review.cluster.id)
+    settled = set(session.exec(terms.where(OfficeTerm.to_on > midyear)))
+    if _is_dossier_sent(session, review):
+        settled.add(Office.DEPUTY)
+    return [kind for kind in unelected if OFFICE_OF[kind] not in settled]
+
+
+def map_won_elections(session: Session, cluster_id: int, year: int) -> dict[MotionKind, Motion]:
+    """Map each office that a vote of the year has filled to the last such vote, the head first."""
+    motions = list_motions(session, cluster_id=cluster_id, year=year)
+    won = {motion.kind: motion for motion in motions if _has_winner(motion)}
+    return {kind: won[kind] for kind in OFFICE_OF if kind in won}
+
+
+def _has_winner(motion: Motion) -> bool:
+    try:
+        return motion.state is MotionState.CLOSED and bool(find_elected_unit(motion))
+    except NotClosed:
+        return False
+
+
+def is_motion_on(session: Session, motion: Motion, review: ReviewState, decision: Decision) -> bool:
+    """Say whether a motion of the review's year is about this matter. Table and points are one."""
+    if decision in (Decision.TABLE, Decision.POINTS):
+        return review.period is not None and is_about_scores(session, motion, review.period)
+    is_year_end = review.code is PeriodCode.YEAR_END
+    return is_year_end and classify_motion(motion.kind, motion.subject) is StepKind(decision)
