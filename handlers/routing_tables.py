@@ -3,6 +3,7 @@
 # ruff: noqa: F401, PLC0414
 
 from handlers.announcements import announcement
+from handlers.autopilot import ending as autopilot_ending
 from handlers.autopilot import notices as autopilot_notices
 from handlers.autopilot import settings as autopilot_settings
 from handlers.consultation import answering, commenting, drafting, rewording

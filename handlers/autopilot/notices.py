@@ -34,7 +34,7 @@ def write_opening_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 
 @on.letter("calendar-question", daytime=True)
 def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Ask for what a coming review lacks."""
+    """Ask for what a coming review lacks, or how a past one went."""
     review = _load_review(turn, params)
     question = Question(params["question"])
     if question not in review.list_questions():
@@ -42,6 +42,9 @@ def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
     is_head = access.may(turn.me, params["cluster"], Right.RUN)
     match question:
+        case Question.OUTCOME:
+            ask = view.ask_for_successor if review.conference.done else view.ask_whether_held
+            return ask(review, turn.t)
         case Question.TABLE:
             return view.ask_for_table(review, turn.t)
         case Question.CONFERENCE:

@@ -142,6 +142,37 @@ def ask_for_consent(review: Review, t: Translator, *, is_head: bool, was_unused:
     )
 
 
+def ask_whether_held(review: Review, t: Translator) -> Screen:
+    """Ask whether a conference that was not called in the bot took place."""
+    cluster_id = review.calendar.cluster_id
+    year = review.calendar.year
+    step = review.conference.step
+    title = t("%(conference)s %(year)s: has it been held?", conference=step.said(t), year=year)
+    body = t(
+        "The calendar had it on %(day)s. Its reminders have stopped, unless you choose a new date.",
+        day=t.day(review.conference.at, review.now),
+    )
+    choices = [
+        button(t("It has been held"), "autopilot.held", cluster_id, year, review.code.value, 1),
+        button(t("Not yet: choose a new date"), "calendar.move", cluster_id, year, step.value),
+    ]
+    return _render_letter(review, title, body, choices)
+
+
+def ask_for_successor(review: Review, t: Translator) -> Screen:
+    """Ask who heads the next year, after a conference that elected nobody in the bot."""
+    year = review.calendar.year
+    title = t("Which unit is the head in %(year)s?", year=year + 1)
+    body = t("No election is recorded. Choose the unit that was agreed on or assigned.")
+    record = _make_successor_button(review.calendar.cluster_id, year + 1, t)
+    return _render_letter(review, title, body, [record])
+
+
+def _make_successor_button(cluster_id: int, year: int, t: Translator) -> Button:
+    label = t("🏛 Record the head for %(year)s", year=year)
+    return button(label, "handover.show", cluster_id, year - 1, style="primary")
+
+
 def _offer_no_scoring(review: Review, t: Translator) -> Button:
     scope = ScoringScope.NOT_MID_YEAR if review.code is PeriodCode.MID_YEAR else ScoringScope.NONE
     return make_scope_button(review.calendar.cluster_id, scope, t)
@@ -161,13 +192,7 @@ def render_acting_head(seat: Seat, unit: str, year: int, t: Translator, *, is_he
         context=seat.cluster_name,
         body=t("%(unit)s stays in charge until a successor is elected or appointed.", unit=unit),
     )
-    record = button(
-        t("🏛 Record the head for %(year)s", year=year),
-        "handover.show",
-        seat.cluster_id,
-        year - 1,
-        style="primary",
-    )
+    record = _make_successor_button(seat.cluster_id, year, t)
     return compose(layout, make_rows(record if is_head else home_button(t)))
 
 

@@ -9,6 +9,7 @@ from handlers.turn import Turn
 from models.people.access import Right, has_right
 from models.people.queries.members import unit_names
 from models.pledges.actions.agreement import SIGNERS
+from models.reminders.duties.ended_reviews import find_review_end
 from models.reminders.queries import (
     collect_duties,
     prepare_duty_survey,
@@ -22,7 +23,7 @@ from models.scoring.queries.latest_period import load_glance
 from models.scoring.queries.period import find_period
 from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode, SheetState
+from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import StepState, YearCalendar, build_calendar, find_year_at_hand
 from models.year.queries.calendar_rows import YearRecords
@@ -73,11 +74,21 @@ class Situation:
         is_lapsed = duty.quiet_after is not None and self.now > duty.quiet_after
         return duty.about["code"] not in _LED_TO and not is_lapsed
 
+    @cached_property
+    def is_scoring_left_open(self) -> bool:
+        """Whether the latest period was never closed, and its review has ended."""
+        period = self.period
+        if period is None or period.code not in REVIEWS or period.stage is not Stage.SCORING:
+            return False
+        return find_review_end(self.survey, self.cluster_id, period.year, period.code) is not None
+
     @property
     def is_period_outdated(self) -> bool:
-        """Whether the latest period is of a year that the reader has left behind."""
+        """Whether the latest period is of a review or year that the reader has left behind."""
         if self.period is None:
             return False
+        if self.is_scoring_left_open:
+            return True
         if self.period.year < self.turn.today.year and self.is_head:
             return self.period.year < self.calendar.year or self.period.stage.is_fixed
         is_past = self.period.stage.is_fixed and self.period.year < self.turn.today.year

@@ -121,7 +121,7 @@ def _name_appraisal(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
     if duty.about["what"] == "consent":
-        return t("Reply to confirmation request No. %(number)s", number=str(duty.about["request"]))
+        return t("Reply to confirmation request No. %(number)s", number=duty.about["request"])
     if duty.about["what"] == "restored":
         return t("Repeat or cancel the vote “%(title)s”", title=duty.about["question"])
     if duty.about["what"] == "explain":

@@ -39,6 +39,7 @@ from handlers.year.layout_parts import collect, count_units, group, list_warning
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
 from models.year.queries.calendar import MEETING_OF, PERIOD_OF, LinkKind, StepState, YearCalendar
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import MoveMode, StepMove, YearStep
 
 TASK_ROUTES: Mapping[YearStep, str] = {
@@ -90,6 +91,7 @@ def render_step(
     is_done = state.done or (state.by_units and reader.has_done(state))
     rows = make_rows(
         task is not None and (task if is_done else replace(task, style="primary")),
+        reader.may_run and _offer_held_mark(calendar, state, now, t),
         *(replace(other, role="link") for other in _list_other_buttons(calendar, state, reader, t)),
         (*make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year), home_button(t)),
     )
@@ -139,6 +141,22 @@ def _offer_beginning(calendar: YearCalendar, state: StepState, t: Translator) ->
         )
     period = calendar.state(YearStep.YEAR_REPORT).link  # appraisal and cross-scoring begin there
     return button(t("📊 Progress board"), "board.show", period.ref) if period else None
+
+
+def _offer_held_mark(
+    calendar: YearCalendar, state: StepState, now: datetime, t: Translator
+) -> Button | None:
+    """Offer to note that a past conference was held on paper, or to take that back."""
+    code = next((code for code in REVIEW_OF if REVIEW_OF[code].conference is state.step), None)
+    if code is None or state.link is not None:
+        return None
+
+    review = (*get_calendar_key(calendar), code.value)
+    if state.done:
+        return button(t("Not done after all"), "autopilot.held", *review, 0, role="link")
+    if state.starts_at > now:
+        return None
+    return button(t("It has been held"), "autopilot.held", *review, 1)
 
 
 def _list_other_buttons(

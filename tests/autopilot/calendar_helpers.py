@@ -3,7 +3,9 @@
 from datetime import date, datetime
 
 from models.autopilot.actions.daily_run import run_calendar
+from models.meetings.actions.meeting import call_meeting, create_draft
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
+from models.meetings.tables import MeetingKind
 from models.people.tables import Cluster
 from models.scoring.tables import PeriodCode
 from models.shared.dates import ZONE
@@ -28,6 +30,17 @@ def set_conference(stage, day=date(2027, 1, 13), code=PeriodCode.YEAR_END):
         adopt_schedule(session, head, 1, code, at_hour(day), shown, now)
 
     Year(stage).does(adopt)
+
+
+def call_conference(stage, day):
+    """Send the invitation to the year-end conference, without adopting any deadline."""
+
+    def call(session, head):
+        now = stage.clock()
+        draft = create_draft(session, head, 1, MeetingKind.YEAR_END, "Tổng kết", at_hour(day), now)
+        call_meeting(session, head, draft, now)
+
+    Year(stage).does(call)
 
 
 def change_cluster(stage, **values):

@@ -141,7 +141,7 @@ def _make_head_task(situation: Situation, duty: Duty) -> Task:
 def _list_reminding(situation: Situation) -> Iterator[Task]:
     """Near the deadline, lead to reminding who has joined, then to entering the others' sheets."""
     glance = situation.glance
-    if glance is None or glance.period.stage is not Stage.SCORING:
+    if glance is None or glance.period.stage is not Stage.SCORING or situation.is_scoring_left_open:
         return
     if not is_time_to_remind(glance.period.opened_at, glance.period.due_at, situation.now):
         return

@@ -10,13 +10,17 @@ from handlers.home.reader_facts import Situation
 from handlers.i18n import Translator
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
+from handlers.intents.parsing.periods import split_period_key
 from handlers.screen import Button, button, join_lines, to_plain_text
 from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.elections.queries.election import list_coming_terms
 from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
-from models.year.queries.calendar import MEETING_OF
+from models.scoring.tables import REVIEWS, PeriodCode
+from models.year.queries.calendar import MEETING_OF, year_calendar
+from models.year.queries.named_reviews import find_coming_review
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource
 
 Answer = tuple[Markup, Button]
@@ -71,28 +75,58 @@ def tell_of_stand_in(facts: Facts) -> Answer:
 
 
 def tell_meeting(facts: Facts) -> Answer:
-    """Say when and where the coming meeting is held."""
+    """Say when and where the conference that was named is held, or else the coming meeting."""
+    year, code = split_period_key(facts.named_period)
+    if code in REVIEWS:
+        return _tell_conference(facts, PeriodCode(code), year)
+    return _tell_called_meeting(facts, facts.meeting) if facts.meeting else _tell_plans(facts)
+
+
+def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
+    """Say when a review's conference is held: in a year of the calendar, or else next."""
     turn = facts.turn
-    t = facts.turn.t
-    if not facts.meeting:
-        here = Situation(turn)
-        calendar = here.calendar
-        planned = [
-            t(
-                "Planned: %(what)s, <b>%(when)s</b>",
-                what=name_calendar_step(state.step, t),
-                when=format_short_date(state.at, t, turn.now),
-            )
-            for state in calendar.steps
-            if state.step in MEETING_OF and state.at > turn.now and not state.done
-            if not calendar.is_optional(state) and state.source is not DateSource.USUAL
-        ]
-        sentence = join_lines(
-            t("No meeting has been called."),
-            join_lines(*planned) or describe_next_calendar_step(here),
+    t = turn.t
+    step = REVIEW_OF[code].conference
+    if abs(year - turn.this_year(facts.cluster)) > 1:
+        year = find_coming_review(turn.session, facts.cluster, step, turn.now).year
+    state = year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
+    if state.link is not None:
+        return _tell_called_meeting(facts, state.link.ref)
+
+    sentence = t(
+        "Planned: %(what)s, <b>%(when)s</b>",
+        what=t("%(conference)s %(year)s", conference=name_calendar_step(step, t), year=year),
+        when=format_short_date(state.at, t, turn.now),
+    )
+    caveat = state.is_suggested and t("This date is provisional; the invitation will confirm it.")
+    return join_lines(sentence, caveat), button(t("Calendar"), "calendar.show", facts.cluster, year)
+
+
+def _tell_plans(facts: Facts) -> Answer:
+    turn = facts.turn
+    t = turn.t
+    here = Situation(turn)
+    calendar = here.calendar
+    planned = [
+        t(
+            "Planned: %(what)s, <b>%(when)s</b>",
+            what=name_calendar_step(state.step, t),
+            when=format_short_date(state.at, t, turn.now),
         )
-        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
-    meeting = meeting_for(turn.session, turn.me, facts.meeting)
+        for state in calendar.steps
+        if state.step in MEETING_OF and state.source is not DateSource.USUAL
+        if calendar.is_ahead(state.step, turn.now)
+    ]
+    sentence = join_lines(
+        t("No meeting has been called."), join_lines(*planned) or describe_next_calendar_step(here)
+    )
+    return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
+
+
+def _tell_called_meeting(facts: Facts, meeting_id: int) -> Answer:
+    turn = facts.turn
+    t = turn.t
+    meeting = meeting_for(turn.session, turn.me, meeting_id)
     sentence = join_lines(
         t(
             "%(title)s: <b>%(time)s %(day)s</b>.",
@@ -102,7 +136,7 @@ def tell_meeting(facts: Facts) -> Answer:
         ),
         meeting.place and t("It will be held at %(place)s.", place=meeting.place),
     )
-    return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
+    return sentence, button(t("Open the invitation"), "meeting.show", meeting_id)
 
 
 def tell_offices(facts: Facts) -> Answer:

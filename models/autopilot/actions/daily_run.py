@@ -11,6 +11,7 @@ from models.autopilot.actions.opening import (
     list_openers,
     open_scoring,
 )
+from models.autopilot.queries.ended_reviews import is_outcome_unknown
 from models.autopilot.queries.reviews import (
     Question,
     Review,
@@ -38,7 +39,10 @@ def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
     for calendar in list_running_calendars(session, cluster_id, now):
         _inherit_dates(session, calendar, now)
         for code in REVIEWS:
-            if Review(session, calendar, code, now).is_near:
+            review = Review(session, calendar, code, now)
+            if is_outcome_unknown(session, calendar, code, now):
+                _ask_once(review, Question.OUTCOME)
+            if review.is_near:
                 _prepare_review(session, cluster_id, calendar.year, code, now)
         # Until last year's conference is over, its dates may move and it may elect a successor.
         if _is_closing_late(calendar, now):
@@ -110,15 +114,28 @@ def _ask_next_question(review: Review) -> None:
         return
 
     for question in review.list_questions():
-        key = _make_question_key(review, question)
-        if _list_asked(review, question) and claim_notice(session, cluster_id, key, review.now):
-            _send_question(review, question)
+        if _ask_once(review, question):
             return
 
 
+def _ask_once(review: Review, question: Question) -> bool:
+    """Put a question unless it was asked before, or nobody can answer it; return whether it did."""
+    if not _list_asked(review, question):
+        return False
+    key = _make_question_key(review, question)
+    if not claim_notice(review.session, review.calendar.cluster_id, key, review.now):
+        return False
+
+    _send_question(review, question)
+    return True
+
+
 def _make_question_key(review: Review, question: Question) -> str:
-    """Return what a question is asked once for: the cluster as such, or this review."""
+    """Return what a question is asked once for: the cluster as such, a review, or its day."""
     calendar = review.calendar
+    if question is Question.OUTCOME:
+        return f"outcome:{review.code.value}:{local_date(review.conference.at)}"
+
     never_scored = question is Question.TABLE and not find_previous_adopted_table(
         review.session, calendar.cluster_id, calendar.year + 1
     )
@@ -131,7 +148,7 @@ def _list_asked(review: Review, question: Question) -> set[int]:
     """Return the ids of the people who have the right to answer a question."""
     if question in (Question.CONSENT, Question.DEADLINE):
         return list_openers(review)
-    year = review.calendar.year if question is Question.CONFERENCE else None
+    year = review.calendar.year if question is not Question.TABLE else None
     return set(
         office_people(review.session, review.calendar.cluster_id, local_date(review.now), year=year)
     )
@@ -139,11 +156,12 @@ def _list_asked(review: Review, question: Question) -> set[int]:
 
 def _send_question(review: Review, question: Question) -> None:
     calendar = review.calendar
+    today = local_date(review.now)
     enqueue_daytime_letters(
         review.session,
         review.now,
         "calendar-question",
-        f"{calendar.cluster_id}:{calendar.year}:{review.code.value}:{question.value}",
+        f"{calendar.cluster_id}:{calendar.year}:{review.code.value}:{question.value}:{today}",
         _list_asked(review, question),
         cluster=calendar.cluster_id,
         year=calendar.year,

@@ -9,6 +9,7 @@ from functools import cached_property
 from sqlmodel import Session, col, select
 
 from models.autopilot.queries.criteria import find_standing_table
+from models.autopilot.queries.ended_reviews import is_outcome_unknown
 from models.autopilot.rules import (
     NOTICE,
     SHORTEST_EXPECTED_PERIOD,
@@ -46,6 +47,8 @@ class Question(StrEnum):
     DEADLINE = "deadline"
     CONSENT = "consent"
     """Whether scoring may open by itself."""
+    OUTCOME = "outcome"
+    """Whether the conference was held and, at year-end, who comes next."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +173,8 @@ class Review:
 
     def list_questions(self) -> Iterator[Question]:
         """Yield what the head should be asked by now, the most basic question first."""
+        if is_outcome_unknown(self.session, self.calendar, self.code, self.now):
+            yield Question.OUTCOME
         if not self.is_near:
             return
         if self.awaits_opening and self.table is None:

@@ -292,6 +292,13 @@ def _answer(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Du
         unit_id=unit_id,
         due_at=due_at,
         until=due_at + timedelta(days=30),
-        about={"what": row.kind.value, "unit": row.unit_id, "count": count, "first": row.id},
+        about={
+            "what": row.kind.value,
+            "unit": row.unit_id,
+            "count": count,
+            "first": row.id,
+            "code": row.period_code.value,
+            "year": row.year,
+        },
         since=row.at,
     )

@@ -118,7 +118,9 @@ def _list_sheet_duties(
             continue
 
         about = _describe_period(row) | {"done": row.answered, "all": row.countable}
-        if row.late_per_day and until > due_at and row.state != SheetState.RETURNED:
+        if row.state == SheetState.RETURNED:
+            about["returned"] = True
+        elif row.late_per_day and until > due_at:
             about["late_cost"] = (row.late_per_day, row.late_cap)
         yield Duty(
             kind=DutyKind.SHEET,

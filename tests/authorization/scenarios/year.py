@@ -18,6 +18,7 @@ def play_calendar(play):
     head.type("calendar.theme:1:2026")
     head.type("basis.show:1:2026")
     head.press("basis.usual:1:2026", "calendar.done:1:2026:guidance:1")
+    head.press("autopilot.held:1:2026:SK6:1")
     head.type("calendar.move:1:2026:year_review", "28/12/2026")
     head.press("calendar.moved:*", "calendar.copied:1:2027")
     head.type("schedule.day:1", "18/12/2026 8:00")

@@ -1,0 +1,42 @@
+"""What the head is asked once a conference's day has passed."""
+
+from datetime import datetime, timedelta
+
+from sqlmodel import Session
+
+from models.autopilot.queries.clusters import find_first_joining
+from models.elections.queries.handover import load_outlook
+from models.elections.queries.succession import list_election_states
+from models.scoring.tables import PeriodCode
+from models.shared.dates import days_between
+from models.year.queries.calendar import YearCalendar
+from models.year.queries.review_deadlines import REVIEW_OF
+
+ASKED_WITHIN = timedelta(days=21)
+"""Long enough to outlast Tết or an outage. Nobody is asked about an older conference."""
+
+
+def is_outcome_unknown(
+    session: Session, calendar: YearCalendar, code: PeriodCode, now: datetime
+) -> bool:
+    """Say whether a conference's day has lately passed, and only the head knows how it went."""
+    conference = calendar.state(REVIEW_OF[code].conference)
+    is_recent = 0 < days_between(conference.at, now) <= ASKED_WITHIN.days
+    if not (is_recent and calendar.reminds_of_reviews and calendar.has_ended(code, now)):
+        return False
+
+    joined_at = find_first_joining(session, calendar.cluster_id)
+    if joined_at is not None and joined_at > conference.at:
+        return False
+    return not conference.done or lacks_successor(session, calendar, code, now)
+
+
+def lacks_successor(
+    session: Session, calendar: YearCalendar, code: PeriodCode, now: datetime
+) -> bool:
+    """Say whether a review has closed the year without naming or electing the next head."""
+    if code is not PeriodCode.YEAR_END:
+        return False
+    if list_election_states(session, calendar.cluster_id, calendar.year):
+        return False
+    return load_outlook(session, calendar.cluster_id, calendar.year, now).needs_successor

@@ -1,0 +1,64 @@
+"""End the reminders of a review with its conference's day. Its duties can still be done."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from models.reminders.duties.active_subjects import Survey
+from models.scoring.tables import PeriodCode
+from models.shared.dates import end_of_day, local_date
+from models.shared.duties import Duty
+from models.year.queries.calendar import STEP_OF, build_calendar
+from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.steps import usual_moment
+
+_REVIEW_OF_CODE = {
+    name: code for code, step in STEP_OF.items() for name in (code.value, step.value)
+}
+"""A duty names its review by the period's code, or by the step for its sheets."""
+
+
+def silence_ended_reviews(survey: Survey, duties: list[Duty]) -> list[Duty]:
+    """Return the duties, with no more reminders for those that an ended review has left over."""
+    reviews = [_find_review(duty) for duty in duties]
+    ends = {review: find_review_end(survey, *review) for review in set(reviews) if review}
+    return [
+        _silence(duty, ends[review]) if review else duty
+        for duty, review in zip(duties, reviews, strict=True)
+    ]
+
+
+def _find_review(duty: Duty) -> tuple[int, int, PeriodCode] | None:
+    code = _REVIEW_OF_CODE.get(duty.about.get("code", ""))
+    return (duty.cluster_id, duty.about["year"], code) if code else None
+
+
+def _silence(duty: Duty, ended_at: datetime | None) -> Duty:
+    """Keep the reminders only of what somebody has asked for beyond the review's end."""
+    if ended_at is None:
+        return duty
+
+    is_new = duty.since is not None and duty.since > ended_at
+    is_awaited = "returned" in duty.about and duty.due_at > ended_at
+    return duty if is_new or is_awaited else replace(duty, quiet_after=ended_at)
+
+
+def find_review_end(
+    survey: Survey, cluster_id: int, year: int, code: PeriodCode
+) -> datetime | None:
+    """Return when a review ended; None if it has not, or the head has gone on with it since."""
+    records = survey.records_by_cluster[cluster_id]
+    step = REVIEW_OF[code].conference
+    stored_at = survey.schedules[cluster_id, year, code].conference_at
+    at = stored_at or usual_moment(step, year, records.get_year_kind(cluster_id))
+    ended_at = end_of_day(local_date(at))
+    if survey.now <= ended_at:  # most of the year, this saves building the calendar
+        return None
+
+    period = next((x for x in records.periods if (x.year, x.period) == (year, code)), None)
+    moves = (period.due_at, period.closed_at, period.review_due_at) if period else ()
+    if any(moment and moment > ended_at for moment in moves):
+        return None
+
+    stored = survey.calendars.get((cluster_id, year))
+    calendar = stored or build_calendar(records, cluster_id, year, survey.now)
+    return ended_at if calendar.has_ended(code, survey.now) else None

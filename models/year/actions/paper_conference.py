@@ -1,0 +1,46 @@
+"""The head says that a conference was held without the bot."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people import access
+from models.people.access import Actor, Right
+from models.people.outbox import recheck_reminders
+from models.shared.refusals import StaleCard
+from models.year.actions.calendar import (
+    invalidate_year_screens,
+    lock_year,
+    log_year_change,
+    store_step_mark,
+)
+from models.year.queries.calendar import year_calendar
+from models.year.queries.half_years import Half
+from models.year.queries.review_deadlines import REVIEW_OF
+
+
+def mark_conference_held(
+    session: Session, me: Actor, review: Half, now: datetime, *, is_held: bool
+) -> None:
+    """Note that a review's conference was held on paper, or take that back.
+
+    Who: that year's head. Does: ends the review, and leaves its sheets as they are. A second time
+    changes nothing. Refuses: NotForYou, NotYourCluster; StaleCard if the conference has since been
+    called in the bot, or put off.
+    """
+    cluster_id, year, code = review
+    step = REVIEW_OF[code].conference
+    seat = access.require(me, cluster_id, Right.RUN, year)
+    lock_year(session, cluster_id, year)
+    conference = year_calendar(session, cluster_id, year, now).state(step)
+    if is_held and (conference.link is not None or conference.starts_at > now):
+        raise StaleCard
+
+    mark = (cluster_id, year, step, seat.unit_id or 0)
+    if not store_step_mark(session, me, mark, done=is_held, now=now):
+        return
+    verb = "step-done" if is_held else "step-undone"
+    log_year_change(session, me, (cluster_id, year), verb, now, part=step.value)
+
+    invalidate_year_screens(session, me, cluster_id)
+    recheck_reminders(session, cluster_id, now)

@@ -1,0 +1,109 @@
+"""A review ends with its conference's day, also if that is held on paper."""
+
+from datetime import date
+
+import pytest
+
+from models.autopilot.tables import CalendarNotice
+from models.people.tables import Office, OfficeTerm
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, PeriodCode
+from models.shared.refusals import StaleCard
+from models.year.actions.paper_conference import mark_conference_held
+from models.year.queries.half_years import Half
+from models.year.rules.steps import YearStep
+from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.scoring.way import PeriodDriver
+from tests.year.calendar_helpers import Year
+from tests.year.following import jump_to
+
+FRIDAY = date(2026, 12, 4)
+QUESTION = "Hội nghị tổng kết năm 2026 đã họp chưa?"
+
+
+async def test_the_head_says_that_it_was_held_and_records_her_successor(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    member = await stage.joins("Bảo hiểm")
+    set_conference(stage, FRIDAY)
+    await run_on(stage, 2026, 12, 4)
+    assert count_texts(head, QUESTION) == 0
+
+    await run_on(stage, 2026, 12, 7)
+    await run_on(stage, 2026, 12, 8)
+    assert (count_texts(head, QUESTION), count_texts(member, QUESTION)) == (1, 0)
+
+    await head.tap("Đã họp rồi")
+    await head.tap("Kho bạc")
+    await head.tap("Ghi nhận")
+
+    assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).done
+    terms = stage.rows(OfficeTerm, cluster_id=1, office=Office.HEAD)
+    assert terms[-1].from_on == date(2027, 1, 1)
+
+
+async def test_a_wrong_yes_is_taken_back_in_the_calendar(stage):
+    head = await stage.head()
+    set_conference(stage, FRIDAY)
+    await run_on(stage, 2026, 12, 7)
+    await head.tap("Đã họp rồi")
+    await head.tap_data("calendar.step:1:2026:year_review")
+    await head.tap("Báo chưa hoàn thành")
+
+    assert not Year(stage, 2026).state(YearStep.YEAR_REVIEW).done
+
+
+async def test_a_conference_that_was_put_off_is_reminded_and_asked_about_again(stage):
+    head = await stage.head()
+    year = Year(stage, 2026)
+    set_conference(stage, FRIDAY)
+    await run_on(stage, 2026, 12, 7)
+    await head.tap("Chưa họp")
+    await head.send("24/12")
+    await head.tap(head.buttons[0])
+
+    assert len(year.rung_for("year_review")) == 8 + 1  # the units attend, and the head invites
+    review = Half(1, 2026, PeriodCode.YEAR_END)
+    with pytest.raises(StaleCard):
+        year.does(lambda s, me: mark_conference_held(s, me, review, stage.clock(), is_held=True))
+
+    await run_on(stage, 2026, 12, 25)
+    assert count_texts(head, "ngày họp là thứ Năm 24/12") == 1
+
+
+async def test_after_an_invitation_in_the_bot_only_the_successor_is_asked_for(stage):
+    head = await stage.head()
+    call_conference(stage, FRIDAY)
+    await run_on(stage, 2026, 12, 7)
+
+    assert count_texts(head, QUESTION) == 0
+    assert head.data("Ghi nhận đơn vị trưởng năm 2027").endswith("handover.show:1:2026")
+
+
+async def test_silence_stops_the_reminders_and_she_can_still_finish(stage):
+    head = await stage.head()
+    year = Year(stage, 2026)
+    set_conference(stage, FRIDAY)
+    period = PeriodDriver(stage)
+    period.submit_all(but=(3,))
+    jump_to(stage, 2026, 12, 4)
+    assert len(year.rung_for("close")) == 1
+
+    jump_to(stage, 2026, 12, 7)
+    assert year.rung_for("close") == []
+
+    jump_to(stage, 2027, 2, 22)
+    await head.send("/start")
+    assert "quá hạn" not in head.card.lower()
+
+    period.close()
+    assert {duty.kind for duty in year.rung_for(period.period_id)} == {"appraisal"}
+    assert stage.rows(Period)[0].stage is Stage.APPRAISAL
+
+
+async def test_nobody_is_asked_about_a_conference_before_their_time(stage):
+    jump_to(stage, 2027, 7, 12)
+    await stage.head()
+    await run_on(stage, 2027, 7, 14)
+
+    assert [row.key for row in stage.rows(CalendarNotice) if "outcome" in row.key] == []
