@@ -176,8 +176,8 @@ class Config(BaseSettings):
     zalo_bot_monthly: int = Field(
         default=3000,
         ge=1,
-        description="How many messages the Zalo bot's plan allows in a month; a fifth is kept for "
-        "reminders.",
+        description="How many messages the Zalo bot's plan allows in a month; a warning comes at "
+        "four fifths.",
     )
     zalo_bot_polling: bool = Field(
         default=False,

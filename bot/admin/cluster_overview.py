@@ -10,15 +10,17 @@ from starlette.responses import Response
 from bot.admin.admin_request import Visit, redirect_to, respond_with_file
 from bot.admin.channel_status import describe_unheard_channel
 from bot.backups.schedule import find_newest_backup
+from bot.zalo.quota import Quota, count_sent
 from handlers.documents.file_names import build_file_name
 from handlers.formatting import office_name, period_name
-from handlers.home.silent_channel_view import describe_limit, describe_silence
+from handlers.home.silent_channel_view import describe_limit, describe_silence, describe_usage
 from handlers.voting.papers.all_clusters_workbook import build_results_workbook
 from models.admin.actions.sign_in import list_keys
 from models.admin.queries.cluster_overview import list_years, load_desk
 from models.admin.queries.results import list_results
 from models.people.actions.channels.zalo_plan import list_reported_limits
-from models.shared.channel_status import list_silent_channels
+from models.people.tables import AddressKind
+from models.shared.channel_status import NEARLY_SPENT, list_silent_channels
 from models.shared.dates import local_date
 from models.shared.hearing import list_unheard_channels
 
@@ -31,6 +33,16 @@ def _choose_year(visit: Visit, session: Session) -> tuple[list[int], int]:
     return years, next((year for year in years if str(year) == wanted), usual)
 
 
+def _list_limits(visit: Visit, session: Session) -> list[str]:
+    """List the Zalo bot's recent limits; that of its messages for as long as it holds."""
+    reported = list_reported_limits(session, since=visit.now - LIMITS_SHOWN_FOR)
+    limits = [limit for limit in reported if limit != NEARLY_SPENT]
+    quota = Quota(visit.services.config.zalo_bot_monthly)
+    if quota.is_nearly_spent(session, AddressKind.ZALO_BOT, visit.now):
+        limits.append(NEARLY_SPENT)
+    return limits
+
+
 async def show_desk(visit: Visit) -> Response:
     """Show the table of clusters; if there are none, redirect to creating the first."""
     years, year = await visit.run(partial(_choose_year, visit))
@@ -41,12 +53,14 @@ async def show_desk(visit: Visit) -> Response:
     keys = await visit.run(partial(list_keys, now=visit.now))
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
     unheard = await visit.run(partial(list_unheard_channels, channels=config.list_channels()))
-    limits = await visit.run(partial(list_reported_limits, since=visit.now - LIMITS_SHOWN_FOR))
+    limits = await visit.run(partial(_list_limits, visit))
+    sent = await visit.run(partial(count_sent, kind=AddressKind.ZALO_BOT, now=visit.now))
     return visit.page(
         "desk",
         outages=[describe_unheard_channel(gap.channel, gap.since, visit.t) for gap in unheard],
         silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],
         limits=[describe_limit(limit, visit.t) for limit in limits],
+        zalo_usage=config.zalo_bot_token and describe_usage(sent, config.zalo_bot_monthly, visit.t),
         rows=[row for row in rows if not row.archived],
         archived=[row for row in rows if row.archived],
         years=years,

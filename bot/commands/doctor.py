@@ -4,7 +4,7 @@ import os
 from collections.abc import Mapping
 from contextlib import closing, suppress
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 
@@ -37,7 +37,9 @@ from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import TokenUnknownError, WebhookState
 from bot.telegram.service import fetch_webhook_state, initialise_bot
+from bot.zalo.quota import Quota, count_sent
 from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
+from handlers.home.silent_channel_view import describe_usage
 from handlers.i18n import N_
 from models.people.tables import AddressKind
 from models.shared.channel_status import list_errors, load_proof
@@ -370,7 +372,22 @@ def _proofs(config: Config) -> list[Finding]:
     with closing(Database(config.database_url)) as database:
         for channel in config.list_channels():
             findings += database.do(partial(_examine_channel, channel, names[channel]))
+        if config.zalo_bot_token:
+            quota = Quota(config.zalo_bot_monthly)
+            findings.append(database.do(partial(examine_quota, quota, system_clock())))
     return findings
+
+
+def examine_quota(quota: Quota, now: datetime, session: Session) -> Finding:
+    """Say how many of the month's messages the Zalo bot has sent, and warn near their end."""
+    sent = count_sent(session, AddressKind.ZALO_BOT, now)
+    return Finding(
+        t("Zalo bot, plan"),
+        good=sent < quota.monthly,
+        said=describe_usage(sent, quota.monthly, get_translator()),
+        mend=t("connect Telegram or the web app; if the plan allows more, set ZALO_BOT_MONTHLY"),
+        is_open=sent < quota.monthly and quota.is_nearly_spent(session, AddressKind.ZALO_BOT, now),
+    )
 
 
 def _examine_channel(channel: str, name: str, session: Session) -> list[Finding]:

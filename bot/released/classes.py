@@ -31,6 +31,15 @@ def extend_dispatcher(cls: Any) -> None:
     cls.renew_delivery = renew_delivery
 
 
+def extend_quota(cls: Any) -> None:
+    """Give `Quota` the method that said whether more than a fifth of the month was left."""
+
+    def allows_reply(self: Any, session: object, kind: object, now: object) -> bool:
+        return not self.is_nearly_spent(session, kind, now)
+
+    cls.allows_reply = allows_reply
+
+
 def extend_view(cls: Any) -> None:
     """Let `View` also take its arguments in the order of 0.4.0."""
     initialize = cls.__init__

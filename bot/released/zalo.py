@@ -8,6 +8,7 @@ from bot.zalo.quota import lock_usage
 from models.people.tables import AddressKind
 
 LOOKUP_SECONDS = 10
+RESERVE = 0.2
 
 
 def record_sent(session: Session, kind: AddressKind, now: datetime) -> None:

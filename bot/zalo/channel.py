@@ -60,7 +60,6 @@ class ZaloChats(TextOnlyChannel):
         self._database = database
         self._clock = clock
         self._page = page
-        self._quota = quota
         self._senders = {
             kind: ZaloSender(kind, notifier, database, clock, quota)
             for kind, notifier in notifiers.items()
@@ -95,7 +94,7 @@ class ZaloChats(TextOnlyChannel):
         """List the chats from which a meeting has waited too long for an answer."""
         if not self._senders:
             return []
-        find = partial(list_silent_chats, quota=self._quota, now=self._clock())
+        find = partial(list_silent_chats, now=self._clock())
         return await self._database.run(find)
 
     async def repeat_question(self, chat: int, holder: str) -> CardDelivery | None:
@@ -141,7 +140,7 @@ class ZaloChats(TextOnlyChannel):
         await self._senders[kind].wait_for_turn(Urgency.UNASKED)
         chat = number_chat(kind, notification.address)
         run = self._database.run
-        prepare = partial(self._prepare, kind=kind, chat=chat, notification=notification)
+        prepare = partial(self._prepare, chat=chat, notification=notification)
         try:
             message = await run(partial(prepare, letters=notification.letters))
         except (NothingToSend, *TRANSIENT):
@@ -163,12 +162,7 @@ class ZaloChats(TextOnlyChannel):
             log_error("zalo", error)
 
     def _prepare(
-        self,
-        session: Session,
-        kind: AddressKind,
-        chat: int,
-        notification: Notification,
-        letters: tuple[int, ...],
+        self, session: Session, chat: int, notification: Notification, letters: tuple[int, ...]
     ) -> notification_text.Outgoing:
         turn = self._make_turn(session, chat)
         if turn is None:
@@ -177,8 +171,7 @@ class ZaloChats(TextOnlyChannel):
         items = [notification_text.read_summary(notification.text, self._page)]
         if rows := load_letters(session, letters):
             items = notification_text.collect_news(turn, rows)
-        can_reply = self._quota.allows_reply(session, kind, turn.now)
-        return notification_text.prepare_message(turn, card, items, can_reply=can_reply)
+        return notification_text.prepare_message(turn, card, items)
 
     # -- what Zalo lacks ----------------------------------------------------------------------
 

@@ -38,10 +38,8 @@ class Heard(NamedTuple):
     """The reply is dropped if the group has had one in this minute."""
 
 
-def handle_group_message(
-    session: Session, message: ZaloMessage, now: datetime, *, may_reply: bool
-) -> Heard:
-    """Link the group, spend exposed codes, or else, with `may_reply`, answer a question."""
+def handle_group_message(session: Session, message: ZaloMessage, now: datetime) -> Heard:
+    """Link the group, spend exposed codes, or else answer a question."""
     t = choose_translator()
     try:
         linking = Heard() if link_group(session, message.group, message.text, now) else None
@@ -51,8 +49,6 @@ def handle_group_message(
         return Heard(say_code_spent(t).striptags(), is_rationed=False)
     if linking is not None:
         return linking
-    if not may_reply:
-        return Heard()
     cluster_id = find_group_cluster(session, message.group)
     if cluster_id is None:
         return Heard(explain_linking(t).striptags())

@@ -116,14 +116,14 @@ class Doorway:
         number = message.number or now.isoformat()
         if not _is_first(session, _make_id(group, number), now):
             return ""
-        has_quota = self.quota.allows_reply(session, message.kind, now)
-        heard = handle_group_message(session, message, now, may_reply=has_quota)
+        heard = handle_group_message(session, message, now)
         if heard.is_private:
             return _to_update(session, message, _make_id(group, f"private {number}"), now)
         minute = _make_id(group, f"minute {now:%F %R}")
-        if not heard.reply or (heard.is_rationed and not _is_first(session, minute, now)):
-            return ""
-        return heard.reply
+        if not (heard.reply and heard.is_rationed):
+            return heard.reply
+        is_due = _is_first(session, minute, now)
+        return heard.reply if is_due and self._claim_reply(session, message, now) else ""
 
     def _sort(
         self, session: Session, message: ZaloMessage, now: datetime
@@ -134,7 +134,9 @@ class Doorway:
         t = choose_translator()
         if link_zalo_address(session, kind, address, message.text, now):
             reply = write_zalo_reply(self._page, t, bound=True)
-            return _ration_reply(session, message, reply, f"bound {message.number or now}", now)
+            return self._ration_reply(
+                session, message, reply, f"bound {message.number or now}", now
+            )
         if self._accept is None:
             return self._answer_outsider(session, message, now)
         chat = number_chat(kind, address)
@@ -153,14 +155,12 @@ class Doorway:
         self, session: Session, message: ZaloMessage, now: datetime
     ) -> Mapping[str, Any] | str:
         """Return the update for the inbox, or the reply that says why the message is not served."""
-        t = choose_translator()
-        if self.quota.allows_reply(session, message.kind, now):
-            if message.is_voice:
-                advice = t("The bot cannot listen to voice messages. Please type your message.")
-                return _ration_reply(session, message, advice.unescape(), f"voice {now:%F %R}", now)
+        if not message.is_voice:
             return _to_update(session, message, _identify_message(message, now), now)
-        reply = zalo_view.say_quota_spent(self._page, t)
-        return _ration_reply(session, message, reply, f"week {now:%G-%V}", now)
+
+        t = choose_translator()
+        advice = t("The bot cannot listen to voice messages. Please type your message.")
+        return self._ration_reply(session, message, advice.unescape(), f"voice {now:%F %R}", now)
 
     def _refuse_code(
         self, session: Session, message: ZaloMessage, refusal: Refusal, now: datetime
@@ -170,14 +170,14 @@ class Doorway:
         if isinstance(refusal, WrongInvitation):
             count_wrong_code(session, number_chat(message.kind, message.address), now)
             period = f"wrong {message.number or now}"  # the limit on guessing rations these
-        if not self._may_answer(session, message, now):
+        if _is_from_citizen(session, message):
             return ""
         reply = welcome_view.explain_code_refused_in_zalo(refusal, choose_translator())
-        return _ration_reply(session, message, reply, period, now)
+        return self._ration_reply(session, message, reply, period, now)
 
     def _answer_outsider(self, session: Session, message: ZaloMessage, now: datetime) -> str:
         """Return the reply to a stranger, or to somebody who is only reminded in Zalo."""
-        if not self._may_answer(session, message, now):
+        if _is_from_citizen(session, message):
             return ""
         t = choose_translator()
         period = f"minute {now:%F %R}"
@@ -194,29 +194,32 @@ class Doorway:
             reply = welcome_view.ask_for_invitation_in_zalo(t)
         else:
             reply = welcome_view.say_no_cluster_exists(t).unescape()
-        return _ration_reply(session, message, reply, period, now)
-
-    def _may_answer(self, session: Session, message: ZaloMessage, now: datetime) -> bool:
-        """Say whether somebody who does not work in Zalo gets a reply."""
-        kind = message.kind
-        if kind is AddressKind.ZALO_OA and not is_bound(session, kind, message.address):
-            return False  # a citizen, whom the public body's own staff answer
-        return self.quota.allows_reply(session, kind, now)
+        return self._ration_reply(session, message, reply, period, now)
 
     def _answer_trial(self, session: Session, message: ZaloMessage, now: datetime) -> str:
-        if not self.quota.allows_reply(session, message.kind, now):
-            return ""
         reply = zalo_view.say_connection_works(choose_translator())
-        return _ration_reply(session, message, reply, f"trial {now:%F %R}", now)
+        return self._ration_reply(session, message, reply, f"trial {now:%F %R}", now)
+
+    def _ration_reply(
+        self, session: Session, message: ZaloMessage, reply: str, period: str, now: datetime
+    ) -> str:
+        """Return a direct reply; empty if the chat has had one in this period, or none is left."""
+        period_id = _make_id(number_chat(message.kind, message.address), period)
+        is_new = _is_first(session, _identify_message(message, now), now)
+        is_due = is_new and _is_first(session, period_id, now)
+        return reply if is_due and self._claim_reply(session, message, now) else ""
+
+    def _claim_reply(self, session: Session, message: ZaloMessage, now: datetime) -> bool:
+        """Say whether a writer is answered: a member always, a stranger within the quota."""
+        if is_bound(session, message.kind, message.address):
+            return True
+        return self.quota.claim_reply_to_stranger(session, message.kind, now)
 
 
-def _ration_reply(
-    session: Session, message: ZaloMessage, reply: str, period: str, now: datetime
-) -> str:
-    """Return a direct reply; empty if the chat has had one in this period."""
-    period_id = _make_id(number_chat(message.kind, message.address), period)
-    is_new = _is_first(session, _identify_message(message, now), now)
-    return reply if is_new and _is_first(session, period_id, now) else ""
+def _is_from_citizen(session: Session, message: ZaloMessage) -> bool:
+    """Say whether a stranger writes to an Official Account, whose own staff will answer."""
+    kind = message.kind
+    return kind is AddressKind.ZALO_OA and not is_bound(session, kind, message.address)
 
 
 def _identify_message(message: ZaloMessage, now: datetime) -> int:

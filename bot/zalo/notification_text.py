@@ -133,7 +133,7 @@ def _read_letter(letter: Screen) -> News:
     return News(write_unkeyed_text(letter), question or (link.to if link else ""), question, letter)
 
 
-def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: bool) -> Outgoing:
+def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
     """Compose the message, and make the card expect its answer. Raises NothingToSend."""
     before = Prompt.from_stored(card.screen)
     if _is_running_vote(card, before, turn.now):
@@ -142,7 +142,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         raise NothingToSend
     called = [item.question for item in reversed(news) if item.question]
     secret = point_to_secret_ballots(turn, called)
-    questions = _render_questions(turn, card, before, called) if can_reply else {}
+    questions = _render_questions(turn, card, before, called)
     is_only_absent = all(question.startswith("rollcall.") for question in questions)
     if not called and (is_only_absent or any(map(_is_other_matter, news))):
         # The open questions keep their codes, and are not put again below something else.
@@ -150,7 +150,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         questions = {}
     else:
         before = replace(before, waiting=[*questions][1:])
-    if can_reply and (questions or secret):  # these say more than the calls to them
+    if questions or secret:  # these say more than the calls to them
         news = [item for item in news if not item.question]
     if questions:
         return _ask_question(turn, card, before, next(iter(questions.values())), news, secret)
@@ -159,7 +159,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, can_open=False)
-    if can_reply and (step := _render_chair_screen(turn, card, news)):
+    if step := _render_chair_screen(turn, card, news):
         is_told = all(x.letter and "voting.count" in _find_main_route(x.letter) for x in news)
         return _take_card(turn, card, before, step if is_told else step.with_notice(text))
     if _keeps_screen(card, before, news, turn.now):
@@ -168,11 +168,9 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News], *, can_reply: 
         )
         cover_question(card)
         return _write_aside(turn, text)
-    if can_reply and (screen := _offer_letter(turn, news)):
+    if screen := _offer_letter(turn, news):
         return _take_card(turn, card, before, screen)
-    return _offer(
-        turn, card, before, text, news[-1].route, can_open=can_reply and not news[-1].letter
-    )
+    return _offer(turn, card, before, text, news[-1].route, can_open=not news[-1].letter)
 
 
 def _is_other_matter(item: News) -> bool:

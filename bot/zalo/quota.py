@@ -1,4 +1,4 @@
-"""Counts the messages sent by Zalo, and keeps the last part of a month's for reminders."""
+"""Counts the messages sent by Zalo, warns before they run out, and limits those to strangers."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from sqlmodel import Session
 
 from models.people.actions.channels.notification_addresses import resume_spent
+from models.people.actions.channels.zalo_plan import report_nearly_spent
 from models.people.tables import AddressKind
 from models.shared.channel_status import record_traffic
 from models.shared.dates import local_date
@@ -13,7 +14,8 @@ from models.shared.messaging_tables import ZaloUsage
 from models.shared.tables import insert_new
 
 FREE_PLAN = 3000
-RESERVE = 0.2
+NEARLY_SPENT_FROM = 0.8
+STRANGERS_SHARE = 0.1
 PAUSES = tuple(timedelta(seconds=seconds) for seconds in (5, 20, 60, 240, 900))
 """How long sending rests after the first refusal in a row, the second, and so on."""
 
@@ -24,11 +26,29 @@ class Quota:
 
     monthly: int = FREE_PLAN
 
-    def allows_reply(self, session: Session, kind: AddressKind, now: datetime) -> bool:
-        """Say whether a message other than a reminder may still be sent."""
+    def is_nearly_spent(self, session: Session, kind: AddressKind, now: datetime) -> bool:
+        """Say whether four fifths of the month's messages have been sent."""
+        if kind is not AddressKind.ZALO_BOT:
+            return False
+        return count_sent(session, kind, now) >= self.monthly * NEARLY_SPENT_FROM
+
+    def claim_reply_to_stranger(self, session: Session, kind: AddressKind, now: datetime) -> bool:
+        """Count a reply to a stranger; False if the month has none left for strangers."""
         if kind is not AddressKind.ZALO_BOT:
             return True
-        return count_sent(session, kind, now) < self.monthly * (1 - RESERVE)
+
+        usage = lock_usage(session, kind, now)
+        has_had_share = usage.to_strangers >= self.monthly * STRANGERS_SHARE
+        if has_had_share or self.is_nearly_spent(session, kind, now):
+            return False
+        usage.to_strangers += 1
+        return True
+
+    def count_message(self, session: Session, kind: AddressKind, now: datetime) -> None:
+        """Count a message that Zalo has taken, and warn once the month is nearly spent."""
+        record_accepted(session, kind, now)
+        if self.is_nearly_spent(session, kind, now):
+            report_nearly_spent(session, now)
 
     def back_off(self, session: Session, kind: AddressKind, now: datetime) -> timedelta | None:
         """Pause sending because Zalo reports an exceeded quota, and return for how long.

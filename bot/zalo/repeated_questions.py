@@ -12,7 +12,6 @@ from bot.sending.cards import CardDelivery
 from bot.turns.routing import render_card_route
 from bot.zalo.meeting_questions import is_at_chair_screen, name_question, render_question
 from bot.zalo.question_codes import is_code
-from bot.zalo.quota import Quota
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.turns import replace_unsent_reply
 from handlers.home import zalo_view as view
@@ -33,7 +32,7 @@ REPEATS, CHAIR_REPEATS = 2, 5
 GIVE_UP_AFTER = timedelta(minutes=30)
 
 
-def list_silent_chats(session: Session, quota: Quota, now: datetime) -> list[int]:
+def list_silent_chats(session: Session, now: datetime) -> list[int]:
     """List the Zalo chats of running meetings whose last message has waited too long."""
     meetings = select(Meeting).where(
         col(Meeting.roll_opened_at).is_not(None), col(Meeting.closed_at).is_(None)
@@ -54,9 +53,7 @@ def list_silent_chats(session: Session, quota: Quota, now: datetime) -> list[int
     return [
         card.chat_id
         for card in session.exec(cards).all()
-        if _is_overdue(card, now)
-        and (link := find_link(session, card.chat_id))
-        and quota.allows_reply(session, link.kind, now)
+        if _is_overdue(card, now) and find_link(session, card.chat_id)
     ]
 
 

@@ -9,7 +9,7 @@ from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from bot.sending.paced_queue import PacedQueue, Urgency
 from bot.sending.styled_text import split_message
-from bot.zalo.quota import Quota, find_pause, pause_sending, record_accepted
+from bot.zalo.quota import Quota, find_pause, pause_sending
 from bot.zalo.text_menu import LONGEST
 from models.people.actions.channels.zalo_plan import report_refused_reply
 from models.people.tables import AddressKind
@@ -66,7 +66,7 @@ class ZaloSender:
             raise
         now = self.clock()
         try:
-            await run(partial(record_accepted, kind=self.kind, now=now))
+            await run(partial(self.quota.count_message, kind=self.kind, now=now))
         except TRANSIENT as error:  # better one uncounted than one sent twice
             log_error("zalo", error)
         return taken_at or int(now.timestamp() * 1000)

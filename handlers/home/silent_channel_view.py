@@ -1,10 +1,16 @@
-"""The warnings that a channel sends and nothing comes back, or that it has too many people."""
+"""The warnings that a channel sends and nothing comes back, or that its plan is at a limit."""
 
 from handlers.i18n import N_, Translator
 from handlers.layout import Layout
 from handlers.navigation import home_button
 from handlers.screen import Screen, compose
-from models.shared.channel_status import NEARLY_FULL, PLAN_PEOPLE, REPLY_REFUSED, TrafficProof
+from models.shared.channel_status import (
+    NEARLY_FULL,
+    NEARLY_SPENT,
+    PLAN_PEOPLE,
+    REPLY_REFUSED,
+    TrafficProof,
+)
 
 CHANNEL_NAMES = {
     "telegram": N_("Telegram bot"),
@@ -28,13 +34,27 @@ def describe_silence(channel: str, proof: TrafficProof, t: Translator) -> str:
 
 
 def describe_limit(limit: str, t: Translator) -> str:
-    """Say that the Zalo bot's plan is nearly full or has refused a reply, and what helps."""
+    """Say which limit of its plan the Zalo bot is at, and what helps."""
+    if limit == NEARLY_SPENT:
+        return t(
+            "The Zalo bot has used four fifths of the month's messages. If they run out, it still "
+            "records votes, but can send no ballots or replies until the next month. The "
+            "administrator can connect Telegram or the web app."
+        ).unescape()
+
     remedy = t(
         "Zalo's free plan serves %(most)s people, counting strangers who write to the bot. Further "
         "people can use Telegram or the page; please ask the administrator.",
         most=PLAN_PEOPLE,
     )
     return f"{t(_LIMITS[limit]).unescape()} {remedy.unescape()}"
+
+
+def describe_usage(sent: int, monthly: int, t: Translator) -> str:
+    """Say how many of the month's messages the Zalo bot has sent."""
+    return t(
+        "Zalo messages sent this month: %(sent)s of %(monthly)s.", sent=sent, monthly=monthly
+    ).unescape()
 
 
 def render_limit_warning(limit: str, t: Translator) -> Screen:

@@ -307,17 +307,3 @@ def explain_zalo_chat_consent(page: str, t: Translator) -> str:
 def say_connection_works(t: Translator) -> str:
     """Answer the operator's trial message."""
     return t("✅ Your message has arrived. The connection works both ways.").unescape()
-
-
-def say_quota_spent(page: str, t: Translator) -> str:
-    """Say that the month's messages for conversations are used up."""
-    if not page:
-        return t(
-            "This month's Zalo messages are nearly used up, so the rest are reserved for "
-            "reminders. Your message was not processed. Please contact the head directly."
-        ).unescape()
-    return t(
-        "This month's Zalo messages are nearly used up, so the rest are reserved for reminders. "
-        "Your message was not processed. Please continue at %(page)s",
-        page=page,
-    ).unescape()

@@ -8,11 +8,13 @@ from babel.messages.pofile import read_po
 from markupsafe import Markup
 
 from handlers.formatting import bold, describe_absence, period_of, warn_of_lost_input
+from handlers.home.silent_channel_view import describe_limit
 from handlers.home.zalo_view import ask_for_key
 from handlers.i18n import Translator
 from handlers.screen import join_lines
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.sheet import SheetStatus
+from models.shared.channel_status import NEARLY_SPENT
 
 BAR = 10
 
@@ -72,3 +74,8 @@ def write_truncation_notice(url: str, t: Translator) -> Markup:
 def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
     """Tell people on their screens that the service was interrupted for a long time."""
     return Markup("⚠️ {} {}").format(describe_absence(t, since, until), warn_of_lost_input(t))
+
+
+def say_quota_spent(page: str, t: Translator) -> str:
+    """Say that the month's Zalo messages are nearly used up, above the page's address."""
+    return join_lines(describe_limit(NEARLY_SPENT, t), page).unescape()

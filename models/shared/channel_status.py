@@ -36,6 +36,8 @@ PLAN_PEOPLE = 50
 """How many people a Zalo bot reportedly serves on the free plan."""
 REPLY_REFUSED, NEARLY_FULL = "reply refused", "nearly full"
 """The signs that a Zalo bot is at the limit of its plan."""
+NEARLY_SPENT = "nearly spent"
+"""A Zalo bot has sent most of the messages that its plan allows in a month."""
 
 
 class Receiving(StrEnum):

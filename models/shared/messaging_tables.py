@@ -298,6 +298,8 @@ class ZaloUsage(Table, table=True):
     """How many messages in a row Zalo has refused for exceeding a quota."""
     paused_until: datetime | None = Field(default=None)
     """Nothing is sent before then, because of the last such refusal."""
+    to_strangers: int = Field(default=0, sa_column_kwargs={"server_default": "0"})
+    """How many replies were granted to people and groups that belong to no cluster."""
 
 
 class ChannelProof(Table, table=True):

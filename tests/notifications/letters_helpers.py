@@ -57,6 +57,6 @@ def write_for_zalo(turn, letters):
     turn = move_to_zalo(turn)
     try:
         news = collect_news(turn, letters)
-        return prepare_message(turn, Card(chat_id=CHAT), news, can_reply=True).text
+        return prepare_message(turn, Card(chat_id=CHAT), news).text
     except NothingToSend:
         return ""

@@ -35,7 +35,7 @@ async def test_only_the_notice_of_another_table_covers_the_ballot(stage, is_othe
         event = Event("text", account.user_id, user_id=account.user_id, private=True)
         turn = stage.app.dispatcher.make_read_only_turn(session, event, stage.clock())
         card = session.get_one(Card, account.user_id)
-        prepare_message(turn, card, news, can_reply=True)
+        prepare_message(turn, card, news)
         return Prompt.from_stored(card.screen)
 
     assert stage.do(notify).is_covered is is_other_period

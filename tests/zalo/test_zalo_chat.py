@@ -5,7 +5,7 @@ import re
 import httpx
 import pytest
 
-from bot.zalo.quota import Quota, count_sent
+from bot.zalo.quota import count_sent
 from models.meetings.tables import Invitee, Reply
 from models.people.tables import Account, AddressKind, AddressProblem, NotificationAddress
 from models.scoring.tables import Evidence, Submission
@@ -465,27 +465,6 @@ async def test_a_new_browser_needs_the_pin_to_agree(stage):
 
         assert "PIN" in new.words
         assert not stage.rows(Account, channel="zalo")
-
-
-async def test_the_last_fifth_of_the_month_is_kept_for_reminders(stage):
-    stage.quota = Quota(monthly=10)
-    chat = await (await start(stage)).join("Kho bạc")
-    for _ in range(7):
-        assert "MENU" in await chat.send("menu")
-    await opens_a_period(stage)
-
-    assert "sheet.next" in chat.last
-    assert not re.search("Nhắn (A|CHẤM) ", chat.last)
-    assert "chưa được xử lý" in await chat.send("1=95")
-
-    await chat.send("1=95")
-
-    assert len(chat.received) == 10
-    assert not answered(stage)
-
-    await stage.later(days=22)
-
-    assert "MENU" in await chat.send("menu")
 
 
 async def test_changes_elsewhere_and_new_days_cost_no_messages(stage):

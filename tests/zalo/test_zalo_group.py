@@ -438,13 +438,13 @@ async def test_a_personal_question_is_answered_in_private_and_answers_no_item(st
     assert not answered(stage)
 
 
-async def test_questions_leave_the_months_last_messages_to_the_reminders(stage):
+async def test_the_clusters_group_is_answered_however_many_messages_were_sent(stage):
     stage.quota = Quota(monthly=1)
     _, _, group = await link_group(stage)
     stage.open_period()
 
     assert SHEET in await group.wait(minutes=1)
-    assert await group.ask("hạn nộp khi nào") == ""
+    assert "23/11" in await group.ask("hạn nộp khi nào")
 
 
 async def test_a_reminder_asked_for_in_the_group_is_set_in_the_writers_own_chat(stage):

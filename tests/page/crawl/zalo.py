@@ -69,7 +69,7 @@ def render_letter(turn, letter):
     turn, card = move_to_zalo(turn), Card(chat_id=CHAT)
     try:
         sent = notification_text.prepare_message(
-            turn, card, notification_text.collect_news(turn, [letter]), can_reply=True
+            turn, card, notification_text.collect_news(turn, [letter])
         )
     except NothingToSend:
         return messages

@@ -1,4 +1,4 @@
-"""Notice that the Zalo bot has more people than its plan allows, or nearly so."""
+"""Notice that the Zalo bot is near the limits of its plan, in people or in messages."""
 
 from datetime import datetime, timedelta
 
@@ -9,17 +9,18 @@ from models.people.queries.zalo_consent import number_chat
 from models.people.tables import ZALO_NUMBERS, AddressKind, NotificationAddress
 from models.shared.channel_status import (
     NEARLY_FULL,
+    NEARLY_SPENT,
     PLAN_PEOPLE,
     REPLY_REFUSED,
     CallError,
     count_error,
     list_errors,
 )
+from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Inbox
 from models.shared.tables import insert_new
 
 WARN_FROM = PLAN_PEOPLE - 5
-_REPORTED_EVERY = {REPLY_REFUSED: timedelta(days=1), NEARLY_FULL: timedelta(days=30)}
 _BOT = AddressKind.ZALO_BOT
 _CALL = "plan"
 
@@ -47,17 +48,23 @@ def count_writer(session: Session, address: str, now: datetime) -> None:
     )
     chats = {*session.exec(writers), *(number_chat(_BOT, known) for known in session.exec(linked))}
     if len(chats) >= WARN_FROM:
-        _report_limit(session, NEARLY_FULL, now)
+        _report_limit(session, NEARLY_FULL, now, once_since=now - timedelta(days=30))
 
 
 def report_refused_reply(session: Session, now: datetime) -> None:
     """Report that Zalo has refused the reply to somebody who had just written."""
-    _report_limit(session, REPLY_REFUSED, now)
+    _report_limit(session, REPLY_REFUSED, now, once_since=now - timedelta(days=1))
 
 
-def _report_limit(session: Session, limit: str, now: datetime) -> None:
+def report_nearly_spent(session: Session, now: datetime) -> None:
+    """Report, once in a month, that most of its messages have been sent."""
+    last_month = local_date(now).replace(day=1) - timedelta(days=1)
+    _report_limit(session, NEARLY_SPENT, now, once_since=end_of_day(last_month))
+
+
+def _report_limit(session: Session, limit: str, now: datetime, once_since: datetime) -> None:
     """Tell the heads of a limit and record it for the operator, unless that was done lately."""
-    if limit not in list_reported_limits(session, now - _REPORTED_EVERY[limit]):
+    if limit not in list_reported_limits(session, once_since):
         enqueue_channel_warning(session, _BOT.value, f"{limit}:{now:%y%m%d}", now, limit)
         count_error(session, _BOT.value, CallError(_CALL, limit), now)
 
