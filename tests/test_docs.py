@@ -24,6 +24,8 @@ NAMED = re.compile(rf"(?<![\w./-])(?:{ROOMS})/[\w./-]*\w")
 SOURCES = [path for room in ROOMS.split("|") for path in (ROOT / room).rglob("*.py")]
 EXAMPLES = {"handlers/a.py", "handlers/b.py"}
 """Files that a test makes up."""
+BASES = {ROOT / "tests/tiers.py": ROOT / "tests"}
+"""File -> the folder in which its paths begin, if that is not the root."""
 
 
 def anchors(page):
@@ -37,7 +39,7 @@ def test_files_that_are_named_exist():
         f"{path.relative_to(ROOT)}: {name}"
         for path in (*PAGES, *SOURCES)
         for name in NAMED.findall(path.read_text("utf-8"))
-        if name not in EXAMPLES and not (ROOT / name).exists()
+        if name not in EXAMPLES and not (BASES.get(path, ROOT) / name).exists()
     }
 
     assert not missing
