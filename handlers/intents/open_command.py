@@ -11,8 +11,8 @@ from handlers.intents.commands.corrections import (
     fill_slot,
     names_other_meeting,
 )
-from handlers.intents.commands.free_text import EVERYBODY, MARKS_DEADLINE
-from handlers.intents.commands.slot_filling import ABOUT_DEADLINE, DEADLINE_HOURS, read_duration
+from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS_DEADLINE
+from handlers.intents.commands.slot_filling import DEADLINE_HOURS, read_duration
 from handlers.intents.conversation_keys import COMMAND, DONE
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.definitions import UNIT
@@ -33,6 +33,7 @@ from handlers.route import pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.leftovers import refuse_leftovers
+from models.voting.rules.further_options import is_choice, split_draft
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
@@ -61,13 +62,28 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     is_marked = sentence.find(MARKS_DEADLINE)
     if rest.drop(usual).tokens or not (rest.find(_TIME) and (question or is_marked)):
         return _serve_new_order(turn, place)
-    is_deadline = is_marked or place.route.startswith("quick.edit")
+    return _serve_time(turn, place, sentence, question)
+
+
+def _serve_time(turn: Turn, place: TypingPlace, sentence: Sentence, question: str) -> Reply:
+    """Take a time for a quick vote's deadline; return "" if it is one of the options."""
+    is_deadline = sentence.find(MARKS_DEADLINE) or place.route.startswith("quick.edit")
+    if not is_deadline and _takes_time_as_option(turn, question):
+        return ""
     if not is_deadline and mark_slots(Facts(turn), question).find(_TIME):
         doubt = turn.t("Nothing has changed. Is that the deadline, or a change to the question?")
         return place.redraw().with_notice(doubt)
     minutes = read_duration(sentence)
     until = "" if minutes else read_moment(sentence, turn.written, DEADLINE_HOURS)
     return pack("quick.new", unpack(place.asks)[1][0], minutes, "", until)
+
+
+def _takes_time_as_option(turn: Turn, draft: str) -> bool:
+    """Say whether a draft still lacks its options, or offers times to choose from."""
+    _, options = split_draft(draft)
+    if not options[1:]:
+        return is_choice(draft)
+    return bool(mark_slots(Facts(turn), options[-1]).find(_TIME))
 
 
 def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply:

@@ -77,6 +77,8 @@ def describe_majority_rules(item: MotionItem, units: int, t: Translator) -> Mark
     if item.method in (Method.COMMENT, Method.RANK):
         return Markup("")
     shares = t.joined([format_majority(threshold, t) for threshold in terms.thresholds])
+    if terms.is_plurality:
+        shares = name_plurality(t)
     return join_lines(
         t("Needed to pass: %(shares)s", shares=shares or t("(none yet)")),
         describe_needed_votes(terms, units, t),
@@ -106,6 +108,11 @@ def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
 def describe_poll_rule(t: Translator) -> Markup:
     """Say what a poll takes and gives, in place of a majority."""
     return t("Each unit can choose several options. The result shows how many chose each.")
+
+
+def name_plurality(t: Translator) -> Markup:
+    """Name what an option needs in a choice without a majority."""
+    return t("the most votes")
 
 
 def say_no_quorum_needed(t: Translator) -> Markup:
@@ -146,6 +153,8 @@ def describe_required_majority(
     conditions = [
         _describe_threshold_with_count(threshold, entitled, t) for threshold in terms.thresholds
     ]
+    if terms.is_plurality:
+        conditions.append(name_plurality(t))
     if terms.min_yes:
         conditions.append(t.n("at least %(count)s vote", "at least %(count)s votes", terms.min_yes))
     requirement = Markup("{}").format(t.joined(conditions))

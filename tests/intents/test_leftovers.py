@@ -378,7 +378,7 @@ async def test_a_day_that_may_be_the_questions_is_not_taken_for_the_deadline(sta
     await head.send("/bieuquyet Giao lưu ngày 12/12?")
     await head.send("đổi thành ngày 13/12")
 
-    assert "Hạn: 1 ngày" in head.card
+    assert "Hạn 16:00 thứ Ba 10/11" in head.card
     assert "hạn biểu quyết hay" in head.card
 
     await head.send("cho hạn trả lời đến 16h thứ 5 tuần này")

@@ -16,14 +16,6 @@ NOTHING_PROPOSED = [
         "scoring",
         "mở biểu quyết thông qua kế hoạch khám bệnh từ thiện, không cần bỏ phiếu kín",
     ),
-    (
-        "head",
-        "scoring",
-        (
-            "Xin ý kiến khối: giải thể thao năm tới thi cầu lông, bóng chuyền hơi hay kéo co? "
-            "Trả lời trước 16h ngày mai"
-        ),
-    ),
     ("head", "scoring", "mở biểu quyết giấu tên về việc góp quỹ"),
     ("member", "scoring", "Sang năm viện phấn đấu có 6 kỹ thuật mới"),
     ("member", "scoring", "mục II.2 cơ"),

@@ -18,6 +18,10 @@ EVERYBODY = (
     r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody|all units"
 )
 MARKS_DEADLINE = "trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc"
+ABOUT_DEADLINE = (
+    "(?:thời |gia )?hạn(?: chót| cuối)?|thời gian|là|đổi|sửa|lùi|sang|thành|kết thúc|đóng|chốt"
+    "|kéo dài|trong|vòng|đến|tới|hết|trước|lúc|vào|buổi|sáng|trưa|chiều|tối"
+)
 _COURTESY = (
     rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{PERSON}))?|(?:có )?được không|(?:xin "
     rf"|{PERSON} )?cảm ơn(?: \S+){{0,3}}"
@@ -66,14 +70,6 @@ class Wording:
         parts = find_parts(sentence, intent)
         if not parts and (because := sentence.find(_BECAUSE)):
             parts = {FreeTextKind.TEXT: [range(*sentence.locate(because, "reason"))]}
-        if intent == "quick_vote" and (texts := parts.get(FreeTextKind.TEXT)):
-            # The model would begin a question after a second colon, and end it before “hay 18/12”.
-            order = sentence.find("^mở biểu quyết :")
-            start = texts[0].start
-            stop = texts[-1].stop
-            start = sentence.locate(order)[1] if order else start
-            stop = len(sentence.tokens) if sentence.cut(stop).find("^[^,;]*hay [^,;]+$") else stop
-            parts = {**parts, FreeTextKind.TEXT: [range(start, stop)]}
         if intent == "return_sheet" and (texts := parts.get(FreeTextKind.TEXT)):
             # The order ends with its unit, and the model may begin the reason in mid-phrase.
             before = sentence.cut(0, texts[0].start)

@@ -11,10 +11,15 @@ from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands import free_text
 from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
-from handlers.intents.commands.free_text import EVERYBODY, PERSON, Wording
+from handlers.intents.commands.free_text import EVERYBODY, Wording
+from handlers.intents.commands.vote_question import (
+    list_unused_terms,
+    quote_question,
+    widen_question,
+)
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import FILLERS, OWN_UNIT, LastQuestion
+from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
 from handlers.intents.parsing.dates_and_times import (
     DAY,
     HOUR,
@@ -37,14 +42,9 @@ from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
-from models.voting.rules.stated_terms import restore_terms
 from models.year.queries.named_reviews import find_coming_review, find_meeting_step
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
-ABOUT_DEADLINE = (
-    "(?:thời |gia )?hạn(?: chót| cuối)?|thời gian|là|đổi|sửa|lùi|sang|thành|kết thúc|đóng|chốt"
-    "|kéo dài|trong|vòng|đến|tới|hết|trước|lúc|vào|buổi|sáng|trưa|chiều|tối"
-)
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
 _BETWEEN_CLAUSES = rf"(?<!{UNIT} )[,;]|[,;](?! (?:bên )?{UNIT})"
@@ -57,15 +57,6 @@ _REPLACED_TIME = (
     rf"|(?: [^,; ]+){{2,}} [,;] ))(?= .+ {_TIMES})"
 )
 """A time before the one that counts: “từ 8h sang 14h”, “mai hết hạn rồi, cho thêm 2 ngày”."""
-_MANNER = r"(?:biểu quyết|bỏ phiếu|bình chọn) (?P<how>[^:]+) :"
-_USUAL_MANNER = (
-    f"{_TIMES}|{EVERYBODY}|{PERSON}|{FILLERS}|{ABOUT_DEADLINE}|kín|ẩn danh|công khai|nhanh|mới|gấp"
-    "|ngay|luôn|giúp|về|việc|nội dung|câu hỏi|vấn đề|này|sau|như|một|online|trực tuyến|xong"
-)
-"""Any other word there asks for a vote that the preview does not give: “giơ tay”."""
-_DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
-_CUT_OFF_OPTIONS = r"^(?![,;])(?:[^; ]+ )*(?:hay|hoặc) (?!không)\S+"
-"""The question's own clause goes on with a choice, after the tagger has ended it."""
 _DENIAL = "(?:không|chưa|(?<!nội )đừng|khỏi|khoan)(?: (?:cần|nên|được|vội|có|phải))?"
 _ORDER_WORDS = {
     Verb.ANNOUNCE: "thông báo|gửi thông báo",
@@ -98,6 +89,8 @@ def read_command(
     if not facts.cluster or intent not in _READERS:
         return None, []
     wording = Wording.read(sentence, intent)
+    if _READERS[intent] is _read_quick_vote:
+        wording = widen_question(wording)
     if (command := _READERS[intent](facts, wording, last)) is None:
         return None, []
     command = replace(command, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent)
@@ -108,7 +101,7 @@ def read_command(
 
     leftovers = _list_leftovers(facts, command, wording.frame)
     if command.verb is Verb.QUICK_VOTE:
-        leftovers = find_leftovers((), [*leftovers, *_list_unused_terms(wording)])
+        leftovers = find_leftovers((), [*leftovers, *list_unused_terms(wording.frame)])
     return command, leftovers or _list_other_subjects(facts, command, sentence)
 
 
@@ -118,22 +111,6 @@ def _quote_denial(command: Command, frame: Sentence) -> str:
         return ""
     denial = frame.find(f"{_DENIAL} (?:{_ORDER_WORDS[command.verb]})")
     return frame.extract(denial).typed if denial else ""
-
-
-def _list_unused_terms(wording: Wording) -> list[str]:
-    """List what an order says about its vote that is neither in the question nor obeyed."""
-    frame = wording.frame
-    if denied := frame.find(_DENIED_MANNER):
-        return [frame.extract(denied).typed]
-    if (names := frame.find(r"(?:ẩn|giấu|không \w+) tên")) and not frame.find("kín|ẩn danh"):
-        return [frame.extract(names).typed]
-
-    manner = frame.find(_MANNER)
-    unused = frame.extract(manner, "how").drop(_USUAL_MANNER).list_runs() if manner else []
-    ending = wording.sentence.cut(wording.parts[FreeTextKind.TEXT][-1].stop)
-    if ending.find(_CUT_OFF_OPTIONS):
-        return [*unused, ending.typed]
-    return unused
 
 
 def _list_other_subjects(facts: Facts, command: Command, sentence: Sentence) -> list[str]:
@@ -381,14 +358,13 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
     # A time that is not called the deadline is left over: “mai mở biểu quyết …”.
     is_deadline = wording.frame.find(free_text.MARKS_DEADLINE)
     frame = wording.frame if is_deadline else wording.frame.drop(f"{DAY}|{HOUR}")
-    question = wording.get_words(FreeTextKind.TEXT)
-    if not question.tokens:
+    question = quote_question(wording)
+    if not question:
         return None
 
-    text = question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed
     command = Command(
         Verb.QUICK_VOTE,
-        text=capitalise(restore_terms(text, wording.sentence.typed)),
+        text=capitalise(question),
         minutes=read_duration(frame),
         title="secret" if frame.find("kín|ẩn danh") else "",
     )

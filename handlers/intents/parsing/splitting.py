@@ -2,8 +2,10 @@
 
 from dataclasses import replace
 
+from handlers.formatting import capitalise
 from handlers.intents.classifier.models import find_joint
-from handlers.intents.commands.command import Verb
+from handlers.intents.commands.command import Command, Verb
+from handlers.intents.commands.vote_question import cut_off_order
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
@@ -38,7 +40,7 @@ def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") ->
     facts = Facts(turn)
     text = _reword_call_for_vote(text)
     if vote := _read_ordered_choice(facts, text, last) or _read_vote_with_options(
-        facts, text, last
+        facts, text, last, is_vote=intent == "quick_vote"
     ):
         return [vote]
     if len(text) > LONGEST:
@@ -49,6 +51,27 @@ def read_message(turn: Turn, text: str, last: LastQuestion, intent: str = "") ->
         return pair or _read_questions(facts, sentence, last)
     chosen = next((mark_slots(facts, x.text) for x in pair if intent in x.intents), sentence)
     return [read_as_intent(facts, chosen, last, intent)]
+
+
+def read_vote_order(turn: Turn, text: str) -> Command:
+    """Read any order for a vote as a quick vote, whose `text` is empty if it has no question.
+
+    If the order has words that cannot be obeyed, all of it is the question.
+    """
+    request = read_message(turn, text, LastQuestion(), "quick_vote")[0]
+    command = request.command
+    if command and command.verb is Verb.QUICK_VOTE and not request.unused:
+        return command
+
+    sentence = Sentence.read(text)
+    question = sentence if request.unused else cut_off_order(sentence)
+    order = sentence.cut(0, len(sentence.tokens) - len(question.tokens))
+    return Command(
+        Verb.QUICK_VOTE,
+        cluster=turn.seat.cluster_id,
+        text=capitalise(question.typed_with_rest) if question.tokens else "",
+        title="secret" if order.find("kín|ẩn danh|secret") else "",
+    )
 
 
 def _reword_call_for_vote(text: str) -> str:
@@ -75,15 +98,17 @@ def _read_ordered_choice(facts: Facts, text: str, last: LastQuestion) -> Request
     return replace(request, command=command, unused=())
 
 
-def _read_vote_with_options(facts: Facts, text: str, last: LastQuestion) -> Request | None:
+def _read_vote_with_options(
+    facts: Facts, text: str, last: LastQuestion, *, is_vote: bool
+) -> Request | None:
     """Read an order to open a vote by its first line; the options below it stay as typed."""
     order, *options = split_vote_lines(text) or [""]
-    if order.rstrip().endswith(":") and options:  # the question has a line of its own
-        order = f"{order} {options.pop(0)}"
+    if options and len(order) <= LONGEST and not cut_off_order(mark_slots(facts, order)).tokens:
+        order = f"{order.rstrip(': ')}: {options.pop(0)}"  # the question has a line of its own
     if not options or len(order) > LONGEST or len(text) > LONGEST_DICTATED:
         return None
     sentence = mark_slots(facts, order)
-    if sentence.find(_VOTE_ORDER):
+    if is_vote or sentence.find(_VOTE_ORDER):
         request = read_as_intent(facts.renew(), sentence, last, "quick_vote")
     else:
         request = read_as_request(facts.renew(), sentence, last)

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.voting.corrections.correction_words import name_standing_correction
-from handlers.voting.majority_words import format_share
+from handlers.voting.majority_words import format_share, name_plurality
 from handlers.voting.words import explain_missing_ballots, join_short_names, name_empty_vote
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF
@@ -105,6 +105,8 @@ def describe_thresholds(result: Result, t: Translator) -> list[Markup]:
         describe_threshold(threshold, need, t)
         for threshold, need in zip(result.terms.thresholds, count.needs, strict=False)
     ]
+    if result.terms.is_plurality:
+        phrases.append(name_plurality(t))
     if result.terms.min_yes:
         phrases.append(t("and at least %(count)s votes in favour", count=result.terms.min_yes))
     return phrases

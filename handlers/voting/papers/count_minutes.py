@@ -18,7 +18,7 @@ from handlers.documents.paper_content import (
 )
 from handlers.formatting import office_name
 from handlers.i18n import Translator
-from handlers.voting.majority_words import describe_poll_rule, format_share
+from handlers.voting.majority_words import describe_poll_rule, format_share, name_plurality
 from handlers.voting.outcome import results_words
 from handlers.voting.papers.corrections import add_corrections, add_table_corrections
 from handlers.voting.papers.resolution import (
@@ -196,7 +196,7 @@ def _add_terms(paper: Official, result: Result, t: Translator) -> None:
 
 def _list_majorities(result: Result, t: Translator) -> list[str]:
     """Describe how many votes each threshold required."""
-    phrases = []
+    phrases = [name_plurality(t)] if result.terms.is_plurality else []
     needs = result.count.needs if result.count else ()
     for threshold, need in zip(result.terms.thresholds, needs, strict=False):
         base = results_words.name_threshold_base(need.base, t)

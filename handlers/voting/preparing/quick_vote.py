@@ -27,23 +27,35 @@ from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.quick_vote import find_quick_vote, read_question
+from models.voting.queries.quick_vote import find_chaired_year, find_quick_vote, read_question
 from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.refusals import ClosingTooLate, HeadOpensVotes, NothingToVoteOn
+from models.voting.rules.closing_time import choose_closing_time
+from models.voting.rules.further_options import (
+    add_options,
+    keep_options,
+    read_further_options,
+    split_draft,
+)
 from models.voting.rules.motion import VotingForm
-from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
+from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
 from models.voting.rules.quick_vote import (
     add_alternatives,
     amend_question,
+    asks_which,
+    convert_to_plurality,
     convert_to_poll,
     has_unclear_options,
     split_off_deadline,
     split_off_duration,
     split_off_missed_deadline,
     split_off_poll_request,
+    split_question,
 )
 from models.voting.rules.stated_terms import split_off_terms
-from models.year.rules.steps import review_year
+
+_WORKING_DAYS = (1, 3)
+"""The deadlines on offer outside a meeting."""
 
 
 @on.slash_command(*advertised.VOTE.names)
@@ -51,13 +63,19 @@ def begin_quick_vote(turn: Turn) -> Screen:
     """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
     cluster_id = turn.seat.cluster_id
     turn = replace(turn, kept={})
-    may_open = access.may(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    year = find_chaired_year(turn.session, cluster_id, turn.now)
+    may_open = access.may(turn.me, cluster_id, Right.RUN, year)
     if not turn.text and (motion_id := _find_own_ballot(turn, also_cast=not may_open)):
         return show_ballot(turn, motion_id)
     if not may_open:
         head = name_head_unit(turn.session, cluster_id, turn.today)
         raise HeadOpensVotes(head) if turn.text else NothingToVoteOn(head)
     return preview_typed_question(turn, cluster_id) if turn.text else ask_question(turn, cluster_id)
+
+
+def _require_head(turn: Turn, cluster_id: int) -> None:
+    year = find_chaired_year(turn.session, cluster_id, turn.now)
+    access.require(turn.me, cluster_id, Right.RUN, year)
 
 
 def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
@@ -73,7 +91,7 @@ def ask_question(
     turn: Turn, cluster_id: int, minutes: int = 0, quorum: str = "", until: str = ""
 ) -> Screen:
     """Ask for the question, or read back the one that was typed."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return view.render_question_prompt(cluster_id, turn.t)
@@ -84,7 +102,7 @@ def ask_question(
 @on.show("quick.answers")
 def choose_answer_count(turn: Turn, cluster_id: int, minutes: int, is_poll: bool) -> Screen:
     """Read the typed question back as one that takes several answers, or only one."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -97,7 +115,7 @@ def choose_answer_count(turn: Turn, cluster_id: int, minutes: int, is_poll: bool
 @on.show("quick.edit")
 def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> Screen:
     """Ask for another wording of the typed question, or else for another deadline."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -108,7 +126,11 @@ def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> S
 
 def _ask_deadline(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:
     meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
-    return view.ask_change(question, minutes, view.AT_MEETING if meeting else view.REMOTE, turn.t)
+    if meeting:
+        return view.ask_change(question, minutes, view.AT_MEETING, turn.t)
+
+    moments = [choose_closing_time(turn.now, days) for days in _WORKING_DAYS]
+    return view.ask_change(question, minutes, view.REMOTE[:1], turn.t, moments)
 
 
 def _read_question(turn: Turn, cluster_id: int, _minutes: int = 0, is_new: bool = False) -> str:
@@ -118,31 +140,56 @@ def _read_question(turn: Turn, cluster_id: int, _minutes: int = 0, is_new: bool 
 
 @on.text("quick.typed", kind=OwnDraft(_read_question, takes_questions=True))
 def preview_typed_question(
-    turn: Turn, cluster_id: int, minutes: int = 0, _is_new: bool = False
+    turn: Turn, cluster_id: int, minutes: int = 0, is_new: bool = False, takes_options: bool = False
 ) -> Screen:
-    """Read back a typed question."""
+    """Read back a typed question, or the draft with the options or terms that a text adds."""
     earlier = _find_question(turn, cluster_id) or QuickQuestion(cluster_id, "", "")
     if split_off_poll_request(turn.text) == ("", True):
         return choose_answer_count(turn, cluster_id, minutes, is_poll=True)
 
-    is_only_terms = not split_off_terms(turn.text).text
-    text = (
-        f"{earlier.text}\n{turn.text}" if is_only_terms else amend_question(earlier.text, turn.text)
-    )
+    text = _revise_draft(earlier.text, turn.text, is_new=is_new, takes_options=takes_options)
     if text is None:
         notice = turn.t("The question is unchanged. To change it, send the whole question.")
         return ask_question(turn, cluster_id, minutes).with_notice(notice)
 
     # Another wording may ask for another number of options.
-    seats = earlier.seats if text.startswith(earlier.text) else 1
-    return preview_question(turn, earlier._replace(text=text, seats=seats), minutes)
+    if not text.startswith(split_draft(earlier.text)[0]):
+        earlier = earlier._replace(seats=1, is_proposal=False)
+    return preview_question(turn, earlier._replace(text=text), minutes)
+
+
+def _revise_draft(draft: str, text: str, *, is_new: bool, takes_options: bool) -> str | None:
+    """Return the draft after a further text; None if the text leaves it as it is."""
+    if not split_off_terms(text).text:
+        return f"{draft}\n{text}"
+    if draft and takes_options and (further := read_further_options(draft, text)):
+        return add_options(draft, further)
+
+    # Options that came one by one need not be sent again for a slip in the question.
+    is_bare_choice = asks_which(text) and split_question(add_alternatives(text)) == (text, [])
+    if is_new and is_bare_choice and not has_unclear_options(text):
+        return add_options(text, split_draft(draft)[1])
+    return amend_question(draft, text)
+
+
+@on.show("quick.options")
+def drop_options(turn: Turn, cluster_id: int, minutes: int, count: int) -> Screen:
+    """Read the question back with only its first options; with none, as a proposal."""
+    _require_head(turn, cluster_id)
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return ask_question(turn, cluster_id)
+
+    text = keep_options(question.text, count)
+    question = question._replace(text=text, stamp=_make_stamp(turn), is_proposal=not count)
+    return _render_preview(turn, question, minutes)
 
 
 def preview_question(
     turn: Turn, question: QuickQuestion, minutes: int, until: datetime | None = None
 ) -> Screen:
     """Read back a question under a new stamp; the terms that it states are taken out of it."""
-    access.require(turn.me, question.cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, question.cluster_id)
     terms = split_off_terms(question.text)
     text, asks_for_poll = split_off_poll_request(terms.text)
     text, duration = split_off_duration(text)
@@ -154,6 +201,7 @@ def preview_question(
         stamp=_make_stamp(turn),
         is_secret=terms.is_secret or question.is_secret,
         majority=terms.majority or question.majority,
+        is_plurality=True,
     )
     if asks_for_poll and not question.is_secret:  # only a press gives up a wish for secrecy
         question = question._replace(is_poll=True)
@@ -187,13 +235,15 @@ def _read_content(turn: Turn, question: QuickQuestion, form: VotingForm) -> Moti
         content = edit_content(content, MotionPart.SEATS, str(question.seats))
     if question.majority:
         content = edit_content(content, MotionPart.SHARE, question.majority)
+    elif question.is_plurality and content.options:
+        content = convert_to_plurality(content)
     return edit_content(content, MotionPart.QUORUM, question.quorum) if question.quorum else content
 
 
 @on.show("quick.quorum")
 def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     """Ask how many units must vote on the typed question."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -205,7 +255,7 @@ def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
 @on.show("quick.majority")
 def ask_majority(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     """Ask how many units must agree to the typed question."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -219,7 +269,7 @@ def choose_majority(
     turn: Turn, cluster_id: int, minutes: int, num: int, den: int, is_more: bool
 ) -> Screen:
     """Read the typed question back as one that needs this share of the units, or more than it."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -230,10 +280,22 @@ def choose_majority(
     return _render_preview(turn, question, minutes)
 
 
+@on.show("quick.most")
+def choose_plurality(turn: Turn, cluster_id: int, minutes: int) -> Screen:
+    """Read the typed choice back as one in which the most votes win."""
+    _require_head(turn, cluster_id)
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return ask_question(turn, cluster_id)
+
+    question = question._replace(majority="", is_plurality=True, stamp=_make_stamp(turn))
+    return _render_preview(turn, question, minutes)
+
+
 @on.show("quick.seats")
 def choose_seats(turn: Turn, cluster_id: int, minutes: int, seats: int) -> Screen:
     """Read the typed question back as one by which so many options are chosen."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     question = _find_question(turn, cluster_id)
     if question is None:
         return ask_question(turn, cluster_id)
@@ -247,11 +309,20 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
         until = end_of_day(turn.today + timedelta(minutes=minutes))
         question = question._replace(until=encode_moment(until))
         minutes = 0
+
+    title, options = split_question(question.text)
+    if len(options) == 1:
+        content = _read_content(turn, question._replace(text=title), VotingForm.OPEN)
+        content = with_lines(replace(content, options=()), options[0])
+        return view.ask_next_option(question, content, minutes, turn.t)
+
     content = _read_content(turn, question, VotingForm.OPEN)
-    if has_unclear_options(question.text):
-        return view.ask_for_options(question, minutes, turn.t)
+    if has_unclear_options(question.text) and (options or not question.is_proposal):
+        return view.ask_for_options(question, minutes, turn.t, may_be_proposal=not options)
 
     meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
+    if not (meeting or minutes or question.until):
+        question = question._replace(until=encode_moment(choose_closing_time(turn.now)))
     conference = load_conference(turn.session, meeting, turn.now) if meeting else None
     return view.render_question_preview(
         question,
@@ -271,7 +342,7 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
 @on.act("quick.open")
 def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: bool) -> Screen:
     """Open the question on screen for some minutes, or else until its deadline; only once."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
+    _require_head(turn, cluster_id)
     if minutes and minutes not in view.DURATIONS:
         raise UnknownButton
     question = _find_question(turn, cluster_id)
@@ -283,7 +354,7 @@ def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: 
         form = VotingForm.SECRET if is_secret else VotingForm.OPEN
         content = _read_content(turn, question, form)
         t = in_cluster_language(turn, cluster_id).t
-        title = t("Quick votes, %(year)s", year=review_year(turn.today)).unescape()
+        title = t("Quick votes, %(year)s", year=turn.this_year(cluster_id)).unescape()
         motion = add_quick_vote(
             turn.session, turn.me, cluster_id, content, title, stamp, turn.now, minutes
         )

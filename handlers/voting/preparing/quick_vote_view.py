@@ -27,6 +27,7 @@ from handlers.voting.majority_words import (
     describe_poll_rule,
     describe_threshold,
     format_share,
+    name_plurality,
     say_no_quorum_needed,
 )
 from handlers.voting.preparing.motion_rules_view import QUORUMS
@@ -34,7 +35,9 @@ from handlers.voting.words import as_links, describe_voting_duration, name_absen
 from models.shared.text import fold_text
 from models.voting.rules.motion import Base, Op, Threshold
 from models.voting.rules.motion_edits import MotionContent
+from models.voting.rules.quick_vote import asks_which
 from models.voting.rules.stated_terms import (
+    find_trailing_words,
     find_wanted_majority,
     find_wanted_seats,
     list_unbound_terms,
@@ -42,8 +45,9 @@ from models.voting.rules.stated_terms import (
 )
 
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
-REMOTE = (60, 24 * 60, 3 * 24 * 60)
 """The minutes on offer; the middle one is preselected."""
+REMOTE = (60, 24 * 60, 3 * 24 * 60)
+"""Outside a meeting only the first is offered, beside the ends of working days."""
 DURATIONS = range(5, 7 * 24 * 60 + 1)
 """The minutes that can be typed with the question."""
 MAJORITIES = (
@@ -72,6 +76,10 @@ class QuickQuestion(NamedTuple):
     """A typed share such as `2/3` in place of more than half."""
     seats: int = 1
     """How many of its options are to be chosen."""
+    is_plurality: bool = False
+    """Without a `majority`, the most votes win. A read-back of 0.8.0 has promised a majority."""
+    is_proposal: bool = False
+    """The head wants a yes or a no, even if the words sound like a choice."""
 
     @property
     def closes_at(self) -> datetime | None:
@@ -94,20 +102,47 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
     return compose(layout, (make_home_row(t),), route=route, asks=asks, expects="text")
 
 
-def ask_for_options(question: QuickQuestion, minutes: int, t: Translator) -> Screen:
-    """Ask for a question again whose options cannot be told apart; its terms are kept."""
+def ask_for_options(
+    question: QuickQuestion, minutes: int, t: Translator, *, may_be_proposal: bool = False
+) -> Screen:
+    """Ask for the options of a question in which they cannot be told apart."""
     layout = Layout(
         t("What are the options?"),
         body=quote(question.text),
-        question=t("Send the question again, and below it only the options, one on each line."),
-        footnote=t("For a yes or no vote, ask “Do you agree …?”."),
+        question=t("Send the options, each on its own line or in its own message."),
         section=t("Quick vote"),
+    )
+    proposal = button(t("Only agree or disagree"), "quick.options", question.cluster_id, minutes, 0)
+    return compose(
+        layout,
+        ((proposal,), make_home_row(t)) if may_be_proposal else (make_home_row(t),),
+        route=pack("quick.new", question.cluster_id, minutes),
+        asks=pack("quick.typed", question.cluster_id, minutes, 1, 1),
+        expects="text",
+        kept={"quick": list(question)},
+    )
+
+
+def ask_next_option(
+    question: QuickQuestion, content: MotionContent, minutes: int, t: Translator
+) -> Screen:
+    """Show a question with its only option, and ask for the second."""
+    args = (question.cluster_id, minutes)
+    layout = Layout(
+        content.title,
+        body=join_lines(f"1. {content.options[0].label}"),
+        question=t("What is the next option?"),
+        section=t("Quick vote"),
+    )
+    changes = (
+        button(t("Remove the last option"), "quick.options", *args, 0),
+        button(t("Change the question"), "quick.edit", *args, 1),
     )
     return compose(
         layout,
-        (make_home_row(t),),
-        route=pack("quick.new", question.cluster_id, minutes),
-        asks=pack("quick.typed", question.cluster_id, minutes, 1),
+        (changes, make_home_row(t)),
+        route=pack("quick.new", *args),
+        asks=pack("quick.typed", *args, 0, 1),
         expects="text",
         kept={"quick": list(question)},
     )
@@ -143,6 +178,7 @@ def render_question_preview(
         else t("At least %(share)s of the units must vote", share=format_share(*terms.quorum)),
         name_absent_rule(terms.absent, t) if meeting else "",
     )
+    lacks_options = not labels and asks_which(content.title) and not question.is_proposal
     warnings = (*_warn_of_unmet_wishes(question, content, t), *warnings)
     answers = [f"{number}. {label}" for number, label in enumerate(labels, 1)]
     layout = Layout(
@@ -155,7 +191,8 @@ def render_question_preview(
         entries=tuple(warnings),
         details=Details(t("Voting rules"), rules),
         section=t("Quick vote"),
-        placeholder=t("To correct it, type it again"),
+        footnote=t("To offer a choice, send the options one by one.") if lacks_options else "",
+        placeholder=t("Type another option") if labels else t("To correct it, type it again"),
     )
     rows = _list_preview_buttons(question, content, minutes, t, needs_paper=needs_paper)
     if _ON_SCORE_TABLE.search(fold_text(content.title)):
@@ -164,18 +201,19 @@ def render_question_preview(
         layout = replace(layout, entries=(warning, *warnings))
         rows = ((real,), *rows)
     route = pack("quick.new", cluster_id, minutes)
-    asks = pack("quick.typed", cluster_id, minutes)
+    asks = pack("quick.typed", cluster_id, minutes, 0, 1)
     kept = {"quick": list(question), "quick_minutes": minutes}
+    stated = list_unbound_terms(content, is_secret=question.is_secret, units=units)
     unbound = [
         words
-        for words in list_unbound_terms(content, is_secret=question.is_secret, units=units)
+        for words in stated
         if not (now and names_deadline(words, minutes, question.closes_at, now))
     ]
     if offer := _offer_wanted_term(question, content, minutes, units, t):
         layout = replace(layout, question=_ask_to_apply_terms(unbound, t))
         rows = _make_main_button(((offer,), *rows), offer.to)
-    elif unbound:
-        layout = replace(layout, question=_ask_about_terms(unbound, t))
+    elif doubt := _ask_about_words(unbound, "" if stated else find_trailing_words(content), t):
+        layout = replace(layout, question=doubt)
         rows = _make_main_button(rows, pack("quick.edit", cluster_id, minutes, 1))
     return compose(layout, rows, route=route, asks=asks, kept=kept)
 
@@ -206,12 +244,21 @@ def _ask_to_apply_terms(words: Sequence[str], t: Translator) -> Markup:
     )
 
 
-def _ask_about_terms(words: Sequence[str], t: Translator) -> Markup:
-    return t(
-        "⚠️ The question says “%(words)s”, but the vote will not follow that rule. Change the "
-        "question, or open it as it is?",
-        words="”, “".join(words),
-    )
+def _ask_about_words(terms: Sequence[str], trailing: str, t: Translator) -> Markup:
+    """Ask about terms that do not bind, or else about words after the question; or nothing."""
+    if terms:
+        return t(
+            "⚠️ The question says “%(words)s”, but the vote will not follow that rule. Change the "
+            "question, or open it as it is?",
+            words="”, “".join(terms),
+        )
+    if trailing:
+        return t(
+            "⚠️ “%(words)s” is only part of the question, and sets no option or rule. Change the "
+            "question, or open it as it is?",
+            words=trailing,
+        )
+    return Markup()
 
 
 def _make_main_button(rows: Rows, route: str) -> Rows:
@@ -225,6 +272,10 @@ def _make_main_button(rows: Rows, route: str) -> Rows:
 def _describe_majority(content: MotionContent, units: int, t: Translator) -> Markup:
     if content.terms.is_poll:
         return describe_poll_rule(t)
+    if content.terms.is_plurality and content.terms.seats > 1:
+        return t("The %(seats)s options with the most votes win.", seats=content.terms.seats)
+    if content.terms.is_plurality:
+        return t("Each unit chooses one option; the most votes win.")
 
     votes = content.terms.thresholds[0].needed(units)
     if content.options and content.terms.seats > 1:
@@ -246,7 +297,7 @@ def _warn_of_unmet_wishes(
 ) -> list[Entry]:
     """Say why a question will not take several answers, be secret or need its majority."""
     if question.is_poll and not content.options:
-        warning = t("For several answers, send the question again with each option on a line.")
+        warning = t("For several answers, the question needs options.")
     elif question.is_poll and question.is_secret:
         warning = t("A vote with several answers is a named vote, not a secret ballot.")
     elif question.is_poll and question.majority:
@@ -270,9 +321,18 @@ def _list_preview_buttons(
         button(t("Change the question"), "quick.edit", cluster_id, minutes, 1),
         button(t("Change the closing time"), "quick.edit", cluster_id, minutes, 0),
     )
+    removal = button(
+        t("Remove the last option"), "quick.options", cluster_id, minutes, len(content.options) - 1
+    )
     if content.terms.is_poll:
         only_one = button(t("Allow only one answer"), "quick.answers", cluster_id, minutes, 0)
-        return ((replace(by_name, style="primary"),), changes, (only_one,), make_home_row(t))
+        return (
+            (replace(by_name, style="primary"),),
+            changes,
+            (only_one,),
+            *as_links(removal),
+            make_home_row(t),
+        )
 
     in_secret = t("Open a secret ballot on paper") if needs_paper else t("Open a secret ballot")
     secretly = button(in_secret, "quick.open", cluster_id, question.stamp, minutes, 1)
@@ -287,14 +347,19 @@ def _list_preview_buttons(
         other,
         button(quorum, "quick.quorum", cluster_id, minutes),
         button(t("Majority"), "quick.majority", cluster_id, minutes),
+        *([removal] if content.options else []),
     )
     return (*rows, *links, make_home_row(t))
 
 
 def ask_change(
-    question: QuickQuestion, minutes: int, spans: Sequence[int], t: Translator
+    question: QuickQuestion,
+    minutes: int,
+    spans: Sequence[int],
+    t: Translator,
+    moments: Sequence[datetime] = (),
 ) -> Screen:
-    """Ask for the deadline and offer these minutes; without any, ask for the question again."""
+    """Ask for the deadline and offer these times; without any, ask for the question again."""
     cluster_id = question.cluster_id
     prompt = (
         t("When should voting close? Type a time or a duration: 17:00 Friday, 2 days.")
@@ -305,11 +370,15 @@ def ask_change(
         button(describe_voting_duration(span, t), "quick.new", cluster_id, span, role="choice")
         for span in spans
     ]
+    choices += [
+        button(f"{t.time(at)} {t.day(at)}", "quick.new", cluster_id, 0, "", at, role="choice")
+        for at in moments
+    ]
     back = back_button(t, "quick.new", cluster_id, minutes)
     args = (cluster_id, minutes, int(not spans))
     return compose(
         Layout(question.text.partition("\n")[0], question=prompt, section=t("Quick vote")),
-        (*split_into_rows(choices, 3), (back,)),
+        (*split_into_rows(choices, 1 if moments else 3), (back,)),
         route=pack("quick.edit", *args),
         asks=pack("quick.typed", *args),
         expects="" if spans else "text",
@@ -352,6 +421,13 @@ def ask_majority(
         )
         for majority in MAJORITIES
     )
+    if content.options:
+        most = Entry(
+            name_plurality(t).capitalize(),
+            to=pack("quick.most", *args),
+            selected=content.terms.is_plurality,
+        )
+        entries = (most, *entries)
     layout = Layout(t("Majority"), context=content.title, entries=entries, section=t("Quick vote"))
     back = back_button(t, "quick.new", *args)
     return compose(

@@ -11,11 +11,15 @@ from models.voting.actions import agenda
 from models.voting.actions.motion import note_motion
 from models.voting.queries.agenda import find_free_title, find_running_meeting
 from models.voting.queries.motion import find_last_agenda_position
-from models.voting.queries.quick_vote import QUICK_STAMP, find_quick_vote, find_remote_session
+from models.voting.queries.quick_vote import (
+    QUICK_STAMP,
+    find_chaired_year,
+    find_quick_vote,
+    find_remote_session,
+)
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion
-from models.year.rules.steps import review_year
 
 
 def add_quick_vote(
@@ -34,7 +38,7 @@ def add_quick_vote(
     without a meeting, which is called `session_title` if it has to be created. Refuses: NotForYou,
     NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN, review_year(local_date(now)))
+    access.require(me, cluster_id, Right.RUN, find_chaired_year(session, cluster_id, now))
     session_id = _choose_session(session, me, cluster_id, session_title, idempotency_key, now)
     review_session = agenda.lock_agenda(session, me, session_id, Right.RUN)
     if made := find_quick_vote(session, me, cluster_id, idempotency_key):
@@ -68,9 +72,10 @@ def _choose_session(
 ) -> int:
     if meeting := find_running_meeting(session, cluster_id, now):
         return agenda.ensure_session(session, me, meeting, meeting.title, now)
-    if agenda_id := find_remote_session(session, cluster_id, review_year(local_date(now))):
+    year = access.get_year_kind(me, cluster_id).year_of(local_date(now))
+    if agenda_id := find_remote_session(session, cluster_id, year):
         return agenda_id
     title = find_free_title(session, cluster_id, title)
     return agenda.create_session(
-        session, me, cluster_id, None, title, f"{QUICK_STAMP}:{idempotency_key}", now
+        session, me, cluster_id, None, title, f"{QUICK_STAMP}:{idempotency_key}", now, year
     )

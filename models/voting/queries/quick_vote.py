@@ -5,6 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, draft_key
+from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.opening import load_voting_rules
@@ -12,10 +13,15 @@ from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.quick_vote import parse_question
 from models.voting.tables import Motion, MotionState, ReviewSession
-from models.year.rules.steps import review_year
 
 QUICK_STAMP = "quick"
 """Marks the draft key of a session that collects a year's quick votes outside meetings."""
+
+
+def find_chaired_year(session: Session, cluster_id: int, now: datetime) -> int | None:
+    """Return the year whose head opens quick votes: the running meeting's, or None for today's."""
+    meeting = find_running_meeting(session, cluster_id, now)
+    return meeting.year if meeting else None
 
 
 def read_question(
@@ -23,7 +29,7 @@ def read_question(
 ) -> MotionContent:
     """Return the motion that this text would become now. Raises what `parse_question` does."""
     meeting = find_running_meeting(session, cluster_id, now)
-    year = meeting.year if meeting else review_year(local_date(now))
+    year = meeting.year if meeting else load_year_kind(session, cluster_id).year_of(local_date(now))
     ballot = load_voting_rules(session, cluster_id, year)
     return parse_question(text, form, ballot, at_meeting=meeting is not None)
 

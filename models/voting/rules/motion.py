@@ -75,6 +75,8 @@ YES = "yes"
 NO = "no"
 ABSTAIN = "abstain"
 ANSWERS = (YES, NO, ABSTAIN)
+PLURALITY = "plurality"
+"""The `preset` of a choice that has no threshold on purpose."""
 MOST_OPTIONS = 30
 """The number of units in the largest clusters."""
 SHOWN_FROM = 5
@@ -219,6 +221,11 @@ class MotionTerms:
     """The regulation that requires this majority, as it is printed."""
     is_poll: bool = False
     """Any number of options may be marked. They are only counted, and nothing is decided."""
+
+    @property
+    def is_plurality(self) -> bool:
+        """Whether the options with the most votes win, without any majority."""
+        return self.preset == PLURALITY and not self.thresholds
 
     def stored(self) -> dict[str, Any]:
         """Return the terms as JSON data for the database and the record."""
@@ -532,6 +539,8 @@ def _check_options(options: Sequence[Option], least: int) -> None:
 
 
 def _check_shares(method: Method, terms: MotionTerms) -> None:
+    if method is Method.CHOOSE and terms.is_plurality:
+        return
     if method in (Method.APPROVE, Method.CHOOSE) and not terms.thresholds:
         raise ShareNeeded
     if not all(0 < threshold.num <= threshold.den for threshold in terms.thresholds):

@@ -14,6 +14,7 @@ from models.shared.refusals import NotADate, Refusal
 from models.shared.text import allow_bare_letters, fold_text
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import (
+    PLURALITY,
     PRESETS,
     Absent,
     MotionKind,
@@ -29,8 +30,8 @@ from models.voting.rules.typed_choice import read_opinion
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
-_BETWEEN_NAMES = re.compile(r", | hay | hoặc ")
-_ANY_DIVIDER = re.compile(r"[;|]|,(?![0-9])|(?<![0-9])/| [-–] | (?:hay|hoặc|và) ")
+_BETWEEN_NAMES = re.compile(r",? or |, | hay | hoặc ")
+_ANY_DIVIDER = re.compile(r"[;|]|,(?![0-9])|(?<![0-9])/| [-–] | (?:hay|hoặc|và|or|and) ")
 _SENTENCE_BREAK = re.compile(r"[^\WA-Z][.!] +\w")
 """In the last option of a line, this begins a remark. “TP. Huế” is an abbreviation."""
 _YES_OR_NO = re.compile(r"\b(?:khong|ko|chua)(?: a)?\W*$")
@@ -52,7 +53,8 @@ _USUAL_ANSWER = re.compile(
 )
 """What the ballot of a vote of approval says anyway, without diacritics."""
 _DEADLINE = re.compile(
-    r"(?<=[,;.?\n])\s*(?:th[ờo]i )?h[ạa]n(?! n[ộo]p)(?: bi[ểe]u quy[ếe]t)?(?P<words>[ :][^?\n]+)$",
+    r"(?<=[,;.?\n])\s*(?:(?:th[ờo]i )?h[ạa]n(?! n[ộo]p)(?: bi[ểe]u quy[ếe]t)?|deadline)"
+    r"(?P<words>[ :][^?\n]+)$",
     re.IGNORECASE,
 )
 """“Hạn nộp …” says when something is due, and so belongs to the question."""
@@ -62,7 +64,7 @@ _SEVERAL = re.compile(
     allow_bare_letters(
         r"(?:^|(?<=[?:])|[,;.–-]| ?\() *\(?(?:mỗi đơn vị )?(?:được |có thể |cho (?:phép )?)?"
         r"(?:chọn (?:được )?nhiều(?: phương án| đáp án| mục| ngày| buổi| nội dung)?"
-        r"|nhiều lựa chọn|several answers)(?:\)|\.? *$|(?=[,;:]))"
+        r"|nhiều lựa chọn|several answers|multiple choice)(?:\)|\.? *$|(?=[,;:]))"
     ),
     re.IGNORECASE | re.MULTILINE,
 )
@@ -70,10 +72,12 @@ _SEVERAL = re.compile(
 _ASKS_IN_PLURAL = re.compile(
     r"\b(?:nhung|cac(?! don vi| dong chi)) (?:\w+ ){1,2}nao\b|\bnhung gi\b"
 )
+_QUESTION_WORD = r"\b(?:nao|(?:o|di) dau|gi|may gio|thu may|bao nhieu)\b|^(?:which|where|when)\b"
 _ASKS_WHICH = re.compile(
-    r"\b(?:nao|(?:o|di) dau|gi|may gio|thu may|bao nhieu|chon(?= )|phuong an|dia diem)\b"
-    r"|^(?:ngay|thoi gian|noi|muc|which|where|when)\b"
+    rf"{_QUESTION_WORD}|\b(?:chon(?= )|phuong an|dia diem)\b|^(?:ngay|thoi gian|noi|muc)\b"
+    r"|^(?:ai|who|what|how|choose)\b"
 )
+_ENGLISH_ALTERNATIVES = re.compile(r" or (?!not\b|no\b|more\b|less\b|fewer\b)[^?]+\?")
 _PROPOSES = re.compile(rf"\b(?:(?!co\b){_YES}|gom|danh sach)\b")
 """A list after these words is approved as a whole."""
 _ORDER = re.compile(
@@ -125,9 +129,7 @@ def parse_question(
     Options that only say yes, no and no opinion make an ordinary vote of approval. Raises
     NothingTyped, TextTooLong, HiddenCharacters, SingleOption, OptionsNeeded, OptionTwice.
     """
-    question, options = _split_question(split_vote_lines(text))
-    if _are_usual_answers(options):
-        options = []
+    question, options = split_question(text)
     if len(options) == 1:
         raise SingleOption
     terms = replace(
@@ -142,6 +144,37 @@ def parse_question(
         MotionContent(MotionKind.QUICK, form, "", (), terms), MotionPart.TITLE, question
     )
     return with_lines(content, "\n".join(options)) if options else content
+
+
+def split_question(text: str) -> tuple[str, list[str]]:
+    """Return a text's question and its options; none if they only say yes and no."""
+    question, options = _split_question(split_vote_lines(text))
+    return question, [] if _are_usual_answers(options) else options
+
+
+def strip_bullet(line: str) -> str:
+    """Return a line without the dash or the number that makes it part of a list."""
+    return _BULLET.sub("", line)
+
+
+def asks_which(question: str) -> bool:
+    """Say whether a question is worded as a choice, and not as a proposal."""
+    asked = fold_text(question)
+    is_proposal = _YES_OR_NO.search(asked) or _PROPOSES.search(asked)
+    return bool(_ASKS_WHICH.search(asked) or asked.endswith(":")) and not is_proposal
+
+
+def is_question_or_order(line: str) -> bool:
+    """Say whether a line asks something or orders a vote, and so is no option."""
+    words = fold_text(line)
+    is_asked = "?" in line or re.search(_QUESTION_WORD, words) or _YES_OR_NO.search(words)
+    return bool(is_asked or _ORDER.match(line))
+
+
+def convert_to_plurality(content: MotionContent) -> MotionContent:
+    """Let the options with the most votes win, however few these are."""
+    terms = replace(content.terms, thresholds=(), min_yes=0, preset=PLURALITY, source="")
+    return replace(content, terms=terms)
 
 
 def convert_to_poll(content: MotionContent) -> MotionContent:
@@ -293,7 +326,7 @@ def _split_names(text: str) -> list[str]:
 
 def _has_doubtful_commas(text: str) -> bool:
     """Say whether a comma may lie within an option: “Sở Văn hóa, Thể thao và Du lịch”."""
-    is_mixed = re.search(r",[^\d ]|, .* và | (?:hay|hoặc) .*, (?!hay|hoặc)", text)
+    is_mixed = re.search(r",[^\d ]|, .* (?:và|and) | (?:hay|hoặc) .*, (?!hay|hoặc)", text)
     dates_weekday = re.search(r"\b(?:thu \w+|chu nhat), (?:ngay )?[0-9]", fold_text(text))
     return bool(is_mixed or dates_weekday)
 
@@ -315,7 +348,8 @@ def has_unclear_options(text: str) -> bool:
     if _YES_OR_NO.search(fold_text(first)) or _YES_OR_NO.search(asked) or _PROPOSES.search(asked):
         return False
     has_list = _ASKS_WHICH.search(asked) and _ANY_DIVIDER.search(rest)
-    return bool(has_list or " / " in first or _ALTERNATIVES.fullmatch(first))
+    has_alternatives = _ALTERNATIVES.fullmatch(first) or _ENGLISH_ALTERNATIVES.search(first)
+    return bool(has_list or " / " in first or has_alternatives)
 
 
 def _split_question(lines: list[str]) -> tuple[str, list[str]]:

@@ -27,26 +27,30 @@ def _compile_clause(words: str) -> re.Pattern[str]:
     return _compile(rf"(?:^|(?<=[?(])|[,;.]|(?<=\S) [–-]) *(?:{words})(?:\.? *$|(?=[,;:.)]))")
 
 
-_SECRECY = r"(?:(?:bỏ )?phiếu|biểu quyết|bình chọn|bầu) kín|ẩn danh|secret ballot"
+_SECRECY = r"(?:(?:bỏ )?phiếu|biểu quyết|bình chọn|bầu) kín|ẩn danh|secret ballot|anonymous"
 _SHARE = r"(?:(?:trên|ít nhất) )?(?:[1-9]/[1-9][0-9]?|[0-9]{2,3} ?%)"
 _ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
 _AGREE = r"(?:số )?(?:(?:đơn vị|phiếu|thành viên) )?(?:đồng ý|tán thành|nhất trí)"
 _SECRECY_CLAUSE = _compile_clause(f"{_SECRECY}|kín")
-_MAJORITY_CLAUSE = _compile_clause(rf"cần (?P<share>{_ANY_SHARE}|quá bán) {_AGREE}")
+_MAJORITY_CLAUSE = _compile_clause(
+    rf"cần (?P<share>{_ANY_SHARE}(?= {_AGREE})|quá bán)(?: {_AGREE})?"
+)
 
 _SECRET = _compile(rf"\b(?:{_SECRECY}|không (?:ghi tên|công khai))\b")
 _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|^công khai$")
 _STATED_SHARE = _compile(_ANY_SHARE)
+_HALF = r"quá bán\b|(?:by|needs a|absolute) majority"
 _MAJORITY = _compile(
     rf"\b(?:cần (?:đạt |có )?{_ANY_SHARE}"
     rf"|{_ANY_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
-    rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu))"
+    rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu)|{_HALF})"
 )
 _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
-_CLAUSE_BREAK = re.compile(r"[;()\n]|,(?![0-9])")
+_COURTESIES = re.compile(r"(?:\W|\b(?:xin|tran trong|cam on|nhe|a|thanks|thank you)\b)*")
 _DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
 _DEADLINE = _compile(
-    r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|chốt(?= (?:lúc |trước )?[0-9]+ ?[hg:])"
+    r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|deadline(?! for| of)"
+    r"|chốt(?= (?:lúc |trước )?[0-9]+ ?[hg:])"
     r"|(?:trả lời|bỏ phiếu|biểu quyết) (?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
 )
 _MINUTES_IN = {"phut": 1, "tieng": 60, "gio": 60, "ngay": 24 * 60}
@@ -80,15 +84,24 @@ def split_off_terms(text: str) -> StatedTerms:
     return StatedTerms(rest, is_secret, majority)
 
 
-def restore_terms(question: str, message: str) -> str:
-    """Add to a question what its message says outside it about the majority or the seats."""
-    for clause in _CLAUSE_BREAK.split(message):
-        for pattern in (_MAJORITY, _SEATS):
-            term = pattern.search(clause)
-            if term and not pattern.search(question):
-                is_own_clause = fold_text(question) not in fold_text(clause)
-                question += f", {clause.strip() if is_own_clause else term[0]}"
-    return question
+def mentions_majority_or_seats(text: str) -> bool:
+    """Say whether a text speaks of a majority, or of how many options are chosen."""
+    return bool(_MAJORITY.search(text) or _SEATS.search(text))
+
+
+def find_trailing_words(content: MotionContent) -> str:
+    """Return the words after a title's question mark, unless they only thank or list its options.
+
+    Terms that bind have left the title, so in any language these words have no effect. Those that
+    sound like a term are left to `list_unbound_terms`.
+    """
+    _, mark, rest = content.title.rpartition("?")
+    words = fold_text(rest)
+    lists_options = any(fold_text(option.label) in words for option in content.options)
+    is_known_term = mentions_majority_or_seats(rest) or _SECRET.search(rest) or _NAMED.search(rest)
+    if not mark or lists_options or is_known_term or _COURTESIES.fullmatch(words):
+        return ""
+    return rest.strip(' ,;:.()"“”')
 
 
 def list_unbound_terms(content: MotionContent, *, is_secret: bool, units: int = 0) -> list[str]:
@@ -133,6 +146,9 @@ def _has_majority(content: MotionContent, words: str, units: int) -> bool:
 
 def _read_majority(words: str, units: int) -> Threshold | None:
     """Read a share, or else a number of votes; None if so many units cannot reach it."""
+    if _compile(_HALF).fullmatch(words):
+        return Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED)
+
     stated = _STATED_SHARE.search(words)
     if stated is None:
         votes = int(words.split(maxsplit=1)[0])

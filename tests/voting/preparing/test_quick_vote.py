@@ -340,13 +340,13 @@ def test_a_duration_that_is_no_deadline_stays_in_the_question(question):
     assert split_off_duration(question) == (question, 0)
 
 
-async def test_a_choice_states_its_seat_and_the_votes_that_it_needs(stage):
+async def test_a_choice_says_that_the_most_votes_win(stage):
     head = await stage.head()
     await head.send("biểu quyết họp ở Huế hay Vinh, hạn 17h thứ sáu")
 
     assert head.card.startswith(
         "Họp ở Huế hay Vinh\n\n1. Huế\n2. Vinh\n"
-        "Hạn 17:00 thứ Sáu 13/11. Chỉ chọn 1 phương án, cần 5/8 phiếu."
+        "Hạn 17:00 thứ Sáu 13/11. Chỉ chọn 1 phương án; phương án nhiều phiếu nhất được chọn."
     )
 
 

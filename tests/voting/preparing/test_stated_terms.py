@@ -14,7 +14,6 @@ from models.voting.rules.quick_vote import add_alternatives, has_unclear_options
 from models.voting.rules.stated_terms import (
     list_unbound_terms,
     names_deadline,
-    restore_terms,
     split_off_terms,
 )
 from models.voting.tables import Motion
@@ -142,15 +141,6 @@ async def test_an_order_does_not_lose_the_majority_that_follows_its_question(sta
     assert read_terms(motion.terms).thresholds[0].needed(8) == 6
 
 
-@pytest.mark.parametrize("words", ["cần hai phần ba đồng ý", "chọn 2 đơn vị"])
-def test_a_term_that_was_cut_from_its_question_is_put_back_once(words):
-    message = f"Cho biểu quyết việc cử người tham luận, {words}"
-    whole = f"cử người tham luận, {words}"
-
-    assert restore_terms("cử người tham luận", message) == whole
-    assert restore_terms(whole, message) == whole
-
-
 async def test_a_majority_is_chosen_by_button_and_one_against_the_title_is_asked_about(stage):
     head = await stage.head()
     SessionDriver(stage)
@@ -173,7 +163,7 @@ async def test_two_options_are_chosen_in_zalo_once_the_head_has_applied_that(sta
     sitting = SessionDriver(stage)
     await head.send("/bieuquyet Chọn 2 đơn vị tham luận?\nKho bạc\nHải quan\nThống kê")
 
-    assert "Chọn 2 phương án, mỗi phương án cần 5/8 phiếu" in await head.send("a")
+    assert "Chọn 2 phương án nhiều phiếu nhất" in await head.send("a")
 
     await head.send("mở")
     await notified(stage)

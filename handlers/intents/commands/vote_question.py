@@ -1,0 +1,162 @@
+"""Tell the question of a vote from the words that order it.
+
+The tagger only says roughly where the question is. Whatever it leaves out after the order's verb
+belongs to the question too, unless it speaks of the vote itself.
+"""
+
+from dataclasses import replace
+
+from handlers.intents.classifier.models import FreeTextKind
+from handlers.intents.commands.free_text import (
+    ABOUT_DEADLINE,
+    EVERYBODY,
+    MARKS_DEADLINE,
+    PERSON,
+    Wording,
+)
+from handlers.intents.follow_ups import FILLERS
+from handlers.intents.parsing.dates_and_times import MINUTES, SPAN, TIMES
+from handlers.intents.parsing.sentence import Sentence
+from models.voting.rules.stated_terms import mentions_majority_or_seats
+
+_VERB = (
+    "biểu quyết|(?:bỏ|lấy) phiếu|bình chọn|(?:lấy|xin|hỏi) ý kiến|thăm dò|khảo sát|trưng cầu"
+    "|vote|poll|ballot"
+)
+_TIME = "|".join(TIMES)
+_USUAL_MANNER = (
+    f"{_TIME}|{EVERYBODY}|{PERSON}|{FILLERS}|{ABOUT_DEADLINE}|kín|ẩn danh|công khai|nhanh|mới|gấp"
+    "|ngay|luôn|giúp|về|việc|nội dung|câu hỏi|vấn đề|này|sau|như|một|online|trực tuyến|xong"
+)
+_DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
+_HIDDEN_NAMES = r"(?:ẩn|giấu|không \w+) tên"
+_ANY_MANNER = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|giơ tay|kín|ẩn danh|công khai"
+_ANSWERS = "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?"
+_COURTESY = (
+    rf"(?:xin )?(?:cảm ơn|đa tạ)|trân trọng|nhé|ạ|hí|đi|luôn|thôi|với|giúp|xem sao|please"
+    rf"|{PERSON}|[,;]"
+)
+_ORDER_WORDS = (
+    f"{_VERB}|{_ANY_MANNER}|{_ANSWERS}|{_COURTESY}|{_USUAL_MANNER}"
+    "|các (?:xã|trường|viện|thành viên)|cụm|khối|tập thể|ý kiến|phiếu|trả lời|hình thức|bằng"
+    "|thời lượng|lần|nay|mở|tạo|lập|để|hỏi|coi|câu|chuyện|:|on|about|whether|to|for|until|by"
+)
+_LINK = (
+    "(?:(?:về|đối với)(?: việc| chuyện)?|vụ|rằng|(?:câu )?hỏi|nội dung|tên là"
+    f"|(?:{SPAN}|{MINUTES})(?: [,:])?)$"
+)
+"""Where the tagger begins a question right after one of these, it is believed."""
+
+
+def widen_question(wording: Wording) -> Wording:
+    """Return the wording of an order for a vote, with all the words of its question."""
+    sentence = wording.sentence
+    runs = wording.parts.get(FreeTextKind.TEXT) or _find_untagged_question(sentence)
+    if not runs:
+        return wording
+
+    start = _find_start(sentence, runs[0].start)
+    clauses = _list_clauses(sentence)
+    last = runs[-1].stop
+    end = next((clause.stop for clause in clauses if last - 1 in clause), last)
+    is_ordered_first = bool(sentence.cut(0, start).find(_VERB))
+    stop = last
+    while is_ordered_first and not _ends_order(sentence.cut(stop, end)):
+        stop += 1
+
+    question = [range(start, stop)]
+    for clause in clauses:
+        words = sentence.cut(clause.start, clause.stop)
+        is_apart = clause.stop <= start or clause.start >= end
+        is_term = is_apart and mentions_majority_or_seats(words.typed)
+        is_order = _ends_order(words) or words.find(_ANY_MANNER)
+        continues = is_ordered_first and clause.start >= end and not is_order
+        if is_term or continues:
+            question.append(clause)
+    return replace(wording, parts={FreeTextKind.TEXT: question})
+
+
+def quote_question(wording: Wording) -> str:
+    """Return the question of a widened wording as it was typed; empty if it has none."""
+    runs: list[range] = []
+    for run in wording.parts.get(FreeTextKind.TEXT, ()):
+        is_next = bool(runs) and run.start - runs[-1].stop in (0, 1)
+        runs.append(range(runs.pop().start, run.stop) if is_next else run)
+
+    parts = (wording.sentence.cut(run.start, run.stop) for run in runs)
+    return ", ".join(words.drop(r"(?:(?:nhé|ạ|,|;|:)(?: |$))+$").typed for words in parts)
+
+
+def cut_off_order(sentence: Sentence) -> Sentence:
+    """Return what follows the words that order a vote; the whole sentence if it has none."""
+    if not sentence.find(_VERB):
+        return sentence
+    return sentence.cut(_find_start(sentence, len(sentence.tokens)))
+
+
+def list_unused_terms(frame: Sentence) -> list[str]:
+    """List what an order says about its vote that is neither in the question nor obeyed."""
+    if denied := frame.find(_DENIED_MANNER):
+        return [frame.extract(denied).typed]
+    if (names := frame.find(_HIDDEN_NAMES)) and not frame.find("kín|ẩn danh"):
+        return [frame.extract(names).typed]
+
+    hands = frame.find(f"(?:{_VERB}) [^:]*(?P<how>giơ tay) [^:]*:")
+    return [frame.extract(hands, "how").typed] if hands else []
+
+
+def _find_untagged_question(sentence: Sentence) -> list[range]:
+    """Return the place of a question's first word, if a colon shows that there is a question."""
+    start = _find_start(sentence, len(sentence.tokens))
+    return [range(start, start + 1)] if sentence.find(":") and sentence.cut(start).tokens else []
+
+
+def _find_start(sentence: Sentence, latest: int) -> int:
+    """Return the index of the first word after the order's verb that is no part of the order."""
+    lead = sentence.cut(0, latest)
+    verb = lead.find(_VERB)
+    if verb is None:
+        return latest
+
+    rest = lead.cut(lead.locate(verb)[1])
+    colon = rest.find(":")
+    manner = rest.cut(0, rest.locate(colon)[1]) if colon else rest
+    own = manner.drop(_ORDER_WORDS).tokens
+    if not own:
+        return lead.locate(verb)[1] + len(manner.tokens)
+
+    start = sentence.tokens.index(own[0])
+    skipped = lead.cut(start)
+    is_order = skipped.find(f"{_LINK}|{_ANY_MANNER}") or _gives_deadline(skipped)
+    is_tagged = latest < len(sentence.tokens)
+    return (
+        latest
+        if is_tagged and is_order and not mentions_majority_or_seats(skipped.typed)
+        else start
+    )
+
+
+def _list_clauses(sentence: Sentence) -> list[range]:
+    """List the places of a sentence's clauses. A question mark stays with its clause."""
+    clauses = []
+    start = 0
+    for index, token in enumerate(sentence.tokens):
+        if token.word in (",", ";", "?"):
+            clauses.append(range(start, index + 1 if token.word == "?" else index))
+            start = index + 1
+    clauses.append(range(start, len(sentence.tokens)))
+    return [clause for clause in clauses if clause]
+
+
+def _ends_order(words: Sentence) -> bool:
+    """Say whether words after a question only give its deadline or manner, or are polite."""
+    if words.drop(_ORDER_WORDS).tokens:
+        return False
+
+    is_polite = not words.drop(_COURTESY).tokens
+    says_how = words.find(f"{_VERB}|{_ANY_MANNER}|{_ANSWERS}|tạo|lập")
+    return bool(is_polite or says_how or _gives_deadline(words))
+
+
+def _gives_deadline(words: Sentence) -> bool:
+    return bool(words.find(_TIME) and words.find(f"{MARKS_DEADLINE}|thời gian|{SPAN}|{MINUTES}"))
