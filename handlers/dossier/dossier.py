@@ -58,7 +58,7 @@ def show_dossier(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers, what they lack, and the next step."""
     dossier = _read_dossier(turn, cluster_id, year)
     if dossier.may_run and not dossier.sent_on:
-        return view.render_draft(_check_progress(turn, dossier), turn.today, turn.t)
+        return view.render_draft(_check_progress(turn, dossier), turn.t)
     handover = _offer_handover(turn, dossier)
     differences = list_differences(turn.session, cluster_id, year) if dossier.sent_on else ()
     return view.render_dossier(dossier, turn.t, handover, differences=differences)
@@ -102,7 +102,7 @@ def download_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
 
 def _is_complete(turn: Turn, dossier: DossierState) -> bool:
     return not (
-        offer_next_dossier_task(_check_progress(turn, dossier), turn.today, turn.t)
+        offer_next_dossier_task(_check_progress(turn, dossier), turn.t)
         or list_provisional(turn.session, dossier.cluster_id, dossier.year)
     )
 
@@ -132,7 +132,7 @@ def send_archive(turn: Turn, cluster_id: int, year: int, number: int = 0) -> Scr
 def show_paper(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Show one paper of the dossier."""
     progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
-    return view.render_paper(progress, name, turn.today, turn.t)
+    return view.render_paper(progress, name, turn.t)
 
 
 @on.show("dossier.draft", needs="file")
@@ -240,8 +240,8 @@ def show_editable_papers(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers that can still change: those of the dossier, or of its correction."""
     progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
     if progress.dossier.sent_on:
-        return view.render_correction(progress, turn.t, turn.today)
-    return view.render_draft(progress, turn.today, turn.t)
+        return view.render_correction(progress, turn.t)
+    return view.render_draft(progress, turn.t)
 
 
 @on.show("dossier.correct")

@@ -66,6 +66,7 @@ from models.voting.queries.corrections import find_open_revote
 from models.voting.queries.minutes import Issuing, load_issuer
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.queries.score_table_votes import find_open_table_vote
+from models.year.queries.current_review import find_closing_year
 from models.year.queries.legal_basis import load_basis
 from models.year.rules.legal_basis import list_without_subject
 
@@ -173,6 +174,7 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
     revote = find_open_revote(turn.session, dossier.cluster_id, dossier.year)
     if period and _needs_new_vote(snapshot):
         revote = find_open_table_vote(turn.session, period) or revote
+    closing_year = find_closing_year(turn.session, dossier.cluster_id, turn.today)
     return DossierProgress(
         dossier,
         tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
@@ -180,7 +182,8 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
         proposals=len(snapshot.report.proposals),
         stage=period.stage if period else None,
         needs_new_vote=_needs_new_vote(snapshot),
-        is_in_office=may(turn.me, dossier.cluster_id, Right.RUN),
+        may_open_scoring=may(turn.me, dossier.cluster_id, Right.OPEN_SCORING, dossier.year),
+        is_closing_year=dossier.year == closing_year,
         is_downloaded=snapshot.is_downloaded,
         open_session=find_open_session(turn.session, count.refs[: count.missing]),
         bare_decrees=tuple(list_without_subject(_list_basis(turn, snapshot))),

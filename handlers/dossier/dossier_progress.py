@@ -59,8 +59,9 @@ class DossierProgress:
     """Of the year-end period; None if it was never opened."""
     needs_new_vote: bool
     """The table was changed after the vote on it."""
-    is_in_office: bool
-    """The reader is the head today; an outgoing one opens no period."""
+    may_open_scoring: bool
+    is_closing_year: bool
+    """A year-end conference that began today would be this dossier's."""
     is_downloaded: bool
     open_session: int | None
     """A session whose count minutes wait for a vote that is still open."""

@@ -1,7 +1,5 @@
 """The dossier's main button: whatever is missing, then the details, the download, the sending."""
 
-from datetime import date
-
 from handlers.dossier.dossier_progress import DossierProgress
 from handlers.i18n import Translator
 from handlers.screen import Button, button
@@ -9,7 +7,6 @@ from models.dossier.queries.dossier import DossierState
 from models.dossier.rules.dossier import PaperKind
 from models.meetings.tables import MeetingKind
 from models.scoring.rules.stages import Stage
-from models.year.rules.steps import review_year
 
 WORK_ORDER = (
     PaperKind.SCORES,
@@ -22,10 +19,10 @@ WORK_ORDER = (
 """The order in which the papers are completed."""
 
 
-def offer_next_step(progress: DossierProgress, today: date, t: Translator) -> Button:
+def offer_next_step(progress: DossierProgress, t: Translator) -> Button:
     """Return the button that brings an unsent dossier one step nearer to being sent."""
     key = (progress.dossier.cluster_id, progress.dossier.year)
-    if preparation := offer_next_dossier_task(progress, today, t):
+    if preparation := offer_next_dossier_task(progress, t):
         return preparation
     if not progress.is_downloaded:
         return button(t("📦 Download the dossier to sign"), "dossier.download", *key)
@@ -34,13 +31,11 @@ def offer_next_step(progress: DossierProgress, today: date, t: Translator) -> Bu
     return button(t("📨 Record as sent today"), "honours.sent", *key)
 
 
-def offer_next_dossier_task(progress: DossierProgress, today: date, t: Translator) -> Button | None:
+def offer_next_dossier_task(progress: DossierProgress, t: Translator) -> Button | None:
     """Return the button to the first thing that the papers still wait for, if there is any."""
     if revote := _offer_open_revote(progress, t):
         return revote
-    repairs = {
-        kind: offer_unfinished_work_for_paper(progress, kind, today, t) for kind in WORK_ORDER
-    }
+    repairs = {kind: offer_unfinished_work_for_paper(progress, kind, t) for kind in WORK_ORDER}
     if not progress.open_session:
         del repairs[PaperKind.COUNT]  # the download numbers them
     minutes = progress.dossier.paper(PaperKind.MINUTES)
@@ -66,7 +61,7 @@ def offer_details(progress: DossierProgress, t: Translator) -> Button | None:
 
 
 def offer_unfinished_work_for_paper(
-    progress: DossierProgress, kind: PaperKind, today: date, t: Translator
+    progress: DossierProgress, kind: PaperKind, t: Translator
 ) -> Button | None:
     """Return the button to the work that a paper reports, while that work is not done."""
     check = progress.check(kind)
@@ -77,7 +72,7 @@ def offer_unfinished_work_for_paper(
         case PaperKind.SCORES:
             return _offer_table(progress, t)
         case PaperKind.MINUTES:
-            return _offer_meeting(progress, today, t)
+            return _offer_meeting(progress, t)
         case PaperKind.COUNT if check.paper.missing:
             return _offer_count(progress, t)
         case PaperKind.SUBMISSION if not progress.proposals:
@@ -95,7 +90,7 @@ def _offer_table(progress: DossierProgress, t: Translator) -> Button:
     dossier = progress.dossier
     stage = progress.stage
     if stage is None:
-        if progress.is_in_office:
+        if progress.may_open_scoring:
             return button(t("🗓 Open a self-scoring period"), "period.new", dossier.cluster_id)
         return _offer_upload(progress, PaperKind.SCORES, t("📎 Enclose the score table"))
     period_id = dossier.paper(PaperKind.SCORES).refs[0]
@@ -107,12 +102,12 @@ def _offer_table(progress: DossierProgress, t: Translator) -> Button:
     return _offer_open_revote(progress, t) or again
 
 
-def _offer_meeting(progress: DossierProgress, today: date, t: Translator) -> Button:
+def _offer_meeting(progress: DossierProgress, t: Translator) -> Button:
     dossier = progress.dossier
     held = dossier.paper(PaperKind.MINUTES).refs
     if held:
         return button(t("🤝 Go on with the conference"), "chair.show", held[0])
-    if dossier.year == review_year(today):
+    if progress.is_closing_year:
         label = t("🤝 Hold the year-end conference")
         return button(label, "chair.new", dossier.cluster_id, MeetingKind.YEAR_END.value)
     return _offer_upload(progress, PaperKind.MINUTES, t("📎 Enclose the meeting's minutes"))

@@ -115,11 +115,11 @@ def _offer_back(dossier: DossierState, t: Translator, route: str = "dossier.show
 # -- before it is sent ----------------------------------------------------------------------------
 
 
-def render_draft(progress: DossierProgress, today: date, t: Translator) -> Screen:
+def render_draft(progress: DossierProgress, t: Translator) -> Screen:
     """Draw the unsent dossier for its head: each paper's state, and the next step."""
     dossier = progress.dossier
     key = (dossier.cluster_id, dossier.year)
-    main = steps.offer_next_step(progress, today, t)
+    main = steps.offer_next_step(progress, t)
     links = (
         button(t("📦 Download (ZIP)"), "dossier.download", *key),
         _offer_editing(progress, main, t),
@@ -248,13 +248,13 @@ def _count_late_units(state: DossierPaperState, t: Translator) -> str:
     return t.n("%(count)s unit has not reported", "%(count)s units have not reported", late)
 
 
-def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Translator) -> Screen:
+def render_paper(progress: DossierProgress, kind: PaperKind, t: Translator) -> Screen:
     """Draw one paper: its draft, what it waits for, and a file that takes its place."""
     dossier = progress.dossier
     check = progress.check(kind)
     key = (dossier.cluster_id, dossier.year)
     entry = describe_paper(progress, check, t)
-    buttons = [steps.offer_unfinished_work_for_paper(progress, kind, today, t)]
+    buttons = [steps.offer_unfinished_work_for_paper(progress, kind, t)]
     if check.gaps and progress.list_lacking(kind):
         buttons.append(button(t("✏️ Fill in what is lacking"), "dossier.details", *key, YEAR_END, 1))
     buttons += list_file_buttons(dossier, check.paper, t)
@@ -461,7 +461,7 @@ def _list_buttons_after_sending(
     return [correct, *onward, *files] if is_outdated else [*onward, correct, *files]
 
 
-def render_correction(progress: DossierProgress, t: Translator, today: date) -> Screen:
+def render_correction(progress: DossierProgress, t: Translator) -> Screen:
     """Draw the papers that a correction would hold."""
     dossier = progress.dossier
     key = (dossier.cluster_id, dossier.year)
@@ -479,7 +479,7 @@ def render_correction(progress: DossierProgress, t: Translator, today: date) -> 
     )
     download = button(t("📦 Draft of the correction (ZIP)"), "dossier.download", *key)
     send = button(t("📨 The correction was sent today"), "dossier.correct", *key, 1)
-    main = steps.offer_next_dossier_task(progress, today, t)
+    main = steps.offer_next_dossier_task(progress, t)
     main = main or (send if progress.is_downloaded else download)
     is_spelling = progress.differences and all(
         difference.kind.is_name for difference in progress.differences

@@ -35,7 +35,8 @@ class MenuFacts:
     unread: int = 0
     has_dossier: bool = False
     """Something was scored or met on in that year."""
-    has_mid_year_review: bool = False
+    mid_review_year: int | None = None
+    """The year of the latest mid-year review, unless it is before `year`."""
     by_page: bool = False
 
     @property
@@ -83,17 +84,18 @@ def render_meetings_menu(ways: MenuFacts, t: Translator) -> Screen:
     """Draw the menu of meetings, votes and the papers that come of them."""
     cluster_id = ways.cluster_id
     year = ways.year
+    mid_year = ways.mid_review_year or year
     led_year = has_right(ways.seat, Right.RUN, year)
-    report = t("📝 The cluster's mid-year report %(year)s", year=year)
+    report = t("📝 The cluster's mid-year report %(year)s", year=mid_year)
     dossier = t("🗂 Dossier of proposals for honours %(year)s", year=year)
     buttons = collect(
         button(t("🤝 Meetings"), "meeting.list", cluster_id),
         button(t("🗳 Votes and results"), "agenda.list", cluster_id),
         has_right(ways.seat, Right.RUN) and button(t("Quick vote"), "quick.new", cluster_id),
         button(t("✍️ Emulation agreement"), "agreement.year", cluster_id),
-        led_year
-        and ways.has_mid_year_review
-        and button(report, "report.review", cluster_id, year, PeriodCode.MID_YEAR.value),
+        ways.mid_review_year is not None
+        and has_right(ways.seat, Right.RUN, mid_year)
+        and button(report, "report.review", cluster_id, mid_year, PeriodCode.MID_YEAR.value),
         led_year and ways.has_dossier and button(dossier, "dossier.show", cluster_id, year),
         led_year and button(t("🤝 Handover"), "handover.show", cluster_id, year),
     )

@@ -25,9 +25,11 @@ from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import StepState, YearCalendar, build_calendar, find_year_at_hand
+from models.year.queries.calendar import StepState, YearCalendar, build_calendar
 from models.year.queries.calendar_rows import YearRecords
-from models.year.rules.steps import USUAL, Who, YearStep, review_year
+from models.year.queries.current_review import pick_closing_year, pick_current_review
+from models.year.queries.half_years import Half
+from models.year.rules.steps import USUAL, Who, YearStep
 
 SOON = timedelta(days=14)
 """What is due later gives way to everything else that can be done."""
@@ -64,8 +66,23 @@ class Situation:
 
     @property
     def chairs(self) -> bool:
-        """Whether the reader leads the year under review, to which today's votes belong."""
-        return self.leads(review_year(self.turn.today))
+        """Whether the reader is the head in office, or still finishes her year."""
+        return has_right(self.seat, Right.RUN, self.seat.finishes)
+
+    @property
+    def this_year(self) -> int:
+        """The year to which today belongs."""
+        return self.seat.year_kind.year_of(self.turn.today)
+
+    @cached_property
+    def review(self) -> Half:
+        """The review that is under way or next."""
+        return pick_current_review(self.survey.records, self.cluster_id, self.turn.today)
+
+    @cached_property
+    def closing_year(self) -> int:
+        """The year whose closing conference and dossier are at hand."""
+        return pick_closing_year(self.survey.records, self.cluster_id, self.turn.today)
 
     def _is_task(self, duty: Duty) -> bool:
         """Leave out the head's steps that other tasks lead to in their time, and lapsed ones."""
@@ -89,9 +106,9 @@ class Situation:
             return False
         if self.is_scoring_left_open:
             return True
-        if self.period.year < self.turn.today.year and self.is_head:
+        if self.period.year < self.this_year and self.is_head:
             return self.period.year < self.calendar.year or self.period.stage.is_fixed
-        is_past = self.period.stage.is_fixed and self.period.year < self.turn.today.year
+        is_past = self.period.stage.is_fixed and self.period.year < self.this_year
         return is_past and self.survey.has.calendar and self.period.year < self.calendar.year
 
     @cached_property
@@ -123,7 +140,10 @@ class Situation:
     @cached_property
     def calendar(self) -> YearCalendar:
         """The year that the cluster works on."""
-        year = find_year_at_hand(self.survey.records, self.cluster_id, self.turn.today)
+        return self.get_calendar(self.review.year)
+
+    def get_calendar(self, year: int) -> YearCalendar:
+        """Return the cluster's calendar of last year, this year or the next."""
         in_force = self.survey.calendars.get((self.cluster_id, year))
         return in_force or build_calendar(self.survey.records, self.cluster_id, year, self.now)
 

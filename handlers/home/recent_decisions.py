@@ -35,7 +35,7 @@ from models.voting.queries.motion import find_rights_year
 from models.voting.queries.recent_decisions import Decisions, load_decisions
 from models.voting.queries.results import load_motion_results
 from models.voting.tables import MotionState
-from models.year.rules.steps import review_year
+from models.year.queries.current_review import find_closing_year
 
 PER_PAGE = 6
 TITLE_SHOWN = 120
@@ -67,7 +67,9 @@ def list_repairs(
     is_in_office = access.may(turn.me, cluster_id, Right.RUN)
     if own.was_head and not (is_in_office or own.finishes):
         return _refer_to_present_head(turn, own)
-    year = own.finishes if own.finishes and not is_in_office else review_year(turn.today)
+    year = find_closing_year(turn.session, cluster_id, turn.today)
+    if own.finishes and not is_in_office:
+        year = own.finishes
     seat = access.require(turn.me, cluster_id, Right.RUN, year)
     t = turn.t
     decisions = load_decisions(turn.session, cluster_id, year, turn.now)

@@ -1,6 +1,5 @@
 """What decides where a request leads for this person now. Each fact is read at most once."""
 
-from datetime import date
 from functools import cached_property
 
 from handlers.intents.answering.pending_work import Waiting
@@ -35,10 +34,12 @@ from models.scoring.queries.sheets.sheet import SheetStatus, my_sheet, sheet_sta
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.dates import local_date
+from models.shared.years import YearKind
 from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
 from models.voting.queries.motion import has_roll
 from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
-from models.year.queries.calendar import find_review_year
+from models.year.queries.current_review import find_closing_year, find_current_review
+from models.year.queries.half_years import Half
 
 RIGHTS = {right.name.lower(): right for right in Right} | {"in_office": Right.RUN}
 """They hold for the year at hand, which an outgoing head may lead; `in_office` is about today."""
@@ -46,8 +47,6 @@ FEATURES = {feature.value: feature for feature in Feature}
 STAGES = {stage.value: stage for stage in Stage}
 UNITS_IN_ANSWER = 6
 """So many ids fit into a button."""
-YEAR_END_REPORTS_FROM = 9
-"""The month from which units report on the whole year."""
 _OF_PERIOD = ("latest", "table", "sheet", "named_sheet", "status", "board", "criteria", "waiting")
 
 
@@ -73,7 +72,7 @@ class Facts:
     def renew(self) -> "Facts":
         """Return the facts for another request of the same turn."""
         fresh = Facts(self.turn)
-        shared = ["units", "_features", "_periods", "_meetings", "votes"]
+        shared = ["units", "_features", "_periods", "_meetings", "_review", "votes"]
         if not self.named_period and self.criteria:  # read once here, and not for each guess
             shared += ["latest", "criteria", "waiting"]
         vars(fresh).update({name: vars(self)[name] for name in shared if name in vars(self)})
@@ -87,18 +86,22 @@ class Facts:
             for name in _OF_PERIOD:
                 vars(self).pop(name, None)
             self.named_period = period_key
-            self.year = split_period_key(period_key)[0] or self.year
 
     def look_up(self, name: str) -> object:
         """Return a fact; it is false where the thing does not exist or is not allowed."""
         if name in RIGHTS:
-            year = None if name in ("in_office", "invite", "open_scoring") else self.year
-            return self.seat is not None and has_right(self.seat, RIGHTS[name], year)
+            return self._has_right(name)
         if name in FEATURES:
             return FEATURES[name] in self._features
         if name in STAGES:
             return self.latest is not None and self.latest.stage is STAGES[name]
         return getattr(self, name)
+
+    def _has_right(self, name: str) -> bool:
+        if self.seat is None:
+            return False
+        year = None if name in ("in_office", "invite") else self._named_year or self.seat.finishes
+        return has_right(self.seat, RIGHTS[name], year)
 
     def find_lack(self, target: IntentTarget) -> str:
         """Return the first of a target's needs that is not met; empty if all are."""
@@ -120,10 +123,34 @@ class Facts:
         item = self.named_item and self.get_item(self.named_item)
         return button(label.replace("{item}", item.code if item else ""), *route.split(":"))
 
+    @property
+    def _named_year(self) -> int:
+        return split_period_key(self.named_period)[0]
+
+    @property
+    def this_year(self) -> int:
+        """The year to which today belongs."""
+        return (self.seat.year_kind if self.seat else YearKind.CALENDAR).year_of(self.turn.today)
+
     @cached_property
+    def _review(self) -> Half:
+        if self.seat is None:
+            return Half(self.cluster, self.this_year, PeriodCode.YEAR_END)
+        return find_current_review(self.session, self.cluster, self.turn.today)
+
+    @property
     def year(self) -> int:
         """The year that the request names, or else the one under review."""
-        return find_review_year(self.session, self.cluster, self.turn.today)
+        return self._named_year or self._review.year
+
+    @property
+    def closing_year(self) -> int:
+        """The year that the request names, or else the one whose honours and papers are at hand."""
+        if self._named_year or self.seat is None:
+            return self.year
+        if self.seat.finishes and not has_right(self.seat, Right.RUN):
+            return self.seat.finishes
+        return find_closing_year(self.session, self.cluster, self.turn.today)
 
     @cached_property
     def _features(self) -> frozenset[Feature]:
@@ -420,5 +447,4 @@ class Facts:
         """The code of the half of the year on which units report next."""
         if (code := split_period_key(self.named_period)[1]) in REVIEWS:
             return code
-        is_early = self.turn.today < date(self.year, YEAR_END_REPORTS_FROM, 1)
-        return (PeriodCode.MID_YEAR if is_early else PeriodCode.YEAR_END).value
+        return (PeriodCode.YEAR_END if self.year < self._review.year else self._review.code).value

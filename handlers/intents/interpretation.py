@@ -268,7 +268,7 @@ def _list_unused(
     takes = {
         UNIT: {"named_unit", "named_sheet", *_NAMED_ROWS},
         ITEM: {"named_item", *_NAMED_DISPUTES},
-        PERIOD: {"period", "table", "sheet", "half", "year", "held"},
+        PERIOD: {"period", "table", "sheet", "half", "year", "closing_year", "held"},
     }
     # While a vote is open, a name may be somebody's choice, which is never repeated.
     if facts.named_units == (facts.unit,) or facts.votes:

@@ -33,7 +33,7 @@ from models.year.queries.half_years import Half
 def _check_half(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Half:
     """Return a review of the person's cluster; refuse one beyond last year and next year."""
     access.seat_in(turn.me, cluster_id)
-    if abs(year - turn.today.year) > 1 or code not in REVIEWS:
+    if abs(year - turn.this_year(cluster_id)) > 1 or code not in REVIEWS:
         raise UnknownButton
     return Half(cluster_id, year, code)
 

@@ -10,6 +10,7 @@ from sqlmodel import select
 from bot.files.import_export import SAMPLES, import_cluster, read_cluster
 from handlers.i18n import translator
 from models.criteria.rules.settings import Layer
+from models.dossier.tables import Dossier
 from models.elections.actions import election as electing
 from models.elections.queries.election import find_office_holder, load_election
 from models.elections.refusals import SameUnitTwice, TermDays, TermTaken, WinnerLeft
@@ -485,8 +486,10 @@ def _next_year(session, period):
     return added.id
 
 
-def test_after_half_a_year_it_is_a_member_like_any_other(flat):
+def test_after_half_a_year_it_is_a_member_like_any_other_if_its_dossier_is_sent(flat):
     sitting, _ = follow(flat)
+    dossier = Dossier(cluster_id=1, year=2026, sent_on=date(2027, 1, 5), by=1, at=flat.clock())
+    flat.do(lambda session: session.add(dossier))
     flat.clock.advance(datetime(2027, 6, 30, 16, 59, 59, tzinfo=UTC) - flat.clock())
     assert flat.do(lambda s: sitting.actor(s, "Cục Thuế")).seats[0].was_head
     flat.clock.advance(timedelta(seconds=1))

@@ -11,7 +11,6 @@ from pypdfium2 import PdfDocument
 
 from bot.clock import system_clock
 from models.shared.dates import local_date
-from models.year.rules.steps import review_year
 from tests.criteria.own_tables import word_file
 from tests.windows.installation import Installation, find_free_port, wait_until
 from tests.windows.user import User
@@ -35,7 +34,7 @@ async def run_journey(program, folder):
     first = Installation(program, folder / CLUSTER, port)
     second = Installation(program, folder / "Máy chủ mới", port)
     backup = folder / "Bản sao lưu.tar"
-    year = review_year(local_date(system_clock()))  # in January a vote belongs to the last year
+    year = local_date(system_clock()).year
     async with AsyncExitStack() as stack:
         admin, *members = [User(port) for _ in range(1 + len(VOTERS))]
         for user in (admin, *members):

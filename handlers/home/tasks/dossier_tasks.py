@@ -16,9 +16,8 @@ from models.scoring.tables import PeriodCode
 from models.voting.queries.minutes import REVIEWS
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
-from models.year.rules.steps import review_year
+from models.year.rules.steps import DateSource
 
-_MID_YEAR_MONTHS = range(5, 10)
 _REPORT_OF = {review.kind: code for code, review in REVIEW_OF.items()}
 
 
@@ -42,7 +41,7 @@ def list_report_tasks(here: Situation) -> Iterator[Task]:
 
 def list_agreement_tasks(here: Situation) -> Iterator[Task]:
     """Between the preparatory meeting and the conference, lead to the text that is signed there."""
-    year = review_year(here.turn.today)
+    year = here.review.year
     meetings = here.get_records(year).meetings if here.chairs else ()
     is_prepared = any(row.kind is MeetingKind.PREPARATORY and row.closed_at for row in meetings)
     is_due = is_prepared and is_conference_ahead(here, year, PeriodCode.YEAR_END)
@@ -56,14 +55,16 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
     if here.is_head:
         yield from _list_mid_year_report(here)
     t = here.t
-    year = review_year(here.turn.today) if here.is_head else here.seat.finishes
+    year = here.closing_year if here.is_head else here.seat.finishes
     if year is None or is_left_to_predecessor(here, year):
         return
     records = here.get_records(year)
     if any(row.returned_why for row in records.dossiers):
         words = t("↩️ The dossier of %(year)s was returned", year=year)
         yield make_task_from_button(button(words, "dossier.show", here.cluster_id, year))
-    if records.dossiers:
+    # A dossier that went on paper must not lead home for ever; the menu still opens it.
+    is_stale = here.is_head and here.turn.today > here.seat.year_kind.closing_season(year)[1]
+    if records.dossiers or year != here.closing_year or (is_stale and year < here.review.year):
         return
     if is_reviewed := _is_reviewed(here, year, PeriodCode.YEAR_END):
         yield from _list_conference_to_hold(here, year)
@@ -95,16 +96,17 @@ def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
 
 def _list_mid_year_report(situation: Situation) -> Iterator[Task]:
     """Offer the report and the minutes until the head has been asked for their numbers."""
-    today = situation.turn.today
+    year = situation.this_year
     code = PeriodCode.MID_YEAR
-    if today.month not in _MID_YEAR_MONTHS or not _is_reviewed(situation, today.year, code):
+    is_stale = situation.turn.today >= situation.seat.year_kind.closing_season(year)[0]
+    if is_stale or not _is_reviewed(situation, year, code):
         return
-    half = Half(situation.cluster_id, today.year, code)
+    half = Half(situation.cluster_id, year, code)
     unasked = read_details(situation.turn.session, half, situation.now).unasked
     if PaperDetail.MID_REPORT_NO in unasked or PaperDetail.MINUTES_NO in unasked:
-        label = name_cluster_report(code, today.year, situation.t)
+        label = name_cluster_report(code, year, situation.t)
         yield make_task_from_button(
-            button(label, "report.review", situation.cluster_id, today.year, code.value)
+            button(label, "report.review", situation.cluster_id, year, code.value)
         )
 
 
@@ -119,12 +121,10 @@ def _is_reviewed(situation: Situation, year: int, code: PeriodCode) -> bool:
 
 
 def is_conference_ahead(here: Situation, year: int, code: PeriodCode) -> bool:
-    """Say whether a review's conference has a day that is still to come."""
-    records = here.get_records(year)
-    if any(row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings):
-        return False
-    schedule = here.survey.schedules[here.cluster_id, year, code]
-    return bool(schedule.conference_at and schedule.conference_at > here.now)
+    """Say whether a review's conference is still to come, on a day that is the cluster's own."""
+    calendar = here.get_calendar(year)
+    step = REVIEW_OF[code].conference
+    return calendar.is_ahead(step, here.now) and calendar.state(step).source is not DateSource.USUAL
 
 
 def is_left_to_predecessor(situation: Situation, year: int) -> bool:

@@ -13,14 +13,14 @@ from handlers.year.calendar_words import announce_next_head_term
 from models.elections.queries.handover import build_outlook, find_handover, handover_state
 from models.scoring.tables import PeriodCode
 from models.year.queries.progress import find_coming_term, list_done_steps
-from models.year.rules.steps import LAST_MONTH, YearStep, review_year
+from models.year.rules.steps import YearStep
 
 
 def list_handover_tasks(here: Situation) -> Iterator[Task]:
     """List the handover while it waits for the reader, with or without a calendar."""
     turn = here.turn
     today = here.turn.today
-    year = today.year - (today.month <= LAST_MONTH)
+    year = here.review.year if here.review.code is PeriodCode.YEAR_END else here.review.year - 1
     row = find_handover(turn.session, here.cluster_id, year) if here.survey.has.handover else None
     if row is None:
         label = _name_first_step(here, year)
@@ -69,7 +69,7 @@ def _name_first_step(situation: Situation, year: int) -> Markup | None:
     if succession is None or succession.incoming_id is None or not outlook.is_over:
         return None
     # A successor from the roster: a year that was not run here, or long ago, leaves no list.
-    is_due = records.periods and review_year(situation.turn.today) == year
+    is_due = records.periods and situation.closing_year == year
     if not is_due or YearStep.HANDOVER in list_done_steps(records, year):
         return None
     return _name_side(situation, year, takes=situation.seat.unit_id == succession.incoming_id)

@@ -27,8 +27,6 @@ from models.year.queries.scored_periods import list_scored_periods
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import DateSource, YearStep
 
-HALF = 6
-"""The last month in which a year is still planned."""
 Check = tuple[bool | Literal["partly"], Markup, Button]
 """A line of a checklist: whether it is done (partly is enough), its label, and its button."""
 REVIEW_NEAR = timedelta(days=28)
@@ -38,8 +36,7 @@ REVIEW_NEAR = timedelta(days=28)
 def list_start_tasks(here: Situation) -> Iterator[Task]:
     """List the first thing that the year lacks: its set-up, or a review that is near."""
     calendar = here.calendar
-    today = here.turn.today
-    is_late = (today.year, today.month) > (calendar.year, HALF)
+    is_late = here.review.code is PeriodCode.YEAR_END
     is_fresh = not here.get_records(calendar.year).periods
     scores = calendar.scores(PeriodCode.YEAR_END)
 

@@ -10,6 +10,7 @@ from datetime import date
 from handlers.intents.parsing.sentence import Sentence
 from models.scoring.tables import Period, PeriodCode
 from models.shared.number_words import read_small_number
+from models.shared.years import YearKind
 
 PERIOD = "xperiod"
 BEFORE = "before"
@@ -26,19 +27,23 @@ _PERIODS = (
 _QUARTERS = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}
 
 
-def mark_periods(sentence: Sentence, today: date) -> Sentence:
+def mark_periods(
+    sentence: Sentence, today: date, year_kind: YearKind = YearKind.CALENDAR
+) -> Sentence:
     """Put a slot with a year and a kind, either of which may be empty, in place of each period."""
-    return sentence.mark(_PERIODS, PERIOD, lambda match: _read_period(match, today))
+    return sentence.mark(
+        _PERIODS, PERIOD, lambda match: _read_period(match, year_kind.year_of(today))
+    )
 
 
-def _read_period(match: re.Match[str], today: date) -> tuple[int, str]:
+def _read_period(match: re.Match[str], this_year: int) -> tuple[int, str]:
     if match["quarter"]:
         return 0, f"Q{read_small_number(_QUARTERS.get(match['quarter'].lower(), match['quarter']))}"
     if match["month"] or match["year"]:
         return int(match["year"] or 0), f"T{match['month']}" if match["month"] else ""
     return {
-        "last": (today.year - 1, ""),
-        "earlier": (today.year - 2, ""),
+        "last": (this_year - 1, ""),
+        "earlier": (this_year - 2, ""),
         "before": (0, BEFORE),
         "half": (0, PeriodCode.MID_YEAR.value),
         "whole": (0, PeriodCode.YEAR_END.value),

@@ -11,6 +11,7 @@ from handlers.intents.parsing.periods import mark_periods
 from handlers.intents.parsing.sentence import Sentence
 from models.criteria.rules.item_codes import find_item_code
 from models.people.queries.members import MemberUnit
+from models.shared.years import YearKind
 
 THEM = "xthem"
 """The word that stands for units which were spoken of before: “họ”, “hai bên đó”."""
@@ -25,10 +26,13 @@ _THEM = (
 
 def mark_slots(facts: Facts, text: str) -> Sentence:
     """Read a text, with a slot in place of everything that it names."""
-    return mark_names_and_times(text, facts.units, facts.turn.today)
+    year_kind = facts.seat.year_kind if facts.seat else YearKind.CALENDAR
+    return mark_names_and_times(text, facts.units, facts.turn.today, year_kind)
 
 
-def mark_names_and_times(text: str, units: Sequence[MemberUnit], today: date) -> Sentence:
+def mark_names_and_times(
+    text: str, units: Sequence[MemberUnit], today: date, year_kind: YearKind = YearKind.CALENDAR
+) -> Sentence:
     """Do what `mark_slots` does, for any units and on any day."""
     sentence = Sentence.read(text)
     if code := find_item_code(sentence.text):
@@ -43,5 +47,5 @@ def mark_names_and_times(text: str, units: Sequence[MemberUnit], today: date) ->
             key = f"{part[1].upper()}.{key}"
         sentence = sentence.merge(inside[0], inside[-1] + 1, ITEM, key)
     sentence = names.mark_units(sentence, units)
-    sentence = mark_periods(mark_times(sentence), today)
+    sentence = mark_periods(mark_times(sentence), today, year_kind)
     return sentence.mark(_THEM, THEM, str)

@@ -46,13 +46,12 @@ from models.voting.queries.ballot import (
     votes_to_cast,
 )
 from models.voting.queries.latecomers import list_latecomers
-from models.voting.queries.motion import check_casting
+from models.voting.queries.motion import check_casting, find_rights_year, motion_for
 from models.voting.queries.results import result_for
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Method, VotingForm
 from models.voting.tables import MotionState
-from models.year.rules.steps import review_year
 
 # -- what is open ---------------------------------------------------------------------------------
 
@@ -262,7 +261,8 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
 
     states = _cast_marks(turn, states, unit_id, {motion_id: _to_marks(choice)})
 
-    is_head = may(turn.me, state.cluster_id, Right.RUN, review_year(turn.today))
+    year = find_rights_year(turn.session, turn.me, motion_for(turn.session, turn.me, motion_id))
+    is_head = may(turn.me, state.cluster_id, Right.RUN, year)
     if is_head and len(votes_to_cast(states, turn.now)) == 1:
         return _show_turnout(turn, state, _get_ballot(states, motion_id).line(unit_id))
     return _render_receipt(turn, states, motion_id, unit_id)

@@ -39,7 +39,7 @@ from models.voting.refusals import NoAgreedTable
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.usual_motions import Nomination
 from models.voting.tables import MotionState, ReviewSession
-from models.year.rules.steps import review_year
+from models.year.queries.current_review import find_closing_year
 
 # -- the list, and a new one ------------------------------------------------------------------
 
@@ -49,8 +49,10 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's scoring sessions."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
     reviews = list_cluster_sessions(turn.session, cluster_id)
-    year = reviews[0].year if reviews else review_year(turn.today)
-    prepares = may(turn.me, cluster_id, Right.PREPARE, review_year(turn.today))
+    year = reviews[0].year if reviews else turn.this_year(cluster_id)
+    prepares = may(
+        turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
+    )
     return view.render_sessions(cluster_id, name, year, reviews, page, turn.t, prepares=prepares)
 
 
@@ -69,7 +71,9 @@ def show_meeting_session(turn: Turn, meeting_id: int) -> Screen:
 @on.show("agenda.new")
 def ask_session_kind(turn: Turn, cluster_id: int, meeting_id: int) -> Screen:
     """Ask whether a new session begins with the usual motions; `meeting_id` is 0 for no meeting."""
-    access.require(turn.me, cluster_id, Right.PREPARE, review_year(turn.today))
+    access.require(
+        turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
+    )
     return _ask_kind(turn, cluster_id, _load_meeting(turn, meeting_id))
 
 
@@ -88,22 +92,23 @@ def create_session(
     turn: Turn, cluster_id: int, meeting_id: int, is_usual: bool, draft_id: str
 ) -> Screen:
     """Create a session, with the usual motions or empty. A second press shows the same one."""
-    access.require(turn.me, cluster_id, Right.PREPARE, review_year(turn.today))
+    access.require(
+        turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
+    )
     if not (draft_id.isascii() and draft_id.isdigit()):
         raise UnknownButton
     existing_id = find_session_by_key(turn.session, turn.me, draft_id)
     if existing_id is not None:
         return show_agenda(turn, existing_id)
     meeting = _load_meeting(turn, meeting_id)
+    year = find_closing_year(turn.session, cluster_id, turn.today)
     cluster = turn.session.get_one(Cluster, cluster_id)
     title = (
-        meeting.title
-        if meeting
-        else make_session_title(cluster.locale, review_year(turn.today), cluster.year_kind)
+        meeting.title if meeting else make_session_title(cluster.locale, year, cluster.year_kind)
     )
     title = find_free_title(turn.session, cluster_id, title)
     session_id = act.create_session(
-        turn.session, turn.me, cluster_id, meeting_id or None, title, draft_id, turn.now
+        turn.session, turn.me, cluster_id, meeting_id or None, title, draft_id, turn.now, year
     )
     return add_usual_motions(turn, session_id) if is_usual else show_agenda(turn, session_id)
 

@@ -18,7 +18,6 @@ from models.voting.actions.quick_vote import ensure_current_session
 from models.voting.queries.criteria_changes import compare_versions
 from models.voting.queries.motion import session_for
 from models.voting.queries.voted_criteria import find_base_version
-from models.year.rules.steps import review_year
 
 
 @on.act("criteria.vote", light=True)
@@ -27,14 +26,14 @@ def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int
     session = turn.session
     me = turn.me
     require(me, cluster_id, Right.RUN)
-    if year not in list_editable_years(turn):
+    if year not in list_editable_years(turn, cluster_id):
         raise UnknownButton
     ensure_table(session, me, cluster_id, year, turn.now)
     version = newest_version(session, cluster_id, year)
     if version is None:
         return show_criteria_table(turn, cluster_id, year)
     cluster = session.get_one(Cluster, cluster_id)
-    title = make_session_title(cluster.locale, review_year(turn.today), cluster.year_kind)
+    title = make_session_title(cluster.locale, turn.this_year(cluster_id), cluster.year_kind)
     review_id = session_id or ensure_current_session(
         session, me, cluster_id, title, turn.draft_id, turn.now
     )

@@ -88,7 +88,11 @@ def _list_criteria_years(turn: Turn, agenda: Agenda) -> list[int]:
         return []
     newest = newest_version(turn.session, agenda.cluster_id, agenda.year)
     first = agenda.year if newest and newest.state == SetState.DRAFT else agenda.year + 1
-    return [year for year in list_editable_years(turn) if first <= year <= agenda.year + 1]
+    return [
+        year
+        for year in list_editable_years(turn, agenda.cluster_id)
+        if first <= year <= agenda.year + 1
+    ]
 
 
 @on.act("agenda.add")

@@ -110,10 +110,12 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
             cluster.id in with_head,
             cluster.id in with_criteria,
             periods.get(cluster.id),
-            choose_conference(schedules, cluster.id, year, now),
+            choose_conference(schedules, cluster.id, year, now, cluster.year_kind),
             dossiers.get(cluster.id),
             cluster.kind,
-            REVIEW_OF[choose_review(schedules, cluster.id, year, now)].conference,
+            REVIEW_OF[
+                choose_review(schedules, cluster.id, year, now, cluster.year_kind)
+            ].conference,
         )
         for cluster in sorted(clusters, key=lambda cluster: sort_key(cluster.name))
     ]

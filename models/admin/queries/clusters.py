@@ -5,7 +5,7 @@ from datetime import date, datetime
 from functools import cache
 from typing import Any
 
-from sqlalchemy import Column, exists, func
+from sqlalchemy import Column, exists
 from sqlmodel import Session, SQLModel, col, select
 
 from models.admin.refusals import NoSuchCluster
@@ -14,17 +14,18 @@ from models.elections.queries.vacancy import is_office_vacant
 from models.people.queries.consent import list_past_holders
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
-from models.people.tables import Cluster, EmulationYear, Mandate, Office, has_account
+from models.people.queries.year_kind import load_year_kind
+from models.people.tables import Cluster, Mandate, Office, has_account
 from models.shared.dates import local_date
 from models.shared.text import fold_text
-from models.year.queries.calendar import find_working_year
+from models.year.queries.current_review import find_current_review
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
     choose_conference,
     choose_review,
     load_schedules,
 )
-from models.year.rules.steps import YearStep, review_year
+from models.year.rules.steps import YearStep
 
 _SET_UP_IN = frozenset(
     [
@@ -92,11 +93,8 @@ def find_namesake(session: Session, name: str) -> Cluster | None:
 
 
 def find_year(session: Session, cluster_id: int, today: date) -> int:
-    """Return the cluster's working year; for one new in the first quarter, the year it chose."""
-    newest = select(func.max(EmulationYear.year)).where(EmulationYear.cluster_id == cluster_id)
-    if session.scalar(newest) == review_year(today) < today.year:
-        return today.year - 1
-    return find_working_year(session, cluster_id, today)
+    """Return the year of the cluster's current review."""
+    return find_current_review(session, cluster_id, today).year
 
 
 def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
@@ -110,16 +108,17 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         own = tuple(speaker for speaker in people if speaker.unit_id == unit.unit_id)
         units.append(UnitJoining(unit, own, any(speaker.mandate_id in invited for speaker in own)))
     criteria = find_standing_table(session, cluster_id, year)
+    year_kind = load_year_kind(session, cluster_id)
     schedules = load_schedules(session, [cluster_id], [year])
     return Setup(
         year,
         tuple(units),
         criteria.title if criteria else "",
-        choose_conference(schedules, cluster_id, year, now),
+        choose_conference(schedules, cluster_id, year, now, year_kind),
         has_head_joined(session, cluster_id, today),
         removable=not has_history(session, cluster_id),
         head_invites=does_head_invite(session, cluster_id, today),
-        conference=REVIEW_OF[choose_review(schedules, cluster_id, year, now)].conference,
+        conference=REVIEW_OF[choose_review(schedules, cluster_id, year, now, year_kind)].conference,
         is_office_vacant=is_office_vacant(session, cluster_id, today),
     )
 

@@ -18,7 +18,7 @@ from models.people.tables import Cluster, ClusterKind, Membership, Person, valid
 from models.shared.dates import local_date, to_local_time
 from models.shared.tables import same_fields, select_columns
 from models.shared.text import fold_text
-from models.year.rules.steps import YearStep, usual_moment
+from models.year.rules.steps import YearStep
 from models.year.tables import CalendarStep
 
 STEP_OF = {
@@ -214,7 +214,7 @@ def planned_day(session: Session, cluster_id: int, kind: MeetingKind, year: int)
     if step is None:
         return None
     row = session.get(CalendarStep, (cluster_id, year, step.value))
-    return local_date(row.at if row else usual_moment(step, year))
+    return local_date(row.at) if row else load_year_kind(session, cluster_id).usual_day(step, year)
 
 
 @dataclass(frozen=True, slots=True)

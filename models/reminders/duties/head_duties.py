@@ -242,9 +242,9 @@ def _list_missing_periods(
     for code in scored:
         if code in REVIEWS or code in opened or code.is_week:
             continue
-        ends = end_of_day(working_day_by(find_period_days(code, row.year)[1]))
+        ends = end_of_day(working_day_by(find_period_days(code, row.year, row.year_kind)[1]))
         if ends > row.planned_at:
-            yield code, ends, usual_due(code, row.year)
+            yield code, ends, usual_due(code, row.year, row.year_kind)
 
 
 def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:

@@ -54,6 +54,7 @@ from models.voting.queries.open_votes import (
     list_reachable_pending_voters,
     opened_together,
 )
+from models.voting.queries.session_heads import find_session_rights_year
 from models.voting.refusals import (
     ClosingTooLate,
     EverybodyVoted,
@@ -188,7 +189,8 @@ def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime)
     meeting the chair watches her screen, so only those in Zalo are told, where none is redrawn.
     """
     agenda = session.get_one(ReviewSession, turnout.session_id)
-    people = office_people(session, agenda.cluster_id, local_date(now), year=agenda.year)
+    year = find_session_rights_year(session, agenda)
+    people = office_people(session, agenda.cluster_id, local_date(now), year=year)
     if list_units_present_now(session, agenda, now):
         in_zalo = select(Account.person_id).filter_by(channel="zalo")
         people = list(session.exec(in_zalo.where(col(Account.person_id).in_(people))))

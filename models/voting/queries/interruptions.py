@@ -12,7 +12,6 @@ from models.shared.audit import Audit
 from models.shared.audit_verbs import ABSENCE
 from models.shared.dates import local_date
 from models.shared.hearing import PROGRAM
-from models.voting.queries.corrections import find_year
 from models.voting.queries.motion import list_opened_together, list_units_in_room
 from models.voting.queries.open_votes import (
     OnRoll,
@@ -20,8 +19,9 @@ from models.voting.queries.open_votes import (
     list_pending_voters,
     load_vote_progress,
 )
+from models.voting.queries.session_heads import find_session_rights_year
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import RESTORED, Motion, MotionState
+from models.voting.tables import RESTORED, Motion, MotionState, ReviewSession
 
 ENDS_BY_CLOCK = (
     (col(Motion.state) == MotionState.OPEN)
@@ -52,7 +52,7 @@ def list_voters(units: Sequence[OnRoll]) -> list[int]:
 
 def list_vote_heads(session: Session, motion: Motion, now: datetime) -> list[int]:
     """List the ids of the people who run a vote."""
-    year = find_year(session, motion)
+    year = find_session_rights_year(session, session.get_one(ReviewSession, motion.session_id))
     return office_people(session, motion.cluster_id, local_date(now), year=year)
 
 

@@ -688,7 +688,7 @@ def planned_due(
         return end_of_week(local_date(now))
     step = STEP_OF.get(code)
     if step is None:
-        at = usual_due(code, year)
+        at = usual_due(code, year, load_year_kind(session, cluster_id))
         return at if at > now else None
     calendar = year_calendar(session, cluster_id, year, now)
     return calendar.plan[step] if calendar.planned_at and calendar.plan[step] > now else None

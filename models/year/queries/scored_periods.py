@@ -34,5 +34,5 @@ def list_scored_periods(session: Session, records: YearRecords, year: int) -> Se
     Without a table, both reviews are assumed.
     """
     table = find_latest_table(session, records, year)
-    codes = periods_in(table) if table else REVIEWS
+    codes = periods_in(table, records.clusters[0].year_kind) if table else REVIEWS
     return tuple(code for code in codes if is_in_scope(records.clusters[0].scoring_scope, code))

@@ -26,6 +26,7 @@ from models.pledges.tables import Agreement
 from models.record.rules import hash_value
 from models.scoring.tables import Period, TableVersion
 from models.shared.dates import local_date
+from models.shared.tables import select_columns
 from models.voting.queries.conferences.programme import (
     REVIEWED,
     find_reviewed_period,
@@ -47,6 +48,7 @@ from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
 from models.voting.rules.tally import read_count
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
+from models.year.queries.current_review import list_nearby_years
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,16 +220,21 @@ def list_due_elections(session: Session, today: date) -> list[int]:
     """List the ids of all clusters' won elections whose term is due and not recorded."""
     recorded = select(OfficeTerm.id).where(OfficeTerm.motion_id == Motion.id).exists()
     query = (
-        select(Motion.cluster_id, ReviewSession.year, Motion.id, Motion.closed_at)
+        select_columns(
+            Motion.cluster_id, ReviewSession.year, Motion.id, Motion.closed_at, Cluster.year_kind
+        )
+        .join(Cluster, col(Cluster.id) == Motion.cluster_id)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
         .where(
-            col(Motion.kind).in_(list(OFFICE_OF)), ReviewSession.year >= today.year - 1, ~recorded
+            col(Motion.kind).in_(list(OFFICE_OF)),
+            col(ReviewSession.year) >= min(list_nearby_years(today)),
+            ~recorded,
         )
     )
     due = {
         motion_id: (cluster_id, year)
-        for cluster_id, year, motion_id, closed_at in session.exec(query)
-        if closed_at and is_term_due(year, local_date(closed_at), today)
+        for cluster_id, year, motion_id, closed_at, year_kind in session.execute(query)
+        if closed_at and is_term_due(year, local_date(closed_at), today, year_kind)
     }
     return [
         motion.id

@@ -1,0 +1,38 @@
+"""Keep the quick votes of two heads apart when the office changes hands within a year."""
+
+from datetime import date
+
+from sqlmodel import Session, col, select
+
+from models.people.queries.year_kind import load_year_kind
+from models.people.rules.year_head import find_year_head
+from models.people.tables import Office, OfficeTerm
+from models.shared.dates import local_date
+from models.voting.tables import ReviewSession
+
+QUICK_STAMP = "quick"
+"""Marks the draft key of a session that collects a year's quick votes outside meetings."""
+
+
+def _list_begun_terms(session: Session, cluster_id: int, day: date) -> list[OfficeTerm]:
+    heads = select(OfficeTerm).filter_by(cluster_id=cluster_id, office=Office.HEAD)
+    return list(
+        session.exec(heads.where(OfficeTerm.from_on <= day).order_by(col(OfficeTerm.from_on)))
+    )
+
+
+def find_session_rights_year(session: Session, agenda: ReviewSession) -> int | None:
+    """Return the year whose outgoing head may run a session; None for a successor's quick votes."""
+    if QUICK_STAMP not in agenda.draft:
+        return agenda.year
+
+    terms = _list_begun_terms(session, agenda.cluster_id, local_date(agenda.made_at))
+    year_head = find_year_head(terms, agenda.year, load_year_kind(session, agenda.cluster_id))
+    return agenda.year if terms and terms[-1] is year_head else None
+
+
+def is_of_earlier_term(session: Session, session_id: int, today: date) -> bool:
+    """Say whether a head's term has begun since a session was made; its minutes have one signer."""
+    agenda = session.get_one(ReviewSession, session_id)
+    terms = _list_begun_terms(session, agenda.cluster_id, today)
+    return any(term.from_on > local_date(agenda.made_at) for term in terms)
