@@ -12,11 +12,11 @@ from models.voting.actions.motion import note_motion
 from models.voting.queries.agenda import find_free_title, find_running_meeting
 from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.quick_vote import (
-    QUICK_STAMP,
     find_chaired_year,
     find_quick_vote,
     find_remote_session,
 )
+from models.voting.queries.session_heads import QUICK_STAMP, is_of_earlier_term
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion
@@ -73,7 +73,8 @@ def _choose_session(
     if meeting := find_running_meeting(session, cluster_id, now):
         return agenda.ensure_session(session, me, meeting, meeting.title, now)
     year = access.get_year_kind(me, cluster_id).year_of(local_date(now))
-    if agenda_id := find_remote_session(session, cluster_id, year):
+    agenda_id = find_remote_session(session, cluster_id, year)
+    if agenda_id and not is_of_earlier_term(session, agenda_id, local_date(now)):
         return agenda_id
     title = find_free_title(session, cluster_id, title)
     return agenda.create_session(

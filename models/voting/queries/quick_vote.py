@@ -9,13 +9,11 @@ from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.session_heads import QUICK_STAMP
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.quick_vote import parse_question
 from models.voting.tables import Motion, MotionState, ReviewSession
-
-QUICK_STAMP = "quick"
-"""Marks the draft key of a session that collects a year's quick votes outside meetings."""
 
 
 def find_chaired_year(session: Session, cluster_id: int, now: datetime) -> int | None:
