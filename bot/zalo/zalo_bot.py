@@ -66,6 +66,8 @@ DOCUMENTED = [f"message.{kind}.received" for kind in ("text", "image", "voice", 
 _MESSAGE = re.compile(r"message\.\w+\.received")
 ANSWERED_WITHIN = 15.0
 POLL_SECONDS = 30
+LISTENING_AFTER = 7.0
+"""A poll that stays open for so many seconds listens. Broken ones reportedly fail after five."""
 FIRST_PAUSE, LONGEST_PAUSE = 0.25, 10.0
 """Seconds from a failed call to the next one; the pause doubles each time."""
 FRUITLESS_POLLS = 3
@@ -296,17 +298,15 @@ class ZaloBot:
                     await self._call("deleteWebhook")
                     await self.greet()
                     may_have_webhook = False
-                    self.receiving = Receiving.POLLING
-                update = await self._call(
-                    "getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}"
-                )
+                    self._note_listening()
+                update = await self._fetch_update()
             except ChannelError as error:
                 self.receiving = None
                 # Zalo rejects polls once another program has set a webhook.
                 may_have_webhook |= isinstance(error, MessageRejected)
                 await self._rest(error, stop, waited=now() - began)
                 continue
-            self.receiving = Receiving.POLLING
+            self._note_listening()
             self._pause = FIRST_PAUSE
             fruitless = 0 if update and update != last else fruitless + 1
             if not fruitless:
@@ -314,6 +314,26 @@ class ZaloBot:
                 yield update
             elif fruitless >= FRUITLESS_POLLS:
                 await sleep_unless_stopped(stop, began + self.poll_pause - now())
+
+    async def _fetch_update(self) -> object:
+        """Poll once. A poll that has stayed open counts as empty if it times out or is cut off.
+
+        A dead line looks the same from here; `probe` tells them apart.
+        """
+        loop = asyncio.get_running_loop()
+        listening = loop.call_later(LISTENING_AFTER, self._note_listening)
+        try:
+            return await self._call("getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}")
+        except ChannelUnavailable:
+            if loop.time() < listening.when():
+                raise
+            self.calls.note_success("heard_at")
+            return None
+        finally:
+            listening.cancel()
+
+    def _note_listening(self) -> None:
+        self.receiving = Receiving.POLLING
 
     async def greet(self) -> None:
         """Fetch the bot's identity, unless it is known."""
