@@ -188,6 +188,8 @@ class Screen:
     """The topic of a Telegram forum in which it answers."""
     led_by: str = field(default="", repr=False)
     """The hash of the text that it replies to, if that text would also answer it."""
+    follows_answer: bool = False
+    """It is the step after an item of a draft sheet, where the same reply is usual."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""

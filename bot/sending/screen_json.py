@@ -23,6 +23,7 @@ def serialize_screen(screen: Screen, *, with_layout: bool = True) -> StoredScree
         stored["under_finger"] = screen.under_finger
     if screen.led_by:
         stored["led_by"] = screen.led_by
+        stored["follows_answer"] = screen.follows_answer
     if screen.drawn_notice:
         stored["drawn_notice"] = str(screen.drawn_notice)
     if screen.thread:

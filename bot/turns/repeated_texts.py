@@ -2,11 +2,14 @@
 
 The reply notes the text that led to it. If the same text comes next, it is refused once: its
 writer gets her receipt and the question again, and may then send it on purpose.
+
+Neighbouring items of a sheet often have equal answers, which are echoed and checked before the
+sheet is submitted. There a text is a double only if its writer cannot have seen the next question.
 """
 
 import re
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.sending.screen_json import restore_buttons
 from handlers.intents.fields.unconfirmed_text import hash_typed_text
@@ -20,6 +23,8 @@ from models.shared.stored_screen import is_encrypted
 
 REPEATED_WITHIN = timedelta(seconds=90)
 """Somebody who sees no reply sends her text again within this time."""
+READINGS = 3
+"""A reply within so many reading times may have been on its way before the message was seen."""
 _LABEL_COMPARED = 30
 """Characters of a label that remain when it is cut, whichever sign stands before it."""
 
@@ -38,11 +43,17 @@ def note_leading_text(turn: Turn, text: str, card: Card, reply: Screen) -> Scree
     return reply
 
 
-def refuse_repeated_text(turn: Turn, text: str, card: Card, reading: timedelta) -> None:
+def refuse_repeated_text(
+    turn: Turn, text: str, card: Card, reading: timedelta, *, was_read: bool
+) -> None:
     """Raise SentTwice if the same text has just led to the card's screen.
 
-    Without a `reading` time nothing counts as a slip, as with presses.
+    `was_read`: the text was written in view of that screen. Without a `reading` time nothing counts
+    as a slip, as with presses.
     """
+    if is_next_answer(card, was_read=was_read):
+        return
+
     is_recent = card.used_at is not None and turn.now - card.used_at < REPEATED_WITHIN
     if not (reading and is_recent and card.screen.get("led_by") == _hash_text(text)):
         return
@@ -50,6 +61,17 @@ def refuse_repeated_text(turn: Turn, text: str, card: Card, reading: timedelta) 
     # Going back twice is usual, and stores nothing.
     if match_control_phrase(extract_meaningful_words(text)) is not ControlWord.BACK:
         raise SentTwice
+
+
+def is_next_answer(card: Card, *, was_read: bool) -> bool:
+    """Say whether a text is meant for a sheet's next step, even if it equals the last answer."""
+    return was_read and card.screen.get("follows_answer", False)
+
+
+def could_be_read(card: Card, now: datetime, reading: timedelta) -> bool:
+    """Say whether Telegram has shown a card's question for long enough to be answered."""
+    is_sent = card.made >= card.fresh_from
+    return is_sent and card.unasked_at is not None and now - card.unasked_at >= reading * READINGS
 
 
 def _hash_text(text: str) -> str:

@@ -14,7 +14,12 @@ from bot.sending.screen_json import checksum_screen, serialize_screen
 from bot.turns.captions import direct_by_caption
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
-from bot.turns.repeated_texts import note_leading_text, refuse_repeated_text
+from bot.turns.repeated_texts import (
+    READINGS,
+    is_next_answer,
+    note_leading_text,
+    refuse_repeated_text,
+)
 from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import allowed_routes, dialogs, verbs
 from bot.zalo.advertised_words import serve_advertised_word
@@ -34,7 +39,12 @@ from bot.zalo.keywords import (
 )
 from bot.zalo.meeting_questions import CHAIR, ask_next_question, name_question, render_question
 from bot.zalo.option_keys import MORE, is_light
-from bot.zalo.question_codes import choose_code_prefix, find_codes, is_code, release_codes
+from bot.zalo.question_codes import (
+    choose_code_prefix,
+    find_codes,
+    is_code,
+    release_codes,
+)
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
 from handlers.home import zalo_view as view
@@ -61,8 +71,6 @@ from models.shared.text import fold_text, strip_courtesies
 
 ALBUM_PAUSE = timedelta(seconds=3)
 """An album comes photo by photo; the reply waits this long for the next one."""
-READINGS = 3
-"""A reply within so many reading times may have been on its way before the message was seen."""
 WORDS = {
     "menu": allowed_routes.HOME,
     "trang chinh": allowed_routes.HOME,
@@ -145,13 +153,13 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
         or _doubt_disputed_act(turn, event, card, prompt)
         or _serve_verb(turn, event, card, prompt, was_read=was_read)
         or (vote and vote.serve(was_read=was_read and event.is_timed and not prompt.is_covered))
-        or _doubt_repeated_figure(turn, event, card, prompt)
+        or _doubt_repeated_figure(turn, event, card, prompt, was_read=was_read)
         or _serve_code(turn, event, card, prompt)
     ):
         return screen
 
     if not _is_harmless_key(event.text, card, prompt):
-        refuse_repeated_text(turn, event.text, card, reading)
+        refuse_repeated_text(turn, event.text, card, reading, was_read=was_read)
     if screen := (
         _serve_option(turn, event, card, prompt)
         or _read_named_act_back(turn, event, card, prompt, was_read=was_read)
@@ -219,10 +227,14 @@ def _serve_verb(
     return screen
 
 
-def _doubt_repeated_figure(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
+def _doubt_repeated_figure(
+    turn: Turn, event: Event, card: Card, prompt: Prompt, *, was_read: bool
+) -> Screen | None:
     """Keep the “4” that has opened item 4 from also becoming its points; None for other texts."""
     figure = strip_courtesies(event.text).strip(" .")
     if not figure.isdecimal() or figure != prompt.last_key:
+        return None
+    if is_next_answer(card, was_read=was_read):
         return None
     if not (card.asks or is_light(prompt.options.get(figure, [""])[0])):
         return None

@@ -30,6 +30,7 @@ class StoredScreen(TypedDict, total=False):
     drawn_notice: str
     under_finger: str
     led_by: str
+    follows_answer: bool
     thread: int
 
     # What only the page shows.

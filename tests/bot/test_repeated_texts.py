@@ -38,11 +38,13 @@ async def at_free_item(stage, channel):
 
 
 @pytest.mark.parametrize("channel", ["zalo", "telegram"])
-async def test_a_doubled_answer_is_not_that_of_the_next_item(stage, channel):
+async def test_an_answer_that_comes_again_before_the_next_question_is_read_is_a_double(
+    stage, channel
+):
     chat, read_reply = await at_free_item(stage, channel)
     await write(stage, chat, "7")
 
-    for answered, seconds in enumerate((1, 5, 60), 1):
+    for answered, seconds in enumerate((0, 1, 2), 1):
         await write(stage, chat, "7", seconds)
 
         assert len(read_answers(stage)) == answered
@@ -56,13 +58,21 @@ async def test_a_doubled_answer_is_not_that_of_the_next_item(stage, channel):
 
 
 @pytest.mark.parametrize("channel", ["zalo", "telegram"])
-async def test_another_answer_or_a_later_one_counts_at_once(stage, channel):
+async def test_an_equal_answer_to_the_next_item_counts_at_once(stage, channel):
     chat, _ = await at_free_item(stage, channel)
-    await write(stage, chat, "7")
-    await write(stage, chat, "8")
-    await write(stage, chat, "8", seconds=90)
+    for seconds in (5, 4, 60, 90):
+        await write(stage, chat, "7", seconds)
 
-    assert len(read_answers(stage)) == 3
+    assert list(read_answers(stage)) == ["P1.1", "P1.2", "P1.3", "P1.4"]
+
+
+async def test_an_answer_that_comes_again_while_zalo_holds_back_the_reply_is_a_double(stage):
+    chat, _ = await at_free_item(stage, "zalo")
+    chat.platform.busy = 100
+    await write(stage, chat, "7")
+    await write(stage, chat, "7", seconds=30)
+
+    assert list(read_answers(stage)) == ["P1.1"]
 
 
 async def test_a_doubled_letter_is_not_the_answer_to_the_next_item(stage):
@@ -76,12 +86,16 @@ async def test_a_doubled_letter_is_not_the_answer_to_the_next_item(stage):
     await write(stage, chat, "A")
     once = read_answers(stage)
 
-    assert TWICE in await write(stage, chat, "A")
+    assert TWICE in await write(stage, chat, "A", seconds=1)
     assert read_answers(stage) == once
 
     await write(stage, chat, "A")
 
     assert len(read_answers(stage)) == len(once) + 1
+
+    await write(stage, chat, "A")
+
+    assert len(read_answers(stage)) == len(once) + 2
 
 
 @pytest.mark.parametrize("seconds", [1, 5, 60])

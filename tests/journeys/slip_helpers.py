@@ -16,7 +16,7 @@ from models.people.actions.questions_to_head import ask_head
 from models.people.tables import Account, Cluster, Person
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import VotingForm
-from tests.journeys.people_helpers import READING
+from tests.journeys.people_helpers import READING, Text
 from tests.voting.room import SparseSitting
 
 CARRYING_MESSAGES = {
@@ -56,6 +56,10 @@ def read_facts(stage):
 def count_changes(before, after):
     """Count the new or changed rows of each table; unlike the rows, this is the same later on."""
     return Counter(table for table, _ in after - before)
+
+
+def count_entries(facts):
+    return sum(table == "entry" for table, _ in facts)
 
 
 class SlipTrials:
@@ -124,8 +128,13 @@ class SlipTrials:
         is_done = count_changes(before, facts) == count_changes(before, after)
         return "" if is_done else NOT_ASKED_AGAIN
 
-    async def _send_twice(self, message, _before, once, seconds):
-        twice = await self._send(message, timedelta(seconds=seconds))
+    async def _send_twice(self, message, before, once, seconds):
+        """Only a typed answer that follows the next item's question may be that item's too."""
+        wait = timedelta(seconds=seconds)
+        twice = await self._send(message, wait)
+        is_answer = isinstance(message, Text) and count_changes(before, once)["entry"] == 1
+        if is_answer and wait >= READING and count_entries(twice) == count_entries(once) + 1:
+            return ""
         return "" if twice == once else f"stored {sorted(twice ^ once, key=str)[:4]}"
 
     async def _send_after_news(self, message, _before, _after, cause):

@@ -142,7 +142,8 @@ def postpone_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     code = get_item_code(load_sheet(turn, sheet_id), number)
     act.postpone_item(turn.session, turn.me, sheet_id, code, turn.now)
     sheet = load_sheet(turn, sheet_id)
-    return replace(render_step(turn, sheet, find_step_after_item(sheet, code)), unasked=True)
+    screen = render_step(turn, sheet, find_step_after_item(sheet, code))
+    return replace(screen, unasked=True, follows_answer=True)
 
 
 @on.act("sheet.singly", light=True)

@@ -140,10 +140,10 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
     fault = 1 if partial_answers.lacks_counts(state.item, state.answer) else next_fault
     if 0 < fault <= len(state.item.counted):
         question = follow_up_question_view.ask_count(sheet, state, fault, turn.t)
-        return replace(question, unasked=True).with_notice(confirmation)
+        return replace(question, unasked=True, follows_answer=True).with_notice(confirmation)
 
     step = _find_step_after(sheet, saved)
-    screen = render_step(turn, sheet, step, state.number)
+    screen = replace(render_step(turn, sheet, step, state.number), follows_answer=True)
     if not isinstance(step, ItemState):
         part_index = step.part_index if step else None
         screen = replace(screen, takes=pack_file_route(sheet, part_index, state))
