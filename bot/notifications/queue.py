@@ -39,7 +39,13 @@ from models.people.outbox import invalidate_screens
 from models.people.queries.push import is_pushed
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import AddressKind, AddressProblem, NotificationAddress, Person
-from models.reminders.actions.notifications import ask_to_tell_by_hand, finish_notification
+from models.reminders.actions.notifications import (
+    REFUSED_BY_CHANNEL,
+    ask_to_tell_by_hand,
+    finish_notification,
+    mark_not_notified,
+    mark_notified,
+)
 from models.shared.channel_status import record_traffic
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, PendingNotification
@@ -265,6 +271,7 @@ def _lock_address(session: Session, outgoing: OutgoingNotification) -> Notificat
 
 def record_delivery(session: Session, outgoing: OutgoingNotification, now: datetime) -> None:
     """Record that a notification was sent."""
+    mark_notified(session, outgoing.letters)
     row = _lock_source_row(session, outgoing)
     address_row = _lock_address(session, outgoing)
     if isinstance(row, PendingNotification):
@@ -329,6 +336,9 @@ def record_unreachable(
     again_at: datetime | None,
 ) -> None:
     """Suspend an address that cannot be reached; the next one is tried at once."""
+    if problem in REFUSED_BY_CHANNEL:
+        mark_not_notified(session, outgoing.letters)
+
     row = _lock_source_row(session, outgoing)
     row.due_at = now if isinstance(row, PendingNotification) else None
     address_row = _lock_address(session, outgoing)

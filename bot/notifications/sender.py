@@ -36,6 +36,7 @@ from bot.notifications.queue import (
 from bot.sending.outbox import take_lease
 from models.people.actions.channels.notification_addresses import refresh_address_suspensions
 from models.people.tables import AddressKind, AddressProblem
+from models.reminders.actions.notifications import mark_not_notified
 from models.shared.channel_status import record_send_error
 
 LEASE_NAME = "bells"
@@ -192,6 +193,7 @@ def _record_failure(
     fault: str,
     until: datetime | None,
 ) -> None:
+    mark_not_notified(session, outgoing.letters)
     if until is None:
         record_no_answer(session, outgoing, now)
     else:

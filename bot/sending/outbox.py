@@ -49,6 +49,7 @@ from models.shared.messaging_tables import (
 from models.shared.refusals import Refusal
 from models.shared.stored_screen import StoredScreen
 from models.shared.tables import insert_new
+from models.voting.queries.asked_votes import CALLS
 
 LEASE = timedelta(seconds=15)
 KEEP = timedelta(days=800)
@@ -97,7 +98,7 @@ class LetterResult:
     """The letter has rewritten an earlier message."""
 
 
-_HALL_QUESTIONS = ("ballot-open", "ballot-remind", "roll-open", "witness-asked", "tellers-called")
+_HALL_QUESTIONS = (*CALLS, "roll-open", "witness-asked", "tellers-called")
 UNANSWERED = 5
 """After this many unanswered attempts, about a minute, a notification points to the page."""
 SENDING, REDRAWING = "carrier", "steward"

@@ -27,7 +27,13 @@ from bot.zalo.meeting_questions import (
     render_question,
 )
 from bot.zalo.numbering_escape import reword_lines_resembling_options
-from bot.zalo.question_codes import choose_code_prefix, is_code, read_vote, release_codes
+from bot.zalo.question_codes import (
+    choose_code_prefix,
+    is_code,
+    is_polled_ballot,
+    read_vote,
+    release_codes,
+)
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
@@ -150,12 +156,14 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
         questions = {}
     else:
         before = replace(before, waiting=[*questions][1:])
+    notice = Markup()
     if questions or secret:  # these say more than the calls to them
+        notice = join_paragraphs(_join_call_notices(news), secret)
         news = [item for item in news if not item.question]
     if questions:
-        return _ask_question(turn, card, before, next(iter(questions.values())), news, secret)
+        return _ask_question(turn, card, before, next(iter(questions.values())), news, notice)
 
-    text = join_paragraphs(_join_news(turn, news), secret)
+    text = join_paragraphs(_join_news(turn, news), notice)
     if secret:
         route = next(iter(allowed_routes.list_linked_routes(secret, turn.page)), called[0])
         return _offer(turn, card, before, text, route, can_open=False)
@@ -171,6 +179,12 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
     if screen := _offer_letter(turn, news):
         return _take_card(turn, card, before, screen)
     return _offer(turn, card, before, text, news[-1].route, can_open=not news[-1].letter)
+
+
+def _join_call_notices(news: Sequence[News]) -> Markup:
+    """Join the lines with which calls explain why they come, each line once."""
+    notices = (item.letter.notice for item in news if item.question and item.letter)
+    return join_lines(*dict.fromkeys(notices))
 
 
 def _is_other_matter(item: News) -> bool:
@@ -190,10 +204,10 @@ def _presents_voted_table(turn: Turn, item: News, question: Screen) -> bool:
 
 
 def _ask_question(
-    turn: Turn, card: Card, before: Prompt, question: Screen, news: Sequence[News], secret: Markup
+    turn: Turn, card: Card, before: Prompt, question: Screen, news: Sequence[News], notice: Markup
 ) -> Outgoing:
     """Put a question of the meeting, after a separate message with the news."""
-    message = _take_card(turn, card, before, question.with_notice(secret) if secret else question)
+    message = _take_card(turn, card, before, question.with_notice(notice) if notice else question)
     if not news:
         return message
 
@@ -359,7 +373,8 @@ def _take_card(
         interruptions=list_interruptions_with(card, turn.now),
     )
     unsent = before.warnings if is_pending or before.is_unsent else ""
-    prompt = compose_prompt(screen, before, turn.page, turn.t, unsent)
+    is_polled = is_polled_ballot(turn, screen)
+    prompt = compose_prompt(screen, before, turn.page, turn.t, unsent, is_polled=is_polled)
     options = {**prompt.options, **{key: [screen.route, ""] for key in opening_keys}}
     is_new = options != before.options or screen.asks != card.asks
     is_unsent = is_new or before.is_unsent or is_pending

@@ -10,6 +10,8 @@ from itertools import chain, count, product
 
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.people.queries.zalo_consent import find_link
+from models.shared.channel_status import Receiving, load_proof
 from models.shared.restores import CODES_RESERVED_FOR, find_last_restore
 from models.voting.queries.asked_votes import list_asked_votes
 
@@ -43,6 +45,14 @@ def read_vote(route: str) -> tuple[int, int] | None:
     """Return the motion and the unit of a route that belongs to a unit's ballot; else None."""
     match = _BALLOT.match(route)
     return (int(match[1]), int(match[2])) if match else None
+
+
+def is_polled_ballot(turn: Turn, screen: Screen) -> bool:
+    """Say whether a screen holds a ballot whose code would reach us by polling."""
+    if not any(read_vote(button.to) for button in screen.buttons):
+        return False
+    link = find_link(turn.session, turn.chat_id)
+    return link is not None and load_proof(turn.session, link.kind).receiving == Receiving.POLLING
 
 
 def is_code(key: str) -> bool:

@@ -39,8 +39,19 @@ def strip_tags(markup: str) -> str:
     return html.unescape(_TAG.sub("", str(markup))).strip()
 
 
-def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, unsent: str) -> Prompt:
-    """Render a screen as a message. `unsent` holds the warnings of an unsent one it replaces."""
+def compose_prompt(
+    screen: Screen,
+    before: Prompt,
+    page: str,
+    t: Translator,
+    unsent: str,
+    *,
+    is_polled: bool = False,
+) -> Prompt:
+    """Render a screen as a message. `unsent` holds the warnings of an unsent one it replaces.
+
+    `is_polled`: it is a ballot whose code may be lost between two polls.
+    """
     layout, details = _fold_layout(screen)
     menu = build_menu(
         screen, strip_tags(screen.text), t, has_details=bool(details), last_key=before.last_key
@@ -51,6 +62,8 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
     word = menu.verb or Word.ALL_MET
     number = before.choose_order(word, menu.words[word]).number if word in menu.words else 0
     closing = _write_closing(screen, menu, coded, number, t)
+    if is_polled and coded:
+        closing += " " + view.advise_sending_code_again(t)
     is_covered = False
     if not screen.is_redrawn:
         entries = {x.to: x.to_text() for x in layout.entries} if layout else {}
@@ -71,7 +84,8 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
         is_covered = bool(menu.verb) and screen.notice != view.say_nothing_done(t)
         is_unread = menu.verb and (before.is_covered or options[menu.verb][0] != before.find_act())
         if is_unread and not is_covered:
-            return compose_prompt(replace(screen, is_redrawn=False), before, page, t, unsent)
+            whole = replace(screen, is_redrawn=False)
+            return compose_prompt(whole, before, page, t, unsent, is_polled=is_polled)
 
         body = screen.notice
         groups = []

@@ -43,6 +43,7 @@ from bot.zalo.question_codes import (
     choose_code_prefix,
     find_codes,
     is_code,
+    is_polled_ballot,
     release_codes,
 )
 from bot.zalo.stored_prompt import Prompt
@@ -405,8 +406,9 @@ def store_reply(
         questions=release_codes(turn, before.questions),
         code_prefix=choose_code_prefix(turn, screen),
     )
+    is_polled = is_polled_ballot(turn, screen)
     prompt = replace(
-        compose_prompt(screen, before, turn.page, turn.t, unsent),
+        compose_prompt(screen, before, turn.page, turn.t, unsent, is_polled=is_polled),
         is_unsent=False,
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,

@@ -112,6 +112,11 @@ def ask_for_codes(codes: Sequence[str], route_name: str, t: Translator) -> Marku
     return t("Please send a code, such as %(code)s.", code=codes[0])
 
 
+def advise_sending_code_again(t: Translator) -> Markup:
+    """End a ballot whose answer Zalo may lose."""
+    return t("If no receipt comes, send the code again.")
+
+
 def says_what_to_send(text: str) -> bool:
     """Say whether a text has a sentence that tells its reader what to send."""
     return re.search(r"\b(?:[Nn]hắn|[Ss]end) ", text) is not None

@@ -1,6 +1,7 @@
 """Tell people what an absence of the bot, or a restore, means for them."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -12,6 +13,7 @@ from handlers.layout import Layout
 from handlers.navigation import home_button
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
+from handlers.voting.casting.ballot import write_opening_letter
 from models.reminders.queries import own_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
@@ -63,6 +65,19 @@ def _offer_later_deadline(
         body = join_lines(absence, t("You can extend it until %(when)s.", when=t.moment(due_at)))
         main = button(main.label, "period.extend", period.id, due_at, style="primary")
     return compose(Layout(title, body=body), ((main,),))
+
+
+@on.letter("ballot-again")
+def write_repeated_ballot(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Give a voter her ballot again after an outage, unless her vote has arrived meanwhile."""
+    ballot = write_opening_letter(turn, params)
+    if ballot is None:
+        return None
+
+    since = datetime.fromisoformat(params["since"])
+    absence = describe_absence(turn.t, since, datetime.fromisoformat(params["until"]))
+    request = turn.t("If you voted during that time, please vote again.")
+    return replace(ballot, tells=()).with_notice(Markup("{} {}").format(absence, request))
 
 
 @on.letter("backup-restored")

@@ -313,9 +313,9 @@ def join_short_names(names: Sequence[str], t: Translator) -> str:
 
 
 def explain_missing_ballots(units: str, t: Translator) -> Markup:
-    """Say that these units could not reach the bot at a vote's deadline."""
+    """Say that these units were cut off from the bot during a vote."""
     return t(
-        "The connection was down near the deadline, and no ballot has come from: %(units)s.",
+        "The connection was down during the vote, and no ballot has come from: %(units)s.",
         units=units,
     )
 

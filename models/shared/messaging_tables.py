@@ -128,6 +128,10 @@ class LetterState(StrEnum):
     DEAD = "dead"
 
 
+NOT_NOTIFIED = "not notified"
+"""The error of a letter that has reached a page, while its notification could not leave."""
+
+
 class Letter(Table, table=True):
     """A message in the outbox. Its unique key ensures that it is queued only once."""
 

@@ -20,6 +20,7 @@ from models.shared.dates import end_of_working_day, to_local_time
 from models.shared.hearing import PROGRAM, Gap, choose_interval
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.interruptions import choose_new_end
+from models.voting.actions.open_votes import extend_vote
 from models.voting.queries.minutes import count_minutes
 from models.voting.refusals import VoteRestored
 from models.voting.rules.motion import VotingForm
@@ -33,20 +34,23 @@ from tests.kills.absence_helpers import (
     TelegramLine,
     ZaloLine,
     make_backup,
-    open_vote,
     restore,
     run_for,
     switch_off,
     watch_for,
 )
+from tests.record import verify_helpers
 from tests.record.record_helpers import checked
+from tests.record.record_samples import Chain, closing
 from tests.record.record_votes_helpers import kinds
 from tests.voting.sessions import SessionDriver
+from tests.zalo.quota_helpers import set_count
 from tests.zalo.zalo_chat_helpers import notified
 
 MEMBER = "Kho bạc"
 EXTENDED = "Đã gia hạn bỏ phiếu đến"
 UNHEARD = "chưa nhận được phiếu của: "
+AGAIN = "xin bỏ phiếu lại"
 CHOICE = "Gia hạn hay kiểm phiếu?"
 
 
@@ -238,15 +242,110 @@ async def test_a_head_in_zalo_extends_with_one_word(stage):
     assert (vote.row.held_until, kinds(stage).count("extended")) == (None, 2)
 
 
-async def test_a_voter_is_warned_once_of_the_nights_in_which_her_ballot_may_be_lost(stage, line):
-    open_vote(SessionDriver(stage), voters=1, minutes=5 * 24 * 60)
+async def test_a_missing_voter_gets_her_ballot_after_each_outage_until_she_votes(stage, line):
+    vote = Vote(stage, minutes=5 * 24 * 60)
     await notified(stage)
-    for _ in range(2):
-        await switch_off(stage, 24 * HOUR)
+    for outages, hours in enumerate((2, 22), 1):
+        await switch_off(stage, hours * HOUR)
         await notified(stage)
 
-    assert count(line.texts, "có thể đã mất") == 1
-    assert count((await stage.head()).texts, "có thể đã mất") == 0
+        assert count(line.texts, AGAIN) == count(line.texts, "gián đoạn") == outages
+        assert vote.row.title in line.texts[-1]
+
+    await line.agree()
+    await switch_off(stage, HOUR)
+    await notified(stage)
+
+    assert vote.ballots == 8
+    assert count(line.texts, "gián đoạn") == 2
+    assert count((await stage.head()).texts, "gián đoạn") == 0
+
+
+async def test_a_ballot_comes_again_only_if_its_channel_can_have_lost_the_vote(stage, line):
+    Vote(stage, minutes=120)
+    await notified(stage)
+    repeats = []
+    for seconds in (15, 100, 200):
+        await switch_off(stage, seconds * SECOND)
+        await notified(stage)
+        repeats.append(count(line.texts, AGAIN))
+
+    assert repeats == ([0, 1, 2] if isinstance(line, ZaloLine) else [0, 0, 1])
+
+
+async def test_the_outages_of_one_night_bring_one_ballot_in_the_morning(stage, line):
+    Vote(stage, form=VotingForm.SECRET, minutes=5 * 24 * 60)
+    await notified(stage)
+    for hours in (14, 2):
+        await switch_off(stage, hours * HOUR)
+        await notified(stage)
+    assert count(line.texts, AGAIN) == 0
+
+    await run_for(stage, 7 * HOUR)
+    await notified(stage)
+
+    assert count(line.texts, AGAIN) == 1
+
+
+async def test_the_unit_that_a_vote_is_held_for_gets_its_ballot_again(stage, line):
+    vote = Vote(stage)
+    for _ in range(2):
+        await vote.run_until(MINUTE)
+        await switch_off(stage, HOUR)
+        await notified(stage)
+
+    assert (count(line.texts, EXTENDED), count(line.texts, AGAIN)) == (1, 1)
+
+    await line.agree()
+    await run_for(stage, MINUTE)
+
+    assert (vote.is_open, vote.ballots) == (False, 8)
+
+
+async def test_a_unit_whose_ballot_zalo_refuses_is_not_heard(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    line = await ZaloLine(stage).connect(MEMBER)
+    set_count(stage, line.member.platform, 3000)
+    for _ in range(2):  # the second ballot is not even tried
+        vote = Vote(stage)
+        await vote.run_until(-SECOND)
+        assert vote.is_open
+
+        await head.tap("Kiểm phiếu")
+        assert (vote.is_open, vote.row.unheard_units) == (False, [vote.sitting.unit(MEMBER)])
+
+    assert checked(stage).count("thiếu phiếu của đơn vị bị mất kết nối") == 2
+
+
+@pytest.mark.parametrize(("refusals", "is_held"), [(1, False), (100, True)])
+async def test_a_delayed_ballot_holds_the_vote_only_if_it_never_left(stage, refusals, is_held):
+    line = await ZaloLine(stage).connect(MEMBER)
+    line.member.platform.busy = refusals
+    vote = Vote(stage)
+    await vote.run_until(-SECOND)
+
+    assert vote.is_open is is_held
+
+
+async def test_a_refused_reminder_holds_no_vote_whose_ballot_has_left(stage):
+    line = await ZaloLine(stage).connect(MEMBER)
+    vote = Vote(stage)
+    await notified(stage)
+    set_count(stage, line.member.platform, 3000)
+    vote.sitting.by(extend_vote, vote.id, vote.row.closes_at + MINUTE)
+    await vote.run_until(-SECOND)
+
+    assert (vote.is_open, vote.row.unheard_units) == (False, [])
+
+
+def test_the_verifier_refuses_an_unheard_unit_that_has_voted():
+    chain = Chain()
+    opened = chain.open(method="approve", form="secret")
+    chain.add("unheard", {"ballot": opened["ballot"], "units": ["don-vi-01"]})
+    chain.add("closed", closing(chain.rng, opened, verify_helpers.YES_NO))
+
+    assert "don-vi-01 đã bỏ phiếu mà bị ghi là thiếu phiếu" in verify_helpers.fault(chain)
 
 
 async def test_a_sheets_deadline_on_a_dead_line_is_put_to_the_head(stage, line):

@@ -36,7 +36,7 @@ DATED = """
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
     calendar-question opening-planned
-    own-reminder units-reminder absence backup-restored
+    own-reminder units-reminder absence backup-restored ballot-again
 """
 """The letters that tell of a deadline or a meeting."""
 UNDATED = """
@@ -108,6 +108,7 @@ UNQUEUED = {
             "hand-entered hands-entered",
             {**VOTE, "marks": ["no"], "at": "2027-01-01T00:00+00:00"},
         ),
+        (2, "ballot-again", {**VOTE, "since": NOON, "until": NOON}),
         (1, "meeting-checkpoint", {**MEETING, **VOTE}),
     ],
     "corrections": [

@@ -2,15 +2,22 @@
 
 import asyncio
 
+import httpx
 import pytest
 from sqlalchemy.exc import OperationalError
 
+from bot.clock import system_clock
+from bot.playground.zalo.bot_platform import BotPlatform
+from bot.zalo.zalo_bot import ZaloBot
+from models.shared.channel_status import Receiving, record_receiving
 from tests.zalo.simulated_time_helpers import (
     ROUND_TRIP,
+    Network,
     SlowDoorway,
     poll_without_queue,
     run_in_simulated_time,
 )
+from tests.zalo.vote_helpers import call_vote, seat_voter
 
 
 @pytest.mark.parametrize(
@@ -106,3 +113,59 @@ def test_a_webhook_that_another_program_sets_is_deleted_again():
             return platform.webhook, platform.open_polls
 
     assert run_in_simulated_time(set_foreign_webhook()) == ("", 1)
+
+
+class FailingPolls(Network):
+    """Lets the first polls time out, each after its number of `seconds`."""
+
+    def __init__(self, seconds):
+        super().__init__(BotPlatform(system_clock, "1").app)
+        self.seconds = list(seconds)
+
+    async def handle_async_request(self, request):
+        if request.url.path.endswith("getUpdates") and self.seconds:
+            await asyncio.sleep(self.seconds.pop())
+            raise httpx.ReadTimeout("no answer")
+        return await super().handle_async_request(request)
+
+
+@pytest.mark.parametrize(
+    ("failures", "is_down", "is_heard"),
+    [
+        ([40] * 9, False, True),
+        ([40] * 9, True, False),
+        ([1], False, True),
+        ([5] * 99, False, False),
+    ],
+    ids=["idle polls hang", "the line hangs", "one quick failure", "only quick failures"],
+)
+def test_a_poll_that_stays_open_listens_while_zalo_answers(failures, is_down, is_heard):
+    async def probe_for_two_minutes():
+        network = FailingPolls(failures)
+        bot = ZaloBot("1", "http://zalo", network)
+        polling = asyncio.create_task(bot.listen(SlowDoorway(0)))
+        await asyncio.sleep(9)
+        network.is_down = is_down
+        answers = set()
+        for _ in range(40):
+            answers.add(await bot.probe(is_awaited=True))
+            await asyncio.sleep(3)
+        polling.cancel()
+        await asyncio.wait([polling])
+        await bot.stop()
+        return answers, bot.calls.failures["heard_at"] is None
+
+    answers, is_working = run_in_simulated_time(probe_for_two_minutes())
+
+    assert (answers, is_working) == ({is_heard}, is_heard)
+
+
+@pytest.mark.parametrize("receiving", Receiving)
+async def test_only_a_polled_ballot_says_what_to_do_without_a_receipt(stage, receiving):
+    advice = "Không thấy bot xác nhận thì nhắn lại mã."
+    voter, sitting = await seat_voter(stage)
+    stage.do(lambda session: record_receiving(session, "zalo-bot", receiving, "", stage.clock()))
+    await call_vote(sitting)
+
+    assert voter.last.endswith(advice) is (receiving is Receiving.POLLING)
+    assert advice not in await voter.send("P1")

@@ -1,15 +1,17 @@
 """Make up for a time in which people could not reach the bot, or whose entries are lost."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from sqlalchemy import func, update
 from sqlmodel import Session, col, select
 
-from models.people.outbox import enqueue_daytime_letters, enqueue_group_news
+from models.people.outbox import enqueue_daytime_letters, enqueue_group_news, enqueue_letters
 from models.people.queries.chat_channels import list_chat_accounts
 from models.people.queries.members import list_reachable_people
-from models.people.tables import Account, AddressKind, Cluster
+from models.people.queries.zalo_consent import ZALO_KINDS
+from models.people.tables import Account, Cluster
 from models.reminders.requested import UNITS_REMINDER, is_promised_now, read_timing
 from models.scoring.actions.period_helpers import list_period_heads
 from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
@@ -18,12 +20,13 @@ from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.hearing import PROGRAM, Gap, find_last_heartbeat, forget_hearings
-from models.shared.messaging_tables import IS_WAITING, Card, Letter
+from models.shared.messaging_tables import IS_WAITING, Card, Letter, LetterState
 from models.shared.restores import Restore
 from models.voting.actions.interruptions import make_up_for_gap_in_votes
+from models.voting.actions.open_votes import SOON
+from models.voting.queries.ballot_letters import map_ballot_letters
 from models.voting.queries.interruptions import (
     ENDS_BY_CLOCK,
-    find_automatic_extension,
     list_missing_units,
     list_voters,
 )
@@ -33,7 +36,6 @@ OUTAGE = timedelta(seconds=150)
 """After this long Telegram has discarded waiting presses, and people are warned of losses."""
 AFTER_OUTAGE = timedelta(days=3)
 """A question counts as open only if it was put within this time before an outage."""
-_CHAT_CHANNELS = ("telegram", AddressKind.ZALO_BOT.value, AddressKind.ZALO_OA.value)
 
 
 def make_up_for_gap(session: Session, gap: Gap) -> None:
@@ -46,8 +48,10 @@ def make_up_for_gap(session: Session, gap: Gap) -> None:
     make_up_for_gap_in_votes(session, gap)
     if gap.channel == PROGRAM or gap.is_outage:
         _report_missed_sheet_deadlines(session, gap)
+
+    voters = _send_ballots_again(session, gap)
     if gap.length > OUTAGE:
-        _warn_of_lost_input(session, gap)
+        _warn_of_lost_input(session, gap, but=voters)
 
 
 def record_restore(session: Session, now: datetime) -> Restore:
@@ -100,31 +104,73 @@ def _has_shut_out(session: Session, gap: Gap, cluster_id: int, unit_id: int) -> 
     return bool(list_chat_accounts(session, people, [gap.channel]))
 
 
-def _warn_of_lost_input(session: Session, gap: Gap) -> None:
-    """Warn those who had something open, once until they write again or a new vote opens."""
-    awaited = _map_awaited_votes(session, gap)
+def _list_losing_channels(gap: Gap) -> list[str]:
+    """List the chat channels that may have lost what people sent during a gap."""
+    channels = [kind.value for kind in ZALO_KINDS] if gap.is_outage else []
+    if gap.length > OUTAGE:
+        channels.append("telegram")
+    return [channel for channel in channels if gap.channel in (PROGRAM, channel)]
+
+
+def _send_ballots_again(session: Session, gap: Gap) -> set[int]:
+    """See that each missing voter whose vote may be lost gets her ballot; return their ids."""
+    voters = set[int]()
+    channels = _list_losing_channels(gap)
+    if not channels:
+        return voters
+
+    for motion in session.exec(select(Motion).where(ENDS_BY_CLOCK).order_by(col(Motion.id))).all():
+        missing = list_voters(list_missing_units(session, motion, gap.until))
+        people = {account.person_id for account in list_chat_accounts(session, missing, channels)}
+        _send_ballot_again(session, motion, gap, sorted(people))
+        voters |= people
+    return voters
+
+
+def _send_ballot_again(session: Session, motion: Motion, gap: Gap, people: Sequence[int]) -> None:
+    letters = map_ballot_letters(session, motion, people)
+    uncalled = [person for person in people if not _is_just_called(letters.get(person, []), gap)]
+
+    ends_at = motion.held_until or motion.closes_at
+    is_urgent = ends_at is not None and ends_at <= gap.until + SOON
+    enqueue = enqueue_letters if is_urgent else enqueue_daytime_letters
+    enqueue(
+        session,
+        gap.until,
+        "ballot-again",
+        f"{motion.session_id}:{motion.opening}:{gap.since:%Y%m%dT%H%M%S}",
+        uncalled,
+        agenda=motion.session_id,
+        opening=motion.opening,
+        since=gap.since.isoformat(),
+        until=gap.until.isoformat(),
+    )
+
+
+def _is_just_called(letters: Sequence[Letter], gap: Gap) -> bool:
+    """Say whether a ballot is on its way, or too new for the gap to have lost its answer.
+
+    An extension sends one too, and an outage ends once for the program and once for each channel.
+    """
+    return any(
+        letter.state == LetterState.WAITING
+        or not _list_losing_channels(replace(gap, since=letter.made_at))
+        for letter in letters
+    )
+
+
+def _warn_of_lost_input(session: Session, gap: Gap, but: set[int]) -> None:
+    """Warn those who had a question open, except `but`, once until they write again."""
     recent = select(Card).where(col(Card.drawn_at) > gap.since - AFTER_OUTAGE)
-    asking = {card.chat_id: card.person_id for card in session.exec(recent) if _is_asking(card)}
-    people = {*awaited, *filter(None, asking.values())}
-    channels = _CHAT_CHANNELS if gap.channel == PROGRAM else [gap.channel]
+    asking = {card.chat_id: card for card in session.exec(recent) if _awaits_reply(card)}
+    people = {card.person_id for card in asking.values() if card.person_id} - but
 
-    for account in list_chat_accounts(session, people, channels):
-        card = session.get(Card, account.user_id)
-        motion_id = awaited.get(account.person_id)
-        if card is None or not (motion_id or card.chat_id in asking):
-            continue
-        tell_of_absence(
-            session,
-            gap.since,
-            gap.until,
-            f"lost:{card.used_at}:{motion_id}",
-            [account.person_id],
-            awaits_reply=_awaits_reply(card),
-        )
-
-
-def _is_asking(card: Card) -> bool:
-    return bool(card.asks or card.screen.get("dialog"))
+    for account in list_chat_accounts(session, people, _list_losing_channels(gap)):
+        if card := asking.get(account.user_id):
+            key = f"lost:{card.used_at}"
+            tell_of_absence(
+                session, gap.since, gap.until, key, [account.person_id], awaits_reply=True
+            )
 
 
 def _awaits_reply(card: Card) -> bool:
@@ -132,17 +178,6 @@ def _awaits_reply(card: Card) -> bool:
     buttons = (button for row in card.screen.get("rows", ()) for button in row)
     has_answers = any(button.get("role", "") in ("", "choice") for button in buttons)
     return bool(card.asks or (card.kept and has_answers))
-
-
-def _map_awaited_votes(session: Session, gap: Gap) -> dict[int, int]:
-    """Map each voter to the newest vote that lacks her ballot, unless this gap has extended it."""
-    awaited: dict[int, int] = {}
-    for motion in session.exec(select(Motion).where(ENDS_BY_CLOCK).order_by(col(Motion.id))).all():
-        extended_at = find_automatic_extension(session, motion)
-        if extended_at is None or extended_at <= gap.since:
-            voters = list_voters(list_missing_units(session, motion, gap.until))
-            awaited |= dict.fromkeys(voters, motion.id)
-    return awaited
 
 
 def tell_of_absence(

@@ -3,23 +3,26 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 
+from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.actions.channels.push import enqueue_pushes
 from models.people.outbox import enqueue_letter_at
 from models.people.queries.delivery_settings import find_quiet_hours_ends
-from models.people.tables import NotificationAddress
+from models.people.tables import AddressProblem, NotificationAddress
 from models.reminders.queries import load_snapshots
 from models.reminders.rules.plan import Recipient, ReminderSnapshot
 from models.shared.dates import local_date
-from models.shared.messaging_tables import Letter, PendingNotification
+from models.shared.messaging_tables import NOT_NOTIFIED, Letter, LetterState, PendingNotification
 from models.shared.tables import insert_new
 
 GATHERED = timedelta(seconds=20)
 """Letters that arrive within this time share one notification."""
 GATHERED_IN_HALL = timedelta(seconds=1)
 """The same for a question whose answer a meeting may be waiting for."""
+REFUSED_BY_CHANNEL = (AddressProblem.SPENT, AddressProblem.CLOSED)
+"""The problems of an address whose owner has not turned its messages off."""
 
 
 def enqueue_notifications(
@@ -37,6 +40,8 @@ def enqueue_notifications(
     if not letters:
         return
     enqueue_pushes(session, letters, now, now + (GATHERED_IN_HALL if urgent else GATHERED))
+    for person_id in _find_refused_people(session, letters):
+        mark_not_notified(session, letters[person_id])
     for person_id in _find_people_with_address(session, letters):
         _add_to_notification(
             session, person_id, letters[person_id], now, is_urgent=person_id in urgent
@@ -61,6 +66,26 @@ def _find_people_with_address(session: Session, people: Collection[int]) -> list
         col(NotificationAddress.trouble).is_(None),
     )
     return sorted(set(session.exec(works).all()))
+
+
+def _find_refused_people(session: Session, people: Collection[int]) -> list[int]:
+    refused = select(NotificationAddress.person_id).where(
+        col(NotificationAddress.person_id).in_(people),
+        col(NotificationAddress.trouble).in_(REFUSED_BY_CHANNEL),
+    )
+    return sorted(set(session.exec(refused).all()))
+
+
+def mark_not_notified(session: Session, letter_ids: Collection[int]) -> None:
+    """Note on sent letters that their notification could not leave."""
+    letters = update(Letter).where(col(Letter.id).in_(letter_ids))
+    session.execute(letters.filter_by(state=LetterState.SENT).values(error=NOT_NOTIFIED))
+
+
+def mark_notified(session: Session, letter_ids: Collection[int]) -> None:
+    """Note on letters that their notification has left, in case an earlier attempt failed."""
+    letters = update(Letter).where(col(Letter.id).in_(letter_ids))
+    session.execute(letters.filter_by(error=NOT_NOTIFIED).values(error=None))
 
 
 def _add_to_notification(

@@ -2,7 +2,8 @@
 
 The first gap that hits the deadline extends the vote. After a second one, or while a channel stays
 dead, the vote is *held*: it still takes ballots, and the head chooses between counting and
-extending. If she does neither, it is counted at the end of the next working day.
+extending. If she does neither, it is counted at the end of the next working day. A vote is
+also held for a unit whose ballot Zalo has refused to send.
 """
 
 from collections.abc import Mapping, Sequence
@@ -29,6 +30,7 @@ from models.voting.actions.open_votes import (
     tell_of_extension,
 )
 from models.voting.ballot_sealing import Keys
+from models.voting.queries.ballot_letters import find_units_without_ballot
 from models.voting.queries.interruptions import (
     ENDS_BY_CLOCK,
     find_automatic_extension,
@@ -167,14 +169,15 @@ def settle_deadline(
     if motion is None or motion.closes_at is None or now < motion.closes_at:
         return Deadline.PENDING
     silent = [channel for channel, until in heard_until.items() if until < motion.closes_at]
-    if not (silent or motion.unheard_units):
+    unheard = find_units_without_ballot(session, motion, now).union(motion.unheard_units)
+    if not (silent or unheard):
         return Deadline.PASSED
 
     missing = list_missing_units(session, motion, now)
     shut_out = find_dependent_units(session, motion, missing, silent, now)
     if shut_out and now < max(motion.closes_at, listening_since) + DEAD_AFTER:
         return Deadline.PENDING
-    shut_out.update(unit.unit_id for unit in missing if unit.unit_id in motion.unheard_units)
+    shut_out.update(unit.unit_id for unit in missing if unit.unit_id in unheard)
     if not shut_out:
         return Deadline.PASSED
 

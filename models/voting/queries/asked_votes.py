@@ -11,7 +11,7 @@ from models.shared.tables import CLUSTERS
 from models.voting.queries.open_votes import opened_together
 from models.voting.tables import Elector, Motion, MotionState
 
-CALLS = ("ballot-open", "ballot-remind")
+CALLS = ("ballot-open", "ballot-remind", "ballot-again")
 """The kinds of letter that ask for a vote."""
 JUST_ENDED = timedelta(minutes=10)
 """For so long after a vote's end, an answer may still be meant for it."""
