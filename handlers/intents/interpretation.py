@@ -20,7 +20,7 @@ from handlers.intents.follow_ups import (
 )
 from handlers.intents.parsing import grammar, names
 from handlers.intents.parsing.dates_and_times import TIMES
-from handlers.intents.parsing.periods import PERIOD, read_period_key
+from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM
 from handlers.intents.period_requests import link_named_period
@@ -30,6 +30,7 @@ from handlers.route import get_route_name
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.screen import Button, button
 from models.meetings.tables import MeetingKind
+from models.year.queries.review_deadlines import REVIEW_OF
 
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
@@ -232,6 +233,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
+    key = _add_named_review(sentence, key) if intent == "next_meeting" else key
     # In a supposed result, “hồi tháng 6” tells when it happened, and names no period.
     facts.focus(tuple(dict.fromkeys(units)), "" if intent == "what_if" else key)
     if codes := sentence.list_values(ITEM):
@@ -250,6 +252,14 @@ def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str,
     strangers = sentence.list_values(names.STRANGER)
     is_of_members = intent in (*_OF_UNITS, "deadline", "extensions", "appraise")
     return tuple(strangers) if is_of_members and not facts.votes else ()
+
+
+def _add_named_review(sentence: Sentence, key: str) -> str:
+    """Return a period's key with the review whose conference the sentence names, if any."""
+    kind = find_meeting_kind(sentence)
+    year, _ = split_period_key(key)
+    keys = (f"{year}-{code.value}" for code, review in REVIEW_OF.items() if review.kind == kind)
+    return next(keys, key)
 
 
 def _list_unused(
