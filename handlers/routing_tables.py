@@ -113,6 +113,7 @@ from handlers.voting import criteria_changes, past_votes
 from handlers.voting.casting import ballot, divided_hands, show_of_hands, witnessing
 from handlers.voting.conference import chair, hall_codes, nominating, reopen, roll_call, score_votes
 from handlers.voting.corrections import revote, score_table_votes
+from handlers.voting.deciding import decision_list, publishing, read_back, unit_points, vote_command
 from handlers.voting.open_votes import (
     absent_voters,
     early_count,

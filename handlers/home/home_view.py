@@ -14,6 +14,7 @@ from handlers.home.overview import describe_next_calendar_step, write_overview
 from handlers.home.reader_facts import Situation
 from handlers.home.recent_decisions import offer_repairs
 from handlers.home.tasks.correction_tasks import list_correction_tasks, warn_of_overtaken_honours
+from handlers.home.tasks.decision_tasks import list_decision_tasks
 from handlers.home.tasks.dossier_tasks import (
     list_agreement_tasks,
     list_report_tasks,
@@ -73,9 +74,11 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     news = find_announcement_task(here)
     cluster = here.seat.cluster_name
     unique: dict[str, Task] = {}
-    for task in _list_tasks(here, news):
+    decisions = list_decision_tasks(here)
+    for task in _list_tasks(here, news, decisions.begun):
         unique.setdefault(task.action.to, task)
     first, *others = [*unique.values()] or [_make_idle_task(here)]
+    others += decisions.possible
     others.sort(key=lambda task: task is not news)
     others = _name_like_tasks(first, others)
     links = [restyle_button(link, "link") for link in _list_links(here, first)]
@@ -187,7 +190,9 @@ def _add_overview(situation: Situation, layout: Layout, overview: Markup) -> Lay
     return replace(layout, details=Details(situation.t("Overview"), join_lines(*lines)))
 
 
-def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
+def _list_tasks(
+    situation: Situation, news: Task | None, decisions: Sequence[Task]
+) -> Iterator[Task]:
     """List everything by urgency. Work that is under way comes before beginning a new year."""
     corrections = list_correction_tasks(situation)
     if not situation.survey.has.open_vote:  # else everybody waits for a ballot
@@ -195,6 +200,7 @@ def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
     yield from list_hall_tasks(situation)
     yield from corrections.own
     yield from list_consent_requests(situation)
+    yield from decisions
     if situation.is_head or (situation.seat.finishes and situation.leads(situation.calendar.year)):
         yield from list_head_tasks(situation)
     yield from list_report_tasks(situation)

@@ -14,6 +14,7 @@ from handlers.voting.conference.chair_view import (
     render_conference_step,
     show_step,
 )
+from handlers.voting.deciding.read_back import show_decision
 from handlers.voting.open_votes import opening
 from handlers.voting.words import make_motion_wording
 from models.criteria.rules.settings import Honour
@@ -27,7 +28,9 @@ from models.people.access import (
     may,
     require,
 )
+from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton, WholeNumberNeeded
+from models.voting.queries.due_decisions import Decision
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.conference import StepKind, StepProgress
 from models.year.queries.half_years import find_dossier_sent_day
@@ -81,6 +84,8 @@ def show_honours_for_one(turn: Turn, cluster_id: int, year: int) -> Screen:
 
 def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Screen:
     """Return to the ranking on which the change began."""
+    if meeting_id == view.BEFORE_VOTE:
+        return show_decision(turn, cluster_id, year, PeriodCode.YEAR_END, Decision.HONOURS)
     if meeting_id:
         # The ranking's main button opens votes, so it ignores the second tap of a double tap.
         return replace(show_step(turn, meeting_id, StepKind.HONOURS), unasked=True)
@@ -89,7 +94,7 @@ def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Scr
 
 def _find_later_step(turn: Turn, meeting_id: int) -> Screen | None:
     """Return the chair's screen if the browser's Back has led to a choice of a finished step."""
-    if not meeting_id:
+    if meeting_id in (0, view.BEFORE_VOTE):
         return None
     context = load_meeting_step(turn, meeting_id)
     honours = context.conference.find_step(StepKind.HONOURS)

@@ -32,6 +32,8 @@ from models.honours.tables import HonourState
 from models.record.rules import hash_value
 
 NO_HONOUR = "none"
+BEFORE_VOTE = -1
+"""In place of a meeting's id: the change began on the read-back of the vote, and returns there."""
 _PER_PAGE = 12
 
 
@@ -193,6 +195,8 @@ def ask_level(plan: HonourPlan, meeting_id: int, t: Translator) -> Screen:
 
 
 def _offer_back(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:
+    if meeting_id == BEFORE_VOTE:
+        return back_button(t, "decide.list", plan.cluster_id)
     if meeting_id:
         return back_button(t, "chair.show", meeting_id)
     return back_button(t, "honours.show", plan.cluster_id, plan.year)

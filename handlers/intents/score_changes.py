@@ -23,6 +23,7 @@ from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.hall_scores import follow_chair
+from handlers.voting.deciding.unit_points import ask_item
 from models.criteria.rules.settings import Layer
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -35,9 +36,10 @@ from models.scoring.rules.typed_points import JudgedItem
 from models.scoring.tables import Period
 from models.shared.leftovers import refuse_leftovers
 from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
+from models.voting.queries.due_decisions import Decision
 
 _EDITOR = "agreeing.correcting"
-_SHEET_ROUTES = frozenset({_EDITOR, "ranking.unit", "ranking.item"})
+_SHEET_ROUTES = frozenset({_EDITOR, "ranking.unit", "ranking.item", "decide.unit"})
 _CHANGING = "sửa|chỉnh|trừ|cộng|nâng|hạ|giảm|tăng|bớt|còn|lên|xuống|đề nghị|bỏ điểm"
 _OTHER_REQUEST = "nhắc|nhắn|thông báo|gia hạn|hỏi(?! nghị)|biểu quyết|hoãn|dời|sửa tên|xem(?! lại)"
 
@@ -59,19 +61,39 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
     period = shown.period if shown else facts.latest
     if period is None or not period.stage.is_open or period.cluster_id != facts.cluster:
         return None
-    is_at_scores = shown or route == "ranking.show"
+    for_vote = _is_moving_points(place)
+    is_at_scores = shown or for_vote or route == "ranking.show"
     if not (is_explicit or is_at_scores or find_scoring_meeting(turn.session, period, turn.now)):
         return None
     screen = _read_sentence(
-        facts, period, shown, is_editing=route == _EDITOR, is_explicit=is_explicit
+        facts,
+        period,
+        shown,
+        is_editing=route == _EDITOR,
+        is_explicit=is_explicit,
+        for_vote=for_vote,
     )
     if screen is not None:
         follow_chair(turn, screen)
     return screen
 
 
+def _is_moving_points(place: TypingPlace) -> bool:
+    """Say whether the head has come to this screen by asking for a vote on a unit's points."""
+    route, args = unpack(place.route)
+    if route == _EDITOR:
+        return args[2:] == ("1",)
+    return route == "decide.unit" or (route == "decide.show" and args[-1] == Decision.POINTS)
+
+
 def _read_sentence(
-    facts: Facts, period: Period, shown: OpenSheet | None, *, is_editing: bool, is_explicit: bool
+    facts: Facts,
+    period: Period,
+    shown: OpenSheet | None,
+    *,
+    is_editing: bool,
+    is_explicit: bool,
+    for_vote: bool,
 ) -> Screen | None:
     turn = facts.turn
     is_head = leads_period(facts.turn, period)
@@ -93,8 +115,16 @@ def _read_sentence(
         is_other_unit = units and not (is_editing and opened is shown)
         if not (is_head and is_other_unit and is_explicit and names_points(clause.words)):
             return None
-        return show_unit(turn, sheet_id, 0).with_notice(turn.t("Please choose the item to change."))
-    screen = _preview(turn, opened, clause, is_head=is_head, may_ask=is_explicit and not is_editing)
+        items = ask_item(turn, sheet_id) if for_vote else show_unit(turn, sheet_id, 0)
+        return items.with_notice(turn.t("Please choose the item to change."))
+    screen = _preview(
+        turn,
+        opened,
+        clause,
+        is_head=is_head,
+        may_ask=is_explicit and not is_editing,
+        for_vote=for_vote,
+    )
     if screen:
         names = list_other_names(clause, facts.units, has_unit=bool(units))
         refuse_leftovers((), [name_units(facts, (*units[1:],)), *names, *(x.text for x in others)])
@@ -102,7 +132,7 @@ def _read_sentence(
 
 
 def _preview(
-    turn: Turn, opened: OpenSheet, clause: Clause, *, is_head: bool, may_ask: bool
+    turn: Turn, opened: OpenSheet, clause: Clause, *, is_head: bool, may_ask: bool, for_vote: bool
 ) -> Screen | None:
     """Show a clause's change. `may_ask`: the head is asked for points that it does not name."""
     (item,) = clause.items
@@ -113,7 +143,7 @@ def _preview(
     declared = row.items[item.code].layers.get(Layer.SELF)
     ruling = read_ruling(clause, judged, opened.targets.get(item.code), declared)
     if is_head and (ruling.value or may_ask):
-        return preview_ruling(turn, row.sheet_id, number, ruling)
+        return preview_ruling(turn, row.sheet_id, number, ruling, for_vote=for_vote)
     if not ruling.value or ruling.points == judged.points:  # it may be an objection in words alone
         return None
     typed = check_proposed_points(turn.session, opened, item.code, ruling.value)

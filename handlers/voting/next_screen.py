@@ -1,18 +1,23 @@
 """Choose the screen that follows an action on a vote."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.navigation import make_home_row
+from handlers.route import pack
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import add_own_ballot
 from handlers.voting.conference.chair_view import show_chair_screen
+from handlers.voting.deciding.next_step import add_consequences
 from handlers.voting.open_votes import progress_view
 from handlers.voting.open_votes.interrupted_votes_view import (
     render_held_votes,
     render_restored_votes,
 )
+from handlers.voting.outcome.results_letters_view import render_results_letter
 from models.meetings.tables import Meeting
 from models.people.access import Right, has_right, may
 from models.people.tables import Role
@@ -20,14 +25,16 @@ from models.voting.actions.interruptions import choose_new_end
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.agenda import is_running
 from models.voting.queries.ballot import ballot_state, votes_to_cast
+from models.voting.queries.due_decisions import classify_decision
 from models.voting.queries.interruptions import list_interrupted_together
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
+    VoteProgress,
     list_finished_votes,
     load_session_progress,
     load_vote_board,
 )
-from models.voting.queries.results import result_for
+from models.voting.queries.results import result_for, session_results
 from models.voting.tables import Motion, MotionState, ReviewSession
 
 
@@ -52,6 +59,13 @@ def follow_opened_vote(turn: Turn, motion: Motion) -> Screen:
     return find_chair_screen(turn, motion.session_id, receipt) or show_vote(turn, motion.id)
 
 
+def follow_opened_votes(turn: Turn, session_id: int) -> Screen:
+    """Say that a session's votes are open, and show them. Her own ballot comes as a letter."""
+    receipt = turn.t("✅ The vote is open.")
+    chair_screen = find_chair_screen(turn, session_id, receipt)
+    return chair_screen or show_session(turn, session_id, 0).with_notice(receipt)
+
+
 def follow_session(turn: Turn, session_id: int) -> Screen:
     """Show the chair's screen during a meeting, and otherwise the session's open votes."""
     return find_chair_screen(turn, session_id) or show_session(turn, session_id, 0)
@@ -63,7 +77,8 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
     vote = state.progress
     if not vote.is_open:
         result = result_for(turn.session, turn.me, motion_id)
-        return progress_view.render_ended_vote(state, turn.t, result)
+        ended = progress_view.render_ended_vote(state, turn.t, result)
+        return add_consequences(turn, ended, motion_id)
     if (
         vote.is_interrupted
         and state.may_run
@@ -111,7 +126,7 @@ def show_session(turn: Turn, session_id: int, page: int) -> Screen:
     may_vote = any(seat.role != Role.OBSERVER for seat in seats)
     is_head = any(has_right(seat, Right.RUN, review.year) for seat in seats)
     to_end = len(list_finished_votes(turn.session, votes, turn.now)) if is_head else 0
-    return progress_view.render_open_votes(
+    screen = progress_view.render_open_votes(
         session_id,
         review.title,
         votes,
@@ -121,3 +136,19 @@ def show_session(turn: Turn, session_id: int, page: int) -> Screen:
         may_vote=may_vote,
         to_end=to_end,
     )
+    if running or not votes or review.meeting_id:
+        return screen
+    return _show_last_results(turn, session_id, votes) or screen
+
+
+def _show_last_results(turn: Turn, session_id: int, votes: Sequence[VoteProgress]) -> Screen | None:
+    """Show how a review's last votes have ended; None if they decided nothing of a review."""
+    last = max(votes, key=lambda vote: (vote.closed_at, vote.opening))
+    if classify_decision(turn.session.get_one(Motion, last.motion_id)) is None:
+        return None
+    results = session_results(turn.session, turn.me, session_id)
+    together = [result for result in results.results if result.opening == last.opening]
+    screen = render_results_letter(results, together, turn.t)
+    rows = (*screen.rows, make_home_row(turn.t))
+    screen = replace(screen, rows=rows, route=pack("voting.run", session_id, 0))
+    return add_consequences(turn, screen, last.motion_id)

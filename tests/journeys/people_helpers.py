@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 from tests.newcomer.browser import Browser, read_text
+from tests.page.phone import PagePhone
 from tests.zalo import reading_helpers
 
 READING = timedelta(seconds=5)
@@ -154,6 +155,23 @@ class TelegramUser(ChatUser):
 
     async def go_home(self):
         await self.send("/start")
+
+
+class PageUser(TelegramUser):
+    """Uses the web app, in a browser without scripts."""
+
+    def __init__(self, installation, name):
+        ChatUser.__init__(self, installation, name)
+        self.phone = PagePhone(installation.stage)
+
+    @property
+    def screen(self):
+        return self.phone.card
+
+    async def choose(self, *labels):
+        for label in labels:
+            self.installation.stage.clock.advance(READING)
+            await self.phone.tap(label)
 
 
 class OfficePC(Browser):

@@ -1,5 +1,7 @@
 """The approved year: six schools go from their invitations to the closed conference in a chat."""
 
+import re
+
 from bot.playground.telegram.state import DEFAULT_TOKEN
 from tests.journeys.people_helpers import ZaloUser
 from tests.journeys.year_helpers import (
@@ -47,18 +49,20 @@ TABLE = (
     *((str(row), name, "4") for row, name in enumerate(EMULATION, 1)),
     ("", "Tổng cộng", "100"),
 )
+SECRETS = re.compile(r"\b[0-9A-Z]{5}-[0-9A-Z]{5}\b|(?<=:)[0-9a-f]{16}\b")
 ABSENT = SCHOOLS.index("Đông Sơn")
 YES = "Đồng ý"
 NO = "Không đồng ý"
 ABSTAIN = "Không có ý kiến"
 
 
-async def invite_schools(installation, user):
+async def invite_schools(installation, user, size=None, day="27/11/2026"):
     """Set the cluster up for a class of user, and return the people and their invitations."""
-    people = [user(installation, name) for name in PEOPLE[: len(UNITS)]]
+    units = UNITS[:size]
+    people = [user(installation, name) for name in PEOPLE[: len(units)]]
     if user is ZaloUser:
-        return people, await set_up(installation, "Bot Zalo", TOKEN, UNITS, TABLE)
-    return people, await set_up(installation, "Telegram", DEFAULT_TOKEN, UNITS, TABLE)
+        return people, await set_up(installation, "Bot Zalo", TOKEN, units, TABLE, day)
+    return people, await set_up(installation, "Telegram", DEFAULT_TOKEN, units, TABLE, day)
 
 
 async def work_through_year(stage, people, invitations):
@@ -142,3 +146,14 @@ async def hold_conference(stage, people):
     await stage.later(minutes=1)
     await head.choose("Bế mạc")
     await wait_for_news(stage)
+
+
+def write_transcript(zalo, people):
+    """Return these people's chats in Zalo, without codes and hashes."""
+    parts = []
+    for person in people:
+        parts.append(f"======== {person.name}")
+        parts += [
+            f"→ {x.text}" if x.mine else f"{x.text}\n----" for x in zalo.arrivals.of(person.name)
+        ]
+    return SECRETS.sub("…", "\n".join(parts)) + "\n"

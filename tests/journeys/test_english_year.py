@@ -16,7 +16,7 @@ from tests.journeys.english_year_helpers import (
     vote_on_scores,
 )
 from tests.journeys.installation_helpers import install
-from tests.journeys.test_zalo_year import write_transcript
+from tests.journeys.school_year_helpers import write_transcript
 
 APPROVED = Path(__file__).with_name("english_year.txt")
 
@@ -31,7 +31,7 @@ async def test_an_english_year_end_reads_as_approved(empty_url, tmp_path, monkey
         await submit_sheets(stage, people)
         await appraise_sheets(stage, people)
         await vote_on_scores(stage, people)
-    transcript = write_transcript(installation.zalo, people)
+    transcript = write_transcript(installation.zalo, (*people[:2], people[-1]))
     if os.environ.get("APPROVE"):
         APPROVED.write_text(transcript, "utf-8")
 

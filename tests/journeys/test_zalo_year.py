@@ -9,29 +9,19 @@ from pathlib import Path
 
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import ZaloUser
-from tests.journeys.school_year_helpers import invite_schools, work_through_year
+from tests.journeys.school_year_helpers import invite_schools, work_through_year, write_transcript
 
 APPROVED = Path(__file__).with_name("zalo_year.txt")
-SECRETS = re.compile(r"\b[0-9A-Z]{5}-[0-9A-Z]{5}\b|(?<=:)[0-9a-f]{16}\b")
 LETTERED = re.compile(r"^[A-Z]\. ", re.MULTILINE)
-
-
-def write_transcript(zalo, people):
-    """Return the chats of the head, the deputy and one member; the other three are alike."""
-    parts = []
-    for person in (*people[:2], people[-1]):
-        parts.append(f"======== {person.name}")
-        parts += [
-            f"→ {x.text}" if x.mine else f"{x.text}\n----" for x in zalo.arrivals.of(person.name)
-        ]
-    return SECRETS.sub("…", "\n".join(parts)) + "\n"
 
 
 async def test_a_year_end_reads_as_approved(empty_url, tmp_path, monkeypatch):
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         people, invitations = await invite_schools(installation, ZaloUser)
         await work_through_year(installation.stage, people, invitations)
-    transcript = write_transcript(installation.zalo, people)
+    transcript = write_transcript(
+        installation.zalo, (*people[:2], people[-1])
+    )  # the rest are alike
     texts = [text for person in people for text in person.texts]
     long = [text for text in texts if len(text) > 600]
     print(f"the bot sent {len(texts)} messages, {len(long)} of them over 600 characters")

@@ -8,7 +8,7 @@ from tests.criteria.own_tables import word_file
 from tests.journeys.people_helpers import OfficePC
 
 
-async def set_up(installation, bot, token, units, table):
+async def set_up(installation, bot, token, units, table, day="27/11/2026"):
     """Go through the set-up pages at the PC, and return the texts of the invitations."""
     pc = OfficePC(installation.stage)
     await pc.open(ROOT + SIGN_IN)
@@ -21,7 +21,7 @@ async def set_up(installation, bot, token, units, table):
     await pc.choose("Đúng, tiếp tục")
     await pc.choose("Dùng bảng này")
     await pc.choose("Tiếp theo")
-    await pc.choose("Tiếp tục", {"Ngày": "27/11/2026"})
+    await pc.choose("Tiếp tục", {"Ngày": day})
     await pc.choose("Chọn ngày này")
     await pc.choose("Cách tham gia")
     await pc.choose(bot)

@@ -4,6 +4,7 @@ import json
 import zlib
 from dataclasses import asdict, replace
 from datetime import datetime
+from functools import partial
 
 from markupsafe import Markup
 
@@ -20,6 +21,7 @@ from handlers.meetings.send_invitations import doubt_venue
 from handlers.route import decode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.turn import Turn
+from handlers.voting.deciding.decision_list import put_decisions_first
 from handlers.voting.preparing.quick_vote import ask_change, preview_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.meetings.rules import suggest_start_times
@@ -85,7 +87,8 @@ def hash_command(command: Command) -> str:
 def render_command(facts: Facts, command: Command, slot: CommandSlot | None = None) -> Screen:
     """Ask for `slot` or for the first missing one; if none is, ask for confirmation."""
     if command.verb is Verb.QUICK_VOTE:
-        return _preview_quick_vote(facts.turn, command)
+        preview = partial(_preview_quick_vote, facts.turn, command)
+        return put_decisions_first(facts.turn, command.cluster, preview)
     t = facts.turn.t
     kind = KINDS[command.verb]
     had_units = bool(command.units)

@@ -55,6 +55,7 @@ from models.voting.queries.score_table_votes import (
     find_open_vote_on_scores,
 )
 from models.voting.queries.standing_changes import find_retractable_change
+from models.voting.rules.closing_time import choose_closing_time
 from models.year.queries.half_years import find_dossier_sent_day
 
 
@@ -88,7 +89,7 @@ def weigh_change(
     is_head = leads_period(turn, period)
     last = find_retractable_change(session, period, opened.sheet.id, code, turn.today)
     meeting = find_scoring_meeting(session, period, turn.now) if is_head else None
-    running = find_open_vote_on_scores(session, period) if meeting else None
+    running = find_open_vote_on_scores(session, period) if is_head else None
     approval = find_approval(session, period)
     return view.ChangeEffect(
         *tables,
@@ -150,15 +151,20 @@ def _show_waiting_request(turn: Turn, period: Period) -> Screen | None:
 
 
 @on.show("agreeing.correct", "objections.change")
-def ask_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Ask for an item's points and the reason; in a locked table, show a request that waits."""
+def ask_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
+    """Ask for an item's points and the reason; in a locked table, show a request that waits.
+
+    `for_vote`: the head has asked for a vote on the change, so only that is offered.
+    """
     opened, row, judged = load_editable_item(turn, sheet_id, number)
     waiting = _show_waiting_request(turn, opened.period) if opened.period.stage.is_fixed else None
     last = find_retractable_change(
         turn.session, opened.period, sheet_id, judged.item.code, turn.today
     )
-    retract = (view.offer_retraction(last, number, turn.t),) if last else ()
-    return waiting or view.ask_right_points(row, judged.item, number, Ruling(), turn.t, retract)
+    retract = (view.offer_retraction(last, number, turn.t),) if last and not for_vote else ()
+    return waiting or view.ask_right_points(
+        row, judged.item, number, Ruling(), turn.t, retract, for_vote=for_vote
+    )
 
 
 @on.show("agreeing.retract")
@@ -177,29 +183,31 @@ def preview_retraction(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 
 @on.text("agreeing.corrected", "objections.changed", kind=ANSWER_FIELD)
-def read_right_points(turn: Turn, sheet_id: int, number: int) -> Screen:
+def read_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
     """Read the typed points, the reason or both into the unsaved change."""
     _, _, judged = load_editable_item(turn, sheet_id, number)
     earlier = load_ruling(turn)
     text = read_own_part(turn, judged)
     if earlier.value and earlier.reason and is_confirmation(text):
         notice = turn.t("Nothing has been saved yet. If this is right, press the button.")
-        return preview_request(turn, sheet_id, number).with_notice(notice)
+        return preview_request(turn, sheet_id, number, for_vote).with_notice(notice)
     if not (earlier.value or judged.is_computed or names_points(text)):
         raise PointsNeeded
     ruling = amend_points(earlier, text, judged)
     if ruling is None:
-        return ask_right_points(turn, sheet_id, number).with_notice(say_unchanged(turn.t))
-    return preview_ruling(turn, sheet_id, number, ruling)
+        return ask_right_points(turn, sheet_id, number, for_vote).with_notice(say_unchanged(turn.t))
+    return preview_ruling(turn, sheet_id, number, ruling, for_vote=for_vote)
 
 
 @on.show("agreeing.correcting", "objections.rechanged")
-def preview_request(turn: Turn, sheet_id: int, number: int) -> Screen:
+def preview_request(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
     """Show the unsaved change again."""
-    return preview_ruling(turn, sheet_id, number, load_ruling(turn))
+    return preview_ruling(turn, sheet_id, number, load_ruling(turn), for_vote=for_vote)
 
 
-def preview_ruling(turn: Turn, sheet_id: int, number: int, ruling: Ruling) -> Screen:
+def preview_ruling(
+    turn: Turn, sheet_id: int, number: int, ruling: Ruling, *, for_vote: bool = False
+) -> Screen:
     """Show an unsaved change with its consequences, or ask for what it lacks."""
     opened, row, judged = load_editable_item(turn, sheet_id, number)
     item = judged.item
@@ -207,8 +215,11 @@ def preview_ruling(turn: Turn, sheet_id: int, number: int, ruling: Ruling) -> Sc
     if ruling.value:
         review.check_proposed_points(turn.session, opened, item.code, ruling.value)
     if not (ruling.value and ruling.reason):
-        return view.ask_right_points(row, item, number, ruling, turn.t)
+        return view.ask_right_points(row, item, number, ruling, turn.t, for_vote=for_vote)
     change = weigh_change(turn, opened, item.code, ruling, turn.me)
+    if for_vote:
+        until = None if change.is_chairing else choose_closing_time(turn.now)
+        return view.preview_motion(change, ruling, until, turn.t)
     return view.preview_request(change, ruling, turn.t)
 
 

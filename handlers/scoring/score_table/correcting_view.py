@@ -1,7 +1,8 @@
 """The screens and letters about changing one score of the open table."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import datetime
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -56,7 +57,7 @@ class ChangeEffect:
     earlier_points: Decimal | None = None
     """The item's points before its last change, if that can be taken back."""
     running_vote: MotionKind | None = None
-    """The vote on the scores that the reader is chairing; no other can be opened beside it."""
+    """The open vote on the scores, if the reader is the head; no other can be opened beside it."""
     outdates_vote: bool = False
     """The units are voting on the table as it is before the change."""
 
@@ -113,6 +114,8 @@ def ask_right_points(
     ruling: Ruling,
     t: Translator,
     links: Sequence[Button] = (),
+    *,
+    for_vote: bool = False,
 ) -> Screen:
     """Ask for the right points and the reason; once there are points, for the reason alone."""
     if typed := ruling.value:
@@ -135,11 +138,13 @@ def ask_right_points(
         placeholder=t("Reason") if typed else t("Correction and reason"),
     )
     details = make_secondary_button(t("Evidence, history"), "ranking.item", row.sheet_id, number)
+    back = make_back_row(t, "decide.unit" if for_vote else "ranking.unit", row.sheet_id, 0)
+    purpose = [1] if for_vote else []
     return compose(
         layout,
-        ((*links, details), make_back_row(t, "ranking.unit", row.sheet_id, 0)),
-        route=pack("agreeing.correcting", row.sheet_id, number),
-        asks=pack("agreeing.corrected", row.sheet_id, number),
+        ((*links, details), back),
+        route=pack("agreeing.correcting", row.sheet_id, number, *purpose),
+        asks=pack("agreeing.corrected", row.sheet_id, number, *purpose),
         kept=store_ruling(ruling) if typed or ruling.reason else {},
     )
 
@@ -261,11 +266,12 @@ def list_change_buttons(
     else:
         label = t("Change now, and minute it") if change.is_chairing else t("Make the correction")
     make = button(label, "agreeing.request" if is_requested else "objections.record", *args)
-    if change.running_vote or not change.is_chairing:
+    may_move = change.is_chairing or (change.is_head and exchange_id)
+    if change.running_vote or not may_move:
         return [make]
     vote = button(t("Put the change to the vote"), "scores.vote", *args)
     is_disputable = is_as_proposed or (is_requested and not change.is_alone)
-    return [vote, make] if is_disputable else [make, vote]
+    return [vote, make] if is_disputable and change.is_chairing else [make, vote]
 
 
 def preview_request(change: ChangeEffect, ruling: Ruling, t: Translator) -> Screen:
@@ -279,6 +285,25 @@ def preview_request(change: ChangeEffect, ruling: Ruling, t: Translator) -> Scre
         other_rows=tuple((other,) for other in others),
         route=pack("agreeing.correcting", *change.item_args),
         asks=pack("agreeing.corrected", *change.item_args),
+        kept=store_ruling(ruling),
+    )
+
+
+def preview_motion(
+    change: ChangeEffect, ruling: Ruling, until: datetime | None, t: Translator
+) -> Screen:
+    """Read back the vote on a change; `until` is its deadline outside a meeting."""
+    terms = join_lines(
+        t("The points change only if the units agree."),
+        until and t("Open until %(time)s %(day)s.", time=t.time(until), day=t.day(until)),
+    )
+    return preview_correction(
+        replace(_describe(change, t), stays=terms),
+        button(t("Open the vote"), "scores.vote", *change.item_args, 0, 0, ruling.stamp),
+        pack("decide.unit", change.sheet_id, 0),
+        t,
+        route=pack("agreeing.correcting", *change.item_args, 1),
+        asks=pack("agreeing.corrected", *change.item_args, 1),
         kept=store_ruling(ruling),
     )
 

@@ -65,6 +65,7 @@ from models.voting.queries.conferences.scoring_session import (
     is_in_scoring_session,
     may_object,
 )
+from models.voting.queries.due_decisions import Decision, is_decision_due, load_period_review
 from models.voting.queries.score_table_votes import find_approval, find_supporters
 from models.year.queries.review_deadlines import load_schedule
 
@@ -155,6 +156,8 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     unit_id = find_own_unit(turn, period.cluster_id)
     own = _find_own_row(turn, state)
     is_head = leads_period(turn, period)
+    if is_head and (vote := _offer_due_vote(turn, period, state)):
+        steps = (*steps[:1], (vote,), *steps[1:])
     if own and not is_head:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))
     may_differ = period.code is PeriodCode.YEAR_END and period.stage.is_fixed and period.version > 1
@@ -164,6 +167,19 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     return (
         replace(screen, table=view.tabulate_scores(state, t, unit_id)) if turn.by_page else screen
     )
+
+
+def _offer_due_vote(turn: Turn, period: Period, state: ScoreTable) -> Button | None:
+    """Lead to the vote on the table or on its honours. A second vote has its own button."""
+    review = load_period_review(turn.session, period, turn.now)
+    labels = {
+        Decision.TABLE: turn.t("Vote on the scores"),
+        Decision.HONOURS: turn.t("Vote on the honours"),
+    }
+    for decision, label in labels.items():
+        if not state.approval.needs_vote and is_decision_due(turn.session, review, decision):
+            return button(label, "decide.show", *review.key, decision)
+    return None
 
 
 def _warn_of_own_request(turn: Turn, period: Period) -> tuple[Entry, ...]:

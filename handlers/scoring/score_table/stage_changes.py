@@ -139,7 +139,7 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
         )
     state = load_scores(turn, period)
     offers = [until] if until else list_review_deadlines(turn, period)
-    unappraised = _list_unappraised(state)
+    unappraised = list_unappraised(state)
     first = offers[0]
     screen = view.confirm_opening(state, unappraised, explaining, offers, turn.t, first)
     warnings = list_warnings(warn_of_date(turn, period, Milestone.OBJECTIONS, first))
@@ -147,7 +147,8 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
     return replace(screen, route=pack("agreeing.until", period.id, until)) if until else screen
 
 
-def _list_unappraised(state: ScoreTable) -> tuple[str, ...]:
+def list_unappraised(state: ScoreTable) -> tuple[str, ...]:
+    """List the short names of the units whose self-scores nobody has appraised."""
     return tuple(
         row.short_name
         for row in state.rows

@@ -1,4 +1,4 @@
-"""Put one change of points to the meeting's vote, or make it during the vote on the table."""
+"""Put one change of points to the vote, or make it during the vote on the table."""
 
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
@@ -16,14 +16,18 @@ from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference.chair import open_step_votes, restart_table_vote
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
+from handlers.voting.deciding.planned_vote import plan_vote
+from handlers.voting.deciding.read_back import open_planned_vote
+from handlers.voting.deciding.words import name_review_session
+from handlers.voting.next_screen import follow_opened_vote
+from handlers.voting.open_votes.opening import open_or_warn
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
-from models.voting.queries.conferences.scoring_session import (
-    find_scoring_meeting,
-)
-from models.voting.queries.motion import motion_for, session_for
-from models.voting.queries.score_table_votes import find_open_vote_on_scores
+from models.voting.queries.due_decisions import Decision, load_period_review
+from models.voting.queries.motion import motion_for
+from models.voting.queries.score_table_votes import find_open_vote_on_scores, is_table_changed
+from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.rules.score_motion import ScoreMotion
@@ -38,7 +42,7 @@ def open_vote_on_change(
     is_as_proposed: bool = False,
     stamp: str = "",
 ) -> Screen:
-    """Open the vote on the change on screen, in the meeting's manner of voting."""
+    """Open the vote on the change on screen; at a meeting, in its manner of voting."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
     ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
     item = judged.item
@@ -58,13 +62,18 @@ def open_vote_on_change(
         ruling.reason,
         exchange_id or None,
         item_name=name_item(item, t, 200),
-        answer_if_declined=t("The meeting did not pass this change.").unescape(),
+        answer_if_declined=t("The units did not pass this change.").unescape(),
         group_title=group_title.unescape(),
     )
-    motion = draft_score_motion(turn.session, turn.me, change, title, turn.now)
-    meeting_id = session_for(turn.session, turn.me, motion.session_id).meeting_id or 0
-    context = load_meeting_step(turn, meeting_id)
-    return open_step_votes(turn, context, [motion])
+    review = load_period_review(turn.session, opened.period, turn.now)
+    session_title = name_review_session(review)
+    motion = draft_score_motion(turn.session, turn.me, change, title, turn.now, session_title)
+    if review.meeting:
+        return open_step_votes(turn, load_meeting_step(turn, review.meeting.id), [motion])
+
+    until = choose_closing_time(turn.now)
+    warning = open_or_warn(turn, motion.session_id, [motion.id], until=until)
+    return warning or follow_opened_vote(turn, motion)
 
 
 @on.act("scores.restart")
@@ -78,14 +87,18 @@ def change_points_and_restart_vote(
 ) -> Screen:
     """Make the change on screen, and hold the running vote on the table again."""
     opened, _, _ = load_editable_item(turn, sheet_id, number)
-    meeting = find_scoring_meeting(turn.session, opened.period, turn.now)
-    if meeting and (vote := find_open_vote_on_scores(turn.session, opened.period)):
+    vote = find_open_vote_on_scores(turn.session, opened.period)
+    if vote:
         motion_for(turn.session, turn.me, vote.id, Right.RUN, lock=True)  # first, as a count does
     table = record_change(turn, sheet_id, number, exchange_id, is_as_proposed, stamp)
-    if meeting is None:
+
+    review = load_period_review(turn.session, opened.period, turn.now)
+    if meeting := review.meeting:
+        asked = restart_table_vote(turn, load_meeting_step(turn, meeting.id, StepKind.TABLE))
+        return (asked or show_chair_screen(turn, meeting.id)).with_notice(table.notice)
+    if vote is None or not is_table_changed(turn.session, vote):
         return table
-    asked = restart_table_vote(turn, load_meeting_step(turn, meeting.id, StepKind.TABLE))
-    return (asked or show_chair_screen(turn, meeting.id)).with_notice(table.notice)
+    return open_planned_vote(plan_vote(turn, review, Decision.TABLE)).with_notice(table.notice)
 
 
 def _word_title(change: ChangeEffect, unit: str, typed: str, t: Translator) -> str:

@@ -8,6 +8,7 @@ from handlers.layout import Layout
 from handlers.record.record_view import describe_checkpoint, explain_checkpoint
 from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
+from handlers.voting.deciding.next_step import add_consequences
 from handlers.voting.outcome import results_letters_view
 from handlers.voting.words import extend_letter
 from models.meetings.queries.meeting import meeting_for
@@ -33,6 +34,7 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         return None
     organises = may(turn.me, results.cluster_id, Right.PREPARE, results.year)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
+    screen = add_consequences(turn, screen, together[-1].motion_id)
     has_checkpoint = "checkpoint_of" in params if turn.by_zalo else organises
     head = has_checkpoint and find_chain_head(turn.session, results.cluster_id, results.year)
     return extend_letter(screen, footnote=explain_checkpoint(head, turn.t)) if head else screen

@@ -9,8 +9,9 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
+from handlers.voting.deciding.next_step import has_own_decisions
 from handlers.voting.preparing import agenda_view as view
-from handlers.voting.preparing.motion import load_standing_session
+from handlers.voting.preparing.motion import add_motion, load_standing_session
 from handlers.voting.words import make_motion_wording, make_session_title
 from models.honours.actions.honour_plan import set_level
 from models.honours.queries.honour_plan import load_plan
@@ -20,6 +21,7 @@ from models.people import access
 from models.people.access import Right, may
 from models.people.queries.seats import name_person
 from models.people.tables import Cluster
+from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton
 from models.voting.actions import agenda as act
 from models.voting.actions import motion
@@ -33,8 +35,13 @@ from models.voting.queries.agenda import (
     load_agenda,
     session_of_meeting,
 )
-from models.voting.queries.motion import session_for
+from models.voting.queries.motion import (
+    find_last_agenda_position,
+    list_session_motions,
+    session_for,
+)
 from models.voting.queries.opening import load_agreed_table
+from models.voting.queries.score_table_votes import find_period_to_approve
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.usual_motions import Nomination
@@ -53,7 +60,10 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     prepares = may(
         turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
     )
-    return view.render_sessions(cluster_id, name, year, reviews, page, turn.t, prepares=prepares)
+    runs = may(turn.me, cluster_id, Right.RUN) or has_own_decisions(turn, cluster_id)
+    return view.render_sessions(
+        cluster_id, name, year, reviews, page, turn.t, prepares=prepares, runs=runs
+    )
 
 
 @on.show("agenda.of")
@@ -117,6 +127,10 @@ def create_session(
 def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) -> Screen:
     """Add the usual motions that are missing; first ask the head for a missing level of honours."""
     review = session_for(turn.session, turn.me, session_id, Right.PREPARE)
+    period = find_period_to_approve(turn.session, review)
+    if period and period.code is PeriodCode.MID_YEAR:  # it has neither honours nor elections
+        return _add_table_motion(turn, session_id)
+
     plan = load_plan(turn.session, review.cluster_id, review.year, asks_level=True)
     lacks_level = plan is not None and plan.lacks_level
     if lacks_level and not skips_level and may(turn.me, review.cluster_id, Right.RUN, review.year):
@@ -144,6 +158,15 @@ def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) ->
         missing = turn.t("No honours are included: the head has not chosen their level yet.")
         notice = join_lines(count and notice, missing)
     return show_agenda(turn, session_id).with_notice(notice)
+
+
+def _add_table_motion(turn: Turn, session_id: int) -> Screen:
+    motions = list_session_motions(turn.session, session_id)
+    kinds = {listed.kind for listed in motions if listed.state is not MotionState.VOID}
+    if MotionKind.SCORE_TABLE not in kinds:
+        place = find_last_agenda_position(turn.session, session_id)
+        add_motion(turn, session_id, MotionKind.SCORE_TABLE, place)
+    return show_agenda(turn, session_id)
 
 
 @on.show("agenda.levels")

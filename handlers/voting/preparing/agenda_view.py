@@ -61,6 +61,7 @@ def render_sessions(
     t: Translator,
     *,
     prepares: bool,
+    runs: bool = False,
 ) -> Screen:
     """List the cluster's sessions, with links to the honours, the record and the handover."""
     current_page = select_page(sessions, page, SESSIONS_PER_PAGE, "agenda.list", cluster_id)
@@ -76,7 +77,8 @@ def render_sessions(
         if review.voting
     ]
     links = as_links(
-        button(t("➕ Vote without a meeting"), "agenda.new", cluster_id, 0) if prepares else None,
+        button(t("Open a vote"), "decide.list", cluster_id) if runs else None,
+        button(t("Prepare an agenda"), "agenda.new", cluster_id, 0) if prepares else None,
         button(t("🏅 Honours"), "honours.show", cluster_id, year),
         button(t("📖 Record"), "record.show", cluster_id, year),
         button(t("🤝 Handover"), "handover.show", cluster_id, year),

@@ -3,13 +3,12 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from handlers import advertised, on
+from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.route import encode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.majority_words import format_share
 from handlers.voting.next_screen import follow_opened_vote
@@ -18,18 +17,17 @@ from handlers.voting.preparing import quick_vote_view as view
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import member_units, name_head_unit
+from models.people.queries.members import member_units
 from models.shared.dates import end_of_day
 from models.shared.refusals import StaleCard, UnknownButton
 from models.voting.actions.open_votes import LONGEST
 from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.queries.agenda import find_running_meeting
-from models.voting.queries.asked_votes import list_asked_votes
-from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.queries.conferences.conference import load_conference
+from models.voting.queries.due_decisions import has_due_decisions
 from models.voting.queries.quick_vote import find_chaired_year, find_quick_vote, read_question
 from models.voting.queries.secret_ballot_access import must_use_paper
-from models.voting.refusals import ClosingTooLate, HeadOpensVotes, NothingToVoteOn
+from models.voting.refusals import ClosingTooLate
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.further_options import (
     add_options,
@@ -58,32 +56,15 @@ _WORKING_DAYS = (1, 3)
 """The deadlines on offer outside a meeting."""
 
 
-@on.slash_command(*advertised.VOTE.names)
-def begin_quick_vote(turn: Turn) -> Screen:
-    """Preview the question behind `/bieuquyet`; without one, show a waiting ballot or ask."""
-    cluster_id = turn.seat.cluster_id
-    turn = replace(turn, kept={})
+def may_ask_question(turn: Turn, cluster_id: int) -> bool:
+    """Say whether the reader may open a quick vote now."""
     year = find_chaired_year(turn.session, cluster_id, turn.now)
-    may_open = access.may(turn.me, cluster_id, Right.RUN, year)
-    if not turn.text and (motion_id := _find_own_ballot(turn, also_cast=not may_open)):
-        return show_ballot(turn, motion_id)
-    if not may_open:
-        head = name_head_unit(turn.session, cluster_id, turn.today)
-        raise HeadOpensVotes(head) if turn.text else NothingToVoteOn(head)
-    return preview_typed_question(turn, cluster_id) if turn.text else ask_question(turn, cluster_id)
+    return access.may(turn.me, cluster_id, Right.RUN, year)
 
 
 def _require_head(turn: Turn, cluster_id: int) -> None:
     year = find_chaired_year(turn.session, cluster_id, turn.now)
     access.require(turn.me, cluster_id, Right.RUN, year)
-
-
-def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
-    """Find an open vote of the reader's, an uncast one first."""
-    asked = list_asked_votes(turn.session, turn.me, turn.now)
-    states = [ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked]
-    votes = sorted(votes_to_cast(states, turn.now), key=lambda vote: vote[1].voted)
-    return next((state.motion_id for state, line in votes if also_cast or not line.voted), None)
 
 
 @on.show("quick.new")
@@ -336,6 +317,7 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
         ),
         units=len(member_units(turn.session, question.cluster_id, turn.today)),
         now=turn.now,
+        is_in_review=has_due_decisions(turn.session, question.cluster_id, turn.now),
     )
 
 

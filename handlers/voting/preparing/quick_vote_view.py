@@ -1,6 +1,5 @@
 """The screens of a quick vote."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -32,7 +31,6 @@ from handlers.voting.majority_words import (
 )
 from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
-from models.shared.text import fold_text
 from models.voting.rules.motion import Base, Op, Threshold
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.quick_vote import asks_which
@@ -55,7 +53,6 @@ MAJORITIES = (
     Threshold(Op.AT_LEAST, 2, 3, Base.ENTITLED),
     Threshold(Op.AT_LEAST, 3, 4, Base.ENTITLED),
 )
-_ON_SCORE_TABLE = re.compile(r"\bbang (tong hop )?diem\b|\bket qua cham diem\b|\bdiem thi dua\b")
 
 
 class QuickQuestion(NamedTuple):
@@ -159,6 +156,7 @@ def render_question_preview(
     needs_paper: bool = False,
     units: int = 0,
     now: datetime | None = None,
+    is_in_review: bool = False,
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
     cluster_id = question.cluster_id
@@ -187,6 +185,7 @@ def render_question_preview(
         body=join_lines(
             *(answers or [" · ".join([t("Agree"), t("Disagree"), t("No opinion")])]),
             deadline + " " + _describe_majority(content, units, t) if units else deadline,
+            is_in_review and t("This vote changes no score, honour or office."),
         ),
         entries=tuple(warnings),
         details=Details(t("Voting rules"), rules),
@@ -195,11 +194,6 @@ def render_question_preview(
         placeholder=t("Type another option") if labels else t("To correct it, type it again"),
     )
     rows = _list_preview_buttons(question, content, minutes, t, needs_paper=needs_paper)
-    if _ON_SCORE_TABLE.search(fold_text(content.title)):
-        warning = Entry(t("A quick vote does not approve the score table."), warns=True)
-        real = button(t("Approve the score table"), "agenda.list", cluster_id)
-        layout = replace(layout, entries=(warning, *warnings))
-        rows = ((real,), *rows)
     route = pack("quick.new", cluster_id, minutes)
     asks = pack("quick.typed", cluster_id, minutes, 0, 1)
     kept = {"quick": list(question), "quick_minutes": minutes}

@@ -17,14 +17,19 @@ from models.meetings.tables import Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode
+from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.programme import REVIEWED, find_review, list_motions
-from models.voting.queries.score_table_votes import find_approval, is_about_scores
+from models.voting.queries.score_table_votes import (
+    find_approval,
+    find_voted_period,
+    is_about_scores,
+)
 from models.voting.refusals import NotClosed
 from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.motion import MotionKind
-from models.voting.tables import Motion, MotionState
+from models.voting.rules.score_motion import CHANGE, read_score_motion
+from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.half_years import Half, find_dossier_sent_day
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.tables import StepDone
@@ -69,6 +74,11 @@ def load_review(session: Session, key: Half, now: datetime) -> ReviewState:
         period=find_period(session, *key),
         meeting=running if is_own else None,
     )
+
+
+def load_period_review(session: Session, period: Period, now: datetime) -> ReviewState:
+    """Read the review to which a period belongs."""
+    return load_review(session, Half(period.cluster_id, period.year, period.code), now)
 
 
 def find_review_to_decide(session: Session, cluster_id: int, now: datetime) -> ReviewState | None:
@@ -118,6 +128,14 @@ def list_review_meetings(session: Session, review: ReviewState) -> list[Meeting]
 # -- what is due ----------------------------------------------------------------------------------
 
 
+def has_due_decisions(session: Session, cluster_id: int, now: datetime) -> bool:
+    """Say whether the cluster is in a review that has something to decide."""
+    review = find_review_to_decide(session, cluster_id, now)
+    return review is not None and any(
+        is_decision_due(session, review, decision) for decision in Decision
+    )
+
+
 def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
     """List what is undecided, whether it can be voted on now or waits for something."""
     return [decision for decision in Decision if is_decision_due(session, review, decision)]
@@ -125,6 +143,8 @@ def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
 
 def is_decision_due(session: Session, review: ReviewState, decision: Decision) -> bool:
     """Say whether a review has this matter, and has not decided it yet."""
+    if review.code not in REVIEWS:
+        return False
     if decision in (Decision.TABLE, Decision.POINTS):
         return _is_table_due(session, review)
     if review.code is not PeriodCode.YEAR_END:
@@ -210,9 +230,29 @@ def _has_winner(motion: Motion) -> bool:
         return False
 
 
+def classify_decision(motion: Motion) -> Decision | None:
+    """Return the matter that a motion decides; None for any other question."""
+    if CHANGE in motion.subject:
+        return Decision.POINTS
+    step = classify_motion(motion.kind, motion.subject)
+    return Decision(step) if step in list(Decision) else None
+
+
+def find_review_of_vote(session: Session, motion: Motion, now: datetime) -> ReviewState | None:
+    """Find the review on whose scores, honours or offices a motion is."""
+    if classify_decision(motion) is None:
+        return None
+
+    period = find_voted_period(session, motion)
+    if change := read_score_motion(motion.subject):
+        period = session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
+    year = session.get_one(ReviewSession, motion.session_id).year
+    code = period.code if period else PeriodCode.YEAR_END
+    return load_review(session, Half(motion.cluster_id, year, code), now)
+
+
 def is_motion_on(session: Session, motion: Motion, review: ReviewState, decision: Decision) -> bool:
     """Say whether a motion of the review's year is about this matter. Table and points are one."""
     if decision in (Decision.TABLE, Decision.POINTS):
         return review.period is not None and is_about_scores(session, motion, review.period)
-    is_year_end = review.code is PeriodCode.YEAR_END
-    return is_year_end and classify_motion(motion.kind, motion.subject) is StepKind(decision)
+    return review.code is PeriodCode.YEAR_END and classify_decision(motion) is decision

@@ -349,7 +349,7 @@ async def test_others_prepare_nothing(stage):
 
     await presses(member, "agenda.list:1")
 
-    assert not [label for label in member.buttons if "ngoài cuộc họp" in label]
+    assert not [label for label in member.buttons if "Soạn chương trình" in label]
 
     stranger = await stage.joins(OTHER_HEAD, cluster=OTHER_CLUSTER)
     await presses(stranger, "agenda.make:1:0:1:20261109013000000001")

@@ -21,8 +21,9 @@ from models.voting.actions.motion import choose_unit, note_motion
 from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
-from models.voting.queries.conferences.conference import Conference, Step, find_won_elections
+from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes
+from models.voting.queries.due_decisions import map_won_elections
 from models.voting.queries.motion import find_last_agenda_position, list_unit_ids_on_ballot
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.queries.score_table_votes import find_approval
@@ -129,17 +130,23 @@ def draft_votes(
 
 
 def record_terms(session: Session, me: Actor, conference: Conference, now: datetime) -> None:
+    """Do `record_won_terms` for a meeting's year."""
+    record_won_terms(session, me, conference.cluster.id, conference.meeting.year, now)
+
+
+def record_won_terms(
+    session: Session, me: Actor, cluster_id: int, year: int, now: datetime
+) -> None:
     """Give the year's elected units their usual terms, and end the present ones the day before.
 
     Who: the head. A term that is recorded stays. One that the usual days do not fit is left for the
     head to record with other days. Refuses: NotForYou, NotYourCluster, ResultProvisional.
     """
-    meeting = conference.meeting
-    require(me, meeting.cluster_id, Right.RUN)
-    days = usual_term(meeting.year, local_date(now), load_year_kind(session, meeting.cluster_id))
-    for kind, motion in find_won_elections(session, meeting).items():
+    require(me, cluster_id, Right.RUN)
+    days = usual_term(year, local_date(now), load_year_kind(session, cluster_id))
+    for kind, motion in map_won_elections(session, cluster_id, year).items():
         rivals = list_conflicting_terms(
-            session, meeting.cluster_id, OFFICE_OF[kind], find_elected_unit(motion), days
+            session, cluster_id, OFFICE_OF[kind], find_elected_unit(motion), days
         )
         if all(term.from_on < days[0] for term in rivals):
             with suppress(TermDays, WinnerLeft):  # both are raised before anything is written

@@ -17,7 +17,7 @@ from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_
 from models.voting.queries.conferences.scoring_session import (
     is_in_scoring_session,
 )
-from models.voting.queries.due_decisions import load_review
+from models.voting.queries.due_decisions import load_period_review
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
@@ -26,7 +26,6 @@ from models.voting.rules.motion import MotionKind, VotingForm, usual_terms
 from models.voting.rules.score_motion import CHANGE, ScoreMotion
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState
-from models.year.queries.half_years import Half
 
 
 def propose_change(
@@ -57,7 +56,7 @@ def draft_score_motion(
     what `draft_request` refuses.
     """
     period = access.any_sheet(session, me, change.sheet_id, local_date(now)).period
-    review = load_review(session, Half(period.cluster_id, period.year, period.code), now)
+    review = load_period_review(session, period, now)
     if not (period.stage.is_open and (review.meeting or session_title)):
         raise NoScoringSession
 

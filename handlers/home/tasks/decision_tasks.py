@@ -1,0 +1,43 @@
+"""Lead the head to what her review has to decide next, while no meeting is deciding it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from handlers.formatting import period_name
+from handlers.home.reader_facts import Situation
+from handlers.home.tasks.task import Task, make_task_from_button
+from handlers.voting.deciding.next_step import offer_next_step
+from models.scoring.rules.stages import Stage
+from models.voting.queries.due_decisions import find_review_to_decide, list_review_meetings
+from models.voting.queries.motion import has_roll
+
+
+class DecisionTasks(NamedTuple):
+    """The review's next vote, or its publishing."""
+
+    begun: Sequence[Task] = ()
+    """The units have approved the table without a meeting, so they go on that way."""
+    possible: Sequence[Task] = ()
+    """A conference may decide it instead, so it is never the main button."""
+
+
+def list_decision_tasks(here: Situation) -> DecisionTasks:
+    """Find the head's next step in a review whose sheets are in."""
+    glance = here.glance
+    if glance is None or not here.leads(glance.period.year):
+        return DecisionTasks()
+    period = glance.period
+    awaits_sheets = period.stage is Stage.SCORING and glance.submitted < glance.units
+    if awaits_sheets or period.stage is Stage.PUBLISHED or here.survey.has.correction:
+        return DecisionTasks()
+
+    session = here.turn.session
+    review = find_review_to_decide(session, here.cluster_id, here.now)
+    step = offer_next_step(here.turn, review) if review and review.period is period else None
+    if review is None or step is None:
+        return DecisionTasks()
+
+    has_met = any(map(has_roll, list_review_meetings(session, review)))
+    task = make_task_from_button(step, context=period_name(period.code, period.year, here.t))
+    is_begun = period.is_locked_as_voted and not has_met
+    return DecisionTasks(begun=[task]) if is_begun else DecisionTasks(possible=[task])

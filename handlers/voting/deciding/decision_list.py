@@ -1,0 +1,101 @@
+"""Answer an order for a vote with what the cluster has to decide."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any
+
+from handlers import on
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.navigation import make_home_row
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, to_plain_text
+from handlers.turn import Turn
+from handlers.voting.deciding.next_step import list_own_decisions
+from handlers.voting.deciding.words import explain_waiting, name_decision
+from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
+from handlers.voting.preparing.quick_vote_view import QuickQuestion
+from handlers.year.layout_parts import make_rows
+from models.shared.dates import local_date
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    find_review_to_decide,
+    list_review_meetings,
+)
+from models.voting.queries.motion import has_roll
+
+_OTHER = "other_question"
+"""The card's key for the route and the words of the question that the head has typed."""
+_WORDS_SHOWN = 80
+
+
+def put_decisions_first(turn: Turn, cluster_id: int, preview: Callable[[], Screen]) -> Screen:
+    """List the due decisions, with the head's own question last; without any, `preview` that."""
+    if not may_ask_question(turn, cluster_id):
+        return list_decisions(turn, cluster_id)
+
+    quick_vote = preview()
+    stored = quick_vote.kept.get("quick")
+    words = QuickQuestion(*stored).text if stored else ""
+    kept = {**quick_vote.kept, _OTHER: [quick_vote.route, words]}
+    return _render_list(turn, cluster_id, kept) or quick_vote
+
+
+@on.show("decide.list")
+def list_decisions(turn: Turn, cluster_id: int) -> Screen:
+    """List the due decisions; without any, ask for a question."""
+    kept = turn.kept if _OTHER in turn.kept else {}
+    return _render_list(turn, cluster_id, kept) or ask_question(
+        replace(turn, kept=kept), cluster_id
+    )
+
+
+def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen | None:
+    t = turn.t
+    review = find_review_to_decide(turn.session, cluster_id, turn.now)
+    due = list_own_decisions(turn, review) if review else []
+    if review is None or not due:
+        return None
+
+    entries = [_describe_decision(turn, review, decision) for decision in due]
+    if may_ask_question(turn, cluster_id):
+        route, words = kept.get(_OTHER, (pack("quick.new", cluster_id), ""))
+        entries.append(_describe_other_question(route, words, t))
+
+    start = offer_todays_meeting(turn, review)
+    layout = Layout(
+        t("What is the vote on?"),
+        entries=tuple(entries),
+        footnote=t("To vote in today's meeting, call its roll first.") if start else "",
+        section=t("Open a vote"),
+    )
+    rows = make_rows(start, make_home_row(t))
+    return compose(layout, rows, route=pack("decide.list", cluster_id), kept=kept)
+
+
+def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> Entry:
+    waiting = explain_waiting(turn, review, decision)
+    return Entry(
+        name_decision(turn, review, decision),
+        note=waiting.reason if waiting else "",
+        to=pack("decide.show", *review.key, decision),
+    )
+
+
+def _describe_other_question(route: str, words: str, t: Translator) -> Entry:
+    name = t("Another question")
+    if not words:
+        return Entry(name, to=route)
+    quoted = to_plain_text(words.partition("\n")[0], _WORDS_SHOWN)
+    return Entry(
+        t("Another question, for opinions only: “%(words)s”", words=quoted), to=route, short=name
+    )
+
+
+def offer_todays_meeting(turn: Turn, review: ReviewState) -> Button | None:
+    """Return the button to a meeting of the review that is called for today and has not begun."""
+    for meeting in list_review_meetings(turn.session, review):
+        if local_date(meeting.starts_at) == turn.today and not has_roll(meeting):
+            return button(turn.t("Run today's conference"), "chair.show", meeting.id)
+    return None

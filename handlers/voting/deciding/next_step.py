@@ -1,0 +1,73 @@
+"""Lead the head from one decision of a review to the next, and at last to publishing."""
+
+from dataclasses import replace
+
+from handlers.elections.record_term_button import make_record_term_button
+from handlers.screen import Button, Screen, button
+from handlers.turn import Turn
+from handlers.voting.deciding.words import offer_decision
+from handlers.voting.words import extend_letter
+from models.people.access import Right, get_year_to_finish, may
+from models.scoring.rules.stages import Stage
+from models.voting.queries.decision_obstacles import find_running_vote
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    find_review_of_vote,
+    find_review_to_decide,
+    list_due_decisions,
+)
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Motion, ReviewSession
+
+
+def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
+    """List the due decisions that the reader may open; an outgoing head holds no election."""
+    if not may(turn.me, review.cluster.id, Right.RUN, review.year):
+        return []
+    is_in_office = may(turn.me, review.cluster.id, Right.RUN)
+    due = list_due_decisions(turn.session, review)
+    return [decision for decision in due if is_in_office or decision is not Decision.ELECTION]
+
+
+def has_own_decisions(turn: Turn, cluster_id: int) -> bool:
+    """Say whether the cluster's review has a due decision that the reader may open."""
+    if not may(turn.me, cluster_id, Right.RUN, get_year_to_finish(turn.me, cluster_id)):
+        return False
+    review = find_review_to_decide(turn.session, cluster_id, turn.now)
+    return review is not None and bool(list_own_decisions(turn, review))
+
+
+def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
+    """Return the button to the review's next decision, or to what ends it.
+
+    There is none while that decision is being voted on, and at a meeting, whose chair's screen
+    leads on by itself.
+    """
+    if review.meeting or not may(turn.me, review.cluster.id, Right.RUN, review.year):
+        return None
+
+    if due := list_own_decisions(turn, review):
+        is_running = find_running_vote(turn.session, review, due[0])
+        return None if is_running else offer_decision(turn, review, due[0])
+    if review.period and review.period.stage is Stage.LOCKED:
+        return button(turn.t("Publish the result"), "decide.publishing", review.period.id)
+    return make_record_term_button(turn, review.cluster.id, review.year)
+
+
+def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
+    """Add to a result outside a meeting that it has locked the table, and the head's next step."""
+    motion = turn.session.get_one(Motion, motion_id)
+    review = find_review_of_vote(turn.session, motion, turn.now) if motion.closed_at else None
+    if review is None or turn.session.get_one(ReviewSession, motion.session_id).meeting_id:
+        return screen
+
+    has_locked = review.period is not None and review.period.locked_at == motion.closed_at
+    if has_locked and motion.kind is MotionKind.SCORE_TABLE:
+        screen = extend_letter(screen, footnote=turn.t("🔒 The table is agreed and locked."))
+
+    step = offer_next_step(turn, review)
+    if step is None:
+        return screen
+    others = (tuple(replace(link, style="") for link in row) for row in screen.rows)
+    return replace(screen, rows=((replace(step, style="primary"),), *others))

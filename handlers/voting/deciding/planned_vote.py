@@ -1,0 +1,208 @@
+"""The votes that a decision would open now. Nothing of them is stored before the opening."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from sqlmodel import Session
+
+from handlers.route import decode_moment, encode_moment
+from handlers.turn import Turn
+from handlers.voting.words import format_title, make_cluster_wording
+from models.criteria.rules.settings import BallotRules
+from models.people.queries.members import MemberUnit, member_units
+from models.record.rules import hash_value
+from models.scoring.queries.progress_board import sheets_in
+from models.scoring.tables import Period, SheetState
+from models.voting.queries.conferences.conference import Conference, load_conference
+from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall, plan_decision
+from models.voting.queries.conferences.programme import list_motions
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    classify_decision,
+)
+from models.voting.queries.motion import list_unit_ids_on_ballot
+from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.secret_ballot_access import must_use_paper
+from models.voting.rules.closing_time import choose_closing_time
+from models.voting.rules.voting_method import (
+    Manner,
+    find_offered_manner,
+    fit_form,
+    list_possible_manners,
+)
+from models.voting.tables import MotionState
+
+_KEY = "decision"
+
+
+class Choices(NamedTuple):
+    """What the head has chosen so far; the card keeps it. Empty stands for what is usual."""
+
+    nominees: Sequence[int] = ()
+    manner: str = ""
+    until: str = ""
+    """The deadline, encoded as in a payload."""
+
+
+@dataclass(frozen=True)
+class PlannedVote:
+    """A review's table, honours or next election, as the head would put it to the vote."""
+
+    turn: Turn
+    review: ReviewState
+    decision: Decision
+    votes: NextVotes
+    conference: Conference | None
+    is_paper_only: bool
+    """Some voter can cast no secret ballot."""
+    choices: Choices
+
+    @property
+    def args(self) -> tuple[object, ...]:
+        """The arguments with which each of its routes begins."""
+        return (*self.review.key, self.decision)
+
+    @property
+    def kept(self) -> dict[str, Any]:
+        """The choices as the card stores them, under the name of the votes that they are for."""
+        return {_KEY: [_name_votes(self.review, self.votes), list(self.choices)]}
+
+    @cached_property
+    def ballot(self) -> BallotRules:
+        """The voting rules of the year's criteria table."""
+        return load_voting_rules(self.turn.session, self.review.cluster.id, self.review.year)
+
+    @cached_property
+    def units(self) -> Sequence[MemberUnit]:
+        """The units that are entitled to vote."""
+        return member_units(self.turn.session, self.review.cluster.id, self.turn.today)
+
+    @property
+    def manners(self) -> list[Manner]:
+        """The manners that can be chosen; hands are raised only at a meeting."""
+        kinds = [motion.kind for motion in self.votes.planned]
+        possible = list_possible_manners(kinds, self.ballot, is_paper_only=self.is_paper_only)
+        return [manner for manner in possible if self.conference or manner is not Manner.HANDS]
+
+    @property
+    def chosen_manner(self) -> Manner | None:
+        """The manner that replaces the motions' own forms, if one does."""
+        if self.choices.manner in self.manners:
+            return Manner(self.choices.manner)
+        # Units that do not meet cannot be handed paper ballots, unless their rules demand it.
+        is_new = not (self.votes.drafts or self.votes.again)
+        avoids_paper = self.is_paper_only and self.conference is None and is_new
+        return Manner.NAMED if avoids_paper and Manner.NAMED in self.manners else None
+
+    @property
+    def manner(self) -> Manner:
+        """How the units would vote."""
+        usual = self.conference.manner if self.conference else Manner.PHONES
+        first = self.votes.planned[0]
+        form = fit_form(first.form, first.kind, is_paper_only=self.is_paper_only)
+        return self.chosen_manner or find_offered_manner(form, usual, self.manners)
+
+    @property
+    def takes_nominees(self) -> bool:
+        """Whether it is an election's first round. A repeated or further round has its own."""
+        is_first = not self.votes.again and all(draft.round == 1 for draft in self.votes.drafts)
+        return self.decision is Decision.ELECTION and is_first
+
+    @property
+    def eligible(self) -> list[MemberUnit]:
+        """The units that can stand, in the roster's order."""
+        return [unit for unit in self.units if unit.unit_id not in self.votes.elected]
+
+    @property
+    def nominees(self) -> list[MemberUnit]:
+        """The units that stand: those that the head has chosen, or else those of the motion."""
+        unit_ids = set(self.choices.nominees)
+        if not unit_ids:
+            for motion in (*self.votes.drafts, *self.votes.again):
+                unit_ids |= list_unit_ids_on_ballot(motion)
+        return [unit for unit in self.eligible if unit.unit_id in unit_ids]
+
+    @property
+    def until(self) -> datetime | None:
+        """The deadline; None for a meeting's usual minutes from the opening."""
+        usual = None if self.conference else choose_closing_time(self.turn.now)
+        return decode_moment(self.choices.until) or usual
+
+    @cached_property
+    def titles(self) -> list[str]:
+        """The motions' titles, as the ballots would have them."""
+        titles = []
+        for motion in (*self.votes.drafts, *self.votes.again):
+            is_next_round = motion.state is MotionState.CLOSED
+            title = format_title(motion.title, motion.round + is_next_round, self.turn.t)
+            titles.append(title.unescape())
+        words, _ = make_cluster_wording(self.review.cluster, self.review.year)
+        return [*titles, *map(words, self.votes.new)]
+
+    @property
+    def stamp(self) -> str:
+        """A short hash of what is read back, so that a button opens this and nothing else."""
+        session = self.turn.session
+        review = self.review
+        motions = list_motions(session, cluster_id=review.cluster.id, year=review.year)
+        facts = [
+            self.titles,
+            [unit.unit_id for unit in self.nominees],
+            self.manner.value,
+            encode_moment(self.until) if self.until else "",
+            review.meeting.id if review.meeting else 0,
+            hash_table_state(session, review.period) if review.period else "",
+            [
+                f"{motion.id} {motion.version} {motion.state}"
+                for motion in motions
+                if classify_decision(motion) is self.decision
+            ],
+        ]
+        return hash_value(facts)[:8]
+
+    def choose(self, **changes: Any) -> "PlannedVote":
+        """Return the plan with some of its `Choices` changed."""
+        return replace(self, choices=self.choices._replace(**changes))
+
+
+def plan_vote(turn: Turn, review: ReviewState, decision: Decision) -> PlannedVote:
+    """Plan a decision's next votes, with the choices that the card keeps for them."""
+    session = turn.session
+    has_page = bool(turn.page)
+    _, source = make_cluster_wording(review.cluster, review.year)
+    votes = plan_decision(session, review, decision, source)
+    is_paper_only = must_use_paper(session, review.cluster.id, turn.now, has_page=has_page)
+
+    conference = None
+    if review.meeting:
+        conference = load_conference(session, review.meeting, turn.now, has_page=has_page)
+        new = [fit_to_hall(draft, conference) for draft in votes.new]
+    else:
+        new = [
+            replace(draft, form=fit_form(draft.form, draft.kind, is_paper_only=is_paper_only))
+            for draft in votes.new
+        ]
+    votes = replace(votes, new=tuple(new))
+
+    name, stored = turn.kept.get(_KEY, ("", ()))
+    choices = Choices(*stored) if name == _name_votes(review, votes) else Choices()
+    return PlannedVote(turn, review, decision, votes, conference, is_paper_only, choices)
+
+
+def _name_votes(review: ReviewState, votes: NextVotes) -> str:
+    kinds = sorted({motion.kind for motion in votes.planned})
+    return " ".join(map(str, (*review.key, *kinds)))
+
+
+def hash_table_state(session: Session, period: Period) -> str:
+    """Return a short hash that changes with a table's version, or with the sheets that it has."""
+    sheets = sorted(
+        f"{sheet.id} {sheet.points} {sheet.appraised_at}"
+        for sheet in sheets_in(session, period)
+        if sheet.state == SheetState.SUBMITTED
+    )
+    return hash_value([period.version, sheets])[:8]

@@ -1,0 +1,66 @@
+"""End a review that was decided without a meeting: publish it, and record whom it has elected."""
+
+from handlers import on
+from handlers.formatting import period_name
+from handlers.layout import Layout
+from handlers.navigation import make_back_row
+from handlers.route import pack
+from handlers.scoring.score_table.ranking import show_table
+from handlers.screen import Screen, button, compose, join_lines
+from handlers.turn import Turn
+from handlers.voting.conference.election_panel import describe_term
+from handlers.year.layout_parts import make_rows
+from models.elections.queries.election import Election, load_election
+from models.people.access import Right, may
+from models.scoring import access
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, PeriodCode
+from models.voting.actions.conferences.conference import record_won_terms
+from models.voting.actions.score_table_votes import publish_table
+from models.voting.queries.due_decisions import (
+    map_won_elections,
+)
+
+
+@on.show("decide.publishing")
+def confirm_publishing(turn: Turn, period_id: int) -> Screen:
+    """Ask before the result is published, and name the terms that are recorded with it."""
+    t = turn.t
+    period = access.period_to_finish(turn.session, turn.me, period_id)
+    if period.stage is not Stage.LOCKED:
+        return show_table(turn, period_id)
+
+    terms = tuple(describe_term(winner, t) for winner in _list_unrecorded_winners(turn, period))
+    layout = Layout(
+        t("Publish the result"),
+        context=period_name(period.code, period.year, t),
+        body=join_lines(
+            t("All units will be notified that the result is final."),
+            terms and t("These terms of office are recorded with it:"),
+        ),
+        entries=terms,
+    )
+    rows = make_rows(
+        button(t("📣 Publish"), "decide.publish", period_id, style="primary"),
+        make_back_row(t, "ranking.show", period_id, 0),
+    )
+    return compose(layout, rows, route=pack("decide.publishing", period_id), is_dialog=True)
+
+
+def _list_unrecorded_winners(turn: Turn, period: Period) -> list[Election]:
+    if period.code is not PeriodCode.YEAR_END or not may(turn.me, period.cluster_id, Right.RUN):
+        return []
+    won = map_won_elections(turn.session, period.cluster_id, period.year)
+    winners = (load_election(turn.session, turn.me, vote.id, turn.now) for vote in won.values())
+    return [winner for winner in winners if winner.recorded is None]
+
+
+@on.act("decide.publish")
+def publish_result(turn: Turn, period_id: int) -> Screen:
+    """Publish the result, and record the elected terms. A second press changes nothing."""
+    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    if period.stage is not Stage.PUBLISHED:
+        publish_table(turn.session, turn.me, period_id, turn.now)
+    if _list_unrecorded_winners(turn, period):
+        record_won_terms(turn.session, turn.me, period.cluster_id, period.year, turn.now)
+    return show_table(turn, period_id).with_notice(turn.t("📣 The result has been published."))

@@ -1,0 +1,263 @@
+"""Read a review's decision back to the head, let her change it, and open its vote."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from handlers import on
+from handlers.field_kinds import OwnDraft
+from handlers.honours import honour_plan_view
+from handlers.i18n import load_cluster_translator
+from handlers.people.consent import request_consent
+from handlers.reply_words import Word
+from handlers.route import encode_moment, pack
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.conference.words import name_table_change
+from handlers.voting.deciding import read_back_view as view
+from handlers.voting.deciding.decision_list import list_decisions
+from handlers.voting.deciding.planned_vote import PlannedVote, plan_vote
+from handlers.voting.deciding.unit_points import ask_unit
+from handlers.voting.deciding.words import (
+    Waiting,
+    explain_waiting,
+    name_decision,
+    name_review_session,
+    say_changed_meanwhile,
+)
+from handlers.voting.next_screen import follow_opened_votes, follow_session
+from handlers.voting.open_votes.opening import open_or_warn
+from handlers.voting.open_votes.paper_ballots import send_ballots
+from handlers.voting.outcome.results import show_result
+from handlers.voting.words import make_cluster_wording
+from models.honours.queries.honour_plan import load_plan
+from models.people.access import Right, require
+from models.people.refusals import ConsentNeeded
+from models.scoring.tables import PeriodCode
+from models.shared.dates import end_of_day, parse_moment
+from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
+from models.voting.actions.corrections.cancelling import cancel_votes
+from models.voting.actions.opening import check_closing_time
+from models.voting.actions.review_votes import draft_review_votes, set_nominees
+from models.voting.actions.score_table_votes import present_table
+from models.voting.queries.decision_obstacles import find_running_vote
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    classify_decision,
+    is_decision_due,
+    load_review,
+)
+from models.voting.refusals import NoAgreedTable
+from models.voting.rules.voting_method import Manner
+from models.voting.tables import Motion
+from models.year.queries.half_years import Half
+
+
+def _with_plan(
+    turn: Turn, key: Half, decision: Decision, serve: Callable[[PlannedVote], Screen]
+) -> Screen:
+    """Serve a decision's plan; if it cannot be voted on now, show what comes first instead."""
+    require(turn.me, key.cluster_id, Right.RUN, None if decision is Decision.ELECTION else key.year)
+    review = load_review(turn.session, key, turn.now)
+    if not is_decision_due(turn.session, review, decision):
+        notice = turn.t("That needs no vote any more.")
+        return list_decisions(turn, key.cluster_id).with_notice(notice)
+    if waiting := explain_waiting(turn, review, decision):
+        return _show_waiting(turn, review, decision, waiting)
+    if decision is Decision.POINTS and review.period:
+        return ask_unit(turn, review, review.period)
+
+    plan = plan_vote(turn, review, decision)
+    if plan.votes.lot:
+        return show_result(turn, plan.votes.lot.id)
+    return serve(plan) if plan.votes.can_open else _complete_honours(turn, review)
+
+
+def _show_waiting(turn: Turn, review: ReviewState, decision: Decision, waiting: Waiting) -> Screen:
+    running = find_running_vote(turn.session, review, decision)
+    if running and classify_decision(running) is decision:
+        return follow_session(turn, running.session_id)
+    name = name_decision(turn, review, decision)
+    route = pack("decide.show", *review.key, decision)
+    return view.render_waiting(review, name, waiting, route, turn.t)
+
+
+def _complete_honours(turn: Turn, review: ReviewState) -> Screen:
+    """Ask for the level or the units of the honours, or read back those that need no vote."""
+    honours = load_plan(turn.session, review.cluster.id, review.year, asks_level=True)
+    if honours is None:
+        raise NoAgreedTable
+    if honours.lacks_level:
+        return honour_plan_view.ask_level(honours, honour_plan_view.BEFORE_VOTE, turn.t)
+    if honours.list_without_vote():
+        return honour_plan_view.confirm_proposing_without_vote(honours, turn.t)
+    return honour_plan_view.render_units(honours, honour_plan_view.BEFORE_VOTE, 0, turn.t)
+
+
+def _read_back(plan: PlannedVote) -> Screen:
+    if plan.takes_nominees and not plan.nominees:
+        return view.ask_nominees(plan)
+    # The button that opens the vote may lie under the finger that has just chosen something.
+    return replace(view.render_read_back(plan), unasked=True)
+
+
+@on.show("decide.show")
+def show_decision(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
+) -> Screen:
+    """Read a decision back, or first ask for what it lacks."""
+    return _with_plan(turn, Half(cluster_id, year, code), decision, _read_back)
+
+
+# -- the head's choices ---------------------------------------------------------------------------
+
+
+@on.show("decide.nominees")
+def ask_nominees(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
+) -> Screen:
+    """Ask which units stand in the next election."""
+
+    def ask(plan: PlannedVote) -> Screen:
+        return view.ask_nominees(plan) if plan.takes_nominees else _read_back(plan)
+
+    return _with_plan(turn, Half(cluster_id, year, code), decision, ask)
+
+
+@on.show("decide.nominate")
+def change_nominee(
+    turn: Turn,
+    cluster_id: int,
+    year: int,
+    code: PeriodCode,
+    decision: Decision,
+    unit_id: int,
+    stands: bool,
+) -> Screen:
+    """Put a unit on the planned ballot, or take it off."""
+    return nominate_units(turn, Half(cluster_id, year, code), decision, [unit_id], stands=stands)
+
+
+def nominate_units(
+    turn: Turn, key: Half, decision: Decision, unit_ids: Sequence[int], *, stands: bool
+) -> Screen:
+    """Put units on the planned ballot or take them off, and read the election back."""
+
+    def nominate(plan: PlannedVote) -> Screen:
+        if not plan.takes_nominees:
+            return _read_back(plan)
+        others = [unit.unit_id for unit in plan.nominees if unit.unit_id not in unit_ids]
+        return _read_back(plan.choose(nominees=[*others, *unit_ids] if stands else others))
+
+    return _with_plan(turn, key, decision, nominate)
+
+
+@on.show("decide.how")
+def ask_method(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
+) -> Screen:
+    """Ask whether the units vote by hands, on phones or on paper."""
+    return _with_plan(turn, Half(cluster_id, year, code), decision, view.ask_method)
+
+
+@on.show("decide.manner")
+def choose_method(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision, manner: Manner
+) -> Screen:
+    """Read a decision back as a vote in this manner."""
+    key = Half(cluster_id, year, code)
+    return _with_plan(turn, key, decision, lambda plan: _read_back(plan.choose(manner=manner)))
+
+
+@on.show("decide.when")
+def ask_deadline(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
+) -> Screen:
+    """Ask until when the vote is open."""
+    return _with_plan(turn, Half(cluster_id, year, code), decision, view.ask_deadline)
+
+
+@on.show("decide.until")
+def choose_deadline(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision, until: datetime
+) -> Screen:
+    """Read a decision back with this deadline."""
+
+    def set_deadline(plan: PlannedVote) -> Screen:
+        check_closing_time(until, turn.now)
+        return _read_back(plan.choose(until=encode_moment(until)))
+
+    return _with_plan(turn, Half(cluster_id, year, code), decision, set_deadline)
+
+
+@on.text("decide.typed", kind=OwnDraft())
+def take_typed_deadline(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
+) -> Screen:
+    """Read a decision back with the typed deadline."""
+    until = parse_moment(turn.text, turn.written)
+    return choose_deadline(turn, cluster_id, year, code, decision, until)
+
+
+# -- opening --------------------------------------------------------------------------------------
+
+
+@on.act("decide.open", word=Word.OPEN)
+def open_decision(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision, stamp: str
+) -> Screen:
+    """Open the vote that was read back; a second press shows it."""
+
+    def open_if_unchanged(plan: PlannedVote) -> Screen:
+        if plan.stamp != stamp:
+            return _read_back(plan).with_notice(say_changed_meanwhile(turn.t))
+        return open_planned_vote(plan)
+
+    return _with_plan(turn, Half(cluster_id, year, code), decision, open_if_unchanged)
+
+
+def open_planned_vote(plan: PlannedVote) -> Screen:
+    """Draft a plan's motions and open them; return the vote, or what must come first."""
+    turn = plan.turn
+    review = plan.review
+    manner = plan.manner
+    if outdated := find_running_vote(turn.session, review, plan.decision):
+        reason = name_table_change(load_cluster_translator(review.cluster)).unescape()
+        try:
+            cancel_votes(turn.session, turn.me, [outdated.id], reason, turn.now)
+        except ConsentNeeded as needed:
+            return request_consent(turn, needed)
+
+    drafts = _draft_motions(plan)
+    if plan.decision is Decision.TABLE and review.period:
+        until = plan.until or end_of_day(turn.today)
+        present_table(turn.session, turn.me, review.period.id, until, turn.now)
+
+    session_id = drafts[0].session_id
+    motion_ids = [draft.id for draft in drafts]
+    by_hands = manner is Manner.HANDS
+    if warning := open_or_warn(turn, session_id, motion_ids, by_hands=by_hands, until=plan.until):
+        return warning
+    if manner is Manner.PAPER and not turn.by_zalo:
+        return send_ballots(turn, session_id)
+    return follow_opened_votes(turn, session_id)
+
+
+def _draft_motions(plan: PlannedVote) -> list[Motion]:
+    """Store a plan's motions as drafts, with its nominees and in its manner."""
+    turn = plan.turn
+    session = turn.session
+    review = plan.review
+    nominees = [unit.unit_id for unit in plan.nominees]
+    words, _ = make_cluster_wording(review.cluster, review.year)
+    title = name_review_session(review)
+
+    drafts = draft_review_votes(session, turn.me, review, plan.votes, title, words, turn.now)
+    if plan.takes_nominees:
+        set_nominees(session, turn.me, drafts[0], nominees, turn.now)
+    if manner := plan.chosen_manner:
+        apply_manner(session, turn.me, [draft.id for draft in drafts], manner, turn.now)
+        if review.meeting:
+            remember_manner(session, turn.me, review.cluster.id, manner, turn.now, review.year)
+    return drafts

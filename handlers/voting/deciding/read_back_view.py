@@ -1,0 +1,255 @@
+"""The read-back of a review's decision, and the questions that complete it."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers.formatting import office_name
+from handlers.honours import honour_plan_view
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
+from handlers.route import pack
+from handlers.scoring.score_table.stage_changes import load_scores
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    shorten_names,
+    split_into_rows,
+)
+from handlers.voting.conference.chair_view import list_attendance_warnings
+from handlers.voting.conference.voting_method import name_manner
+from handlers.voting.deciding.planned_vote import PlannedVote
+from handlers.voting.deciding.table_view import (
+    explain_presenting,
+    list_totals,
+    offer_appraising_first,
+)
+from handlers.voting.deciding.words import Waiting
+from handlers.voting.majority_words import describe_needed_votes
+from handlers.voting.open_votes.opening import MEETING_MINUTES
+from handlers.voting.open_votes.opening_plan import round_up_to_minute
+from handlers.voting.outcome.result_sentence import describe_sequel
+from handlers.voting.words import describe_voting_duration, join_short_names, warn_of_printing
+from handlers.year.layout_parts import make_rows
+from models.elections.queries.election import OFFICE_OF
+from models.honours.queries.honour_plan import load_plan
+from models.scoring.tables import Period
+from models.voting.queries.due_decisions import Decision, ReviewState
+from models.voting.queries.motion import map_voting_leaders
+from models.voting.queries.results import result_for
+from models.voting.queries.score_table_votes import find_open_vote_on_scores
+from models.voting.rules.closing_time import choose_closing_time
+from models.voting.rules.motion import MotionTerms, VotingForm, read_terms
+from models.voting.rules.voting_method import Manner, choose_form
+from models.voting.tables import MotionState
+
+_ROOM_FOR_TITLES = 1000
+_WORKING_DAYS = (1, 2, 3)
+"""The deadlines on offer outside a meeting."""
+
+
+def render_waiting(
+    review: ReviewState, name: str, waiting: Waiting, route: str, t: Translator
+) -> Screen:
+    """Say what a decision waits for, and lead there."""
+    layout = Layout(
+        name,
+        body=t("Not ready for a vote: %(reason)s.", reason=waiting.reason),
+        section=t("Open a vote"),
+    )
+    rows = (
+        (replace(waiting.remedy, style="primary"),),
+        make_back_row(t, "decide.list", review.cluster.id),
+    )
+    return compose(layout, rows, route=route)
+
+
+def render_read_back(plan: PlannedVote) -> Screen:
+    """Say what would be voted on, how and until when, and what opening it does."""
+    t = plan.turn.t
+    if plan.decision is Decision.TABLE and plan.review.period:
+        layout, changes = _lay_out_table(plan, plan.review.period)
+    elif plan.decision is Decision.HONOURS:
+        layout, changes = _lay_out_honours(plan)
+    else:
+        layout, changes = _lay_out_election(plan)
+
+    layout = replace(
+        layout,
+        body=join_paragraphs(layout.body, _describe_terms(plan)),
+        entries=(*layout.entries, *_list_warnings(plan)),
+    )
+    if plan.manner not in (Manner.HANDS, Manner.PAPER):
+        changes.append(button(t("Change the closing time"), "decide.when", *plan.args))
+    if plan.manners[1:]:
+        changes.append(button(t("Change the method"), "decide.how", *plan.args))
+
+    rows = make_rows(
+        button(t("Open the vote"), "decide.open", *plan.args, plan.stamp, style="primary"),
+        *split_into_rows(changes, 2),
+        make_back_row(t, "decide.list", plan.review.cluster.id),
+    )
+    return _compose(plan, layout, rows, "decide.show")
+
+
+def _compose(plan: PlannedVote, layout: Layout, rows: Rows, route: str, **fields: Any) -> Screen:
+    layout = replace(layout, section=plan.turn.t("Open a vote"))
+    return compose(layout, rows, route=pack(route, *plan.args), kept=plan.kept, **fields)
+
+
+def _lay_out_table(plan: PlannedVote, period: Period) -> tuple[Layout, list[Button]]:
+    turn = plan.turn
+    t = turn.t
+    table = load_scores(turn, period)
+    effects = join_lines(
+        bool(find_open_vote_on_scores(turn.session, period))
+        and t("The table has changed, so the open vote on it will be cancelled."),
+        explain_presenting(table, t),
+        not period.stage.is_fixed and t("Once approved, the scores are locked."),
+    )
+    appraise = offer_appraising_first(table, t)
+    layout = Layout(plan.titles[0], body=join_paragraphs(list_totals(table, t), effects))
+    return layout, [appraise] if appraise else []
+
+
+def _lay_out_honours(plan: PlannedVote) -> tuple[Layout, list[Button]]:
+    t = plan.turn.t
+    cluster_id, year, _ = plan.review.key
+    titles = join_lines(*shorten_names(plan.titles, _ROOM_FOR_TITLES))
+    layout = Layout(t("Proposals for honours in %(year)s", year=year), body=titles)
+    honours = load_plan(plan.turn.session, cluster_id, year, asks_level=True)
+    if honours is None or plan.votes.again:
+        return layout, []
+
+    warnings = honour_plan_view.warn_of_quotas(honours, t, may_edit=False)
+    change = button(
+        t("Change the proposals"), "honours.units", cluster_id, year, honour_plan_view.BEFORE_VOTE
+    )
+    return replace(layout, entries=warnings), [change]
+
+
+def _lay_out_election(plan: PlannedVote) -> tuple[Layout, list[Button]]:
+    t = plan.turn.t
+    if any(motion.state is MotionState.CLOSED for motion in plan.votes.again):
+        result = result_for(plan.turn.session, plan.turn.me, plan.votes.again[0].id)
+        return Layout(plan.titles[0], body=describe_sequel(result, t)), []
+
+    names = join_short_names([unit.short_name for unit in plan.nominees], t)
+    layout = Layout(plan.titles[0], body=t("Nominated: %(names)s", names=names))
+    change = button(t("Add or change nominees"), "decide.nominees", *plan.args)
+    return layout, [change] if plan.takes_nominees else []
+
+
+def _describe_terms(plan: PlannedVote) -> Markup:
+    t = plan.turn.t
+    stored = plan.votes.planned[0].terms
+    terms = stored if isinstance(stored, MotionTerms) else read_terms(stored)
+    needed = describe_needed_votes(terms, len(plan.units), t)
+    return join_lines(
+        t("Voting method: %(form)s.", form=_name_method(plan, plan.manner)),
+        _describe_deadline(plan),
+        needed and t("To pass, %(needed)s.", needed=needed),
+    )
+
+
+def _name_method(plan: PlannedVote, manner: Manner) -> Markup:
+    """Name a manner of voting; that by phone always says whether it is secret."""
+    form = choose_form(manner, plan.votes.planned[0].kind, plan.ballot)
+    is_named = manner is Manner.PHONES and form is VotingForm.OPEN
+    return name_manner(Manner.NAMED if is_named else manner, list(Manner), plan.turn.t)
+
+
+def _describe_deadline(plan: PlannedVote) -> Markup:
+    t = plan.turn.t
+    if plan.manner in (Manner.HANDS, Manner.PAPER):
+        return NO_WORDS
+    if plan.until is None:
+        return t("Open for %(span)s.", span=describe_voting_duration(MEETING_MINUTES, t))
+    return t("Open until %(time)s %(day)s.", time=t.time(plan.until), day=t.day(plan.until))
+
+
+def _list_warnings(plan: PlannedVote) -> list[Entry]:
+    """Warn of the units that could not vote, and of ballots that have to be printed."""
+    turn = plan.turn
+    t = turn.t
+    warnings = list_attendance_warnings(turn, plan.conference) if plan.conference else []
+    if plan.manner is Manner.PAPER and turn.by_zalo:
+        warnings.append(Entry(warn_of_printing([VotingForm.PAPER], t)))
+    if plan.conference or plan.manner is Manner.PAPER:
+        return warnings
+
+    voters = map_voting_leaders(turn.session, plan.review.cluster.id, turn.now)
+    if names := [unit.short_name for unit in plan.units if unit.unit_id not in voters]:
+        warnings.append(
+            Entry(t("No voter: %(units)s", units=join_short_names(names, t)), warns=True)
+        )
+    return warnings
+
+
+def ask_nominees(plan: PlannedVote) -> Screen:
+    """List the units that can stand. Choosing one nominates it, or takes it off the ballot."""
+    t = plan.turn.t
+    nominees = plan.nominees
+    entries = tuple(
+        Entry(
+            unit.short_name,
+            to=pack("decide.nominate", *plan.args, unit.unit_id, int(unit not in nominees)),
+            selected=unit in nominees if nominees else None,
+        )
+        for unit in plan.eligible
+    )
+    office = office_name(OFFICE_OF[plan.votes.planned[0].kind], plan.review.cluster.kind, t)
+    title = t(
+        "Which unit is standing for %(office)s in %(year)s?",
+        office=office,
+        year=plan.review.year + 1,
+    )
+    back = ("decide.show", *plan.args) if nominees else ("decide.list", plan.review.cluster.id)
+    rows = (make_back_row(t, *back),)
+    return _compose(plan, Layout(title, entries=entries), rows, "decide.nominees")
+
+
+def ask_method(plan: PlannedVote) -> Screen:
+    """Offer the manners of voting; each leads back to the read-back."""
+    t = plan.turn.t
+    entries = tuple(
+        Entry(
+            _name_method(plan, manner),
+            to=pack("decide.manner", *plan.args, manner),
+            selected=manner is plan.manner,
+        )
+        for manner in plan.manners
+    )
+    layout = Layout(t("How do the units vote?"), entries=entries)
+    if Manner.PHONES not in plan.manners:
+        note = t("A secret ballot by phone is not available: some units only have Zalo.")
+        layout = replace(layout, footnote=note)
+    return _compose(plan, layout, (make_back_row(t, "decide.show", *plan.args),), "decide.how")
+
+
+def ask_deadline(plan: PlannedVote) -> Screen:
+    """Offer some deadlines, and take a typed one."""
+    t = plan.turn.t
+    now = plan.turn.now
+    offers = [round_up_to_minute(now + timedelta(hours=1))]
+    if plan.conference is None:
+        offers += [choose_closing_time(now, days) for days in _WORKING_DAYS]
+    rows = make_rows(
+        *(button(t.moment(until), "decide.until", *plan.args, until) for until in offers),
+        make_back_row(t, "decide.show", *plan.args),
+    )
+    layout = Layout(
+        t("When should voting close?"),
+        footnote=t("You can also type a closing time: 17:00, or 17:00 28/11."),
+    )
+    asks = pack("decide.typed", *plan.args)
+    return _compose(plan, layout, rows, "decide.when", asks=asks, expects="moment")

@@ -1,0 +1,91 @@
+"""Lead from the list of decisions to the item whose points are to be put to the vote."""
+
+from handlers import on
+from handlers.arguments import PageNumber
+from handlers.layout import Entry, Layout
+from handlers.navigation import make_back_row
+from handlers.reply_words import Word
+from handlers.route import pack
+from handlers.scoring.score_table.session_view import render_items
+from handlers.scoring.score_table.stage_changes import (
+    list_review_deadlines,
+    load_scores,
+    load_unit_scores,
+)
+from handlers.screen import Screen, button, compose
+from handlers.turn import Turn
+from handlers.voting.deciding.planned_vote import hash_table_state
+from handlers.voting.deciding.table_view import explain_presenting, offer_appraising_first
+from handlers.voting.deciding.words import say_changed_meanwhile
+from handlers.year.layout_parts import make_rows
+from models.scoring import access
+from models.scoring.tables import Period
+from models.shared.dates import end_of_day
+from models.shared.refusals import UnknownButton
+from models.voting.actions.score_table_votes import present_table
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    load_period_review,
+)
+
+
+def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
+    """Ask whose points are to change; before that, offer to present a table that is not open."""
+    t = turn.t
+    table = load_scores(turn, period)
+    back = make_back_row(t, "decide.list", period.cluster_id)
+    route = pack("decide.show", *review.key, Decision.POINTS)
+    if not period.stage.is_open:
+        layout = Layout(
+            t("The units must see the table before they vote on points"),
+            body=explain_presenting(table, t),
+            section=t("Open a vote"),
+        )
+        stamp = hash_table_state(turn.session, period)
+        present = button(
+            t("Present the scores"), "decide.present", period.id, stamp, style="primary"
+        )
+        rows = make_rows(present, offer_appraising_first(table, t), back)
+        return compose(layout, rows, route=route, unasked=True)
+
+    entries = tuple(
+        Entry(
+            row.listed_name,
+            "" if row.final is None else t.points(row.final),
+            to=pack("decide.unit", row.sheet_id, 0),
+        )
+        for row in table.rows
+        if row.submitted
+    )
+    layout = Layout(t("Whose points is the vote on?"), entries=entries, section=t("Open a vote"))
+    return compose(layout, (back,), route=route)
+
+
+@on.act("decide.present", word=Word.PRESENT)
+def present_scores(turn: Turn, period_id: int, stamp: str) -> Screen:
+    """Open the table that was read back, and ask for the unit. A second press only asks."""
+    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    review = load_period_review(turn.session, period, turn.now)
+    if not period.stage.is_open and hash_table_state(turn.session, period) != stamp:
+        return ask_unit(turn, review, period).with_notice(say_changed_meanwhile(turn.t))
+
+    until = end_of_day(turn.today) if review.meeting else list_review_deadlines(turn, period)[0]
+    present_table(turn.session, turn.me, period_id, until, turn.now)
+    return ask_unit(turn, review, period).with_notice(turn.t("✅ The scores have been presented."))
+
+
+@on.show("decide.unit")
+def ask_item(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
+    """List a unit's items; each leads to the question which points are put to the vote."""
+    opened = access.load_sheet_for_head(turn.session, turn.me, sheet_id, turn.today)
+    period = opened.period
+    table, row = load_unit_scores(turn, opened)
+    if not (period.stage.is_open and row.submitted):
+        raise UnknownButton
+
+    back = make_back_row(
+        turn.t, "decide.show", period.cluster_id, period.year, period.code, Decision.POINTS
+    )
+    shown = None if turn.by_page else page
+    return render_items(table, row, {}, shown, (back,), turn.t, may_correct=True, for_vote=True)

@@ -1,0 +1,110 @@
+"""A review's decisions in words: their names, and what they wait for."""
+
+from typing import NamedTuple
+
+from markupsafe import Markup
+
+from handlers.formatting import office_name, period_name
+from handlers.i18n import Translator, load_cluster_translator
+from handlers.screen import Button, button
+from handlers.turn import Turn
+from handlers.voting.words import name_table_motion
+from models.elections.queries.election import OFFICE_OF
+from models.scoring.tables import PeriodCode
+from models.voting.queries.decision_obstacles import Obstacle, find_obstacle, find_running_vote
+from models.voting.queries.due_decisions import (
+    Decision,
+    ReviewState,
+    classify_decision,
+    list_vacant_offices,
+)
+
+
+class Waiting(NamedTuple):
+    """Why a decision cannot be voted on now, and the button that leads there."""
+
+    reason: Markup
+    remedy: Button
+
+
+def name_decision(turn: Turn, review: ReviewState, decision: Decision) -> Markup:
+    """Name a decision that is due; an election by the offices that are still vacant."""
+    t = turn.t
+    if decision is Decision.TABLE:
+        return name_table_motion(review.year, t, is_mid_year=review.code is PeriodCode.MID_YEAR)
+    if decision is Decision.POINTS:
+        return t("One unit's points")
+    if decision is Decision.HONOURS:
+        return t("Honours")
+
+    vacant = list_vacant_offices(turn.session, review)
+    offices = [office_name(OFFICE_OF[kind], review.cluster.kind, t) for kind in vacant]
+    return t(
+        "Election of the %(office)s for %(year)s", office=t.joined(offices), year=review.year + 1
+    )
+
+
+def explain_waiting(turn: Turn, review: ReviewState, decision: Decision) -> Waiting | None:
+    """Say what a decision waits for; None if it can be put to the vote."""
+    t = turn.t
+    obstacle = find_obstacle(turn.session, review, decision)
+    if obstacle is None:
+        return None
+
+    if obstacle is Obstacle.OPEN_VOTE and (
+        vote := find_running_vote(turn.session, review, decision)
+    ):
+        is_other = decision is not classify_decision(vote)
+        reason = t("another vote is still open") if is_other else t("being voted on")
+        return Waiting(reason, button(t("See the vote"), "voting.follow", vote.id))
+
+    period_id = review.period.id if review.period else 0
+    return {
+        Obstacle.SHEETS: Waiting(
+            t("no sheet has been submitted"),
+            button(t("📊 Progress board"), "board.show", period_id),
+        ),
+        Obstacle.CROSS_SCORING: Waiting(
+            t("cross-scoring is still open"),
+            button(t("🔒 Close cross-scoring"), "cross.closing", period_id),
+        ),
+        Obstacle.APPRAISAL: Waiting(
+            t("an appraisal is unfinished"), button(t("⚖️ Appraisal"), "appraisal.show", period_id)
+        ),
+        Obstacle.EXPLANATIONS: Waiting(
+            t("an explanation is unanswered"), button(t("⚖️ Appraisal"), "appraisal.show", period_id)
+        ),
+        Obstacle.OBJECTIONS: Waiting(
+            t("an objection is unanswered"),
+            button(t("💬 Objections"), "objections.objections", period_id),
+        ),
+        Obstacle.REQUEST: Waiting(
+            t("a correction awaits confirmation"),
+            button(t("See the request"), "agreeing.second", period_id),
+        ),
+        Obstacle.LOCK: Waiting(
+            t("the table has to be locked"),
+            button(t("➡️ Agree and lock"), "agreeing.next", period_id),
+        ),
+        Obstacle.TABLE: Waiting(
+            t("the table is not approved yet"), offer_decision(turn, review, Decision.TABLE)
+        ),
+    }[obstacle]
+
+
+def offer_decision(turn: Turn, review: ReviewState, decision: Decision) -> Button:
+    """Return the button to a decision's read-back, for a screen other than their list."""
+    t = turn.t
+    labels = {Decision.TABLE: t("Vote on the scores"), Decision.HONOURS: t("Vote on the honours")}
+    label = labels.get(decision) or name_decision(turn, review, decision)
+    return button(label, "decide.show", *review.key, decision)
+
+
+def name_review_session(review: ReviewState) -> str:
+    """Return the title of a review's session without a meeting, in the cluster's language."""
+    return period_name(review.code, review.year, load_cluster_translator(review.cluster)).unescape()
+
+
+def say_changed_meanwhile(t: Translator) -> Markup:
+    """Say that a button did nothing, because its read-back is no longer true."""
+    return t("⚠️ Nothing was done, because this has changed meanwhile. Please read it again.")
