@@ -1,6 +1,7 @@
 """The head or the deputy opens a self-scoring period; the head moves its deadline."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -11,7 +12,7 @@ from handlers.arguments import PageNumber
 from handlers.criteria.criteria import list_editable_years, show_draft
 from handlers.field_kinds import ForOthers
 from handlers.formatting import format_table_title, period_name
-from handlers.scoring.period_changes.common import find_own_unit, read_period_state
+from handlers.scoring.period_changes.common import read_period_state
 from handlers.scoring.periods import period_view as view
 from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
 from handlers.screen import Screen
@@ -37,10 +38,10 @@ from models.scoring.queries.progress_board import (
     list_cluster_periods,
     opened_codes,
 )
-from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.queries.sheet_deadlines import accepted_until, sheet_closes_at, sheet_due
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.rules.periods import find_period_days
-from models.scoring.tables import REVIEWS, Period, PeriodCode
+from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind
@@ -341,9 +342,23 @@ def extend_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
     return move_deadline(turn, period_id, max(due_at, _load_period(turn, period_id).due_at))
 
 
-def _find_own_sheet(turn: Turn, period: PeriodState) -> int | None:
-    unit_id = find_own_unit(turn, period.cluster_id)
-    return None if unit_id is None else find_sheet_id(turn.session, period.period_id, unit_id)
+def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int | None]:
+    """Return a period with the dates of the reader's sheet, and that sheet's id if she has one.
+
+    Of several sheets it is the one that is due first.
+    """
+    units = (seat.unit_id for seat in turn.me.seats if seat.cluster_id == period.cluster_id)
+    sheet_ids = (
+        find_sheet_id(turn.session, period.period_id, unit_id) for unit_id in units if unit_id
+    )
+    sheets = [turn.session.get_one(Sheet, sheet_id) for sheet_id in sheet_ids if sheet_id]
+    if not sheets:
+        return period, None
+
+    row = turn.session.get_one(Period, period.period_id)
+    sheet = min(sheets, key=lambda sheet: sheet_due(sheet, row))
+    own = replace(period, due_at=sheet_due(sheet, row), closes_at=sheet_closes_at(sheet, row))
+    return own, sheet.id
 
 
 @on.letter("opened")
@@ -352,7 +367,8 @@ def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     period = _load_period(turn, params["period"], right=None)
     if period.over:
         return None
-    return view.render_opened_letter(period, _find_own_sheet(turn, period), turn.t, turn.now)
+    period, sheet_id = _adapt_to_reader(turn, period)
+    return view.render_opened_letter(period, sheet_id, turn.t, turn.now)
 
 
 @on.letter("moved")
@@ -361,4 +377,5 @@ def write_moved_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     period = _load_period(turn, params["period"], right=None)
     if params.get("due", period.due_at.isoformat()) != period.due_at.isoformat():
         return None
-    return view.render_moved_letter(period, _find_own_sheet(turn, period), turn.t)
+    period, sheet_id = _adapt_to_reader(turn, period)
+    return view.render_moved_letter(period, sheet_id, turn.t)
