@@ -225,8 +225,8 @@ def ask_about_draft(turn: Turn, draft: Draft) -> Screen:
     at = draft.moment
     whom = draft.cluster and requested.describe_addressees(turn, draft.addressees)
     body = join_lines(whom, draft.text and quote(draft.text))
-    if draft.cluster and draft.text and turn.notifier_contacts:
-        body = join_lines(body, t("Mail and notifications only link to these words."))
+    if draft.cluster and draft.text:
+        body = join_lines(body, requested.say_if_words_are_linked(turn, draft.addressees))
     when = format_reminder_time(turn, at) if at else ""
     rows: Rows = ()
     if draft.is_immediate:

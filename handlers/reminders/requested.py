@@ -22,7 +22,11 @@ from handlers.reminders.timing_view import name_offset, name_rhythm, say_how_to_
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.year.layout_parts import join_parts
-from models.people.queries.delivery_settings import find_quiet_hours_ends, is_reached
+from models.people.queries.delivery_settings import (
+    find_quiet_hours_ends,
+    is_anybody_only_notified,
+    is_reached,
+)
 from models.people.queries.members import list_representatives, member_units, unit_names
 from models.reminders.actions import requested as act
 from models.reminders.queries import list_all_duties, load_snapshots, own_duties
@@ -86,9 +90,22 @@ def explain_timing(turn: Turn, timing: Timing | None, at: datetime, *, is_for_un
 
 def say_where_words_are(turn: Turn) -> str:
     """Tell a user of the page that mail and push will not carry her words."""
-    if not (turn.by_page and is_reached(turn.session, turn.me.person_id)):
+    if not (turn.by_page and is_anybody_only_notified(turn.session, [turn.me.person_id])):
         return ""
     return turn.t("Emails and notifications give only the time; the text stays on this page.")
+
+
+def say_if_words_are_linked(turn: Turn, addressees: Addressees) -> str:
+    """Tell the head if somebody whom she reminds will get a link in place of her words."""
+    people = [
+        speaker.person_id
+        for speaker in list_representatives(turn.session, addressees.cluster, turn.today)
+        if speaker.unit_id and speaker.person_id != turn.me.person_id
+        if not addressees.units or speaker.unit_id in addressees.units
+    ]
+    if not is_anybody_only_notified(turn.session, people):
+        return ""
+    return turn.t("Mail and notifications only link to these words.")
 
 
 def make_list_button(turn: Turn) -> Button:

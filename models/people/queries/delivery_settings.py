@@ -1,6 +1,6 @@
 """When and how messages reach people: quiet hours, addresses, group rights, the bot's account."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
@@ -10,6 +10,7 @@ from sqlmodel import Session, col, select
 
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import (
+    Account,
     AddressKind,
     AddressProblem,
     NotificationAddress,
@@ -101,6 +102,17 @@ def list_notification_addresses(session: Session, person_id: int) -> tuple[Addre
 def is_reached(session: Session, person_id: int) -> bool:
     """Tell whether anything makes the person notice a new message."""
     return bool(session.execute(select_columns(can_be_notified(person_id))).scalar())
+
+
+def is_anybody_only_notified(session: Session, people: Collection[int]) -> bool:
+    """Tell whether one of these people has no chat, and so is sent mere links to her page."""
+    in_chat = select(Account.person_id).where(
+        Account.channel != "page", col(Account.unreachable_at).is_(None)
+    )
+    notified = select(Person.id).where(
+        col(Person.id).in_(people), col(Person.id).not_in(in_chat), can_be_notified(Person.id)
+    )
+    return session.exec(notified.limit(1)).first() is not None
 
 
 Bar = Literal["", "pin", "write"]
