@@ -8,7 +8,7 @@ from models.people.actions.signing_in.invitation_codes import extract_invitation
 from models.people.queries.consent import find_admin_arrivals
 from models.people.refusals import NotForYou
 from models.people.rules.consent import BY_HALL
-from models.people.tables import ConsentRequest, Person, Role
+from models.people.tables import ConsentRequest, Mandate, Person, Role
 from models.voting.actions.casting import cast_vote
 from models.voting.refusals import VoterLeft
 from models.voting.rules.motion import VotingForm
@@ -81,6 +81,68 @@ async def test_anybody_hands_on_her_seat_and_holds_it_until_then(stage, who, col
     assert (seat(successor).unit_id, seat(successor).role) == (held.unit_id, held.role)
     assert list_readers(people, "Tham gia: đ/c Lê Thị Lan") == ["head", colleague]
     assert voter_changes(stage) == recorded
+
+
+def list_roles(phone):
+    return [held.role for held in actor(phone).everywhere]
+
+
+async def test_a_clerk_who_succeeds_her_leader_has_one_seat_to_hand_on(either_stage):
+    people = await gather(either_stage)
+    await use(people.officer, await hand_on(people.leader))
+
+    assert (list_roles(people.leader), list_roles(people.officer)) == ([], [Role.LEADER])
+    assert list_readers(people, "đồng chí thôi đại diện") == ["leader"]
+
+    successor = await use(either_stage.stranger(), await hand_on(people.officer))
+
+    assert (list_roles(people.officer), list_roles(successor)) == ([], [Role.LEADER])
+
+
+async def test_a_leader_who_takes_over_from_her_clerk_keeps_only_her_own_seat(stage):
+    people = await gather(stage)
+    held = seat(people.leader)
+    await use(people.leader, await hand_on(people.officer))
+
+    assert (list(actor(people.leader).everywhere), seat(people.officer)) == ([held], None)
+    assert not voter_changes(stage)
+
+
+def add_clerks_seat(phone):
+    me = actor(phone)
+    mandate = Mandate(
+        person_id=me.person_id,
+        cluster_id=me.seat.cluster_id,
+        unit_id=me.seat.unit_id,
+        role=Role.OFFICER,
+        from_on=phone.stage.clock().date(),
+    )
+    phone.stage.do(lambda session: session.add(mandate))
+
+
+async def test_handing_on_also_ends_a_second_seat_that_is_stored(stage):
+    leader = await stage.joins("Kho bạc")
+    code = await hand_on(leader)
+    add_clerks_seat(leader)
+    await use(stage.stranger(), code)
+
+    assert list_roles(leader) == []
+
+
+async def test_a_move_to_a_unit_in_which_she_sits_leaves_her_one_seat(stage):
+    head = actor(await stage.head())
+    now = stage.clock()
+    mandate_id = mandate_of(stage, "Đặng Xuân Phong")
+    unit_id = head.seat.unit_id
+    [old] = stage.rows(Mandate, id=mandate_id)
+    other = Mandate(**old.model_dump(exclude={"id"}) | {"unit_id": unit_id, "role": Role.LEADER})
+    stage.do(lambda session: session.add(other))
+    moved = stage.do(
+        lambda s: person_moves.move_person(s, head, mandate_id, unit_id, now, now.date())
+    )
+
+    held = stage.rows(Mandate, person_id=old.person_id, to_on=None)
+    assert [(row.id, row.role) for row in held] == [(moved, Role.LEADER)]
 
 
 async def test_a_voter_who_hands_on_is_warned_of_an_open_vote(stage):

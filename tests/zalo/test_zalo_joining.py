@@ -5,6 +5,7 @@ from random import Random
 from types import SimpleNamespace
 
 import pytest
+from sqlalchemy import delete
 
 from handlers.i18n import translator
 from handlers.people.invitation_view import format_invitation
@@ -27,7 +28,9 @@ from models.shared.messaging_tables import Card, ZaloGuest
 from tests.notifications.mail_helpers import opens_a_period
 from tests.page.visitor import Visitor, served
 from tests.stage import CLUSTER
+from tests.voting.room import SparseSitting
 from tests.zalo.platforms import Chat
+from tests.zalo.vote_helpers import call_vote, list_votes
 from tests.zalo.zalo_chat_helpers import answered, join_without_page, notified, start
 
 AGREE = "Đúng, tôi đồng ý"
@@ -224,6 +227,49 @@ async def test_a_held_seat_is_taken_by_consent_and_never_by_its_pin(stage, is_su
     assert len(newcomer.received) == 4
     assert "PIN" not in newcomer.transcript()
     assert "Kho bạc" not in await holder.send("menu")
+
+
+async def wait_for_consent(stage, days):
+    """Return a leader, and the chat of her successor, who has waited for her for so many days."""
+    zalo = await start(stage)
+    head = find_actor(stage, (await stage.head()).user_id)
+    holder = await stage.joins("Kho bạc")
+    held = find_actor(stage, holder.user_id).seat.mandate_id
+    now = stage.clock()
+    seat = stage.do(lambda s: name_successor(s, head, held, "Vũ Lan", now, local_date(now)))
+    newcomer = await zalo.accept_invitation(invite(stage, head, seat), "new")
+    await stage.later(days=days)
+    await stage.app.upkeep.delete_old_rows()
+    return holder, newcomer
+
+
+async def test_a_newcomer_who_is_confirmed_late_gets_her_ballot(either_stage):
+    stage = either_stage
+    holder, newcomer = await wait_for_consent(stage, days=9)
+    await holder.tap_data(f"consent.give:{stage.rows(ConsentRequest)[0].id}")
+    motion = await call_vote(SparseSitting(stage))
+    await newcomer.choose("Không đồng ý")
+
+    assert list_votes(stage) == {motion: ["no"]}
+
+
+async def test_a_newcomers_address_is_deleted_after_her_request_has_lapsed(stage):
+    await wait_for_consent(stage, days=14)
+
+    assert stage.rows(ZaloGuest) == []
+
+
+async def test_a_new_invitation_restores_a_members_lost_address(stage):
+    zalo = await start(stage)
+    await stage.head()
+    await zalo.accept_invitation(stage.code_for("Kho bạc"), "lan")
+    stage.do(lambda session: session.execute(delete(NotificationAddress)))
+    chat = await zalo.accept_invitation(stage.code_for("Kho bạc"), "lan")
+    motion = await call_vote(SparseSitting(stage))
+    await chat.choose("Không đồng ý")
+
+    assert list_votes(stage) == {motion: ["no"]}
+    assert stage.rows(ZaloGuest) == []
 
 
 async def test_a_leaders_substitute_joins_at_once(stage):

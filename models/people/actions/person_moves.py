@@ -16,6 +16,7 @@ from models.people.actions.mandates import (
     set_last_day,
 )
 from models.people.actions.seat_notices import Cause, announce_end, announce_start, has_joined
+from models.people.actions.single_seat import merge_seats
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units
 from models.people.queries.seat_rights import holds_seat, load_mandate_to_hand_on
@@ -77,6 +78,9 @@ def move_person(
     person = session.get_one(Person, old.person_id)
     if person.seat_id == old.id:
         person.seat_id = new.id
+    cause = Cause(now, me.person_id, consent)
+    seat = merge_seats(session, new, cause)
+
     log_seat_change(
         session,
         me.person_id,
@@ -87,13 +91,13 @@ def move_person(
         new={"unit": unit_id},
     )
     if old.person_id != me.person_id:
-        enqueue_letters(session, now, "unit-changed", str(new.id), [old.person_id], mandate=new.id)
-    cause = Cause(now, me.person_id, consent)
+        enqueue_letters(session, now, "unit-changed", str(new.id), [old.person_id], mandate=seat.id)
     announce_end(session, old, cause, moved=True)
-    announce_start(session, new, cause)
+    if seat is new:
+        announce_start(session, new, cause)
     invalidate_screens(session, cluster_topic(old.cluster_id), but=me.chat)
     recheck_reminders(session, old.cluster_id, now)
-    return new.id
+    return seat.id
 
 
 def name_successor(

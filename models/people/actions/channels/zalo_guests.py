@@ -3,20 +3,21 @@
 from datetime import datetime, timedelta
 
 from sqlalchemy import delete, update
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
 from models.people.actions.joining import load_invitation_for_code
 from models.people.actions.signing_in.invitation_codes import extract_invitation_code
 from models.people.actions.signing_in.logins import extract_sign_in_code, load_link_offer
+from models.people.queries.consent import is_waiting
 from models.people.queries.zalo_consent import number_chat
 from models.people.rules.consent import WAITS_FOR
-from models.people.tables import AddressKind
+from models.people.tables import AddressKind, ConsentRequest
 from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGuest
 from models.shared.tables import insert_new
 
 GUEST_LASTS = WAITS_FOR + timedelta(days=1)
-"""Counted from a guest's last message, so that the address outlasts a request for consent."""
+"""Counted from a guest's last message."""
 
 
 def admit_guest(session: Session, kind: AddressKind, address: str, text: str, now: datetime) -> str:
@@ -43,5 +44,16 @@ def renew_guest(session: Session, chat: int, now: datetime) -> bool:
 
 
 def delete_old_guests(session: Session, now: datetime) -> None:
-    """Delete the addresses of guests who have not joined and no longer write."""
-    session.execute(delete(ZaloGuest).where(col(ZaloGuest.heard_at) < now - GUEST_LASTS))
+    """Delete the addresses of guests who neither write nor wait for consent to their seats."""
+    requests = select(ConsentRequest).join(
+        ZaloGuest, col(ZaloGuest.chat_id) == ConsentRequest.user_id
+    )
+    yesterday = now - timedelta(days=1)  # a guest may yet be told that her request has lapsed
+    waiting = [
+        request.user_id
+        for request in session.exec(requests).all()
+        if is_waiting(session, request, yesterday)
+    ]
+
+    is_silent = col(ZaloGuest.heard_at) < now - GUEST_LASTS
+    session.execute(delete(ZaloGuest).where(is_silent, col(ZaloGuest.chat_id).not_in(waiting)))

@@ -6,7 +6,7 @@ from sqlmodel import Session, col, select
 
 from models.meetings.tables import Invitee, Meeting
 from models.people.queries.members import Speaker, find_namesake, list_representatives
-from models.people.tables import Role
+from models.people.tables import Mandate, Role
 from models.shared.audit import Audit
 from models.voting.tables import Elector, ReviewSession, Substitute
 
@@ -32,7 +32,11 @@ def find_delegate_seat(
 
 
 def _has_other_use(session: Session, meeting: Meeting, seat: Speaker) -> bool:
-    """Tell whether the holder has been on a vote's roll, or stands in for the unit elsewhere."""
+    """Tell whether the holder had another seat, was on a vote's roll, or stands in elsewhere."""
+    seats = select(Mandate).filter_by(person_id=seat.person_id, unit_id=seat.unit_id)
+    if session.exec(seats.where(Mandate.role != Role.SUBSTITUTE)).first():
+        return True  # this seat has replaced her own
+
     rolls = select(Elector).where(
         Elector.person_id == seat.person_id, Elector.unit_id == seat.unit_id
     )
