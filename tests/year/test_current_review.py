@@ -90,6 +90,7 @@ def test_a_review_on_paper_ends_when_the_head_says_so(flat):
     flat.do(lambda session: session.add(held))
 
     assert read_years(flat, 2027, 3, 1) == (2027, MID, 2026, 2027)
+    assert read_years(flat, 2027, 5, 1) == (2027, MID, 2027, 2027)
 
 
 @pytest.mark.parametrize(

@@ -62,9 +62,9 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
     if any(row.returned_why for row in records.dossiers):
         words = t("↩️ The dossier of %(year)s was returned", year=year)
         yield make_task_from_button(button(words, "dossier.show", here.cluster_id, year))
-    # A dossier that went on paper must not lead home for ever; the menu still opens it.
-    is_stale = here.is_head and here.turn.today > here.seat.year_kind.closing_season(year)[1]
-    if records.dossiers or year != here.closing_year or (is_stale and year < here.review.year):
+    # A dossier that went on paper must not lead home for ever.
+    is_late = here.turn.today > here.seat.year_kind.closing_season(year)[1]
+    if records.dossiers or (is_late and year < here.review.year):
         return
     if is_reviewed := _is_reviewed(here, year, PeriodCode.YEAR_END):
         yield from _list_conference_to_hold(here, year)

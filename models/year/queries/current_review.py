@@ -72,7 +72,10 @@ def pick_closing_year(records: YearRecords, cluster_id: int, day: date) -> int:
 
     is_recent = day <= records.get_year_kind(cluster_id).closing_season(year - 1)[1]
     is_overtaken = any(row.period in REVIEWS for row in records.narrow(cluster_id, year).periods)
-    is_left_over = _has_begun_closing(last) and not (last.dossiers or is_overtaken)
+    is_held = any(row.code == YearStep.YEAR_REVIEW for row in last.done) or any(
+        row.kind is MeetingKind.YEAR_END and row.closed_at for row in last.meetings
+    )
+    is_left_over = _has_begun_closing(last) and not (is_held or last.dossiers or is_overtaken)
     return year - 1 if is_recent or is_left_over else year
 
 
