@@ -11,6 +11,7 @@ from handlers.criteria import criteria, outline, table_rules, transcript
 from handlers.dossier import dossier, dossier_details, report_draft
 from handlers.elections import election, handover, handover_minutes
 from handlers.home import (
+    beginning,
     draft_kinds,
     feature_switches,
     home,

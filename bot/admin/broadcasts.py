@@ -10,30 +10,42 @@ from starlette.responses import Response
 
 from bot.admin.admin_request import Visit, redirect_to
 from handlers.year.calendar_words import warn_of_days_off
-from handlers.year.review_deadlines import MID_YEAR_MONTHS
-from handlers.year.review_deadlines_view import describe_conference_start
-from models.admin.actions.broadcasts import OfferOutcome, Result, offer_conference, send_notice
+from handlers.year.review_deadlines_view import (
+    describe_step_start,
+    name_conference,
+)
+from models.admin.actions.broadcasts import (
+    OfferOutcome,
+    Result,
+    offer_date,
+    offer_untold_date,
+    send_notice,
+)
 from models.admin.refusals import ConferenceDayPast, ConferenceDayUnread, NoClusterChosen
-from models.meetings.actions.meeting import find_meeting_year
 from models.meetings.rules import read_start
 from models.people.tables import Cluster
-from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal
 from models.shared.text import WORDS_AT_MOST, many_lines, sort_key
-from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.queries.open_conferences import YearConference, list_open_conferences
 
 ALL = "*"
 
 
 async def load_chosen(visit: Visit) -> list[Cluster]:
-    """Return the clusters that the address names as `cum`, leaving out archived ones."""
+    """Return the clusters that the address names as `cum`, leaving out archived ones.
+
+    The visit then names years as these clusters do.
+    """
     codes = set(visit.request.query_params.getlist("cum"))
     query = select(Cluster).where(col(Cluster.archived_at).is_(None))
     clusters = await visit.run(lambda session: session.exec(query).all())
     chosen = [cluster for cluster in clusters if cluster.code in codes or ALL in codes]
     if not chosen:
         raise NoClusterChosen
+
+    if len({cluster.year_kind for cluster in chosen}) == 1:
+        visit.t = visit.t.for_years(chosen[0].year_kind)
     return sorted(chosen, key=lambda cluster: sort_key(cluster.name))
 
 
@@ -62,7 +74,7 @@ def _act_for(act: Callable[[Session, int], Result], cluster_id: int, session: Se
 
 async def ask_for_date(visit: Visit) -> Response:
     """Ask for the day of the conference."""
-    return visit.page("conference", clusters=await load_chosen(visit), shown="", warnings=())
+    return visit.page("conference", clusters=await load_chosen(visit), shown="", conferences=())
 
 
 def _read_day(visit: Visit) -> datetime:
@@ -77,22 +89,51 @@ def _read_day(visit: Visit) -> datetime:
 
 
 async def take_date(visit: Visit) -> Response:
-    """Show the typed date for confirmation; once confirmed, offer it to the clusters."""
+    """Ask which conference a date is for and show it; once confirmed, offer it to the clusters."""
     clusters = await load_chosen(visit)
-    at = _read_day(visit)
-    at = at.replace(second=0)  # the head's button holds whole minutes
-    code = PeriodCode.MID_YEAR if local_date(at).month in MID_YEAR_MONTHS else PeriodCode.YEAR_END
-    shown = describe_conference_start(at, visit.t, code)
-    if visit.get("confirmed") != at.isoformat():
-        warnings = list(warn_of_days_off([(REVIEW_OF[code].conference, at)], visit.t))
-        year = find_meeting_year(REVIEW_OF[code].kind, at)
-        return visit.page(
-            "conference", clusters=clusters, shown=shown, at=at, year=year, warnings=warnings
+    at = _read_day(visit).replace(second=0)  # the head's button holds whole minutes
+    conferences = await visit.run(partial(_list_conferences, clusters, at, visit.now))
+
+    is_confirmed = visit.get("confirmed") == at.isoformat()
+    key = visit.get("shown" if is_confirmed else "conference")
+    named = [conference for conference in conferences if _write_key(conference) == key]
+    if is_confirmed and not key:  # the form of an earlier version
+        return await apply_to_each(
+            visit, clusters, partial(offer_untold_date, at=at, now=visit.now)
         )
-    return await apply_to_each(
-        visit,
-        clusters,
-        lambda session, cluster: offer_conference(session, cluster, code, at, visit.now),
+    if is_confirmed and named:
+        offer = partial(offer_date, conference=named[0], at=at, now=visit.now)
+        return await apply_to_each(visit, clusters, offer)
+    return _show_date(visit, clusters, named or conferences, at)
+
+
+def _list_conferences(
+    clusters: Sequence[Cluster], at: datetime, now: datetime, session: Session
+) -> list[YearConference]:
+    conferences = []
+    for cluster in clusters:
+        conferences += list_open_conferences(session, cluster.id, local_date(at), now)
+    return list(dict.fromkeys(conferences))
+
+
+def _write_key(conference: YearConference) -> str:
+    return f"{conference.year}-{conference.step}"
+
+
+def _show_date(
+    visit: Visit, clusters: Sequence[Cluster], conferences: Sequence[YearConference], at: datetime
+) -> Response:
+    """Ask which of several conferences is meant, or show the only one for confirmation."""
+    page = partial(visit.page, "conference", clusters=clusters, write_key=_write_key)
+    if len(conferences) > 1:
+        return page(shown="", conferences=conferences, name_conference=name_conference)
+
+    (conference,) = conferences
+    return page(
+        shown=describe_step_start(conference.step, at, visit.t),
+        conference=conference,
+        at=at,
+        warnings=list(warn_of_days_off([(conference.step, at)], visit.t)),
     )
 
 

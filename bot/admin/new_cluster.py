@@ -22,28 +22,41 @@ from models.admin.rules.unit_list import (
     add_short_names,
     split_pasted,
 )
+from models.people.rules.beginning import (
+    Beginning,
+    FirstStep,
+    list_beginnings,
+    read_beginning,
+)
 from models.people.rules.unit_change import NAME_LIMIT
 from models.people.tables import NAME_AT_MOST
 from models.shared.dates import local_date
-from models.shared.refusals import UnknownButton
 from models.shared.text import one_line
-from models.year.rules.steps import review_year
+from models.shared.years import YearKind
 
 
 async def show_form(visit: Visit) -> Response:
     """Show the first step; after a refusal, the step that was refused, as it was typed."""
     if visit.get("step") == "create":
         return _show_units(visit, UnitForm.restore(visit.typed))
-    return visit.page("new_cluster", council=visit.t("Emulation and Commendation Council"))
+    return visit.page(
+        "new_cluster",
+        council=visit.t("Emulation and Commendation Council"),
+        choices=list_beginnings(local_date(visit.now)),
+    )
 
 
-def _read_year(visit: Visit) -> int:
-    """Return this year, which the conference's date may change. An earlier form names its own."""
+def _read_beginning(visit: Visit) -> Beginning:
+    """Return what comes next. An earlier version's form names only a year, or nothing."""
     today = local_date(visit.now)
-    year = visit.get("year") or str(today.year)
-    if year not in (str(today.year), str(review_year(today))):
-        raise UnknownButton
-    return int(year)
+    if visit.get("next"):
+        return read_beginning(visit.get("next"), today)
+
+    kind = YearKind.CALENDAR
+    this_year = kind.year_of(today)
+    if visit.get("year") in ("", str(this_year)):
+        return Beginning(kind, this_year, FirstStep.START)
+    return read_beginning(f"{kind}-{visit.get('year')}-{FirstStep.REVIEW}", today)
 
 
 def _show_units(visit: Visit, form: UnitForm) -> Response:
@@ -55,7 +68,7 @@ def _show_units(visit: Visit, form: UnitForm) -> Response:
 async def take_form(visit: Visit) -> Response:
     """Read the list, or create the cluster."""
     name, council = (one_line(visit.get(field), NAME_LIMIT) for field in ("name", "council"))
-    year = _read_year(visit)
+    first = _read_beginning(visit)
     if visit.get("step") != "create":
         if namesake := await visit.run(partial(find_namesake, name=name)):
             raise ClusterNameTaken(namesake.name)
@@ -68,7 +81,7 @@ async def take_form(visit: Visit) -> Response:
         return _show_units(visit, form)
     named = add_short_names(list(form.units.values()))
     units = [_check_unit(visit, unit) for unit in named]
-    new = NewCluster(name, council, year, units, visit.t.locale)
+    new = NewCluster(name, council, first.year, units, visit.t.locale, first.year_kind, first.step)
     return redirect_to(f"/cum/{await visit.run(partial(create_cluster, new=new, now=visit.now))}")
 
 

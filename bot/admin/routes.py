@@ -5,6 +5,7 @@ from functools import partial
 from starlette.routing import Route
 
 from bot.admin import (
+    beginning,
     broadcasts,
     cluster_overview,
     clusters,
@@ -29,6 +30,7 @@ PAGES = (
     AdminPage("", cluster_overview.show_desk),
     AdminPage("/tao-cum", new_cluster.show_form, new_cluster.take_form),
     AdminPage("/cum/{code}", clusters.show_cluster),
+    AdminPage("/cum/{code}/nam", beginning.show_choices, beginning.take_choice),
     AdminPage("/cum/{code}/moi", clusters.show_cluster, invitations.create_invitations),
     AdminPage("/cum/{code}/nhac-moi", clusters.show_cluster, invitations.ask_head),
     AdminPage("/cum/{code}/in", clusters.show_cluster, invitations.print_codes),

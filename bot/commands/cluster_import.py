@@ -12,7 +12,7 @@ import typer
 from markupsafe import Markup
 
 from bot.commands.cluster_import_preview import format_seat, left_out_line, people_lines, unit_line
-from bot.commands.terminal import get_translator, print_line
+from bot.commands.terminal import err, get_translator, print_line
 from bot.database import Database
 from bot.files.import_export import (
     find_stored_roster,
@@ -20,11 +20,15 @@ from bot.files.import_export import (
     list_renamed_or_shared_units,
     read_cluster,
 )
+from bot.files.roster_year import find_beginning, fit_defaults
 from bot.refusals import FaultyFileError
 from handlers.i18n import Translator
 from models.admin.rules.roster_defaults import RosterDefaults
 from models.people.actions.roster_people import people_changes
 from models.people.actions.roster_units import KnownUnit, refuse_outdated, units_left_out
+from models.people.rules.beginning import (
+    Beginning,
+)
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_people import PeopleChanges
 from models.shared.dates import local_date
@@ -66,14 +70,32 @@ class Take:
             if self.check or code in refused or not (self.yes or _agreed(code, changes, t)):
                 print_line(t("%(code)s: nothing changed", code=code))
                 continue
+            before = database.do(partial(find_beginning, code=code))
             taken = database.do(partial(import_cluster, data=data, now=now, same_people=same))
+            beginning = database.do(partial(find_beginning, code=code))
+            if beginning and (beginning != before or roster.cluster.first_step):
+                print_line(_describe_beginning(code, beginning.as_of(local_date(now)), t), to=err)
             print_line(f"{taken.code}: {taken.units} units")  # scripts parse this wording of 0.1.0
+
+
+def _describe_beginning(code: str, beginning: Beginning, t: Translator) -> str:
+    line = t(
+        "%(code)s: begins with “%(beginning)s”. A roster chooses this by next (start or review) "
+        "and year_kind (calendar or school).",
+        code=code,
+        beginning=beginning.said(t),
+    )
+    return line.unescape()
 
 
 def read_again_if_stored(
     database: Database, path: Path, data: Data, t: Translator, defaults: RosterDefaults
 ) -> Data:
     """Return a file's roster; for a cluster that exists, stored values replace the defaults."""
+    defaults = database.do(partial(fit_defaults, entry=data["cluster"], defaults=defaults))
+    if defaults.today is None and defaults.year != data["cluster"]["year"]:
+        data = read_cluster(path, t, defaults)
+
     stored = database.do(partial(find_stored_roster, data=data))
     return read_cluster(path, t, replace(defaults, stored=stored)) if stored else data
 

@@ -138,10 +138,11 @@ def cluster_export(
 ) -> None:
     """Print a cluster as YAML, or write it into a file, the way it would be imported."""
     with exit_on_error(), open_database_for_reading() as database:
-        from bot.files.import_export import export_roster_data
+        from bot.files.import_export import choose_year, export_roster_data
         from handlers.people.roster_workbook import build_roster_workbook
 
-        chosen = year or local_date(system_clock()).year
+        today = local_date(system_clock())
+        chosen = database.do(lambda session: choose_year(session, code, year, today))
         data = database.do(lambda session: export_roster_data(session, code, chosen))
         _give(data, form, output, build_roster_workbook)
 
@@ -195,6 +196,7 @@ def criteria_import(
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import (
+            choose_year,
             find_cluster_year,
             import_criteria,
             load_latest_criteria,
@@ -206,7 +208,8 @@ def criteria_import(
         today = local_date(now)
         ask = _choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
-            before = database.do(lambda session: load_latest_criteria(session, cluster, today.year))
+            present = database.do(lambda session: choose_year(session, cluster, None, today))
+            before = database.do(lambda session: load_latest_criteria(session, cluster, present))
             year = database.do(lambda session: find_cluster_year(session, cluster, today))
             data = read_criteria(path, t, today, before, ask, year)
             row = database.do(
@@ -232,10 +235,10 @@ def _choice(question: str, answers: Sequence[str]) -> int:
 def criteria_adopt(cluster: Cluster, year: Year = None) -> None:
     """Mark the year's newest table as adopted: periods opened from now on use it."""
     now = system_clock()
-    chosen = year or local_date(now).year
     with exit_on_error(), open_migrated_database(load_config_or_exit()) as database:
-        from bot.files.import_export import adopt_newest
+        from bot.files.import_export import adopt_newest, choose_year
 
+        chosen = database.do(lambda session: choose_year(session, cluster, year, local_date(now)))
         row = database.do(lambda session: adopt_newest(session, cluster, chosen, now))
     _say_version(cluster, row)
 
@@ -245,11 +248,12 @@ def criteria_export(
     cluster: Cluster, year: Year = None, form: Form = None, output: Output = None
 ) -> None:
     """Print the year's adopted table as YAML, or write it into a file."""
-    chosen = year or local_date(system_clock()).year
+    today = local_date(system_clock())
     with exit_on_error(), open_database_for_reading() as database:
-        from bot.files.import_export import export_criteria_data
+        from bot.files.import_export import choose_year, export_criteria_data
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 
+        chosen = database.do(lambda session: choose_year(session, cluster, year, today))
         data = database.do(lambda session: export_criteria_data(session, cluster, chosen))
         _give(data, form, output, write_criteria_workbook)
 

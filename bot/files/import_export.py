@@ -14,6 +14,7 @@ from sqlmodel import Session, col, select
 
 from bot.files.criteria_conversion import Ask, convert_own_table
 from bot.files.inspection import TEXT_SUFFIXES, inspect_upload
+from bot.files.roster_year import apply_beginning, find_present_year
 from bot.files.worker_pool import Workers
 from bot.files.yaml_file import load_yaml
 from bot.refusals import FaultyFileError
@@ -43,6 +44,7 @@ from models.people.tables import Cluster
 from models.scoring.actions.membership import align_sheets
 from models.shared.document_validation import Fault
 from models.shared.refusals import FileTooLarge, Refusal
+from models.shared.years import YearKind
 from models.voting.queries.units.membership import keep_open_rolls
 
 SAMPLES = Path(__file__).parent.parent / "samples"
@@ -122,7 +124,8 @@ def _complete_if_needed(data: Any, defaults: RosterDefaults | None) -> Any:
 def make_roster_defaults(t: Translator, today: date) -> RosterDefaults:
     """Return the values that the set-up pages would give a new cluster."""
     council = t("Emulation and Commendation Council").striptags()
-    return RosterDefaults(today.year, t.locale, council, partial(make_placeholder_name, t=t))
+    year = YearKind.CALENDAR.year_of(today)
+    return RosterDefaults(year, t.locale, council, partial(make_placeholder_name, t=t), today=today)
 
 
 def find_stored_roster(session: Session, data: Mapping[str, Any]) -> dict[str, Any] | None:
@@ -243,6 +246,7 @@ def import_cluster(
 ) -> Taken:
     """Create or update a cluster from its roster."""
     roster = read_roster(data)
+    apply_beginning(session, data["cluster"], now)
     with keep_open_rolls(session, roster.cluster.code, now):
         align_sheets(session, take_roster(session, roster, now, same_people=same_people), now)
     return Taken(roster.cluster.code, len(roster.units))
@@ -267,6 +271,11 @@ def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str,
 def find_cluster_year(session: Session, code: str, today: date) -> int:
     """Return the year on which the cluster is working."""
     return find_year(session, cluster_by_code(session, code).id, today)
+
+
+def choose_year(session: Session, code: str, given: int | None, today: date) -> int:
+    """Return the year that a command was given, or else the cluster's present one."""
+    return given or find_present_year(session, cluster_by_code(session, code).id, today)
 
 
 def adopt_newest(session: Session, code: str, year: int, now: datetime) -> CriteriaSet:

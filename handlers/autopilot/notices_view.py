@@ -81,6 +81,8 @@ def ask_for_conference(review: Review, t: Translator, *, is_head: bool) -> Scree
             t("📅 Set the conference date"),
             "schedule.day",
             review.calendar.cluster_id,
+            review.code.value,
+            review.calendar.year,
             style="primary",
         )
     ]

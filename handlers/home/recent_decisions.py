@@ -35,6 +35,7 @@ from models.voting.queries.motion import find_rights_year
 from models.voting.queries.recent_decisions import Decisions, load_decisions
 from models.voting.queries.results import load_motion_results
 from models.voting.tables import MotionState
+from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.current_review import find_closing_year
 
 PER_PAGE = 6
@@ -103,11 +104,19 @@ def list_repairs(
         *listed.turning,
         to_names,
         button(t("Change the conference date"), "schedule.day", cluster_id, role="link"),
+        is_in_office and _offer_other_beginning(turn, cluster_id),
         is_in_office and restart,
         make_home_row(t),
     )
     route = pack("repairs.list", cluster_id, unit_id, page, 1) if points_first else listed.route
     return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
+
+
+def _offer_other_beginning(turn: Turn, cluster_id: int) -> Button | None:
+    """Make the link to the other choices of set-up, as long as one can be taken."""
+    if not can_correct_beginning(turn.session, cluster_id, turn.today):
+        return None
+    return button(turn.t("Change the emulation year"), "beginning.ask", cluster_id, role="link")
 
 
 def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:

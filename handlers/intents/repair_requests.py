@@ -17,11 +17,14 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.screen import button
 from handlers.turn import Turn
-from handlers.year.review_deadlines import choose_review_by_month
+from handlers.year.review_deadlines_view import (
+    make_dating_button,
+)
 from models.meetings.tables import MeetingKind
+from models.shared.dates import local_date
 from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import find_coming_review, find_meeting_step
-from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.rules.steps import YearStep
 
 _DEEDS = (
@@ -130,10 +133,7 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
     label = facts.turn.t("Change the conference date")
     if not command.at:
         return ScreenOpening(button(label, "schedule.day", facts.cluster))
-    code = choose_review_by_month(command.moment)
-    return ScreenOpening(
-        button(label, "schedule.propose", facts.cluster, code.value, command.moment)
-    )
+    return ScreenOpening(button(label, "schedule.which", facts.cluster, command.moment))
 
 
 def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> ScreenOpening | None:
@@ -145,7 +145,7 @@ def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> Screen
         return None if command.place else ScreenOpening(question)
 
     at = command.moment if command.at else planned.at + timedelta(days=command.days)
-    for code, review in REVIEW_OF.items():
-        if review.conference is step:
-            return ScreenOpening(button(label, "schedule.propose", facts.cluster, code.value, at))
-    return ScreenOpening(button(label, "calendar.sure", facts.cluster, planned.year, step, at))
+    # A conference whose day has gone by may still be open, and is then the one that she moves.
+    fitting = list_open_conferences(facts.session, facts.cluster, local_date(at), facts.turn.now)
+    year = min([planned.year, *(other.year for other in fitting if other.step is step)])
+    return ScreenOpening(make_dating_button(label, facts.cluster, YearConference(year, step), at))

@@ -146,7 +146,7 @@ def list_overrun_warnings(
     if not (warning and may_replan and propose_deadlines(starts_at, turn.now)):
         to = pack("meeting.part", meeting.id, MeetingField.STARTS)
         return list_warnings([warning], turn.t("Another date"), to)
-    replan = make_replan_button(meeting.cluster_id, code, starts_at, turn.t)
+    replan = make_replan_button(meeting.cluster_id, code, starts_at, turn.t, meeting.year)
     return list_warnings([warning], replan.label, replan.to)
 
 

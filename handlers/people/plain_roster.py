@@ -6,14 +6,19 @@ from handlers.documents.list_workbook.layout import ListColumn, Listing, make_ch
 from handlers.documents.list_workbook.reading import WorkbookDocument, WorkbookReader
 
 _OFFICE_WORDS = {"head": "Head", "deputy": "Deputy", "secretary": "Secretary"}
+_KIND_WORDS = {"calendar": "Calendar", "school": "School"}
+_NEXT_WORDS = {"start": "Start", "review": "Review"}
 PLAIN_ROSTER = Listing(
     "Roster",
-    "One unit on each row. Name the cluster once, and mark one unit as Head. The rest is optional.",
+    "One unit on each row. Name the cluster once, and mark one unit as Head. The rest is optional. "
+    "Kind of year: Calendar or School. Next: the Start of a year, or its year-end Review.",
     (
         ListColumn("Cluster", "cluster", width=28),
         ListColumn("Unit", "name", width=36),
         ListColumn("Office", "office", make_choice_kind(_OFFICE_WORDS), later=True),
         ListColumn("Representative", "person", width=28, later=True),
+        ListColumn("Kind of year", "year_kind", make_choice_kind(_KIND_WORDS), later=True),
+        ListColumn("Next", "next", make_choice_kind(_NEXT_WORDS), later=True),
     ),
 )
 
@@ -27,7 +32,8 @@ def read_plain_roster(reader: WorkbookReader) -> WorkbookDocument:
             name = data["cluster"].setdefault("name", values["cluster"])
             if name != values["cluster"]:
                 reader.lost(PLAIN_ROSTER, row, "cluster", "xlsx_line_twice", "Cluster")
-        if values.keys() == {"cluster"}:
+        data["cluster"] |= {key: values[key] for key in ("year_kind", "next") if key in values}
+        if values and values.keys() <= {"cluster", "year_kind", "next"}:
             continue
 
         unit = values.get("name")

@@ -63,7 +63,7 @@ CLUSTER = ListForm(
         _make_field("council", "Hội đồng"),
         _make_field("standing_body", "Cơ quan thường trực"),
         _make_field("province", "Tỉnh, thành phố", hint="Để trống nếu gồm nhiều tỉnh"),
-        _make_field("year", "Năm", NUMBER),
+        _make_field("year", "Năm", NUMBER, "Năm học 2026–2027 thì ghi 2026"),
         _make_field("theme", "Chủ đề thi đua của năm"),
         _make_field(
             "settings.points_visible",
@@ -74,6 +74,18 @@ CLUSTER = ListForm(
             "settings.language",
             "Ngôn ngữ",
             make_choice_kind({"vi": "Tiếng Việt", "en": "Tiếng Anh"}),
+        ),
+        _make_field(
+            "year_kind",
+            "Thi đua theo",
+            make_choice_kind({"calendar": "Năm dương lịch", "school": "Năm học"}),
+            "Để trống nếu theo năm dương lịch",
+        ),
+        _make_field(
+            "next",
+            "Việc sắp tới",
+            make_choice_kind({"start": "Phát động hoặc sơ kết", "review": "Tổng kết"}),
+            "Chỉ cần khi mới lập cụm, khối",
         ),
     ),
 )

@@ -234,7 +234,7 @@ def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Bu
     for code, review in REVIEW_OF.items():
         state = calendar.state(review.conference)
         if calendar.scores(code) and calendar.is_dated(state) and state.starts_at > now:
-            return make_replan_button(calendar.cluster_id, code, state.starts_at, t)
+            return make_replan_button(calendar.cluster_id, code, state.starts_at, t, calendar.year)
     return button(t("📅 Set the conference date"), "schedule.day", calendar.cluster_id)
 
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from handlers import on
 from handlers.field_kinds import ForOthers
+from handlers.route import pack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year import review_deadlines_view as view
@@ -17,13 +18,12 @@ from models.people.access import Right
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
+from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.calendar import year_calendar
+from models.year.queries.open_conferences import list_open_conferences
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.refusals import ConferenceTooSoon
-from models.year.rules.steps import YearStep, review_year
-
-MID_YEAR_MONTHS = range(4, 10)
-"""A conference in these months is taken for the mid-year one, until the head says otherwise."""
+from models.year.rules.steps import YearStep
 
 
 def parse_review_code(code: str) -> PeriodCode:
@@ -34,46 +34,82 @@ def parse_review_code(code: str) -> PeriodCode:
 
 
 @on.show("schedule.day")
-def ask_conference_day(turn: Turn, cluster_id: int) -> Screen:
-    """Ask the head for the day from which the deadlines are counted back."""
-    access.require(turn.me, cluster_id, Right.RUN, review_year(turn.today))
-    return view.ask_conference_day(cluster_id, turn.t)
+def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 0) -> Screen:
+    """Ask the head for the day of a conference: of the review that is named, or of any."""
+    _require_head(turn, cluster_id)
+    screen = view.ask_conference_day(cluster_id, turn.t)
+    if not code:
+        return screen
+    route = pack("schedule.day", cluster_id, parse_review_code(code).value, year)
+    return replace(screen, route=route, asks=route)
+
+
+def _require_head(turn: Turn, cluster_id: int) -> None:
+    access.require(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
 
 
 @on.text("schedule.day", kind=ForOthers())
-def take_conference_day(turn: Turn, cluster_id: int) -> Screen:
+def take_conference_day(
+    turn: Turn, cluster_id: int, code: str = "", year: int = 0, is_changed: bool = False
+) -> Screen:
     """Propose deadlines for a typed day."""
     at = read_start(turn.text, turn.now).replace(second=0)  # a button holds whole minutes
-    return propose_deadlines_for_date(turn, cluster_id, choose_review_by_month(at), at)
+    if code:
+        return show_proposed_deadlines(turn, cluster_id, code, at, year, is_changed)
+    return ask_which_conference(turn, cluster_id, at)
 
 
-def choose_review_by_month(at: datetime) -> PeriodCode:
-    """Return the review that a conference at that moment most likely closes."""
-    return PeriodCode.MID_YEAR if local_date(at).month in MID_YEAR_MONTHS else PeriodCode.YEAR_END
+@on.show("schedule.which")
+def ask_which_conference(turn: Turn, cluster_id: int, at: datetime) -> Screen:
+    """Ask which conference is held at a moment, unless it can only be one review's."""
+    _require_head(turn, cluster_id)
+    conferences = list_open_conferences(turn.session, cluster_id, local_date(at), turn.now)
+    first = conferences[0]
+    if len(conferences) == 1 and first.code:
+        return show_proposed_deadlines(turn, cluster_id, first.code, at, first.year)
+
+    is_new = can_correct_beginning(turn.session, cluster_id, turn.today)
+    return view.ask_which_conference(cluster_id, conferences, at, turn.t, is_new=is_new)
 
 
 @on.show("schedule.propose")
 def show_proposed_deadlines(
-    turn: Turn, cluster_id: int, code: str, conference_at: datetime
+    turn: Turn,
+    cluster_id: int,
+    code: str,
+    at: datetime,
+    year: int = 0,
+    is_changed: bool = False,
 ) -> Screen:
-    """Propose deadlines for the conference that a button names."""
-    return propose_deadlines_for_date(turn, cluster_id, parse_review_code(code), conference_at)
-
-
-def propose_deadlines_for_date(
-    turn: Turn, cluster_id: int, code: PeriodCode, at: datetime
-) -> Screen:
-    """Show the deadlines proposed for a conference that begins `at` that moment."""
+    """Propose deadlines for a review's conference, which if `is_changed` was the other review's."""
+    review = parse_review_code(code)
+    instead_of = get_other_conference(review) if is_changed else None
     try:
-        proposal = propose_schedule(turn.session, turn.me, cluster_id, code, at, turn.now)
+        proposal = propose_schedule(
+            turn.session,
+            turn.me,
+            cluster_id,
+            review,
+            at,
+            turn.now,
+            year=year,
+            instead_of=instead_of,
+        )
     except ConferenceTooSoon as refusal:
         if local_date(at) != turn.today:
             raise
         starts_at = at if at > turn.now else None
         return view.render_conference_today(
-            cluster_id, code, starts_at, refusal.said(turn.t), turn.t
+            cluster_id, review, starts_at, refusal.said(turn.t), turn.t
         )
-    return view.render_proposed_deadlines(cluster_id, code, proposal, turn.t)
+    return view.render_proposed_deadlines(
+        cluster_id, review, proposal, turn.t, is_changed=is_changed
+    )
+
+
+def get_other_conference(code: PeriodCode) -> YearStep:
+    """Return the conference of the year's other review."""
+    return next(review.conference for other, review in REVIEW_OF.items() if other is not code)
 
 
 @on.letter("schedule")

@@ -1,5 +1,6 @@
 """Screens and the letter for a conference and the deadlines before it."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -15,6 +16,7 @@ from handlers.year.calendar_words import format_step_date, warn_of_days_off
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
+from models.year.queries.open_conferences import YearConference
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, ScheduleProposal
 from models.year.rules.steps import YearStep
@@ -40,13 +42,56 @@ def _ask_for_day(layout: Layout, rows: Rows, cluster_id: int, **fields: str) -> 
     return compose(replace(layout, placeholder="07/01 14:00"), rows, asks=asks, **fields)
 
 
-def make_replan_button(cluster_id: int, code: PeriodCode, at: datetime, t: Translator) -> Button:
-    """Make the button that proposes deadlines for a conference `at` that moment."""
-    return button(t("Recalculate the deadlines"), "schedule.propose", cluster_id, code.value, at)
+def name_conference(conference: YearConference, t: Translator) -> Markup:
+    """Name a conference with its year."""
+    return t("%(conference)s %(year)s", conference=conference.step.said(t), year=conference.year)
+
+
+def make_dating_button(
+    label: Markup, cluster_id: int, conference: YearConference, at: datetime
+) -> Button:
+    """Make the button that shows what holding a conference `at` that moment changes."""
+    if conference.code is None:
+        return button(label, "calendar.sure", cluster_id, conference.year, conference.step, at)
+    return button(label, "schedule.propose", cluster_id, conference.code, at, conference.year)
+
+
+def ask_which_conference(
+    cluster_id: int,
+    conferences: Sequence[YearConference],
+    at: datetime,
+    t: Translator,
+    *,
+    is_new: bool,
+) -> Screen:
+    """Ask which conference a day is for. A new cluster may also have the wrong year."""
+    layout = Layout(t("Which conference is it?"), body=format_step_date(at, t))
+    rows = make_rows(
+        *(
+            make_dating_button(name_conference(conference, t), cluster_id, conference, at)
+            for conference in conferences
+        ),
+        is_new and button(t("Change the emulation year"), "beginning.ask", cluster_id),
+        home_button(t),
+    )
+    return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.which", cluster_id, at))
+
+
+def make_replan_button(
+    cluster_id: int, code: PeriodCode, at: datetime, t: Translator, year: int = 0
+) -> Button:
+    """Make the button that proposes deadlines for a year's conference `at` that moment."""
+    label = t("Recalculate the deadlines")
+    return button(label, "schedule.propose", cluster_id, code.value, at, year)
 
 
 def render_proposed_deadlines(
-    cluster_id: int, code: PeriodCode, proposal: ScheduleProposal, t: Translator
+    cluster_id: int,
+    code: PeriodCode,
+    proposal: ScheduleProposal,
+    t: Translator,
+    *,
+    is_changed: bool = False,
 ) -> Screen:
     """Show the proposed deadlines and all that adopting them changes."""
     at = proposal.conference_at
@@ -67,6 +112,7 @@ def render_proposed_deadlines(
         layout,
         entries=(*layout.entries, *list_warnings(warnings)),
         question=join_lines(
+            warn_of_replacement(proposal.replaces, t),
             proposal.moves_meeting
             and t("The conference already scheduled will move to this time."),
             proposal.moves_period
@@ -80,22 +126,44 @@ def render_proposed_deadlines(
             t("The units will be notified. For another date or time, just type it."),
         ),
     )
-    args = (cluster_id, code.value, at)
+    year = proposal.year
     other = next(review for review in REVIEW_OF if review is not code)
-    change = t("Change to: %(period)s", period=period_name(other, proposal.year, t))
+    change = t("Change to: %(period)s", period=period_name(other, year, t))
     rows = make_rows(
         button(
             t("✅ Use these deadlines"),
             "schedule.adopt",
-            *args,
+            cluster_id,
+            code.value,
+            at,
             proposal.fingerprint,
+            year,
+            int(is_changed),
             style="primary",
         ),
-        local_date(at).year == proposal.year
-        and button(change, "schedule.propose", cluster_id, other.value, at, role="link"),
+        t.year_kind.year_of(local_date(at)) == year
+        and button(
+            change,
+            "schedule.propose",
+            cluster_id,
+            other.value,
+            at,
+            year,
+            int(not is_changed),
+            role="link",
+        ),
         home_button(t),
     )
-    return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.propose", *args))
+    route = pack("schedule.propose", cluster_id, code.value, at, year, int(is_changed))
+    asks = pack("schedule.day", cluster_id, code.value, year, int(is_changed))
+    return replace(_ask_for_day(layout, rows, cluster_id, route=route), asks=asks)
+
+
+def warn_of_replacement(replaced: YearStep | None, t: Translator) -> Markup:
+    """Say which conference loses its date; empty if none does."""
+    if replaced is None:
+        return Markup()
+    return t("This replaces the date chosen for “%(conference)s”.", conference=replaced.said(t))
 
 
 def render_conference_today(
@@ -147,8 +215,12 @@ def describe_conference_start(
     at: datetime, t: Translator, code: PeriodCode = PeriodCode.YEAR_END
 ) -> Markup:
     """Name a review's conference, and say when it begins."""
-    name = REVIEW_OF[code].conference.said(t)
-    return Markup("🤝 {}: <b>{}</b>").format(name, format_step_date(at, t))
+    return describe_step_start(REVIEW_OF[code].conference, at, t)
+
+
+def describe_step_start(step: YearStep, at: datetime, t: Translator) -> Markup:
+    """Name a meeting of the calendar, and say when it begins."""
+    return Markup("🤝 {}: <b>{}</b>").format(step.said(t), format_step_date(at, t))
 
 
 def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Button:

@@ -49,6 +49,7 @@ NEVER_RAISED: dict[str, list[str]] = {
     "models.errors.AlreadyPublished": [],
     "models.errors.NotOverYet": ["due_at"],
     "models.errors_vote.FurtherRoundMade": [],
+    "models.year.refusals.NothingToSchedule": [],
 }
 """Refusals that nothing raises any more, with their fields: scripts may still name them."""
 INSERTED_FIELDS: dict[str, dict[str, object]] = {

@@ -7,6 +7,8 @@ from typing import Protocol
 
 from markupsafe import Markup
 
+from models.shared.years import YearKind
+
 
 class Language(Protocol):
     """Translates English message ids and formats values; `handlers/i18n.py` implements it.
@@ -19,6 +21,9 @@ class Language(Protocol):
 
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
         """Translate the singular or plural form that fits `count`."""
+
+    def for_years(self, kind: YearKind) -> "Language":
+        """Return the same language with the names of that kind of year."""
 
     def moment(self, moment: datetime) -> str:
         """Format a moment as time and date."""

@@ -128,10 +128,17 @@ class ConferenceTooFar(Refusal):
     )
 
 
-class NothingToSchedule(Refusal):
+class ReviewUnderWay(Refusal):
     words = (
-        "The score table has been agreed, so there are no deadlines left. Set the conference date "
-        "under “Meetings”."
+        "The units are already invited to the planned conference, or its self-scoring is open. "
+        "Please cancel that first."
+    )
+
+
+class BeginningSettled(Refusal):
+    words = (
+        "The cluster has begun scoring or finished a year, so its emulation year cannot be "
+        "changed. If that was a trial, choose “Start again after a trial” first."
     )
 
 

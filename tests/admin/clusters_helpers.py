@@ -8,13 +8,15 @@ async def join(stage, code):
     return phone
 
 
-async def set_up(admin, day="07/01/2027", **cluster):
+async def set_up(admin, day="07/01/2027", conference="", **cluster):
     await admin.create(**cluster)
     await admin.press("Tiếp theo")
     await admin.press("Dùng bảng mẫu")
     await admin.press("Dùng bảng này")
     await admin.press("Tiếp theo")
     await admin.press("Tiếp tục", day=day)
+    if conference:
+        await admin.press(conference)
     assert day in admin.words
     await admin.press("Chọn ngày này")
     return await admin.invite()

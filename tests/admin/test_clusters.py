@@ -1,12 +1,11 @@
 """Setting a cluster up in the browser, inviting its people, removing and archiving it."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, datetime
 from io import BytesIO
 
 import pytest
 from pypdf import PdfReader
 from sqlalchemy import func, select
-from sqlmodel import update
 
 from bot.files.import_export import export_roster_data
 from models.criteria.tables import CriteriaSet, SetState
@@ -17,7 +16,6 @@ from models.people.tables import (
     ConsentRequest,
     Invitation,
     Mandate,
-    OfficeTerm,
     Unit,
     UnitName,
 )
@@ -57,13 +55,20 @@ async def test_the_head_of_a_cluster_set_up_here_only_has_to_open_the_period(eit
 
 
 @pytest.mark.parametrize(
-    ("month", "year", "day"),
-    [(1, "2026", "29/01/2027"), (2, "2027", "15/04/2027"), (5, "2027", "18/06/2027")],
+    ("month", "year", "step", "day", "conference"),
+    [
+        (1, "2026", "review", "29/01/2027", ""),
+        (2, "2027", "start", "15/04/2027", "Hội nghị sơ kết"),
+        (5, "2027", "start", "18/06/2027", ""),
+    ],
 )
-async def test_a_cluster_can_begin_at_any_time_of_the_year(admin, month, year, day):
+async def test_a_cluster_can_begin_at_any_time_of_the_year(
+    admin, month, year, step, day, conference
+):
     admin.stage.moment = datetime(2027, month, 4, 3, tzinfo=UTC)
     await admin.sign_in()
-    head = await join(admin.stage, (await set_up(admin, day))[0])
+    codes = await set_up(admin, day, conference, next=f"calendar-{year}-{step}")
+    head = await join(admin.stage, codes[0])
     await head.send("/start")
     await head.tap("Mở đợt")
     await head.tap("✅ Mở đợt")
@@ -71,16 +76,15 @@ async def test_a_cluster_can_begin_at_any_time_of_the_year(admin, month, year, d
     assert admin.stage.period(CODE).year == int(year)
 
 
-async def test_a_conference_about_a_year_before_a_cluster_with_its_own_terms_is_refused(admin):
+async def test_a_conference_for_all_leaves_out_a_cluster_that_began_after_its_year(admin):
     admin.stage.moment = datetime(2027, 1, 4, 3, tzinfo=UTC)
-    await admin.create()
-    two_years = update(OfficeTerm).values(to_on=date(2028, 12, 31))
-    admin.stage.do(lambda session: session.execute(two_years).rowcount)
-    await admin.press("Ngày hội nghị")
+    await admin.create(next="calendar-2027-start")
+    await admin.open("/hoi-nghi?cum=*")
     await admin.press("Tiếp tục", day="29/01")
+    await admin.press("Hội nghị tổng kết năm 2026")
     await admin.press("Chọn ngày này")
 
-    assert "tổng kết năm 2026" in admin.words
+    assert admin.words.count("tổng kết năm 2026, khi cụm này chưa có") == 1
 
 
 async def test_units_are_read_from_a_workbook_and_can_be_corrected(admin):

@@ -11,6 +11,7 @@ import yaml
 
 from bot.commands.listening_address import note_listening_address
 from bot.config import load_config
+from handlers.people.roster_workbook import build_roster_workbook, read_roster_workbook
 from models.admin.rules.roster_defaults import RosterDefaults, complete_roster
 from models.people.rules.roster_check import check_roster
 from tests.bot.cli_helpers import place, run  # noqa: F401 - a fixture
@@ -33,8 +34,8 @@ def today(place, monkeypatch):
     set_year(monkeypatch, 2026)
 
 
-def set_year(monkeypatch, year):
-    now = datetime(year, 11, 9, tzinfo=UTC)
+def set_year(monkeypatch, year, month=11):
+    now = datetime(year, month, 9, tzinfo=UTC)
     monkeypatch.setattr("bot.commands.import_export.system_clock", lambda: now)
 
 
@@ -76,6 +77,8 @@ def test_a_name_the_units_and_the_head_make_a_cluster(place):
         ("head: water board", "head: Harbour", "Harbour"),
         ("Fisheries Office", "Water Board", "Water Board"),
         ("cluster: River Cluster 7", "", "name"),
+        ("units:", "next: soon\nunits:", "soon"),
+        ("units:", "year_kind: [lunar]\nunits:", "year_kind"),
     ],
 )
 def test_a_short_roster_with_a_fault_is_refused_with_its_cause(place, old, new, cause):
@@ -176,3 +179,43 @@ def test_links_name_the_port_of_the_running_program(place):
 
         # As after a kill: the note is left, and nothing listens.
         assert run("admin").output.startswith("http://127.0.0.1:8080/")
+
+
+def list_terms(roster):
+    return [(term["office"], str(term["from"]), str(term["to"])) for term in roster["offices"]]
+
+
+@pytest.mark.parametrize(
+    ("month", "fields", "said", "term"),
+    [
+        (1, "", "Year 2027: launch", ("2027-01-01", "2027-12-31")),
+        (1, "next: review", "Year 2026: year-end review", ("2026-01-01", "2026-12-31")),
+        (1, "year_kind: school", "School year 2026–2027: launch", ("2026-08-01", "2027-07-31")),
+        (11, "next: start", "Year 2028: launch", ("2027-11-09", "2028-12-31")),
+    ],
+)
+def test_a_roster_chooses_what_comes_next(place, monkeypatch, month, fields, said, term):
+    set_year(monkeypatch, 2027, month)
+
+    assert said in import_roster(place, SHORT_ROSTER + fields).stderr
+    roster = export_roster()
+    assert list_terms(roster) == [("head", *term)]
+    assert {str(person["from"]) for person in roster["people"]} == {term[0]}
+
+    for again in (SHORT_ROSTER + fields, SHORT_ROSTER, yaml.safe_dump(roster)):
+        assert import_roster(place, again).exit_code == 0
+        assert export_roster() == roster
+
+
+def test_a_second_import_corrects_the_year_and_the_workbook_keeps_it(place, monkeypatch):
+    set_year(monkeypatch, 2027, 1)
+    import_roster(place, SHORT_ROSTER + "deputy: Port Authority")
+
+    result = import_roster(place, SHORT_ROSTER + "year_kind: school\nnext: review")
+
+    assert "School year 2026–2027: year-end review" in result.stderr
+    roster = export_roster()
+    assert len(roster["units"]) == len(roster["people"]) == 3
+    assert list_terms(roster) == [(x, "2026-08-01", "2027-07-31") for x in ("head", "deputy")]
+    cluster = read_roster_workbook(build_roster_workbook(roster)).data["cluster"]
+    assert (cluster["year"], cluster["year_kind"], cluster["next"]) == (2026, "school", "review")

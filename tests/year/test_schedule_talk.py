@@ -4,6 +4,8 @@ from datetime import date
 
 import pytest
 
+from models.admin.actions.clusters import make_stand_in_head
+from models.meetings.actions.review_deadlines import propose_schedule
 from models.meetings.tables import Meeting
 from models.people.tables import EmulationYear
 from models.reminders.queries import list_all_duties
@@ -11,11 +13,13 @@ from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Letter
+from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.tables import ReviewSession
 from models.year.queries.review_deadlines import load_schedule
+from models.year.refusals import StepIsDone
 from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import YearStep
-from models.year.tables import CalendarStep
+from models.year.tables import CalendarStep, StepDone
 from tests.meetings.meetings import Gathering
 from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
@@ -326,3 +330,50 @@ async def test_the_head_starts_in_words_a_conference_that_only_the_calendar_has(
 
     (meeting,) = stage.rows(Meeting)
     assert meeting.roll_opened_at is not None
+
+
+async def test_a_conference_moves_after_its_scores_are_agreed(stage):
+    move_clock(stage, "25/12 09:00")
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    way.appraise_all()
+    way.open()
+    move_clock(stage, "31/12 09:00")
+    way.agree()
+    head = await stage.head()
+    await head.send("lùi hội nghị tổng kết sang 20/1")
+    await head.tap(ADOPT)
+
+    assert read_schedule(stage).conference_at == at("20/01 08:00")
+
+
+@pytest.mark.parametrize(
+    ("day", "year", "refusal"),
+    [
+        ("24/12 08:00", 2026, DateInPast),
+        ("29/12 08:00", 1, UnknownButton),
+        ("29/12 08:00", 2026, StepIsDone),
+    ],
+)
+async def test_a_conference_that_is_over_gets_no_deadlines(stage, day, year, refusal):
+    move_clock(stage, "25/12 09:00")
+    held = {"cluster_id": 1, "year": 2026, "code": "year_review", "unit_id": 1, "by": 1}
+    stage.do(lambda session: session.add(StepDone(**held, at=stage.clock())))
+
+    def propose_as_head(session):
+        head = make_stand_in_head(session, 1)
+        propose_schedule(session, head, 1, PeriodCode.YEAR_END, at(day), stage.clock(), year=year)
+
+    with pytest.raises(refusal):
+        stage.do(propose_as_head)
+
+
+async def test_a_review_whose_scoring_is_open_keeps_its_kind(stage):
+    head = await adopt(stage, "10/07", now="25/06 09:00")
+    stage.open_period(days=3, code=PeriodCode.MID_YEAR)
+    await stage.later(seconds=5)
+    await head.send("dời hội nghị sơ kết sang 13/7")
+    await head.tap("Đổi sang: Tổng kết")
+
+    assert "hủy việc đó trước" in head.card

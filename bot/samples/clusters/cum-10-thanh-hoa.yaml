@@ -5,6 +5,9 @@
 # bên trái dấu hai chấm. Ngày ghi theo thứ tự năm-tháng-ngày (2026-11-15), tính cả ngày đầu và ngày
 # cuối. Dòng hoặc phần sau dấu # là ghi chú, không được đọc.
 #
+# Trong phần cluster có thể thêm year_kind: school nếu thi đua theo năm học (từ 01/8 đến 31/7, ghi
+# năm khai giảng ở year), và next: review nếu việc sắp tới là tổng kết năm đó.
+#
 # Ví dụ một đơn vị đã đổi tên, rồi sáp nhập vào đơn vị khác trong năm:
 #
 #   - code: thanh-hoa-vi-du

@@ -18,4 +18,7 @@ head: Water Board
 #   - {name: Ann Lee, unit: Water Board}
 #   - {name: Bob Ray, unit: Water Board, role: officer}
 #
+# Schools add `year_kind: school`. Add `next: review` if a year-end review comes next, or
+# `next: start` for the start of a year.
+#
 # After the import, `thidua cluster export CODE` prints the roster with every field.

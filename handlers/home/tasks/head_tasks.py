@@ -101,7 +101,7 @@ def _list_review_tasks(
     if (overrun or missed) and propose_deadlines(meeting_at if overrun else at, now):
         conference = describe_conference_start(at, t, code)
         yield make_task_from_button(
-            make_replan_button(situation.cluster_id, code, at, t),
+            make_replan_button(situation.cluster_id, code, at, t, year),
             body=join_lines(conference, warn_of_overrun(schedule, meeting_at, t)),
         )
     elif period is None and due_at and due_at - now > _OPENED_WITHIN:

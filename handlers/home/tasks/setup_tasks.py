@@ -169,6 +169,7 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
                 cluster_id,
                 code.value,
                 conference.starts_at,
+                year,
             )
     typed_due = (
         sheets.at if sheets.source is not DateSource.USUAL and sheets.at > turn.now else None

@@ -6,28 +6,36 @@ the cluster decides for itself, and its head gets an offer.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 from enum import Enum, auto
 from typing import Any
 
 from sqlmodel import Session
 
-from models.admin.actions.clusters import ADMINISTRATOR, lock_administration
+from models.admin.actions.clusters import lock_administration, make_stand_in_head
 from models.admin.queries.clusters import has_head_joined
 from models.admin.refusals import ConferenceOfOtherYear
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.tables import SetState
-from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
-from models.people.access import Actor, Seat
+from models.meetings.actions.review_deadlines import (
+    adopt_schedule,
+    find_untold_year,
+    propose_schedule,
+)
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.delivery_settings import find_quiet_hours_ends
-from models.people.queries.members import joined_people, member_units, office_people
-from models.people.tables import Office, Role
+from models.people.queries.members import joined_people, office_people
+from models.people.queries.year_kind import load_year_kind
 from models.scoring.tables import PeriodCode
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
-from models.year.actions.first_year import find_movable_year, move_first_year
+from models.year.actions.beginning import begin_with_review
+from models.year.actions.calendar import list_step_changes, move_step
+from models.year.queries.beginning import load_beginning
+from models.year.queries.calendar import year_calendar
+from models.year.queries.open_conferences import YearConference
+from models.year.queries.review_deadlines import REVIEW_OF
 
 
 class OfferOutcome(Enum):
@@ -75,28 +83,35 @@ def offer_criteria(
     return _describe_delivery(session, heads, now)
 
 
-def offer_conference(
-    session: Session, cluster_id: int, code: PeriodCode, at: datetime, now: datetime
+def offer_date(
+    session: Session, cluster_id: int, conference: YearConference, at: datetime, now: datetime
 ) -> Result:
-    """Adopt the usual deadlines for a conference held `at`, or suggest the date to the head.
+    """Date a conference, a review's with the usual deadlines, or suggest the date to the head.
 
-    Raises ConferenceOfOtherYear, and what `adopt_schedule` raises.
+    Raises ConferenceOfOtherYear, and what `adopt_schedule` and `move_step` raise.
     """
-    by = lock_administration(session)
-    if not has_head_joined(session, cluster_id, local_date(now)):
-        # The schedule's actions ask for the head's right. This seat exists for these calls only.
-        seat = Seat(0, cluster_id, "", None, Role.OFFICER, frozenset({Office.HEAD}))
-        me = Actor(by, ADMINISTRATOR, "vi", loud=False, seat=seat, seats=(seat,))
-        proposal = propose_schedule(session, me, cluster_id, code, at, now)
-        first_year = find_movable_year(session, cluster_id)
-        if code is PeriodCode.YEAR_END and first_year and first_year != proposal.year:
-            move_first_year(session, cluster_id, first_year, proposal.year, now)
-        if not member_units(session, cluster_id, date(proposal.year, 12, 31)):
-            raise ConferenceOfOtherYear(proposal.year)
-        adopt_schedule(session, me, cluster_id, code, at, proposal.fingerprint, now)
-        return OfferOutcome.APPLIED
+    me = make_stand_in_head(session, cluster_id)
+    if has_head_joined(session, cluster_id, local_date(now)):
+        return _suggest_date(session, cluster_id, conference, at, now)
+    year = conference.year
+    if year < load_beginning(session, cluster_id).year:
+        raise ConferenceOfOtherYear(year)
+
+    if code := conference.code:
+        proposal = propose_schedule(session, me, cluster_id, code, at, now, year=year)
+        adopt_schedule(session, me, cluster_id, code, at, proposal.fingerprint, now, year=year)
+    else:
+        calendar = year_calendar(session, cluster_id, year, now)
+        changes = list_step_changes(calendar, conference.step, at, now, along=False)
+        move_step(session, me, cluster_id, year, conference.step, at, changes, now)
+    return OfferOutcome.APPLIED
+
+
+def _suggest_date(
+    session: Session, cluster_id: int, conference: YearConference, at: datetime, now: datetime
+) -> Result:
     heads = office_people(session, cluster_id, local_date(now))
-    key = f"{cluster_id}:{at:%y%m%d%H%M}"
+    key = f"{cluster_id}:{at:%y%m%d%H%M}:{conference.step}"
     enqueue_daytime_letters(
         session,
         now,
@@ -104,10 +119,31 @@ def offer_conference(
         key,
         heads,
         cluster=cluster_id,
-        code=code.value,
+        year=conference.year,
+        step=conference.step.value,
         at=at.isoformat(),
     )
     return _describe_delivery(session, heads, now)
+
+
+def offer_untold_date(session: Session, cluster_id: int, at: datetime, now: datetime) -> Result:
+    """Offer the review that an earlier version's form has shown, though it sends only the date."""
+    kind = load_year_kind(session, cluster_id)
+    closes_from, _ = kind.closing_season(find_untold_year(kind, PeriodCode.YEAR_END, at))
+    code = PeriodCode.YEAR_END if local_date(at) >= closes_from else PeriodCode.MID_YEAR
+    return offer_conference(session, cluster_id, code, at, now)
+
+
+def offer_conference(
+    session: Session, cluster_id: int, code: PeriodCode, at: datetime, now: datetime
+) -> Result:
+    """Do `offer_date` for a script or an earlier version's form, which names no year."""
+    me = make_stand_in_head(session, cluster_id)
+    year = find_untold_year(load_year_kind(session, cluster_id), code, at)
+    if not has_head_joined(session, cluster_id, local_date(now)):
+        begin_with_review(session, me, cluster_id, year, now)
+    conference = YearConference(year, REVIEW_OF[code].conference)
+    return offer_date(session, cluster_id, conference, at, now)
 
 
 def send_notice(session: Session, cluster_id: int, text: str, key: str, now: datetime) -> Result:

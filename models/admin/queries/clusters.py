@@ -14,10 +14,14 @@ from models.elections.queries.vacancy import is_office_vacant
 from models.people.queries.consent import list_past_holders
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
-from models.people.queries.year_kind import load_year_kind
+from models.people.rules.beginning import (
+    Beginning,
+)
 from models.people.tables import Cluster, Mandate, Office, has_account
 from models.shared.dates import local_date
 from models.shared.text import fold_text
+from models.year.queries.beginning import can_correct_beginning, load_beginning
+from models.year.queries.calendar import year_calendar
 from models.year.queries.current_review import find_current_review
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
@@ -73,6 +77,8 @@ class Setup:
     """The conference that is held at `conference_at`."""
     is_office_vacant: bool = False
     """Nobody has a term as head or is being elected, so the administrator may name one."""
+    beginning: Beginning | None = None
+    """What the cluster begins with, while that can be corrected."""
 
 
 def require_cluster(session: Session, code: str, *, archived_too: bool = False) -> Cluster:
@@ -108,19 +114,35 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         own = tuple(speaker for speaker in people if speaker.unit_id == unit.unit_id)
         units.append(UnitJoining(unit, own, any(speaker.mandate_id in invited for speaker in own)))
     criteria = find_standing_table(session, cluster_id, year)
-    year_kind = load_year_kind(session, cluster_id)
-    schedules = load_schedules(session, [cluster_id], [year])
+    conference, conference_at = _find_dated_conference(session, cluster_id, year, now)
+    is_new = can_correct_beginning(session, cluster_id, today)
     return Setup(
         year,
         tuple(units),
         criteria.title if criteria else "",
-        choose_conference(schedules, cluster_id, year, now, year_kind),
+        conference_at,
         has_head_joined(session, cluster_id, today),
         removable=not has_history(session, cluster_id),
         head_invites=does_head_invite(session, cluster_id, today),
-        conference=REVIEW_OF[choose_review(schedules, cluster_id, year, now, year_kind)].conference,
+        conference=conference,
         is_office_vacant=is_office_vacant(session, cluster_id, today),
+        beginning=load_beginning(session, cluster_id).as_of(today) if is_new else None,
     )
+
+
+def _find_dated_conference(
+    session: Session, cluster_id: int, year: int, now: datetime
+) -> tuple[YearStep, datetime | None]:
+    """Return the review's conference that has a day, or else a launch that has one."""
+    calendar = year_calendar(session, cluster_id, year, now)
+    schedules = load_schedules(session, [cluster_id], [year])
+    at = choose_conference(schedules, cluster_id, year, now, calendar.year_kind)
+    launch = calendar.state(YearStep.SIGNING)
+    if at is None and calendar.is_dated(launch) and launch.at > now:
+        return launch.step, launch.starts_at
+
+    code = choose_review(schedules, cluster_id, year, now, calendar.year_kind)
+    return REVIEW_OF[code].conference, at
 
 
 def does_head_invite(session: Session, cluster_id: int, today: date) -> bool:

@@ -5,17 +5,24 @@ it is, for `check_roster` to report.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import count
 from typing import Any
 
 from models.admin.rules.unit_list import ListedUnit, add_short_names, describe_cluster, make_slug
+from models.people.rules.beginning import (
+    Beginning,
+    propose_beginning,
+)
+from models.people.rules.roster import read_first_step, read_year_kind
 from models.people.rules.roster_check import MOST_UNITS, OBSERVER, OFFICES, YEAR, is_day
 from models.shared.document_validation import as_list, as_mapping, as_text
 from models.shared.text import make_spelling_key
 
 Entry = dict[str, Any]
+_YEAR_FIELDS = ("year", "year_kind", "next")
+"""The cluster's fields that may also stand at the top, beside `cluster: NAME`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +38,8 @@ class RosterDefaults:
     """Codes that a new unit must not get."""
     stored: Mapping[str, Any] = field(default_factory=dict)
     """The roster of the cluster, if it exists. No default replaces what it has set."""
+    today: date | None = None
+    """Set if the roster may choose how its cluster begins, by `year_kind` and `next`."""
 
 
 def complete_roster(data: Mapping[str, Any], defaults: RosterDefaults) -> Entry:
@@ -39,23 +48,62 @@ def complete_roster(data: Mapping[str, Any], defaults: RosterDefaults) -> Entry:
     The cluster and a unit may be given by their name alone, an office as `head: NAME`, and a unit
     may be referred to by its name instead of its code.
     """
-    cluster = _complete_cluster(data.get("cluster"), defaults)
-    is_valid_year = not list(YEAR((), cluster["year"]))
-    year = cluster["year"] if is_valid_year else defaults.year
+    given = _read_entry({key: data.get(key) for key in _YEAR_FIELDS})
+    given |= _read_entry(data.get("cluster"))
+    cluster = _complete_cluster(given, defaults)
+    first, last = _find_span(cluster, defaults)
+    if defaults.stored and defaults.today:
+        defaults = replace(defaults, stored=_fit_founders(defaults.stored, first, last))
 
-    roster = {key: value for key, value in data.items() if key not in OFFICES}
+    roster = {key: value for key, value in data.items() if key not in (*OFFICES, *_YEAR_FIELDS)}
     roster["cluster"] = cluster
     units = as_list(data.get("units"))
     if 0 < len(units) <= MOST_UNITS:
-        roster["units"] = _complete_units(units, as_text(cluster.get("code")), year, defaults)
+        roster["units"] = _complete_units(units, as_text(cluster.get("code")), first, defaults)
     if "outside" in defaults.stored and data.get("outside") is None:
         roster["outside"] = defaults.stored["outside"]
 
     if _is_list_or_missing(data.get("offices")):
-        roster["offices"] = _complete_offices(data, _list_entries(roster, "units"), year, defaults)
+        roster["offices"] = _complete_offices(
+            data, _list_entries(roster, "units"), first, last, defaults
+        )
     if _is_list_or_missing(data.get("people")):
         roster["people"] = _complete_people(roster, defaults)
+        if first == defaults.today and read_year_kind(cluster).year_of(first) != cluster["year"]:
+            # Whoever prepares a coming year has a seat at once.
+            roster["people"] = [{"from": first, **person} for person in roster["people"]]
     return roster
+
+
+def _find_span(cluster: Entry, defaults: RosterDefaults) -> tuple[date, date]:
+    """Return the days of an office that the roster names without any."""
+    is_valid_year = not list(YEAR((), cluster["year"]))
+    year = cluster["year"] if is_valid_year else defaults.year
+    kind = read_year_kind(cluster)
+    step = read_first_step(cluster)
+    if step and defaults.today:
+        return Beginning(kind, year, step).span(defaults.today)
+
+    # A cluster that was set up ahead of its first year keeps its head until that begins.
+    first, last = kind.span(year)
+    terms = _list_entries(defaults.stored, "offices")
+    if terms and all(term["to"] == last for term in terms):
+        first = min(first, *(term["from"] for term in terms))
+    return first, last
+
+
+def _fit_founders(stored: Mapping[str, Any], first: date, last: date) -> Entry:
+    """Return a stored roster as it will be once its first year is corrected to these days."""
+    units = _list_entries(stored, "units")
+    founded_on = min(unit["from"] for unit in units)
+    for unit in units:
+        if unit["from"] == founded_on:
+            unit["from"] = min(founded_on, first)
+
+    terms = _list_entries(stored, "offices")
+    if len({term["to"] for term in terms}) == 1:
+        terms = [{**term, "from": first, "to": last} for term in terms]
+    return {**stored, "units": units, "offices": terms}
 
 
 def find_free_code(wanted: str, taken: Collection[str]) -> str:
@@ -96,8 +144,7 @@ def _find_unit(reference: object, units: Sequence[Entry]) -> Entry:
     return {}
 
 
-def _complete_cluster(value: object, defaults: RosterDefaults) -> Entry:
-    given = _read_entry(value)
+def _complete_cluster(given: Entry, defaults: RosterDefaults) -> Entry:
     name = as_text(given.get("name"))
     stored = as_mapping(defaults.stored.get("cluster"))
     cluster = {
@@ -108,6 +155,10 @@ def _complete_cluster(value: object, defaults: RosterDefaults) -> Entry:
         **stored,
         **given,
     }
+    if "next" not in given:
+        cluster.pop("next", None)
+    if "year" not in given and defaults.today:
+        cluster["year"] = _choose_year(cluster, defaults.today)
 
     # Two names can give one code, and the file must not rename another cluster.
     if stored and "code" not in given and not _is_same_name(name, stored["name"]):
@@ -120,14 +171,21 @@ def _complete_cluster(value: object, defaults: RosterDefaults) -> Entry:
     return cluster
 
 
+def _choose_year(cluster: Entry, today: date) -> int:
+    """Return the year that set-up offers for what comes next, or else today's."""
+    kind = read_year_kind(cluster)
+    step = read_first_step(cluster)
+    return propose_beginning(kind, step, today).year if step else kind.year_of(today)
+
+
 def _complete_units(
-    values: Sequence[object], cluster_code: str, year: int, defaults: RosterDefaults
+    values: Sequence[object], cluster_code: str, first: date, defaults: RosterDefaults
 ) -> list[Entry]:
     stored = _list_entries(defaults.stored, "units")
     units = []
     for given in map(_read_entry, values):
         known = _find_unit(given.get("code", given.get("name")), stored)
-        units.append({"from": date(year, 1, 1), **known, **given})
+        units.append({"from": first, **known, **given})
 
     names = [
         ListedUnit(as_text(unit.get("name")), as_text(unit.get("short_name"))) for unit in units
@@ -148,9 +206,12 @@ def _refer_by_code(entry: Entry, units: Sequence[Entry]) -> Entry:
 
 
 def _complete_offices(
-    data: Mapping[str, Any], units: Sequence[Entry], year: int, defaults: RosterDefaults
+    data: Mapping[str, Any],
+    units: Sequence[Entry],
+    first: date,
+    last: date,
+    defaults: RosterDefaults,
 ) -> list[Entry]:
-    first, last = date(year, 1, 1), date(year, 12, 31)
     listed = [_read_entry(value) for value in as_list(data.get("offices"))]
     named = [{"unit": data[office], "office": office} for office in OFFICES if data.get(office)]
     terms = [{"from": first, "to": last, **_refer_by_code(term, units)} for term in listed + named]

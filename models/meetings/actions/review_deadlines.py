@@ -1,6 +1,7 @@
 """The head names the day of a conference and adopts the deadlines that lead to it."""
 
 from datetime import datetime
+from functools import partial
 
 from sqlmodel import Session
 
@@ -11,6 +12,10 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
 from models.people.queries.members import list_other_people, member_units
+from models.people.rules.beginning import (
+    FirstStep,
+    propose_beginning,
+)
 from models.scoring.access import lock_period_with_right
 from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
@@ -20,21 +25,25 @@ from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import end_of_day, end_of_working_day, local_date
-from models.shared.refusals import DateInPast
+from models.shared.refusals import DateInPast, UnknownButton
+from models.shared.years import YearKind
+from models.year.actions.beginning import begin_with_review
 from models.year.actions.calendar import (
     invalidate_year_screens,
     lock_year,
     log_year_change,
     start_calendar,
 )
-from models.year.actions.first_year import find_movable_year, move_first_year
+from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
+from models.year.queries.beginning import load_beginning
 from models.year.queries.calendar import YearCalendar, year_calendar
 from models.year.queries.review_deadlines import FIRST_OPEN, REVIEW_OF
 from models.year.refusals import (
     ConferenceTooFar,
     ConferenceTooSoon,
-    NothingToSchedule,
+    DateOutsideYear,
     ScheduleOutdated,
+    StepIsDone,
 )
 from models.year.rules.review_deadlines import (
     Deadlines,
@@ -53,23 +62,29 @@ def propose_schedule(
     code: PeriodCode,
     conference_at: datetime,
     now: datetime,
+    *,
+    year: int | None = None,
+    instead_of: YearStep | None = None,
 ) -> ScheduleProposal:
-    """Work out the deadlines that are still open before a conference.
+    """Work out the deadlines that are still open before the conference of a year's review.
 
-    Who: the cluster's head. When: the conference lies ahead and its score table is not agreed.
-    Does: changes nothing. Refuses: NotForYou, NotYourCluster, DateInPast, ConferenceTooFar,
-    ConferenceTooSoon, NothingToSchedule, MeetingStarted.
+    Who: the cluster's head. When: the conference lies ahead. Does: changes nothing.
+    `instead_of` is the kind that the conference has had so far. Refuses: NotForYou, NotYourCluster,
+    DateInPast, DateOutsideYear, ConferenceTooFar, ConferenceTooSoon, MeetingStarted, StepIsDone,
+    ReviewUnderWay.
     """
     review = REVIEW_OF[code]
-    year = meeting.find_meeting_year(review.kind, conference_at)
+    year = year or find_untold_year(access.get_year_kind(me, cluster_id), code, conference_at)
     access.require(me, cluster_id, Right.RUN, year)
-    if conference_at <= now:
-        raise DateInPast(conference_at)
-    if year > local_date(now).year:
-        raise ConferenceTooFar(conference_at, year)
+    _check_day(session, cluster_id, year, conference_at, now)
+
     calendar = year_calendar(session, cluster_id, year, now)
     link = calendar.state(review.conference).link
     called = lock_editable_meeting(session, me, link.ref, now) if link else None
+    if calendar.state(review.conference).done:
+        raise StepIsDone
+    replaced = find_replaced_conference(calendar, review.conference, conference_at, now, instead_of)
+
     period = find_period(session, cluster_id, year, code)
     deadlines: Deadlines = {}
     if period or calendar.scores(code):
@@ -83,11 +98,34 @@ def propose_schedule(
         conference_at,
         deadlines,
         moves_meeting=called is not None and called.starts_at != conference_at,
-        moves_period=period is not None,
+        moves_period=period is not None and bool(deadlines),
         issues_calendar=calendar.planned_at is None,
         keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.RUN, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
+        replaces=replaced,
     )
+
+
+def find_untold_year(kind: YearKind, code: PeriodCode, at: datetime) -> int:
+    """Return the year that a script or an earlier version's button means, which names none."""
+    day = local_date(at)
+    if code is PeriodCode.YEAR_END:
+        return propose_beginning(kind, FirstStep.REVIEW, day).year
+    return kind.year_of(day)
+
+
+def _check_day(session: Session, cluster_id: int, year: int, at: datetime, now: datetime) -> None:
+    if at <= now:
+        raise DateInPast(at)
+    beginning = load_beginning(session, cluster_id)
+    if year > max(beginning.year, beginning.year_kind.year_of(local_date(now))):
+        raise ConferenceTooFar(at, year)
+    if year < beginning.year - 1:
+        raise UnknownButton
+
+    first, last = first_and_last_day(year, YearStep.YEAR_REVIEW, beginning.year_kind)
+    if not first <= local_date(at) <= last:
+        raise DateOutsideYear(year, first, last)
 
 
 def _find_scoring_session(
@@ -103,7 +141,7 @@ def _find_scoring_session(
 def _propose_remaining(period: Period | None, conference_at: datetime, now: datetime) -> Deadlines:
     stage = period.stage if period else Stage.SCORING
     if stage not in FIRST_OPEN:
-        raise NothingToSchedule
+        return {}
     deadlines = propose_deadlines(conference_at, now, FIRST_OPEN[stage])
     if not deadlines:
         raise ConferenceTooSoon(conference_at)
@@ -122,6 +160,9 @@ def adopt_schedule(
     conference_at: datetime,
     shown: str,
     now: datetime,
+    *,
+    year: int | None = None,
+    instead_of: YearStep | None = None,
 ) -> None:
     """Adopt the proposed deadlines whose fingerprint was `shown`.
 
@@ -131,39 +172,62 @@ def adopt_schedule(
     what `propose_schedule` refuses.
     """
     review = REVIEW_OF[code]
-    year = propose_schedule(session, me, cluster_id, code, conference_at, now).year
-    if find_movable_year(session, cluster_id) == year + 1:
-        move_first_year(session, cluster_id, year + 1, year, now)
+    propose = partial(propose_schedule, session, me, cluster_id, code, conference_at, now)
+    year = propose(year=year).year
+    begin_with_review(session, me, cluster_id, year, now)
+
     lock_year(session, cluster_id, year)
     if period := find_period(session, cluster_id, year, code):
         period = lock_period_with_right(session, me, period.id, Right.RUN)
-    proposal = propose_schedule(session, me, cluster_id, code, conference_at, now)  # now locked
+    proposal = propose(year=year, instead_of=instead_of)  # now locked
     if proposal.fingerprint != shown:
         raise ScheduleOutdated
+
     calendar = year_calendar(session, cluster_id, year, now)
-    if period:
+    if proposal.replaces:
+        drop_conference_dates(session, calendar, proposal.replaces)
+        calendar = year_calendar(session, cluster_id, year, now)
+    if code is PeriodCode.MID_YEAR:  # the closing review does not come next after all
+        lock_year(session, cluster_id, year).closing_chosen_on = None
+    if period and proposal.deadlines:
         _move_limits(session, me, period, proposal.deadlines, now)
     if link := calendar.state(review.conference).link:
         version = lock_editable_meeting(session, me, link.ref, now).version
         meeting.change_meeting(
             session, me, link.ref, {MeetingField.STARTS: conference_at}, version, now
         )
-    if not _store_dates(session, me, calendar, _list_dates(calendar, code, proposal), now):
+    is_new = _store_dates(session, me, calendar, _list_dates(calendar, code, proposal), now)
+    if not (is_new or proposal.replaces):
         return
-    start_calendar(session, cluster_id, year, now)
-    people = list_other_people(session, me, cluster_id, local_date(now))
-    key = f"{cluster_id}:{shown}:{now.isoformat()}"
-    facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
     if not proposal.deadlines:
         session.get_one(CalendarStep, (cluster_id, year, review.conference.value)).is_chosen = True
-        steps = [[review.conference.value, conference_at.isoformat()]]
+    start_calendar(session, cluster_id, year, now)
+
+    _tell_members(session, me, cluster_id, code, proposal, now)
+    invalidate_year_screens(session, me, cluster_id)
+    recheck_reminders(session, cluster_id, now)
+
+
+def _tell_members(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    code: PeriodCode,
+    proposal: ScheduleProposal,
+    now: datetime,
+) -> None:
+    year = proposal.year
+    conference_at = proposal.conference_at
+    people = list_other_people(session, me, cluster_id, local_date(now))
+    key = f"{cluster_id}:{proposal.fingerprint}:{now.isoformat()}"
+    facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
+    if not proposal.deadlines:
+        steps = [[REVIEW_OF[code].conference.value, conference_at.isoformat()]]
         enqueue_daytime_letters(session, now, "plan-moved", key, people, **facts, steps=steps)
     elif is_soon([conference_at], now):
         enqueue_letters(session, now, "schedule", key, people, **facts)
     else:
         enqueue_daytime_letters(session, now, "schedule", key, people, **facts)
-    invalidate_year_screens(session, me, cluster_id)
-    recheck_reminders(session, cluster_id, now)
 
 
 def _move_limits(
@@ -197,7 +261,8 @@ def _list_dates(
         deadlines.setdefault(Milestone.LATE, deadlines[Milestone.SCORING])
     steps = {review.conference: proposal.conference_at}
     if code is PeriodCode.YEAR_END and deadlines:
-        last = end_of_day(first_and_last_day(calendar.year, YearStep.DOSSIER)[1])
+        _, last_day = first_and_last_day(calendar.year, YearStep.DOSSIER, calendar.year_kind)
+        last = end_of_day(last_day)
         dossier = min(end_of_working_day(proposal.conference_at, DAYS_FOR_DOSSIER), last)
         plan = calendar.plan
         steps |= {

@@ -10,6 +10,9 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from models.people.rules.beginning import (
+    FirstStep,
+)
 from models.people.rules.unit_change import restore_cut_name
 from models.shared.document_validation import (
     as_list,
@@ -19,6 +22,7 @@ from models.shared.document_validation import (
     read_setting,
     read_texts,
 )
+from models.shared.years import YearKind
 
 Data = Mapping[Any, Any]
 
@@ -42,6 +46,9 @@ class RosterCluster:
     theme: str | None
     points_visible: str  # published | always
     language: str
+    year_kind: YearKind = YearKind.CALENDAR
+    first_step: FirstStep | None = None
+    """What comes next, if the document says so."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +136,7 @@ def read_roster(data: Data) -> Roster:
     """
     cluster = _cluster(data["cluster"])
     units = tuple(map(_unit, data["units"]))
-    new_year = date(cluster.year, 1, 1)
+    new_year = cluster.year_kind.first_day(cluster.year)
     beginnings = {unit.code: _beginning(unit, new_year) for unit in units}
     return Roster(
         cluster=cluster,
@@ -164,7 +171,19 @@ def _cluster(data: Data) -> RosterCluster:
         theme=as_text(data.get("theme")) or None,
         points_visible=read_setting(settings, "points_visible", "published"),
         language=read_setting(settings, "language", "vi"),
+        year_kind=read_year_kind(data),
+        first_step=read_first_step(data),
     )
+
+
+def read_year_kind(cluster: Data) -> YearKind:
+    """Return the kind of year that a cluster's entry names; the calendar year if no valid one."""
+    return next((kind for kind in YearKind if kind == cluster.get("year_kind")), YearKind.CALENDAR)
+
+
+def read_first_step(cluster: Data) -> FirstStep | None:
+    """Return what a cluster's entry says comes next; None if it says nothing valid."""
+    return next((step for step in FirstStep if step == cluster.get("next")), None)
 
 
 def _unit(data: Data) -> UnitEntry:

@@ -7,6 +7,10 @@ from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple, TypeGuard
 
+from models.people.rules.beginning import (
+    FirstStep,
+)
+from models.people.rules.roster import read_year_kind
 from models.shared.document_validation import (
     Check,
     Fault,
@@ -25,6 +29,7 @@ from models.shared.document_validation import (
 )
 from models.shared.points import LARGEST
 from models.shared.text import fold_text, make_spelling_key
+from models.shared.years import YearKind
 
 # -- roster shape ---------------------------------------------------------------------------------
 # Which keys stand where, and what each may hold, one value at a time.
@@ -112,6 +117,8 @@ SHAPE = expect_record(
                 "number": expect_integer(1, 999),
                 "standing_body": _NAME,
                 "province": expect_text(100),
+                "year_kind": expect_choice(tuple(kind.value for kind in YearKind)),
+                "next": expect_choice(tuple(step.value for step in FirstStep)),
                 "theme": expect_text(500),
                 "settings": expect_record(
                     {},
@@ -389,8 +396,7 @@ def _heads(roster: Entry) -> Iterator[Fault]:
         return
     heads = [term for _, term in _entries(roster, "offices") if term.get("office") == "head"]
     spans = sorted((span.start, span.to) for span in map(_span, heads) if span and span.to)
-    day = date(year, 1, 1)
-    last = date(year, 12, 31)
+    day, last = read_year_kind(roster["cluster"]).span(year)
     for start, to in spans:
         if day < start <= last:
             yield _headless(day, start - timedelta(days=1))

@@ -15,6 +15,7 @@ from unicodedata import combining, normalize
 
 from models.people.rules.roster import PersonEntry
 from models.shared.text import fold_text
+from models.shared.years import YearKind
 
 DAY = timedelta(days=1)
 ALIKE = 0.85
@@ -70,13 +71,14 @@ def compare_people(
     *,
     past: bool,
     same_people: bool = False,
+    year_kind: YearKind = YearKind.CALENDAR,
 ) -> PeopleChanges:
     """Match the roster's people with the stored mandates, and return the changes.
 
     `past` says that a later year's roster has been imported. With `same_people`, a similar name in
     the same seat counts as the same person.
     """
-    since = max(today, date(year, 1, 1))  # next year's roster waits for new year
+    since = max(today, year_kind.first_day(year))  # next year's roster waits for new year
     eve = max(today, since - DAY)
     left = list(held)
     waiting = list(people)
@@ -128,7 +130,7 @@ def compare_people(
     open_still = [
         mandate
         for mandate in left
-        if mandate.start <= date(year, 12, 31) and (mandate.to is None or mandate.to >= since)
+        if mandate.start <= year_kind.last_day(year) and (mandate.to is None or mandate.to >= since)
     ]
     unlisted = [mandate for mandate in open_still if past or not mandate.listed]
     left = [mandate for mandate in open_still if mandate not in unlisted]

@@ -24,6 +24,7 @@ from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
+from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
 from models.year.queries.calendar import (
     MEETING_OF,
     LinkKind,
@@ -343,7 +344,7 @@ def move_step(
     still what would change. Does: moves the step and the followers shown, and with them the
     deadline of an open period or round; tells those concerned.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, StepIsDone, StepHasMeeting,
-    DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile.
+    DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile, ReviewUnderWay.
     """
     access.require(me, cluster_id, Right.RUN, year)
     lock_year(session, cluster_id, year)
@@ -357,6 +358,9 @@ def move_step(
         raise StepMovedMeanwhile
     if len(changes) > 1:  # one step may be out of order: the head was warned
         require_order(calendar, changes)
+
+    if replaced := find_replaced_conference(calendar, step, at, now):
+        drop_conference_dates(session, calendar, replaced)
     for change in changes:
         _write(session, me, calendar, change, now)
     session.flush()  # a step that had its usual date has only just got a row

@@ -11,7 +11,7 @@ from markupsafe import Markup
 
 from models.shared.dates import days_between, end_of_day, end_of_working_day, is_working, local_date
 from models.shared.language import Language
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import YearStep, at_hour
 
 
 class Milestone(StrEnum):
@@ -205,6 +205,8 @@ class ScheduleProposal:
     """Whoever adopts it still heads the cluster on the day of the conference."""
     leaving: tuple[str, ...]
     """The units that are no members any more by then."""
+    replaces: YearStep | None = None
+    """The conference of another kind whose day and deadlines are removed."""
 
     @property
     def fingerprint(self) -> str:

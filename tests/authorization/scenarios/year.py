@@ -28,6 +28,7 @@ def play_calendar(play):
     head.press("autopilot.opening:1:0", "autopilot.opening:1:1")
     head.press("autopilot.show:1", "autopilot.postpone:*")
     head.press("autopilot.scoring:1:none", "autopilot.reminders:1:0")
+    head.press("beginning.set:1:school-2026-start")
 
 
 def play_meeting(play):

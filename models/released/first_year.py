@@ -1,4 +1,4 @@
-"""A cluster that is set up in the first quarter takes its year from its conference's date."""
+"""Move a new cluster's first year, as scripts can. The program uses `correct_beginning`."""
 
 from datetime import date, datetime
 
