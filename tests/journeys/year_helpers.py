@@ -7,6 +7,8 @@ from tests.admin.clerk import new_secret
 from tests.criteria.own_tables import word_file
 from tests.journeys.people_helpers import OfficePC
 
+SAMPLE_TABLE = object()
+
 
 async def set_up(installation, bot, token, units, table, day="27/11/2026"):
     """Go through the set-up pages at the PC, and return the texts of the invitations."""
@@ -17,8 +19,11 @@ async def set_up(installation, bot, token, units, table, day="27/11/2026"):
     await pc.choose("Tiếp tục", {"Tên cụm": "Cụm thi đua số 3", "mỗi dòng": roster})
     await pc.choose("Tạo cụm")
     await pc.choose("Tiếp theo")
-    await pc.press(pc.main_button, file=("bang-diem.docx", word_file(table)))
-    await pc.choose("Đúng, tiếp tục")
+    if table is SAMPLE_TABLE:
+        await pc.choose("Dùng bảng mẫu")
+    else:
+        await pc.press(pc.main_button, file=("bang-diem.docx", word_file(table)))
+        await pc.choose("Đúng, tiếp tục")
     await pc.choose("Dùng bảng này")
     await pc.choose("Tiếp theo")
     await pc.choose("Tiếp tục", {"Ngày": day})

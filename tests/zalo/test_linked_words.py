@@ -28,9 +28,8 @@ async def test_somebody_who_reminds_herself_is_told_what_she_gets(stage, works_i
         visitor = member.visit(url)
         await visitor.look()
         await visitor.say("9h sáng nay nhắc tôi gọi kế toán")
-        await visitor.look()
     await stage.later(minutes=31)
     await notified(stage)
 
-    assert ("chỉ ghi giờ hẹn" in visitor.words) is not works_in_zalo
+    assert ("chỉ ghi giờ hẹn" in visitor.answer.text) is not works_in_zalo
     assert ("kế toán" in member.last) is works_in_zalo
