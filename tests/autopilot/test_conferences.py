@@ -105,23 +105,21 @@ async def test_a_cluster_can_do_without_scoring_at_mid_year(stage, scope, period
 
 
 @pytest.mark.parametrize(
-    ("days", "year"),
+    ("beginning", "day", "year"),
     [
-        ([date(2027, 1, 22)], 2026),
-        ([date(2027, 12, 10)], 2027),
-        ([date(2027, 1, 22), date(2027, 12, 10)], 2027),
+        ("calendar-2026-review", date(2027, 1, 22), 2026),
+        ("calendar-2027-start", date(2027, 12, 10), 2027),
     ],
-    ids=["january", "december", "corrected"],
+    ids=["january", "december"],
 )
-async def test_at_set_up_the_year_follows_the_conference(
-    days, year, empty_url, tmp_path, monkeypatch
+async def test_at_set_up_the_year_is_the_one_that_was_chosen(
+    beginning, day, year, empty_url, tmp_path, monkeypatch
 ):
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         stage = installation.stage
         set_clock(stage, date(2027, 1, 4), 9)
-        pc = await create_cluster(stage)
-        for day in days:
-            await enter_conference(pc, day)
+        pc = await create_cluster(stage, beginning=beginning)
+        await enter_conference(pc, day)
 
         assert f"· {year}" in pc.text
         assert [table.year for table in stage.rows(CriteriaSet, state=SetState.ADOPTED)] == [year]

@@ -46,7 +46,14 @@ async def set_up_offices(installation):
     pc = OfficePC(installation.stage)
     await pc.open(ROOT + SIGN_IN)
     await pc.press(pc.main_button, {"line.link": new_secret(installation.stage)})
-    await pc.choose("Continue", {"Name of the cluster": "River Cluster", "one per line": ROSTER})
+    await pc.choose(
+        "Continue",
+        {
+            "Name of the cluster": "River Cluster",
+            "one per line": ROSTER,
+            "comes next": "calendar-2026-review",
+        },
+    )
     slots = pc.tree.xpath("//select[@name='line.head']/option[text()]/@value")
     await pc.press(pc.main_button, {"line.head": slots[0], "line.deputy": slots[1]})
 

@@ -32,6 +32,7 @@ async def choose_english(admin, link):
 async def set_up_cluster(admin):
     await admin.fill("name", "River Cluster")
     await admin.fill("units", "\n".join(PEOPLE))
+    await admin.page.get_by_label("Year 2026: year-end review").check()
     await admin.follow(MAIN)
     await admin.page.locator('[name="line.head"]').select_option(label="Water Board")
     await admin.follow(MAIN)

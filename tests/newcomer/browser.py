@@ -145,6 +145,8 @@ class Browser:
 def _read_label(field):
     if "data-correction" in field.attrib:
         return ""  # a file's grid shows its reading, which a newcomer leaves as it is
+    if field.get("type") == "radio":
+        return field.xpath("string(ancestor::fieldset/legend)")
     if field.label is None and field.get("aria-label"):
         return field.get("aria-label")
     label = next(field.iterancestors("label"), None)

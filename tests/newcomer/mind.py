@@ -105,6 +105,7 @@ class Mind:
         plan, question = self.plan, read_as_meant(question)
         known = (
             ("^Tên cụm", lambda _: plan.name),
+            ("^Sắp tới cụm", lambda _: self._choose_beginning()),
             ("mỗi dòng một đơn vị", lambda _: "\n".join(plan.units)),
             ("^Cụm trưởng, Trưởng khối$", lambda _: plan.units[0]),
             (r"^Cụm phó \(nếu có\)", lambda _: plan.units[1]),
@@ -141,6 +142,11 @@ class Mind:
     def achieved(self):
         """The unit's result wherever its target is 100."""
         return str(100 - 5 * self._count_lost(self.unit))
+
+    def _choose_beginning(self):
+        """The year of the start is the one to be scored, with its mid-year review if in time."""
+        start = self.plan.start
+        return f"calendar-{start.year}-{'start' if start.month <= 7 else 'review'}"
 
     def _count_lost(self, unit):
         return self.plan.lost_points[self.plan.units.index(unit)]

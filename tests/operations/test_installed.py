@@ -7,7 +7,7 @@ import site
 import subprocess
 import sys
 import venv
-from datetime import date, timedelta
+from datetime import timedelta
 from importlib.util import find_spec
 from pathlib import Path
 from zipfile import ZipFile
@@ -19,6 +19,11 @@ from bot import __version__
 from bot.clock import system_clock
 from bot.commands.cli import ServerFile
 from bot.page.guides import MANUAL
+from models.people.rules.beginning import (
+    FirstStep,
+    propose_beginning,
+)
+from models.shared.years import YearKind
 from tests.admin.clerk import NAME, UNITS
 from tests.bench.programs import free_port
 from tests.browser import open_browser, script_errors
@@ -159,7 +164,11 @@ async def read_until(process, pattern):
 
 async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_path):
     today = system_clock().date()
-    conference = max(today + timedelta(days=45), date(today.year, 4, 15))
+    first = propose_beginning(YearKind.CALENDAR, FirstStep.REVIEW, today)
+    _, last_day = YearKind.CALENDAR.closing_season(first.year)
+    conference = today + timedelta(days=45)
+    if conference > last_day:  # too late for last year's review: the mid-year one comes next
+        first = propose_beginning(YearKind.CALENDAR, FirstStep.START, today)
     settings = {"WEB_LISTEN": f"127.0.0.1:{free_port()}", "MONITOR_LISTEN": ""}
     async with open_browser() as browser:
         contexts = [await browser.new_context(viewport=PHONE, locale="vi-VN") for _ in range(3)]
@@ -175,11 +184,15 @@ async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_
             await admin.tap("Đăng nhập")
             await admin.type("Tên cụm", NAME)
             await admin.type("Các đơn vị", UNITS)
+            await admin.page.locator(f'[value="{first.key}"]').check()
             await admin.tap("Tiếp tục", "Tạo cụm", "Tiếp theo")
-            await admin.attach(word_file(year=str(today.year)))
+            await admin.attach(word_file(year=str(first.year)))
             await admin.tap("Đọc tệp", "Đúng, tiếp tục", "Dùng bảng này", "Tiếp theo")
             await admin.type("Ngày, kèm giờ", f"{conference:%d/%m/%Y}")
-            await admin.tap("Tiếp tục", "Chọn ngày này", "Mời các đại diện")
+            await admin.tap("Tiếp tục")
+            if first.step is FirstStep.START:
+                await admin.tap("Hội nghị sơ kết")
+            await admin.tap("Chọn ngày này", "Mời các đại diện")
             await expect(admin.page.locator(".copy")).to_have_count(3)
             links = re.findall(r"http\S+#\S+", await admin.page.inner_text("main"))
 
@@ -189,7 +202,7 @@ async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_
             await head.tap("Mở đợt tự chấm điểm")
             await member.join(links[2])
             await member.tap("Bắt đầu tự chấm")
-            await member.attach(word_file(fill(), year=str(today.year)))
+            await member.attach(word_file(fill(), year=str(first.year)))
             await member.tap("Ghi nhận 8", "Nộp, tổng")
             await expect(member.page.locator("#card")).to_contain_text("Đã nộp")
             assert admin.errors + head.errors + member.errors == []
