@@ -27,6 +27,7 @@ from models.people.tables import Cluster
 from models.shared.dates import local_date
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal
 from models.shared.text import WORDS_AT_MOST, many_lines, sort_key
+from models.shared.years import find_common_kind
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 
 ALL = "*"
@@ -44,8 +45,7 @@ async def load_chosen(visit: Visit) -> list[Cluster]:
     if not chosen:
         raise NoClusterChosen
 
-    if len({cluster.year_kind for cluster in chosen}) == 1:
-        visit.t = visit.t.for_years(chosen[0].year_kind)
+    visit.t = visit.t.for_years(find_common_kind(cluster.year_kind for cluster in chosen))
     return sorted(chosen, key=lambda cluster: sort_key(cluster.name))
 
 

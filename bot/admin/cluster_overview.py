@@ -23,6 +23,7 @@ from models.people.tables import AddressKind
 from models.shared.channel_status import NEARLY_SPENT, list_silent_channels
 from models.shared.dates import local_date
 from models.shared.hearing import list_unheard_channels
+from models.shared.years import find_common_kind
 
 LIMITS_SHOWN_FOR = timedelta(days=7)
 
@@ -49,6 +50,8 @@ async def show_desk(visit: Visit) -> Response:
     rows = await visit.run(partial(load_desk, year=year, now=visit.now))
     if not rows:
         return redirect_to("/tao-cum")
+
+    visit.t = visit.t.for_years(find_common_kind(row.year_kind for row in rows))
     config = visit.services.config
     keys = await visit.run(partial(list_keys, now=visit.now))
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))

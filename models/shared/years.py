@@ -4,7 +4,7 @@ A year is numbered by the calendar year in which it begins, so school year 2026 
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 from enum import StrEnum
 from functools import cache
@@ -59,6 +59,11 @@ class YearKind(StrEnum):
         Messages are written for calendar years. What users typed is filled in later, and stays.
         """
         return _use_school_terms(message) if self is YearKind.SCHOOL else message
+
+
+def find_common_kind(kinds: Iterable[YearKind]) -> YearKind:
+    """Return the kind in which to speak of several clusters: a school's only if all are schools."""
+    return YearKind.SCHOOL if set(kinds) == {YearKind.SCHOOL} else YearKind.CALENDAR
 
 
 _SCHOOL_TERMS = {

@@ -1,8 +1,10 @@
 """Set-up asks what comes next, and a wrong answer can be corrected until a sheet is begun."""
 
 from datetime import date
+from io import BytesIO
 
 import pytest
+from openpyxl import load_workbook
 
 from models.admin.tables import AdminRole
 from models.criteria.tables import CriteriaSet, SetState
@@ -15,7 +17,7 @@ from models.voting.tables import Motion
 from models.year.queries.beginning import load_beginning
 from models.year.rules.steps import DateSource, at_hour
 from models.year.tables import CalendarStep
-from tests.admin.clerk import CODE, Clerk
+from tests.admin.clerk import CODE, NAME, Clerk
 from tests.admin.clusters_helpers import join, set_up
 from tests.databases import CLUSTER
 from tests.meetings.meetings import Gathering
@@ -222,3 +224,13 @@ async def test_the_forms_of_earlier_versions_do_what_they_showed(admin, fields):
 
     assert read_choice(admin.stage) == "calendar-2026-review"
     assert list_conferences(admin.stage) == [(2026, "year_review", day)]
+
+
+async def test_the_desk_and_its_workbook_name_a_schools_year_among_others(admin):
+    await admin.create(next="school-2026-start")
+    await admin.open()
+    assert f"{NAME} (2026–2027)" in admin.words
+
+    workbook = load_workbook(BytesIO((await admin.press("Excel")).content))
+
+    assert f"{NAME} (2026–2027)" in [row[0] for row in workbook.active.values]

@@ -2,6 +2,7 @@
 
 import pickle
 import re
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -9,10 +10,14 @@ from babel.messages.pofile import read_po
 from sqlmodel import update
 
 import handlers
+from bot.files.import_export import read_sample_criteria
 from handlers.formatting import period_name
 from handlers.i18n import translator
+from handlers.intents.parsing.periods import mark_periods, read_period_key
+from handlers.intents.parsing.sentence import Sentence
 from handlers.reminders.public_wording import PublicTranslator
 from models.criteria.rules.default_names import fit_default_title, translate_default_name
+from models.criteria.rules.editing.settings import move_to_year
 from models.people.tables import Cluster
 from models.shared.years import YearKind
 from tests.databases import CLUSTER, OTHER_CLUSTER
@@ -93,3 +98,24 @@ async def test_somebody_in_both_kinds_of_cluster_reads_each_in_its_own_terms(eit
         names.append(re.search(r"Tổng kết năm (học )?[\d–]+", phone.card)[0])
 
     assert names == ["Tổng kết năm học 2026–2027", "Tổng kết năm 2026"]
+
+
+@pytest.mark.parametrize(
+    ("typed", "key"),
+    [
+        ("điểm học kỳ I", "0-SK6"),
+        ("kết quả năm học 2025-2026", "2025-"),
+        ("kết quả năm học 2025–2026", "2025-"),
+        ("kết quả năm học trước", "2025-"),
+    ],
+)
+def test_the_names_that_a_school_reads_can_be_typed(typed, key):
+    sentence = mark_periods(Sentence.read(typed), date(2027, 3, 1), YearKind.SCHOOL)
+
+    assert read_period_key(sentence) == key
+
+
+def test_a_table_that_is_kept_for_the_next_school_year_names_it():
+    table = read_sample_criteria() | {"year": 2026, "title_vi": "TIÊU CHÍ NĂM HỌC 2026 - 2027"}
+
+    assert move_to_year(table, 2027)["title_vi"] == "TIÊU CHÍ NĂM HỌC 2027 - 2028"

@@ -485,6 +485,6 @@ def _say_no_such_period(facts: Facts) -> Answer:
     (year, code) = split_period_key(facts.named_period)
     sentence = t("There is no earlier scoring period.")
     if year or code:
-        name = period_name(code, year or facts.year, t) if code else str(year)
+        name = period_name(code, year or facts.year, t) if code else t.year(year)
         sentence = t("The cluster has no scoring period for %(period)s here.", period=name)
     return sentence, button(t("All periods"), "period.all", facts.cluster)

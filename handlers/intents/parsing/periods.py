@@ -14,13 +14,14 @@ from models.shared.years import YearKind
 
 PERIOD = "xperiod"
 BEFORE = "before"
-_YEAR = r"(?P<last>năm (?:ngoái|trước|rồi|vừa rồi|qua)|last year)|(?P<earlier>năm kia)"
+_YEAR = r"(?P<last>năm (?:học )?(?:ngoái|trước|rồi|vừa rồi|qua)|last year)|(?P<earlier>năm kia)"
 _PERIODS = (
-    rf"{_YEAR}|(?:năm )?(?P<year>20[0-9]{{2}})|(?P<this>năm nay|(?:kỳ|đợt) này)"
+    rf"{_YEAR}|(?:năm (?:học )?)?(?P<year>20[0-9]{{2}})(?: ?[-–] ?20[0-9]{{2}})?"
+    r"|(?P<this>năm nay|(?:kỳ|đợt) này)"
     r"|(?P<before>(?:kỳ|đợt|lần|quý|tháng) (?:trước|vừa rồi))"
     r"|(?P<half>(?:6|sáu) tháng(?: đầu(?: năm)?)?(?! cuối)|6 t|nửa đầu năm|giữa năm"
     r"|nửa năm(?: đầu| vừa rồi| qua)?(?! cuối| sau| nữa)"
-    r"|(?<!họp )(?<!nghị )sơ kết)"
+    r"|học k[ỳì] (?:1|i|một)|(?<!họp )(?<!nghị )sơ kết)"
     r"|(?P<whole>(?:(?<=kỳ )|(?<=đợt )|(?<=điểm )|(?<=còn ))(?:tổng kết|cuối năm))"
     r"|quý (?P<quarter>[1-4]|i{1,3}|iv|một|hai|ba|bốn)|tháng (?P<month>1[0-2]|[1-9])"
 )

@@ -1,16 +1,21 @@
 """The standing body's workbook: every cluster's ranking on one sheet, the honours on another."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from handlers.documents.list_workbook.layout import NUMBER, ListColumn, Listing
 from handlers.documents.list_workbook.writing import Entry, Writer
 from handlers.honours.honour_words import describe_state
 from handlers.i18n import Translator
 from models.admin.queries.results import ClusterResult
+from models.shared.years import find_common_kind
 
 
 def build_results_workbook(results: Sequence[ClusterResult], year: int, t: Translator) -> bytes:
     """Build the workbook of all clusters' rankings and proposed honours in a year."""
+    t = t.for_years(find_common_kind(result.year_kind for result in results))
+    results = [_name_other_year(result, year, t) for result in results]
+
     unit_columns = (
         ListColumn(str(t("Cluster")), "cluster", width=36),
         ListColumn(str(t("Unit")), "unit", width=44),
@@ -31,6 +36,13 @@ def build_results_workbook(results: Sequence[ClusterResult], year: int, t: Trans
     proposed = [entry for result in results for entry in _list_proposals(result, t)]
     writer.list(Listing(str(t("Proposed honours")), guide, (*unit_columns, *honours)), proposed)
     return writer.finish()
+
+
+def _name_other_year(result: ClusterResult, year: int, t: Translator) -> ClusterResult:
+    """Add its year to the name of a cluster whose year is not the workbook's."""
+    if result.year_kind is t.year_kind:
+        return result
+    return replace(result, name=f"{result.name} ({result.year_kind.format_number(year)})")
 
 
 def _list_ranks(result: ClusterResult, t: Translator) -> Iterator[Entry]:

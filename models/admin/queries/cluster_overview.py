@@ -64,6 +64,7 @@ class DeskRow:
     kind: ClusterKind
     conference: YearStep = YearStep.YEAR_REVIEW
     """The conference that is held at `conference_at`."""
+    year_kind: YearKind = YearKind.CALENDAR
 
 
 def list_years(session: Session, today: date) -> tuple[list[int], int]:
@@ -116,6 +117,7 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
             REVIEW_OF[
                 choose_review(schedules, cluster.id, year, now, cluster.year_kind)
             ].conference,
+            cluster.year_kind,
         )
         for cluster in sorted(clusters, key=lambda cluster: sort_key(cluster.name))
     ]
