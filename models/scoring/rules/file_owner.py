@@ -29,16 +29,18 @@ def list_file_owners(
     labels: Sequence[str],
     names: Mapping[int, Collection[str]],
     cluster_name: str,
+    heads: Collection[int] = (),
 ) -> set[int]:
     """Return the ids of the units on which heading and labels agree, else all that either names.
 
     `labels` are the file's name and caption. A name inside a longer one does not count: “An Hòa”
-    in “Bắc An Hòa”, or “Tài chính” in the cluster's own name.
+    in “Bắc An Hòa”, or “Tài chính” in the cluster's own name. Nor do the names of the `heads`,
+    since any unit's paper may be addressed to them.
     """
     owners = defaultdict[str, set[int]](set, {_normalize(cluster_name): set()})
     for unit_id, spellings in names.items():
         for name in spellings:
-            owners[_normalize(name)].add(unit_id)
+            owners[_normalize(name)] |= {unit_id}.difference(heads)
 
     in_heading = _find_units(heading, owners)
     in_labels = _find_units(labels, owners)

@@ -50,6 +50,39 @@ def test_a_files_name_settles_an_unclear_heading_but_does_not_overrule_one(headi
     assert list_file_owners(heading, ["an-hoa.docx"], NAMES, CLUSTER_NAME) == owners
 
 
+@pytest.mark.parametrize(
+    ("heading", "file_name", "owners"),
+    [
+        (["Kính gửi: UBND xã Bắc An Hòa"], "a.docx", set()),
+        (["Kính gửi: UBND xã Bắc An Hòa", "Phòng Tài chính"], "a.docx", {4}),
+        (["Kính gửi: UBND xã Bắc An Hòa"], "hoa tay.docx", {3}),
+        ([], "gui bac an hoa.docx", set()),
+    ],
+)
+def test_the_heads_name_says_nothing_about_the_owner(heading, file_name, owners):
+    assert list_file_owners(heading, [file_name], NAMES, CLUSTER_NAME, heads={2}) == owners
+
+
+async def test_a_sheet_that_is_addressed_to_the_head_stays_its_senders(stage):
+    period = open_own_table(stage)
+    addressed = make_table("Kính gửi: Cục Thuế")
+    unit = await stage.joins("Hải quan")
+    await unit.send_file("a.xlsx", addressed)
+
+    assert unit.points == "86"
+    assert "Tệp ghi tên" not in unit.card
+
+    head = await stage.head()
+    await head.send_file("a.xlsx", addressed)
+
+    assert "của đơn vị nào?" in head.card
+
+    await head.send_file("kho bac.xlsx", make_table("Kính gửi: Cục Thuế", 3))
+    await head.tap("Lưu 1 bảng")
+
+    assert map_points(stage) == {period.sheet_of("Kho bạc"): 80}
+
+
 @pytest.mark.by_page_too
 async def test_the_head_sends_all_files_on_home_and_confirms_one_list(stage):
     period = open_own_table(stage)
@@ -57,6 +90,7 @@ async def test_the_head_sends_all_files_on_home_and_confirms_one_list(stage):
     unit = await stage.joins("Hải quan")
     head = await stage.head()
     await head.send_file("1.xlsx", make_table("CỤC THUẾ", 1))
+    await head.tap("Thuế")
     await head.send_file("2.xlsx", make_table("CỤC HẢI QUAN", 2))
     await head.send_file("kho-bac.docx", word_file(fill()))
 

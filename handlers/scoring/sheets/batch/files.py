@@ -102,7 +102,7 @@ def read_upload(turn: Turn, period: Period) -> BatchFile | None:
         return None
 
     file = BatchFile(sha256=upload.sha256, name=upload.name)
-    for unit in list_named_units(turn, period.cluster_id, filled):
+    for unit in list_named_units(turn, period.cluster_id, period.year, filled):
         if sheet_id := find_sheet_id(turn.session, period.id, unit.unit_id):
             file.sheets.append(sheet_id)
     if not filled.rivals:

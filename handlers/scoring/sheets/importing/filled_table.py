@@ -21,7 +21,7 @@ from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable
 from models.people.access import seat_in
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, list_year_heads, member_units
 from models.scoring.queries.sheets.preview import preview_points
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import NotOurWorkbook
@@ -87,7 +87,9 @@ def sum_changed_sheet(turn: Turn, sheet: SheetView, changes: Sequence[WorkbookCh
     return preview_points(turn.session, turn.me, sheet, answers, turn.today)
 
 
-def list_named_units(turn: Turn, cluster_id: int, filled: FilledTable) -> list[MemberUnit]:
+def list_named_units(
+    turn: Turn, cluster_id: int, year: int, filled: FilledTable
+) -> list[MemberUnit]:
     """List the units whose sheet the uploaded table may be, by its heading, name and caption."""
     upload = turn.require_upload()
     units = member_units(turn.session, cluster_id, turn.today)
@@ -96,5 +98,6 @@ def list_named_units(turn: Turn, cluster_id: int, filled: FilledTable) -> list[M
         [upload.name, upload.caption],
         {unit.unit_id: (unit.name, unit.short_name) for unit in units},
         seat_in(turn.me, cluster_id).cluster_name,
+        heads=list_year_heads(turn.session, cluster_id, year, turn.today),
     )
     return [unit for unit in units if unit.unit_id in owners]

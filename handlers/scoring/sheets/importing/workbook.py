@@ -131,7 +131,8 @@ def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
             raise NoWorkbookChanges
         return None
     kept |= {"original": {upload.sha256: upload.name}, **keep_file(sheet_id, table)}
-    named = list_named_units(turn, sheet.status.period.cluster_id, table)
+    period = sheet.status.period
+    named = list_named_units(turn, period.cluster_id, period.year, table)
     if named and all(unit.unit_id != sheet.status.unit_id for unit in named):
         kept["other_unit"] = named[0].name
     return _render_preview(replace(turn, kept=kept), sheet, 0)
