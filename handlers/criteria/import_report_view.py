@@ -16,6 +16,7 @@ from models.criteria.queries import Editable
 from models.criteria.rules.editing.lines import EditorLine
 from models.criteria.rules.editing.rows import Cursor
 from models.criteria.rules.import_report import StatedSum, UnusedKind
+from models.criteria.rules.transcript.model import FULL_SCALE
 from models.criteria.tables import SetState
 from models.shared.document_validation import as_mapping
 
@@ -37,8 +38,11 @@ KINDS: Mapping[UnusedKind, str] = {
     UnusedKind.DEDUCTION: N_("Deduction that is not calculated"),
     UnusedKind.PAGE: N_("Unread page"),
     UnusedKind.OPEN: N_("Rule that is not calculated"),
+    UnusedKind.POSSIBLE_SUM: N_("Scored as an item, but may be a sum"),
 }
+_OPEN_ROWS = (UnusedKind.OPEN, UnusedKind.POSSIBLE_SUM)
 _OPEN_KINDS: Mapping[UnusedKind, str] = {
+    UnusedKind.POSSIBLE_SUM: N_("Items that may be sums of the rows above them: %(count)s"),
     UnusedKind.PRICE: N_("Amounts not marked as a bonus or a deduction: %(count)s"),
     UnusedKind.DEDUCTION: N_("Deductions that are not calculated: %(count)s"),
     UnusedKind.PAGE: N_("Pages that could not be read: %(count)s"),
@@ -66,7 +70,9 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
         )
     lost = _describe_lost_points(table, t)
     unused = (table.lines[n] for n in table.unused)
-    open_rows = [line.name for line in unused if line.unused is UnusedKind.OPEN]
+    open_rows = [line.name for line in unused if line.unused in _OPEN_ROWS]
+    if not (lost or sums) and table.table.scale.base_max == FULL_SCALE:
+        return t("The points add up to 100") + "."
     if lost or not sums:
         return join_lines(
             lost and Markup("⚠️ {}.").format(lost),
@@ -88,7 +94,7 @@ def _describe_lost_points(table: Editable, t: Translator) -> Markup:
     if columns := kinds.count(UnusedKind.COLUMN):
         return t.n("%(count)s column is not used", "%(count)s columns are not used", columns)
     all_kinds = (table.lines[index].unused for index in table.unused)
-    kinds += [kind for kind in all_kinds if kind in (UnusedKind.PAGE, UnusedKind.OPEN)]
+    kinds += [kind for kind in all_kinds if kind in (UnusedKind.PAGE, *_OPEN_ROWS)]
     for kind, words in _OPEN_KINDS.items():
         if count := kinds.count(kind):
             return t(words, count=count)

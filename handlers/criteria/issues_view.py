@@ -66,6 +66,9 @@ _QUESTIONS: Mapping[IssueCause, str] = {
     IssueCause.TOTAL: N_("It says %(given)s; the parts add up to %(found)s."),
     IssueCause.EXCESS: N_("The total is %(given)s without this row. What is it?"),
     IssueCause.OVERSIZED: N_("This row is worth as much as the whole table. What is it?"),
+    IssueCause.POSSIBLE_SUM: N_(
+        "The rows above it also add up to %(given)s. Is it only their sum?"
+    ),
     IssueCause.NO_POINTS: N_("This row has no points."),
     IssueCause.LOST: N_("These points are not counted anywhere."),
     IssueCause.PRICE: N_("Are these points deducted or added?"),

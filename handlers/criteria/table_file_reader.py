@@ -3,8 +3,8 @@
 from handlers.documents.readers.limits import check_workbook_size
 from handlers.documents.readers.rows import read_rows
 from handlers.documents.unsupported_formats import is_legacy_office_file
-from models.criteria.refusals import NoTableFound
 from models.criteria.rules.transcript.corrections import read_corrected
+from models.criteria.rules.transcript.missing_table import explain_missing_table
 from models.criteria.rules.transcript.structure.tables import (
     FileRow,
     Transcript,
@@ -38,13 +38,11 @@ def read_file(
     rows = read_rows(content, kind)
     tables = list(find_criteria_tables(rows))
     if not tables and not is_announced:
-        raise NoTableFound
+        raise explain_missing_table(rows)
     return rows, tables or [read_corrected(rows).transcript]
 
 
 def read_tables(content: bytes, kind: str) -> tuple[Transcript, ...]:
     """Return the criteria tables of a file. Raises NoTableFound, and what `read_rows` raises."""
-    tables = find_criteria_tables(read_rows(content, kind))
-    if not tables:
-        raise NoTableFound
-    return tables
+    _, tables = read_file(content, kind, is_announced=False)
+    return tuple(tables)

@@ -43,6 +43,7 @@ from models.criteria.rules.transcript.issues import (
     sort_issues,
 )
 from models.criteria.rules.transcript.model import (
+    FULL_SCALE,
     SIGNS,
     STANDARD,
     SUMMING,
@@ -160,7 +161,15 @@ def describe_status(review: Review, issues: Sequence[Issue], t: Translator) -> S
         return Status(words.unescape(), "waiting")
     if count := sum(not remark.is_about_item for remark in sort_issues(review)[1]):
         return Status(t("Notes that are not calculated: %(count)s", count=count).unescape())
-    if draft.stated is None or any(line.assumed for line in review.table.transcript.lines):
+    return _describe_total(review, t)
+
+
+def _describe_total(review: Review, t: Translator) -> Status:
+    draft = review.draft
+    is_assumed = any(line.assumed for line in review.table.transcript.lines)
+    if draft.stated is None and draft.total == FULL_SCALE and not is_assumed:
+        return Status(t("The points add up to 100").unescape())
+    if draft.stated is None or is_assumed:
         return Status(t("The file has no total to check against").unescape())
     transcript = review.table.transcript
     points = t.points(draft.total)

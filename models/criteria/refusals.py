@@ -3,6 +3,9 @@
 from dataclasses import dataclass
 from decimal import Decimal
 
+from markupsafe import Markup
+
+from models.shared.language import Language
 from models.shared.refusals import Refusal
 
 
@@ -15,17 +18,42 @@ class NoCriteria(Refusal):
     )
 
 
-class NoTablePasted(Refusal):
+class NoTableFound(Refusal):
+    """No criteria table was read. Subclasses name other causes; each shows a table that works."""
+
+    words = (
+        "No criteria table was found in the file. It needs a table with one column for the "
+        "criteria and one for the points."
+    )
+
+    def said(self, t: Language) -> Markup:
+        """Return the cause, and the example below it."""
+        example = t(
+            "For example, these three lines work, also as a .csv file:\n"
+            "No,Criterion,Points\n1,Plan fulfilled,60\n2,Reports on time,40"
+        )
+        return Markup("\n").join((super().said(t), example))
+
+
+class NoTablePasted(NoTableFound):
     words = (
         "No criteria table was found in the text. Please paste the whole table, each criterion "
         "with its points on one line, or send the file."
     )
 
 
-class NoTableFound(Refusal):
+class NoPointsColumn(NoTableFound):
+    words = "The table has no column of points. Please give each criterion its maximum as a number."
+
+
+class TooFewCriteria(NoTableFound):
+    words = "Only one row of the table has points. It needs at least two criteria with points."
+
+
+class UnclearColumns(NoTableFound):
     words = (
-        "No criteria table was found in the file. It needs a table with one column for the "
-        "criteria and one for the points."
+        "The table has numbers, but they were not recognised as the points of criteria. Please "
+        "head one column “Criterion”, and the column of their maximums “Points”."
     )
 
 

@@ -54,3 +54,17 @@ def test_a_decimal_comma_divides_no_cells():
 def test_only_text_under_the_name_of_a_text_is_taken(name, content):
     with pytest.raises(FileKindUnknown):
         inspect_with_text(name, content)
+
+
+def test_english_ansi_is_read_unless_it_has_lost_letters():
+    text = "Criterion,Points\nCafé – “clean”,60\nReports,40\n"
+
+    assert read_rows(text.encode("cp1252"), "txt")[1].cells == ("Café – “clean”", "60")
+    with pytest.raises(FileToSaveAs):
+        read_rows(f"{text}Hà Nội,5".encode("cp1252", "replace"), "txt")
+
+
+def test_spaces_after_the_commas_tell_them_from_a_decimal_comma():
+    rows = read_rows('TT, Nội dung, Điểm\n1, "Thu, chi", 62,5\n2, Quý 4, 37,5'.encode(), "txt")
+
+    assert [row.cells for row in rows[1:]] == [("1", "Thu, chi", "62,5"), ("2", "Quý 4", "37,5")]

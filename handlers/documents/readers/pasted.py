@@ -9,20 +9,31 @@ from itertools import pairwise
 from handlers.documents.readers.cells import LABEL, NUMBER
 from handlers.documents.readers.legacy_encodings import Decoder, normalize_text
 from handlers.documents.readers.limits import MOST_CHARACTERS, MOST_COLUMNS, MOST_ROWS, check_limit
+from models.criteria.rules.transcript.structure.columns import read_headings
 from models.criteria.rules.transcript.structure.tables import FileRow
+from models.criteria.rules.transcript.vocabulary import AT_MOST, NUMBER_COLUMN, POINTS_UNIT
 
 _QUOTED = re.compile(r'(?<![^\t\n])"((?:[^"]|"")*+)"(?![^\t\n])')
 """Excel quotes a cell of several lines. The csv module would also eat quotes that were typed."""
 _BREAK = "\0"
 """Stands for a line break inside a cell while the text is split into lines."""
-_POINTS_IN_WORDS = re.compile(r"[0-9] ?điểm\W{0,3}$")
+_POINTS_IN_WORDS = re.compile(rf"[0-9] ?(?:điểm|{POINTS_UNIT.en})\W{{0,3}}$")
 _BY_CHANCE = 0.15
 """Up to this share of the lines of running text end in a number, such as a day or an article."""
 _SEMICOLON_CELL = re.compile(rf"; ?(?:{NUMBER}) ?(?:;|$)")
-_POINTS_CELL = re.compile(rf"(?:{NUMBER})(?: ?điểm)?")
+_POINTS_CELL = re.compile(rf"(?:{NUMBER})(?: ?(?:điểm|{POINTS_UNIT.en}))?")
 _BARE = re.compile(rf"{LABEL}|{NUMBER}")
 _RULE = re.compile(r"[-|: ]+")
-_HEADINGS = re.compile(r"(S?TT|Số TT) (.{1,80}?) ((?:Thang |Số |Mức )?điểm.{0,8})", re.IGNORECASE)
+_HEADINGS = re.compile(
+    rf"(?P<number>S?TT|Số TT|{NUMBER_COLUMN.en}) (?P<name>.{{1,80}}?) "
+    rf"(?P<points>(?:Thang |Số |Mức )?điểm.{{0,8}}|(?:{AT_MOST.en} )?{POINTS_UNIT.en})",
+    re.IGNORECASE,
+)
+_TIGHT_COMMA = re.compile(r"[^\d\s],\S|,[^\d\s]")
+_DECIMAL_COMMA = re.compile(r"(?<=\d),(?=\d)")
+_ESCAPE = "\x1b"
+_FIGURE_CELL = re.compile(rf"[\W_]*(?:{AT_MOST.en} )?[0-9].{{0,12}}", re.IGNORECASE)
+_TITLE_ROWS = 15
 
 
 def split_rows(text: str) -> list[FileRow]:
@@ -40,7 +51,7 @@ def split_rows(text: str) -> list[FileRow]:
     elif sum("|" in line for line in lines) > 1:
         framed = all(line.lstrip().startswith("|") for line in lines if "|" in line)
         cells = [(line.strip().removeprefix("|") if framed else line).split("|") for line in lines]
-    elif table := _read_csv(text, ",") or _read_csv(text, ";"):
+    elif table := _read_csv(text):
         cells = table
     elif 2 * sum(bool(_SEMICOLON_CELL.search(line)) for line in lines) > len(lines):
         cells = [re.split(r";(?! [^\W\dA-ZĐ])", line) for line in lines]
@@ -55,22 +66,62 @@ def split_rows(text: str) -> list[FileRow]:
     ]
 
 
-def _read_csv(text: str, separator: str) -> list[list[str]]:
-    """Return the rows of a text if it is CSV with this separator: many have a cell of points."""
+def _read_csv(text: str) -> list[list[str]]:
+    """Return the rows of a text if it is CSV, as its headings or else its cells of points show."""
+    by_comma = _parse_csv(text, ",")
+    by_semicolon = _parse_csv(text, ";")
+    for rows in (by_semicolon, by_comma):
+        if _fits_headings(rows):
+            return rows
+
+    if _has_points(by_comma):
+        return by_comma
+    # Typed semicolons also divide sentences.
+    is_typed = '"' not in text and re.search(r"; [^\W\dA-ZĐ]", text)
+    return by_semicolon if _has_points(by_semicolon) and not is_typed else []
+
+
+def _parse_csv(text: str, separator: str) -> list[list[str]]:
+    text = text.removeprefix(f"sep={separator}\n")
+    if not _TIGHT_COMMA.search(text):  # where a space follows each separator, 62,5 is one number
+        text = _DECIMAL_COMMA.sub(f"{_ESCAPE},", text)
+
+    reader = csv.reader(
+        io.StringIO(text),
+        delimiter=separator,
+        escapechar=_ESCAPE,
+        skipinitialspace=True,
+        strict=True,
+    )
     try:
-        lines = io.StringIO(text.removeprefix(f"sep={separator}\n"))
-        rows = [row for row in csv.reader(lines, delimiter=separator, strict=True) if any(row)]
+        return [[cell.strip() for cell in row] for row in reader if any(row)]
     except csv.Error:
         return []
-    # A digit before the separator may be a decimal comma; typed semicolons also divide sentences.
+
+
+def _fits_headings(rows: list[list[str]]) -> bool:
+    """Tell whether rows have headings, and below them as many cells, some with a figure."""
+    top = rows[:_TITLE_ROWS]
+    start = next((at for at in range(len(top)) if read_headings(top, at)), None)
+    if start is None:
+        return False
+
+    headings, *body = rows[start:]
+    full = [row for row in body if len(row) == len(headings)]
+    has_figure = any(_FIGURE_CELL.fullmatch(cell) for row in full for cell in row)
+    return has_figure and 2 * len(full) > len(body) and max(map(len, body)) == len(headings)
+
+
+def _has_points(rows: list[list[str]]) -> bool:
+    """Tell whether many rows have a cell of points."""
+    # A digit before the separator may be a decimal comma.
     scored = sum(
         any(
             _POINTS_CELL.fullmatch(cell) and not left[-1:].isdigit() for left, cell in pairwise(row)
         )
         for row in rows
     )
-    is_typed = separator == ";" and '"' not in text and bool(re.search(r"; [^\W\dA-ZĐ]", text))
-    return rows if scored > max(1, len(rows) // 4) and not is_typed else []
+    return scored > max(1, len(rows) // 4)
 
 
 def _unquote(cell: re.Match[str]) -> str:
@@ -159,4 +210,4 @@ def _split_headings(line: str, columns: int) -> list[str]:
     if len(cells) == columns + 2:
         return cells
     match = _HEADINGS.fullmatch(" ".join(cells)) if columns == 1 else None
-    return list(match.groups()) if match else [line]
+    return list(match.group("number", "name", "points")) if match else [line]

@@ -1,12 +1,16 @@
 """The rows of a file or of pasted text, whatever its format."""
 
+import re
+
 from handlers.documents.readers.legacy_encodings import Decoder, normalize_text
 from handlers.documents.readers.limits import MOST_ROWS, check_limit
 from handlers.documents.readers.pasted import split_rows
 from models.criteria.rules.transcript.structure.tables import FileRow
+from models.criteria.rules.transcript.vocabulary import is_english
 from models.shared.refusals import FileToSaveAs, PictureNotRead
 
 __all__ = ["read_rows", "split_rows"]
+_LOST_LETTER = re.compile(r"\w\?\w|[\0\ufffd]")
 _TITLE_LINES = 3
 """A Word file with no more text than this beside a picture is a pasted photo."""
 
@@ -50,7 +54,7 @@ def _read_word_rows(content: bytes) -> list[FileRow]:
 
 
 def _decode_text(content: bytes) -> str:
-    """Decode UTF-8, Excel's “Unicode Text”, or ANSI that has kept its Vietnamese letters."""
+    """Decode UTF-8, Excel's “Unicode Text”, or ANSI that has kept its letters."""
     try:
         return content.decode("utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8")
     except UnicodeDecodeError:
@@ -58,4 +62,6 @@ def _decode_text(content: bytes) -> str:
         for text in (content.decode("cp1258", "replace"), Decoder(western).decode(western)):
             if "điểm" in normalize_text(text).lower():
                 return text
+        if is_english([western]) and not _LOST_LETTER.search(western):
+            return western
         raise FileToSaveAs(".txt (ANSI)", ".txt (UTF-8)") from None

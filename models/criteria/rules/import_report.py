@@ -48,6 +48,7 @@ class UnusedKind(StrEnum):
     DEDUCTION = "deduction"
     PAGE = "page"
     OPEN = "open"  # the table was taken before the question about this row was answered
+    POSSIBLE_SUM = "possible_sum"  # likewise, and the row counts as an item
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,8 @@ from models.criteria.rules.items import (
 from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
+from models.criteria.rules.transcript import vocabulary
+from models.criteria.rules.transcript.english_rules import split_stated_points
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores
 from models.scoring.rules.score_column import (
@@ -34,11 +36,6 @@ from models.shared.refusals import Refusal
 from models.shared.text import fold_text, many_lines
 
 _NUMBERING = re.compile(r"^\W*(?:(?:[0-9]+(?:\.[0-9]+)*|[ivx]+|[a-z])[.)/]|[0-9]+(?:\.[0-9]+)+)\s+")
-_TOTAL = re.compile(
-    r"(tong|cong|total)"
-    r"( (cong|so|diem|chuan|toi|da|tu|cham|dat|duoc|cac|hai|ba|bon|phan|muc|[ivx]+|[a-e]|\d+))*"
-)
-_OF_PART = re.compile(r"\D*?\b(phan|muc|cong) ([ivx]+|[a-e]|\d)")
 _WORDS_AT_LEAST = 3
 """How many words must agree where one text only begins with the other."""
 _WORDS_TELLING = 6
@@ -148,7 +145,8 @@ def _read_fitting_columns(
             has_figure = any(re.search("[0-9]", cell) for _, cell, _ in filled.refused)
             fits = bool(filled.answers or filled.totals or has_figure)
         else:
-            is_named = fold_text(column.heading) not in ("", "diem", "so diem")
+            heading = fold_text(column.heading)
+            is_named = bool(heading) and not vocabulary.BARE_POINTS_COLUMN.fullmatch(heading)
             fits = is_scored or (is_named and len(filled.answers) > len(filled.refused))
         is_filled_in |= fits and column.is_self_score if has_own_column else is_scored
         fitting += [filled] if fits else []
@@ -156,7 +154,8 @@ def _read_fitting_columns(
 
 
 def _split_words(text: str) -> Words:
-    return tuple(re.findall(r"\w+", _NUMBERING.sub("", fold_text(text))))
+    name, _ = split_stated_points(text)
+    return tuple(re.findall(r"\w+", _NUMBERING.sub("", fold_text(name))))
 
 
 def _begin_alike(one: Words, other: Words) -> bool:
@@ -338,13 +337,15 @@ class _Matcher:
         return code is not None
 
     def _take_total(self, texts: Sequence[Words], cell: str) -> bool:
-        label = next(filter(_TOTAL.fullmatch, map(" ".join, texts)), "")
+        label = next(filter(vocabulary.FILLED_TOTAL.fullmatch, map(" ".join, texts)), "")
         if not cell or not label:
             return False
         part = self.table.part_of(self.nodes[self.at].code)
         is_last = part not in self.table.sections[:-1]
         self.last = (
-            part.code if _OF_PART.fullmatch(label) or (label == "cong" and not is_last) else WHOLE
+            part.code
+            if vocabulary.FILLED_SUBTOTAL.fullmatch(label) or (label == "cong" and not is_last)
+            else WHOLE
         )
         self.cells[self.last] = cell
         return True

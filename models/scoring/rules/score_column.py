@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby, pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
+from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.structure.columns import (
     get_cell,
     may_hold_scores,
@@ -18,17 +19,11 @@ from models.shared.text import fold_text
 
 NAME, SCORE, SKIP = "name", "self", "skip"
 """The roles of a column. SKIP is also the kind of a row that is left out."""
-_SELF_SCORES = re.compile(
-    r"\btu (cham|danh gia|cho diem|nhan)\b|self.?score"
-    r"|^(so )?diem (dat|thuc hien|don vi|cham$)|^don vi cham$"
+_OTHER_COLUMNS = (
+    vocabulary.NOT_POINTS_COLUMN,
+    vocabulary.EXTRA_SCORE_COLUMN,
+    vocabulary.NOT_OWN_COLUMN,
 )
-_NOT_POINTS = re.compile(r"giai trinh|thuyet minh|can cu|ly do|tai lieu|minh chung|^bang |ket qua$")
-_EXPLANATIONS = re.compile(r"giai trinh|thuyet minh|ly do")
-_EXTRAS = re.compile(r"^[^(]*(diem|cham|gia) (thuong|cong|tru)($| ?\()")
-_NOT_OWN = re.compile(
-    r"chuan|toi da|quy dinh|(thang|khung) diem$|tham dinh|cham cheo|(cum|khoi|hoi dong) cham"
-)
-"""Headings of the maxima, and of the points that others give."""
 _YEAR = re.compile(r"^(?=20[0-9]{2}$)")
 """A bare year is a heading, and must not pass for points."""
 _FILLERS = "-–—.… "
@@ -126,7 +121,9 @@ def _find_headings(rows: Sequence[Sequence[str]]) -> tuple[tuple[str, ...], int]
 
 def _names_self_scores(heading: str) -> bool:
     text = fold_text(heading)
-    return bool(_SELF_SCORES.search(text)) and not (_NOT_POINTS.search(text) or _EXTRAS.match(text))
+    return bool(vocabulary.SELF_SCORE_COLUMN.search(text)) and not (
+        vocabulary.NOT_POINTS_COLUMN.search(text) or vocabulary.EXTRA_SCORE_COLUMN.match(text)
+    )
 
 
 def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
@@ -137,7 +134,7 @@ def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
         body = [rows[at].cells for at in table.body]
         for at in range(max(map(len, (table.headings, *body)))):
             heading = get_cell(table.headings, at)
-            is_other = any(x.search(fold_text(heading)) for x in (_NOT_POINTS, _EXTRAS, _NOT_OWN))
+            is_other = any(x.search(fold_text(heading)) for x in _OTHER_COLUMNS)
             is_open = (at or heading) and may_hold_scores(heading) and not is_other
             if at in headed or (is_open and any(cell_points(get_cell(row, at)) for row in body)):
                 key = table.copy, at in headed, headed.index(at) if at in headed else at
@@ -186,7 +183,8 @@ def _scan(
     extras = [
         at
         for at, heading in enumerate(map(fold_text, table.headings))
-        if _SELF_SCORES.search(heading) and _EXTRAS.match(heading)
+        if vocabulary.SELF_SCORE_COLUMN.search(heading)
+        and vocabulary.EXTRA_SCORE_COLUMN.match(heading)
     ]
     is_spanned = get_cell(table.headings, column) and not get_cell(table.headings, column + 1)
     others = [
@@ -219,7 +217,9 @@ def _scan(
 def _holds_explanations(heading: str) -> bool:
     """Tell whether a column is for the unit's own explanations, not for an appraiser's."""
     text = fold_text(heading)
-    return bool(_EXPLANATIONS.search(text)) and not _NOT_OWN.search(text)
+    return bool(
+        vocabulary.EXPLANATION_COLUMN.search(text)
+    ) and not vocabulary.NOT_OWN_COLUMN.search(text)
 
 
 def _read_filled_cells(row: FileRow, columns: Sequence[int]) -> dict[int, str]:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from models.criteria.rules.transcript.english_rules import AMOUNT
 from models.criteria.rules.transcript.model import Direction, Line, Times
 from models.criteria.rules.transcript.occasions import read_times
 from models.criteria.rules.transcript.provisos import find_proviso, find_step, join_words
@@ -26,6 +27,7 @@ from models.criteria.rules.transcript.wording import (
     limits_losses,
     list_point_mentions,
     most_in,
+    parse_amount,
     price_each,
     states_gain,
     taken_off,
@@ -382,7 +384,8 @@ def _find_stated_limit(node: Node, *, is_gain: bool) -> Decimal | None:
     """Return the limit of a line whose prices are not understood: these set none."""
     words = join_words(row.line for row in node.walk())
     cell = ZERO if node.line.each else _get_cell_points(node)
-    highest = max(filter(None, list_point_mentions(words)), default=ZERO)
+    prices = [*list_point_mentions(words), *map(parse_amount, AMOUNT.findall(words))]
+    highest = max(filter(None, prices), default=ZERO)
     is_limit = cell > highest > 0 or (is_gain and not is_each(words))
     return (cell if is_limit else None) or most_in(words)
 

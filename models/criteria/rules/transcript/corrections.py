@@ -16,10 +16,10 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 
-from models.criteria.refusals import NoTableFound
 from models.criteria.rules.editing.rows import ITEM_RULES
 from models.criteria.rules.editing.values import read_name
 from models.criteria.rules.import_report import Unused, UnusedKind
+from models.criteria.rules.transcript.missing_table import explain_missing_table
 from models.criteria.rules.transcript.model import (
     ASIDE,
     STANDARD,
@@ -346,7 +346,7 @@ def _take_fullest_grid(rows: Sequence[FileRow]) -> tuple[Block, TableBody]:
 
     grid = max(list_grids(rows), key=count_numbered, default=None)
     if grid is None or count_numbered(grid) < _FEWEST_ROWS:
-        raise NoTableFound
+        raise explain_missing_table(rows)
     read = (block for block in find_blocks(rows) if block.start < grid.end <= block.end)
     blank = Block(grid.start, grid.end, [])
     return choose_columns(next(read, None) or change_columns(blank, rows, grid), rows)

@@ -29,11 +29,13 @@ from models.criteria.rules.transcript.model import (
 )
 from models.criteria.rules.transcript.occasions import list_unstated_losses
 from models.criteria.rules.transcript.own_bonuses import list_own_bonuses
+from models.criteria.rules.transcript.possible_sums import list_possible_sums
 from models.criteria.rules.transcript.price_placement import states_ceiling
 from models.criteria.rules.transcript.review import Review, RowReview
 from models.criteria.rules.transcript.scoring import find_loss, is_all_or_nothing, split_rules
 from models.criteria.rules.transcript.shortfalls import find_shortfall
 from models.criteria.rules.transcript.tree import ZERO, Node
+from models.criteria.rules.transcript.vocabulary import BONUS, DEDUCTION
 from models.criteria.rules.transcript.wording import (
     is_bonus_or_deduction,
     is_each,
@@ -52,6 +54,7 @@ _OFFERED_ROLES = (
     ColumnRole.LIMIT,
     ColumnRole.IGNORE,
 )
+_ASIDE_WORD = re.compile(rf"\b(?:{BONUS.en}|{DEDUCTION.en})\b", re.IGNORECASE)
 _EACH_OCCASION = re.compile(r"(?:mỗi|từng|/) ?(?!tiêu|nội dung|mục|phần|đơn vị)\w", re.IGNORECASE)
 
 
@@ -78,6 +81,7 @@ class IssueCause(Enum):
     TIMES = auto()
     TERMS = auto()
     PERCENT = auto()
+    POSSIBLE_SUM = auto()
 
 
 class Remedy(NamedTuple):
@@ -120,7 +124,12 @@ def sort_issues(review: Review, *, with_deferred: bool = False) -> tuple[list[Is
     finder = _Finder(review)
     select = finder.select_questions
     issues = select(
-        [*finder.check_file(), *finder.check_oversized_rows(), *finder.check_lost_rows()]
+        [
+            *finder.check_file(),
+            *finder.check_oversized_rows(),
+            *finder.check_possible_sums(),
+            *finder.check_lost_rows(),
+        ]
     )
     provisos = select([*finder.check_terms(), *finder.check_provisos()])
     prices = select(finder.check_prices())
@@ -166,6 +175,11 @@ def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
     )
     texts = (x.words if x.row == NO_ROW else review.table.rows[x.row].text for x in issues)
     entries = [write_unused(Unused(UnusedKind.OPEN, text)) for text in texts if text]
+    entries += [
+        write_unused(Unused(UnusedKind.POSSIBLE_SUM, review.table.rows[issue.row].text))
+        for issue in questions
+        if issue.cause is IssueCause.POSSIBLE_SUM
+    ]
     return {**data, "source": {**data["source"], "unused": [*entries, *data["source"]["unused"]]}}
 
 
@@ -296,7 +310,7 @@ class _Finder:
         own_lines = self.row_lines.get(issue.row, [])
         if row.loose and own_lines and issue.cause in (IssueCause.PROVISO, IssueCause.WORDS):
             return replace(issue, remedies=(*issue.remedies, skip))
-        if self._may_head_block(issue):
+        if self._may_head_block(issue) or self._may_count_aside(issue):
             kinds = (Remedy(f"kind.{issue.row}", kind) for kind in ASIDE)
             return replace(issue, remedies=(*kinds, *issue.remedies))
         for at in (self.explained.get(issue.row, NO_ROW), *own_lines):
@@ -304,6 +318,14 @@ class _Finder:
                 split = Remedy(self.keys[at].replace("kind", "bonus"), BonusPlace.OUTSIDE)
                 return replace(issue, remedies=(split, *issue.remedies))
         return issue
+
+    def _may_count_aside(self, issue: Issue) -> bool:
+        """Tell whether standard points that no total confirms are named like “Late penalty”."""
+        draft = self.review.draft
+        if issue.cause is not IssueCause.WORDS or draft.stated == draft.total:
+            return False
+        lines = (self.lines[at] for at in self.row_lines.get(issue.row, ()) if at in self.nodes)
+        return any(_ASIDE_WORD.search(line.name) and not line.marked for line in lines)
 
     def _may_head_block(self, issue: Issue) -> bool:
         """Tell whether an open row has no standard points, but rows with prices below it."""
@@ -340,6 +362,20 @@ class _Finder:
                 kinds = (RowKind.TOTAL, RowKind.BONUS)
                 remedies = tuple(Remedy(f"kind.{line.row}", kind) for kind in kinds)
                 yield Issue(IssueCause.OVERSIZED, line.row, remedies)
+
+    def check_possible_sums(self) -> Iterator[Issue]:
+        """Yield the items that may only add up the rows above them."""
+        draft = self.review.draft
+        nodes = list_possible_sums(draft, self.lines)
+        for node in nodes:
+            is_standard = node.at in self.nodes
+            is_total = is_standard and len(nodes) == 1 and node.worth == draft.total / 2
+            kinds = (
+                RowKind.TOTAL if is_total else RowKind.SKIP,
+                RowKind.ITEM if is_standard else RowKind.BONUS,
+            )
+            remedies = tuple(Remedy(f"kind.{node.line.row}", kind) for kind in kinds)
+            yield Issue(IssueCause.POSSIBLE_SUM, node.line.row, remedies, given=node.worth or ZERO)
 
     def check_lost_rows(self) -> Iterator[Issue]:
         """Yield the rows with points that count nowhere; those below an item, as that item."""

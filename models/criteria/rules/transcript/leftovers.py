@@ -29,6 +29,7 @@ from models.criteria.rules.transcript.provisos import find_proviso
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.structure.row_numbers import split_leading_number
 from models.criteria.rules.transcript.structure.side_columns import find_unit
+from models.criteria.rules.transcript.vocabulary import BONUS, DEDUCTION
 from models.criteria.rules.transcript.wording import (
     cell_points,
     find_reference,
@@ -58,7 +59,8 @@ _APPLIED = re.compile(
 _LABEL = re.compile(
     r"(?<!không )(?<!không được )\b(?:(?:bị |được )?(?:trừ|cộng|thưởng) (?:điểm|dần)"
     r"|^(?:bị trừ|được cộng|cộng thêm|(?:cộng|thưởng), (?:trừ|phạt))|điểm (?:bị |giảm )?(?:trừ|"
-    r"cộng|thưởng|phạt|khuyến khích)|mức (?:trừ|cộng)|tổng (?:số )?điểm(?: trừ| cộng| thưởng)?)\b",
+    r"cộng|thưởng|phạt|khuyến khích)|mức (?:trừ|cộng)|tổng (?:số )?điểm(?: trừ| cộng| thưởng)?"
+    rf"|{BONUS.en}|{DEDUCTION.en})\b",
     re.IGNORECASE,
 )
 _FLOOR = re.compile(

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from models.criteria.rules.transcript.model import Direction
+from models.criteria.rules.transcript.vocabulary import BONUS, DEDUCTION, EACH, POINTS_UNIT
 from models.criteria.rules.transcript.wording import find_occasion_limit, is_each, parse_amount
 
 
@@ -40,14 +41,16 @@ _OTHER_SENSE = _compile(
     r"\bxử phạt\b",
 )
 _NUMBER = re.compile(r"[0-9]+(?:[.,][0-9]+)*")
-_UNIT = _compile(r" ?(?:điểm|đ)(?!\w)")
+_UNIT = _compile(rf" ?{POINTS_UNIT.pattern}(?!\w)")
 _NO_UNIT = _compile(r" ?(?:$|[;),.]|/ ?[^\W\d])")
 _PRICING = _compile(r"(?:\b(?:trừ|cộng|thưởng|phạt|được|tối đa|không quá|là)|^|:) ?[-−–+(]? ?$")
 _LIMITING = _compile(
     r"\b(?:tối đa|không (?:được )?(?:\w+ ){0,2}quá|nhiều nhất|cao nhất|trần|khống chế|giới hạn)\b"
     r"[^0-9,;]{0,40}$"
 )
-_RANGE = _compile(r" ?(?:điểm|đ)? ?(?:[-–—]|đến|tới) ?[0-9][0-9.,]* ?(?:điểm|đ)(?!\w)")
+_RANGE = _compile(
+    rf" ?{POINTS_UNIT.pattern}? ?(?:[-–—]|đến|tới|to) ?[0-9][0-9.,]* ?{POINTS_UNIT.pattern}(?!\w)"
+)
 _VERB = _compile(
     r"\b(?:(trừ|phạt|giảm(?=(?: ở mục \w+)? (?:tối đa|không|cao nhất|nhiều nhất)))|cộng|thưởng)\b"
 )
@@ -66,12 +69,15 @@ _EFFECT = _compile(
     r"\b(?:nhân (?:với )?hệ số|hệ số:? [0-9]|nhân (?:đôi|hai|ba)\b)",
     r"\b(?:tính|chấm) (?:điểm )?theo (?:tỷ|tỉ) lệ\b",
     r"\bchỉ (?:được )?(?:tính|cộng|trừ|chấm|chọn|lấy)\b|\bchọn (?:một|0?1) trong\b",
+    rf"\b(?:{BONUS.en}|{DEDUCTION.en})\b|(?:#|\b{POINTS_UNIT.en}) \(?(?:for )?{EACH.en}",
+    r"\b(?:deduct(?:ed)?|disqualified|multipl(?:y|ied) by|(?:choose|select|pick) (?:only )?one)\b",
 )
 """Words that change points wherever they stand."""
 _BY_SHARE = "theo (?:tỷ|tỉ) lệ"
 _GUIDANCE = _compile(
     rf"\b(?:điểm|trừ|cộng|phạt|gấp|hệ số|{_BY_SHARE}|tương ứng|áp dụng|tối đa|trở đi)\b",
     r"\bkhông (?:được )?(?:tính|chấm)\b|\b(?:tính (?:là|bằng|như)|coi như)\b",
+    rf"\b(?:{POINTS_UNIT.en} (?:are|is|if|for)|proportion(?:al|ally)?|all or nothing)\b",
 )
 """Words that do so where the file explains how points are given."""
 _NEUTRAL = _compile(

@@ -34,6 +34,7 @@ STANDARD = (RowKind.PART, RowKind.GROUP, RowKind.ITEM, RowKind.WHOLE, RowKind.LE
 ASIDE = (RowKind.BONUS, RowKind.DEDUCTION)
 SUMMING = (RowKind.CEILING, RowKind.SUM)
 """These say how a heading counts its rows, and never move one."""
+FULL_SCALE = 100
 USUAL_SCALES = (10, 50, 100, 200, 500, 1000)
 UNREAD_PAGE = "Trang {number} (ảnh quét, không đọc được)"
 """Stands in the document's text for a scanned page, and so is in the document's language."""

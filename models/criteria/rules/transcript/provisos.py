@@ -2,6 +2,7 @@
 
 A rule has one price for each event and one limit for all events. Whatever goes beyond that is a
 proviso: the row is scored freely and stays open, until its owner says to count without it.
+So is every rule in English.
 """
 
 import re
@@ -9,7 +10,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from itertools import pairwise
 
+from models.criteria.rules.transcript.english_rules import find_english_rule
 from models.criteria.rules.transcript.model import Line
+from models.criteria.rules.transcript.vocabulary import EACH
 from models.criteria.rules.transcript.wording import (
     find_occasion_limit,
     split_clauses,
@@ -65,7 +68,8 @@ _AMOUNT, _CHANGE = (re.compile("|".join(patterns), _FLAGS) for patterns in (_AMO
 _STEP = re.compile(
     r"\b(?:tăng|giảm|vượt|thiếu|hụt|chậm|trễ|muộn|(?:thấp|cao) hơn)(?: \w+){0,2}"
     rf"(?<! từ)(?<! trên)(?<! quá)(?<! dưới) (?!0?1 ){_N} ?(?:%|ngày|bậc)(?![^;\n]*trở lên)"
-    r"|\btheo số (?:lần|lượt|người|vụ)\b",
+    r"|\btheo số (?:lần|lượt|người|vụ)\b"
+    rf"|{EACH.en}[\w ]{{0,40}}\b",
     re.IGNORECASE,
 )
 
@@ -88,6 +92,9 @@ def join_words(lines: Iterable[Line]) -> str:
 
 def find_proviso(text: str, *, is_priced: bool) -> str:
     """Return the first proviso of a text, or nothing. `is_priced`: a rule would be applied."""
+    if rule := find_english_rule(text):
+        return rule
+
     for pair in pairwise(split_clauses(text)):  # a list of deductions is read one by one
         text = text.replace(", ".join(pair), "; ".join(pair))
     match = _AMOUNT.search(text) or (_CHANGE.search(text) if is_priced else None)

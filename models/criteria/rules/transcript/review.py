@@ -19,6 +19,7 @@ from models.criteria.rules.transcript.corrections import (
 )
 from models.criteria.rules.transcript.document import Written, write_document
 from models.criteria.rules.transcript.draft import TableDraft, build_draft
+from models.criteria.rules.transcript.english_rules import find_english_rule
 from models.criteria.rules.transcript.item_rules import list_details
 from models.criteria.rules.transcript.leftovers import Leftover, find_leftovers
 from models.criteria.rules.transcript.model import (
@@ -31,6 +32,7 @@ from models.criteria.rules.transcript.model import (
 )
 from models.criteria.rules.transcript.proposals import RuleProposal, decline_rules, list_proposals
 from models.criteria.rules.transcript.scoring import are_ordered, find_loss
+from models.criteria.rules.transcript.structure.blocks import TableRun
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import cell_points, list_point_mentions
@@ -168,7 +170,7 @@ def review_file(
             roles = table.roles[grid.start] if grid and not review.row.loose else ()
             _sort_numbers(review, roles, table)
             if grid and review.kind not in _UNSCORED:
-                for column, key in _find_open_cells(review.row, roles, table, grid.start):
+                for column, key in _find_open_cells(review, roles, table, grid, draft.total):
                     review.unused += [] if column in review.unused else [column]
                     name = get_cell(grid.columns.labels, column) or review.row.cells[column]
                     open_columns.setdefault(key, name)
@@ -227,16 +229,24 @@ def _count_ignored(review: RowReview, roles: Sequence[ColumnRole]) -> int:
 
 
 def _find_open_cells(
-    row: FileRow, roles: Sequence[ColumnRole], table: FileTable, grid: int
+    review: RowReview, roles: Sequence[ColumnRole], table: FileTable, grid: TableRun, total: Decimal
 ) -> Iterator[tuple[int, str]]:
     """Yield the columns, with their keys, in which a row may have a price that nothing reads."""
-    for at, (cell, role) in enumerate(zip(row.cells, roles, strict=False)):
-        key = f"role.{table.leaders[grid]}.{at}"
+    for at, (cell, role) in enumerate(zip(review.row.cells, roles, strict=False)):
+        key = f"role.{table.leaders[grid.start]}.{at}"
         reading = cell_points(cell)
-        is_number = role is ColumnRole.IGNORE and bool(reading and reading.points)
-        is_rule = role in _UNREAD and _RULE.search(cell) and (not reading or reading.each)
+        is_weight = at == grid.columns.weight and _changes_share(cell, review.points, total)
+        is_number = role is ColumnRole.IGNORE and bool(is_weight or (reading and reading.points))
+        may_be_rule = role in _UNREAD and (not reading or reading.each)
+        is_rule = may_be_rule and (_RULE.search(cell) or find_english_rule(cell))
         if (is_number or is_rule) and key not in table.marks:
             yield at, key
+
+
+def _changes_share(weight: str, points: Decimal | None, total: Decimal) -> bool:
+    """Tell whether a weight in per cent differs from the share that a row has by its points."""
+    share = cell_points(weight.removesuffix("%"))
+    return bool(share and total and abs(share.points - 100 * (points or ZERO) / total) >= 1)
 
 
 def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: TableDraft) -> None:

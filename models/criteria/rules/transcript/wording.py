@@ -6,6 +6,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
+from models.criteria.rules.transcript.english_rules import find_stated_limit, split_stated_points
+from models.criteria.rules.transcript.vocabulary import (
+    ALONE,
+    AT_MOST,
+    BONUS,
+    DEDUCTION,
+    DEGREE,
+    EACH,
+    PART,
+    POINTS_UNIT,
+)
 from models.shared.text import has_hidden
 
 _N = r"(?<![0-9])([0-9]{1,6}(?:[.,][0-9]{1,3})?)"
@@ -24,7 +35,7 @@ _AT_THE_END = re.compile(
 _LAST_WORDS = re.compile(rf"[^\W\d] {_POINTS}[.;:]?$", re.IGNORECASE)
 _PRICING = re.compile(r"\b(?:trừ|(?<!điểm )(?:cộng|(?<!khen )thưởng)\W*$)", re.IGNORECASE)
 _AT_MOST = re.compile(
-    r"(?:(?:không quá|không vượt quá|tối đa|nhiều nhất|cao nhất)"
+    rf"(?:{AT_MOST.vi}"
     r"(?=[^0-9]{0,6}[0-9.,]+\s*(?:điểm|đ)(?!\w))|tối đa)"
     rf"\s*(?:là\s*)?:?\s*{_N}(?:\s*(?:điểm|đ)(?!\w)|(?=\s*(?:[);]|[.,](?![0-9])|$)))",
     re.IGNORECASE,
@@ -78,7 +89,7 @@ _NO_QUANTITY = re.compile(r"\([1-9]\)|\bngày [0-9]{1,2}/[0-9]{1,2}(?:/[0-9]{4})
 """The mark of a footnote, and a date."""
 _ONE = re.compile(r"(?<![0-9.,])0?1 (?!%|triệu|tỷ)(?=[^\W\d])")
 _EACH = re.compile(
-    r"\b(?:mỗi|(?<!căn )cứ)\b|(?:điểm|đ)\s*(?:/|(?:cho|đối với) (?:một|1|01|từng)\b)", re.IGNORECASE
+    rf"\b{EACH.vi}\b|(?:điểm|đ)\s*(?:/|(?:cho|đối với) (?:một|1|01|từng)\b)", re.IGNORECASE
 )
 _ONE_EVENT = re.compile(
     rf"(?<!từ )(?<!từ 0)(?:{_ONE.pattern}(?!điểm|đ\b)|\bmột (?!số|phần|trong|nửa))|\btừng\b"
@@ -99,6 +110,11 @@ _SPAN = re.compile(
     rf"(?:từ\s*)?{_N}\s*(?:điểm|đ)?\s*(?:-+>?|–|—|→|÷|đến|tới)\s*(?:<|dưới)?\s*{_N}\s*(?:điểm|đ)?",
     re.IGNORECASE,
 )
+_ENGLISH_CELL = re.compile(
+    rf"(?:(?P<limit>{AT_MOST.en}:?|[0-9.]{{1,6}} ?(?:[-–—]|to))|out of)? ?(?P<amount>[-−–+]? ?{_N})"
+    rf"(?: ?{POINTS_UNIT.pattern}\.?)?(?: (?P<late_limit>{AT_MOST.en}))?",
+    re.IGNORECASE,
+)
 _SPAN_OF_POINTS = re.compile(rf"{_SPAN.pattern}(?<=[mđ])(?!\w)", re.IGNORECASE)
 _UP_TO = re.compile(rf"(?<!dẫn )\b(?:đến|tới) {_POINTS}(?! nóng| đen)", re.IGNORECASE)
 _OUTCOME = re.compile(
@@ -108,15 +124,7 @@ _OUTCOME = re.compile(
 )
 _QUALIFIED = re.compile(rf"\w\W+{_POINTS}\W+(?!nếu|khi|đối với)[^\W\d]", re.IGNORECASE)
 """Words on both sides of the points. A condition that follows them is the level's own name."""
-_DEGREE = re.compile(
-    r"trở lên|\b(?:từ|dưới|trên|mức|đạt) [0-9]|[<>≤≥] ?[0-9]|[0-9%] đến "
-    r"|\b(?:xuất sắc|giỏi|khá|trung bình|yếu)\b"
-    r"|^(?:tốt|kém|đạt|chưa|không)\b|\bloại (?:tốt|[a-d])\b"
-    r"|\b(?:giải|hạng|thứ) (?:nhất|nhì|hai|ba)\b"
-    r"|\bcấp (?:quốc gia|trung ương|bộ|tỉnh|thành phố|huyện|cơ sở|trường|khoa)\W*$"
-    r"|hoàn thành (?:tốt )?nhiệm vụ\W*$",
-    re.IGNORECASE,
-)
+_DEGREE = re.compile(DEGREE.pattern, re.IGNORECASE)
 _REFERENCE = re.compile(
     r"(?i:mục|phần|tiêu chí|tiêu chuẩn) ([A-Za-z]?[0-9][0-9.]*|[IVX]+\b|\w\b)"
     r"( ?(?:[,+]|và|đến) ?\w)?"
@@ -178,8 +186,10 @@ def cell_points(cell: str) -> CellAmount | None:
         high = parse_amount(span[2])
         return None if high is None else CellAmount(high, up_to=True)
     match = _CELL.fullmatch(text)
-    points = parse_amount(match[3]) if match else None
-    if match is None or points is None:
+    if match is None:
+        return _parse_english_cell(text)
+    points = parse_amount(match[3])
+    if points is None:
         return None
     is_taken = (match[2] or "+").lower() not in ("+", "cộng")
     is_rate = any(map(str.isalpha, match[4] or ""))
@@ -187,6 +197,14 @@ def cell_points(cell: str) -> CellAmount | None:
         return None
     is_limit = bool(match[1]) or "tối đa" in text.lower().partition("/")[0]
     return CellAmount(-points if is_taken else points, is_rate, is_limit)
+
+
+def _parse_english_cell(text: str) -> CellAmount | None:
+    """Parse “20 points”, “max 5” or “0 to 5 marks”."""
+    match = _ENGLISH_CELL.fullmatch(text)
+    if match is None or (amount := cell_points(match["amount"])) is None:
+        return None
+    return CellAmount(amount.points, up_to=bool(match["limit"] or match["late_limit"]))
 
 
 def spell_rate(cell: str) -> str:
@@ -200,6 +218,10 @@ def own_points(text: str) -> tuple[str, Decimal | None]:
 
     Points in brackets are removed from the text.
     """
+    name, stated = split_stated_points(text)
+    if stated:
+        return name, parse_amount(stated)
+
     match = _IN_BRACKETS.search(text) or _AT_THE_END.search(text)
     before = text[: match.start()] if match else text
     is_price = _EACH.search(before) or (
@@ -353,7 +375,7 @@ def qualifies_points(level: str) -> bool:
 def most_in(text: str) -> Decimal | None:
     """Return the limit that a text names for all occasions together: “không quá 5 điểm”."""
     match = _find_limit(text)
-    return parse_amount(match[1]) if match else None
+    return parse_amount(match[1] if match else find_stated_limit(text))
 
 
 def find_occasion_limit(text: str) -> str:
@@ -390,7 +412,8 @@ def list_point_mentions(text: str) -> Sequence[Decimal | None]:
 
 def is_up_to(text: str) -> bool:
     """Tell whether a text's points are an upper limit: “từ 1 đến 5 điểm”, “tối đa 5 điểm”."""
-    return not is_each(text) and bool(_SPAN_OF_POINTS.search(text) or _AT_MOST.search(text))
+    limit = _SPAN_OF_POINTS.search(text) or _AT_MOST.search(text) or find_stated_limit(text)
+    return bool(limit) and not is_each(text)
 
 
 def find_upper_bound(clause: str) -> Decimal | None:
@@ -444,25 +467,29 @@ def limits_losses(text: str) -> bool:
     return bool(is_taken and _find_limit(text)) and len(list_point_mentions(text)) == 1
 
 
-_ALONE = r"(?=:?$| (?:\([^()]*?|[-–] )(?:không quá|tối đa|nhiều nhất|cao nhất) [^()]*\)?:?$)"
-"""Nothing follows a word but its limit."""
-_ADDS = (
-    r"(?:điểm|phần|mục) (?:thưởng|cộng|khuyến khích)|(?:cộng|thưởng) điểm|thưởng$|diem thuong"
-    rf"|(?:^thưởng|(?:thành tích )?được cộng|cộng thêm|khuyến khích|điểm ưu tiên){_ALONE}"
-)
-_TAKES = (
-    r"(?:điểm|phần|mục) (?:bị |giảm )?(?:trừ|phạt)|trừ điểm|diem tru"
-    rf"|(?:^phạt|bị trừ|điểm giảm){_ALONE}"
-)
 _LEAD_IN = (
     r"(?:(?:phần|mục|nhóm|tiêu chí|tiêu chuẩn|điều) (?:thứ )?\w{1,4}\W+)?"
     r"(?:(?:các|những|bảng|khung|phần|nhóm|nội dung|tiêu chí|trường hợp"
     r"|quy định|về|được|bị|tính|xét) ){0,4}"
 )
 _AND = r"(?:,| và| ?[/-]) ?"
-_BOTH = rf"(?:cộng|thưởng){_AND}(?:trừ|phạt)(?: điểm| khác|{_ALONE})"
-_BONUS = re.compile(rf"{_LEAD_IN}(?:{_ADDS}|{_BOTH}|(?:{_TAKES}){_AND}(?:điểm )?(?:thưởng|cộng))\b")
-_MINUS = re.compile(rf"{_LEAD_IN}(?:{_TAKES}|{_BOTH}|(?:{_ADDS}){_AND}(?:điểm )?(?:trừ|phạt))\b")
+_BOTH = rf"(?:cộng|thưởng){_AND}(?:trừ|phạt)(?: điểm| khác|{ALONE})"
+_ENGLISH_LEAD_IN = (
+    rf"(?:{PART.en} \w{{1,4}}\W+)?(?:(?:optional|possible|other|general|less:?) )?"
+    rf"(?:(?:{BONUS.en}|{DEDUCTION.en})(?: and | & | ?/ ?|, ))?"
+)
+_ENGLISH_END = (
+    r"(?: (?:criteria|items?|tasks?|questions?|section))?"
+    rf"(?:$| ?[:(\[,]| [-–—] | for |(?: and | & | ?/ ?)(?:{BONUS.en}|{DEDUCTION.en}))"
+)
+_BONUS = re.compile(
+    rf"{_LEAD_IN}(?:{BONUS.vi}|{_BOTH}|{DEDUCTION.vi}{_AND}(?:điểm )?(?:thưởng|cộng))\b"
+    rf"|{_ENGLISH_LEAD_IN}{BONUS.en}{_ENGLISH_END}"
+)
+_MINUS = re.compile(
+    rf"{_LEAD_IN}(?:{DEDUCTION.vi}|{_BOTH}|{BONUS.vi}{_AND}(?:điểm )?(?:trừ|phạt))\b"
+    rf"|{_ENGLISH_LEAD_IN}{DEDUCTION.en}{_ENGLISH_END}"
+)
 
 
 def is_bonus(name: str) -> bool:

@@ -4,10 +4,11 @@ import random
 
 import pytest
 
+from bot.files.criteria_conversion import report_import
 from models.criteria.rules.table import read_table
-from models.criteria.rules.transcript.issues import IssueCause
+from models.criteria.rules.transcript.issues import IssueCause, note_open_rows
 from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL
-from tests.criteria.rules.transcript.grid_helpers import Owner, score
+from tests.criteria.rules.transcript.grid_helpers import Owner, T, score
 
 BONUSES = "III | Điểm thưởng | 5\n1 | Mỗi sáng kiến cộng 2 điểm |"
 NAMES = (
@@ -75,3 +76,46 @@ def test_bonuses_within_the_total_stay_bonuses_unless_a_grade_needs_them(best, s
     assert owner.is_ticked
     assert read_table(owner.data).scale.base_max == standard
     assert len(owner.data["grades"]["bands"]) == 3
+
+
+@pytest.mark.parametrize("numbers", ["123", "   "])
+@pytest.mark.parametrize(("kind", "total"), [("total", 100), ("item", 200)])
+def test_a_row_that_may_be_the_total_is_asked_about_whatever_its_language(numbers, kind, total):
+    owner = Owner(HEADINGS, "{} | Plan | 60\n{} | Berichte | 40\n{} | Summe | 100".format(*numbers))
+    report = report_import(note_open_rows(owner.data, owner.review), T)
+
+    assert owner.causes == [IssueCause.POSSIBLE_SUM]
+    assert report[0] == "⚠️ Có 1 mục có thể chỉ là dòng cộng."
+
+    owner.press(next(fix.label for fix in owner.fixes if fix.value == kind))
+
+    assert (read_table(owner.data).scale.base_max, owner.causes) == (total, [])
+
+
+def test_possible_subtotals_are_left_out_together():
+    owner = Owner(
+        "Lĩnh vực | Tiêu chí | Điểm",
+        "Arbeit | Plan | 40\n| Haushalt | 20\n| Zusammen | 60",
+        "Berichte | Fristen | 25\n| Treffen | 15\n| Zusammen | 40\n| Insgesamt | 100",
+    )
+
+    assert owner.causes == [IssueCause.POSSIBLE_SUM] * 3
+
+    owner.press(next(fix.label for fix in owner.fixes if "," in fix.key and fix.value == "skip"))
+
+    assert [item.max for item in read_table(owner.data).items] == [40, 20, 25, 15]
+    assert owner.causes == []
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "1 | Thu thuế | 20\n2 | Báo cáo | 30\n3 | Phong trào | 50",
+        "| Thu thuế | 10\n| Báo cáo | 30\n| Phong trào | 40\n| Tổng cộng | 80",
+        "I | Chuyên môn | 80\n1 | Thu thuế | 10\n2 | Báo cáo | 30\n3 | Phong trào | 40",
+    ],
+)
+def test_an_item_that_the_sums_confirm_is_not_taken_for_one(rows):
+    owner = Owner(HEADINGS, rows)
+
+    assert (len(read_table(owner.data).items), owner.causes) == (3, [])

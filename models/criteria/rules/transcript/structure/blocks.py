@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from models.criteria.rules.import_report import Unused, UnusedKind
-from models.criteria.rules.transcript.model import FileRow, Line
+from models.criteria.rules.transcript.model import FULL_SCALE, FileRow, Line
 from models.criteria.rules.transcript.structure.cells import (
     PROSE,
     UnplacedLine,
@@ -35,7 +35,6 @@ from models.criteria.rules.transcript.wording import (
 FIRST = ("I", "A", "1")
 """Numbers with which a table begins."""
 _HEADING_ROWS = 4
-_FULL_SCALE = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -259,7 +258,7 @@ def _join(block: Block, following: Block, rows: Sequence[FileRow]) -> bool:
         _add_heading(following, block.entries[-1], between)
         paragraphs = [None] * len(between)
     elif not is_named:
-        if min(block.total or 0, following.total or _FULL_SCALE) >= _FULL_SCALE and between:
+        if min(block.total or 0, following.total or FULL_SCALE) >= FULL_SCALE and between:
             return False
         is_part = any(map(_heads_part, paragraphs)) or _ends_with_heading(block)
         restarts = first.line.number == block.entries[0].line.number

@@ -4,8 +4,11 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from itertools import pairwise
 from operator import mul
 
+from models.criteria.rules.transcript import vocabulary
+from models.criteria.rules.transcript.english_rules import find_english_rule
 from models.criteria.rules.transcript.structure.row_numbers import number_in
 from models.criteria.rules.transcript.wording import (
     cell_points,
@@ -30,31 +33,6 @@ NAMES = "names"
 WEIGHT = "weight"
 LIMIT = "limit"
 
-_NUMBER = re.compile(r"(stt|tt|so tt|so thu tu|thu tu|muc|khoan|ma|so|tc|#)\.?")
-_TEXT = re.compile(
-    r"^(cac |ten |nhom )?"
-    r"(noi dung|tieu chi|tieu chuan|chi tieu|nhiem vu|danh muc|hang muc|linh vuc|hanh vi|loi vi)"
-)
-_NAMES = re.compile(r"(ten )?(ho (va )?ten|don vi|co quan|dia phuong|tap the|lop)(,.*)?")
-_PROOF = re.compile(r"minh chung|kiem chung|tai lieu|ho so|can cu cham")
-_LATER = re.compile(
-    r"tu cham|tu danh gia|tham dinh|dat duoc|diem dat|thuc te|ket qua|thong nhat|phuc tra"
-    r"|hoi dong|thuong truc|don vi|(cum|khoi|to|doan|ban|so|cap tren|duoc)( \S+)? cham|cham cheo"
-)
-_SCORER = re.compile(
-    r"(co quan|don vi|cac so|so|nganh)((,| va|/)? (ban|nganh|chuyen mon|chu tri|phu trach))*"
-    r" (cham( diem)?|tham dinh|danh gia|theo doi)"
-)
-_HOW = re.compile(
-    r"cach (cham|tinh|thuc)|phuong phap|huong dan|dien giai|ghi chu|yeu cau|quy dinh (cham|cu the)"
-    r"|quy dinh (cong|tru|thuong)|^barem$|^dieu chinh$|^diem moi lan$"
-    r"|muc (do|danh gia)|(?<!^diem )chi tiet|mo ta|giai thich"
-)
-_POINTS = re.compile(r"\bdiem\b|\btoi da\b|\bthang diem\b|^max$")
-_PLUS = re.compile(
-    r"(^|(?<!tong )diem |muc )(cong|thuong)( diem| toi da| muc| moi lan)?($| ?[(,/])"
-)
-_MINUS = re.compile(r"(^|diem |muc )(tru|phat)( diem| toi da| muc| moi lan)?($| ?[(,/])")
 _DEDUCTION_RULES = re.compile(
     r"(cach|quy dinh|huong dan|phuong phap)( tinh| thuc| ve)? (diem tru|tru( diem)?)"
 )
@@ -63,12 +41,8 @@ _LIMIT = re.compile(
 )
 _PRICE_LIMIT = re.compile(r"((muc|diem|tong) )*(tru|cong|thuong) toi da")
 _DIRECTION = re.compile(r"(điểm )?(cộng|trừ|thưởng|phạt)( \([-+]\))?", re.IGNORECASE)
-_WEIGHT = re.compile(r"^(trong so|t[yi] trong|t[yi] le diem)( diem| toi da| ?%)?$")
-_SCALE = re.compile(r"(so )?diem (chuan|toi da|quy dinh)|(thang|khung) diem")
-_RANK = re.compile(r"(xep|thu) hang|vi thu|xep thu")
 _REACHABLE = re.compile(r"diem toi da (cua )?(don vi )?(co the )?dat( duoc)?")
-_MAXIMUM = re.compile(r"chuan|toi da|quy dinh|thang|cao nhat")
-_FILLED_IN = re.compile(r"danh gia|cham|dat|tong|nam ")
+_ENGLISH_NUMBER = re.compile(vocabulary.NUMBER_COLUMN.en, re.IGNORECASE)
 _LONGEST = 80
 """The most characters in a heading; anything longer is a sentence."""
 
@@ -107,7 +81,7 @@ class Columns:
         """Whether the rows are units or people, as in a table of results."""
         first = min(self.texts, default=len(self.labels))
         purposes = list(map(_purpose, self.labels[: first + 1]))
-        is_ranked = any(_RANK.fullmatch(fold_text(label)) for label in self.labels)
+        is_ranked = any(vocabulary.RANK_COLUMN.fullmatch(fold_text(label)) for label in self.labels)
         return NAMES in purposes or (is_ranked and TEXT not in purposes)
 
 
@@ -120,29 +94,39 @@ def _purpose(label: str) -> str:
     words = label.partition("(")[0] or label
     if not words or len(words) > _LONGEST or words.lower() == "mức":  # not “mục”
         return ""
-    text = fold_text(words)
+    text = fold_text(words.replace("_", " ")).rstrip(":*")
     tests = (
-        (_NUMBER.fullmatch, NUMBER),
-        (_SCORER.fullmatch, SCORER),
-        (_NAMES.fullmatch, NAMES),
-        (_TEXT.search, TEXT),
-        (_PROOF.search, PROOF),
+        (vocabulary.NUMBER_COLUMN.fullmatch, NUMBER),
+        (vocabulary.SCORER_COLUMN.fullmatch, SCORER),
+        (vocabulary.NAMES_COLUMN.fullmatch, NAMES),
+        (vocabulary.CRITERIA_COLUMN.search, TEXT),
+        (vocabulary.PROOF_COLUMN.search, PROOF),
         (_REACHABLE.fullmatch, POINTS),
-        (_LATER.search, OTHER),
+        (vocabulary.LATER_COLUMN.search, OTHER),
         (_LIMIT.fullmatch, LIMIT),
-        (_HOW.search, HOW),
-        (_PLUS.search, PLUS),
-        (_MINUS.search, MINUS),
-        (_WEIGHT.search, WEIGHT),
-        (_POINTS.search, POINTS),
+        (vocabulary.RULES_COLUMN.search, HOW),
+        (vocabulary.BONUS_COLUMN.search, PLUS),
+        (vocabulary.DEDUCTION_COLUMN.search, MINUS),
+        (vocabulary.WEIGHT_COLUMN.search, WEIGHT),
+        (vocabulary.POINTS_COLUMN.search, POINTS),
     )
     return next((purpose for test, purpose in tests if test(text)), "")
+
+
+def _list_purposes(labels: Cells) -> list[str]:
+    """Return each heading's purpose. Beside “Yes”, “No” is an answer and numbers no rows."""
+    return [
+        "" if before.lower() == "yes" and label.lower() == "no" else _purpose(label)
+        for before, label in pairwise(("", *labels))
+    ]
 
 
 def states_criteria(heading: str) -> bool:
     """Tell whether a column holds the criteria's numbers, names or standard points."""
     purpose = _purpose(heading)
-    return purpose in (NUMBER, TEXT, POINTS, WEIGHT) or bool(_SCALE.search(fold_text(heading)))
+    return purpose in (NUMBER, TEXT, POINTS, WEIGHT) or bool(
+        vocabulary.SCALE_COLUMN.search(fold_text(heading))
+    )
 
 
 def read_headings(
@@ -158,15 +142,22 @@ def read_headings(
         taken += 1
     if at + taken < len(rows) and _counts_columns(rows[at + taken]):
         taken += 1
-    return _columns([_purpose(label) for label in labels], labels), taken
+    return _columns(_list_purposes(labels), labels), taken
 
 
 def _is_heading(labels: Cells) -> bool:
     first = next(filter(None, labels))
     if any(map(cell_points, labels)) or (number_in(first).style and _purpose(first) != NUMBER):
         return False
-    purposes = {_purpose(label) for label in labels}
-    if any(_SCALE.fullmatch(fold_text(label)) for label in labels if label != first):
+    if re.match(vocabulary.GRADES.en, fold_text(first)):
+        return False
+
+    purposes = set(_list_purposes(labels))
+    if purposes <= {NUMBER, ""} and any(map(_ENGLISH_NUMBER.fullmatch, labels)):
+        return False  # “Code” and “No” may also name a criterion or a level
+    if any(
+        vocabulary.SCALE_COLUMN.fullmatch(fold_text(label)) for label in labels if label != first
+    ):
         return True
     return bool(
         purposes & {NUMBER, WEIGHT}
@@ -218,8 +209,8 @@ def _columns(purposes: list[str], labels: Cells) -> Columns:
         elif _DEDUCTION_RULES.fullmatch(fold_text(label)) and MINUS not in purposes:
             purposes[at] = MINUS  # “Cách trừ điểm” gives its prices their direction
     points = places(POINTS)
-    likely = [at for at in points if _MAXIMUM.search(fold_text(labels[at]))]
-    given = [at for at in points if not _FILLED_IN.search(fold_text(labels[at]))]
+    likely = [at for at in points if vocabulary.MAXIMUM.search(fold_text(labels[at]))]
+    given = [at for at in points if not vocabulary.FILLED_IN.search(fold_text(labels[at]))]
     first = next(iter(likely or given or points), None)
     spare = [at for at in given if at != first]
     texts = [at for at in places(TEXT) if first is None or at < max([first, *spare])] or places(
@@ -237,7 +228,14 @@ def _columns(purposes: list[str], labels: Cells) -> Columns:
         tuple(spare),
         tuple(labels),
         # Reports list shares too; only beside criteria are they weights.
-        next((at for at in places(WEIGHT) if texts or "trong so" in fold_text(labels[at])), None),
+        next(
+            (
+                at
+                for at in places(WEIGHT)
+                if texts or vocabulary.WEIGHT.search(fold_text(labels[at]))
+            ),
+            None,
+        ),
         limits=tuple(places(LIMIT)),
     )
 
@@ -301,7 +299,7 @@ def _complete_names_and_points(named: Columns, rows: Sequence[Cells]) -> Columns
     ]
     texts += [at for at in words if at < min(texts) and _holds_groups(named, at)]
     numbering = [at for at in numbers if at < min(texts) and at not in points]
-    is_maximum = _MAXIMUM.search(fold_text(get_cell(named.labels, first)))
+    is_maximum = vocabulary.MAXIMUM.search(fold_text(get_cell(named.labels, first)))
     if named.labels and not is_maximum and _holds_scores(rows, max(texts), first):
         first = None
         points = []
@@ -326,6 +324,8 @@ def _states_rule(cell: str) -> bool:
     """Tell whether a cell names a rate, or points other than alone or behind a name."""
     if amount := cell_points(cell):
         return amount.each
+    if find_english_rule(cell):
+        return True
     return bool(list_point_mentions(cell)) and own_points(cell)[0] == cell
 
 
@@ -375,7 +375,11 @@ def _find_true_maximum(
         points = [next((at for at in rivals if are_scores(read(points[0]), read(at))), points[0])]
     if levels[1:] and set(points[:1]) <= set(levels):
         return [max(levels, key=lambda at: sum(read(at)))]
-    factors = [at for at in amounts if fold_text(get_cell(named.labels, at)).startswith("he so")]
+    factors = [
+        at
+        for at in amounts
+        if vocabulary.FACTOR_COLUMN.match(fold_text(get_cell(named.labels, at)))
+    ]
     if factors and points:
         products = list(map(mul, read(points[0]), read(factors[0])))
         for at in amounts[amounts.index(factors[0]) + 1 :]:

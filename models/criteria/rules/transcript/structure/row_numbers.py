@@ -4,7 +4,9 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-_HEAD = r"(?:phần|mục|nhóm|chương|tiêu chí|tiêu chuẩn|nội dung|điều)(?:\s+thứ)?"
+from models.criteria.rules.transcript.vocabulary import PART
+
+_HEAD = rf"(?:{PART.vi}(?:\s+thứ)?|{PART.en}(?= (?-i:[0-9]|[IVX]+\b|[A-Z]\b)))"
 _SIGN = (
     r"(?:[IVXLC]+|[A-ZĐ]{1,2}[0-9]{0,2}|[a-zđ]|[0-9]{1,3})"
     r"(?:\.\s?(?:[0-9]{1,3}|[IVX]+|[A-Za-zĐđ](?![\wĐđ])))*[A-Za-zđ]?"
@@ -14,6 +16,8 @@ _AFTER_DOT = re.compile(r"(?<=[.)])\s+")
 _LONGEST = 12
 """The most characters in a number; a longer word in its column is something else."""
 _LEADING = re.compile(rf"\(?({_SIGN})\s*([.):/](?![0-9])|[-–](?=\s))\s*(?=\S)")
+_ABBREVIATION = re.compile(r"[A-Z]{1,2}/[A-Z]{1,2}(?:$| [&(]| [A-Z]?[a-z])")
+"""“UI/UX design” has no number."""
 _DOTTED = re.compile(r"([0-9]{1,2}(?:\.[0-9]{1,2})+)()\s+(?=[^\W\d_])")
 """1.1 needs no sign behind it."""
 _NAMED = re.compile(rf"{_HEAD}\s+({_SIGN})\b\s*([.:)–-]?)\s*(?=\S)", re.IGNORECASE)
@@ -78,6 +82,8 @@ def number_in(cell: str) -> RowNumber:
 
 def split_leading_number(text: str) -> tuple[RowNumber, str]:
     """Split a row's text into its leading number and the remaining words."""
+    if _ABBREVIATION.match(text):
+        return RowNumber(), text
     if match := _BULLET.match(text):
         return RowNumber(match[1], BULLET + match[1]), text[match.end() :]
     if match := _LEADING.match(text) or _DOTTED.match(text):

@@ -18,6 +18,7 @@ from models.criteria.rules.transcript.structure.row_numbers import (
     split_leading_number,
 )
 from models.criteria.rules.transcript.structure.short_forms import NUMBER, expand_short_forms
+from models.criteria.rules.transcript.vocabulary import is_english
 from models.criteria.rules.transcript.wording import (
     cell_points,
     is_bonus_or_deduction,
@@ -78,10 +79,10 @@ def join_side_columns(rows: Sequence[FileRow]) -> list[FileRow]:
 
 
 def join_grid(rows: Sequence[FileRow], grid: TableRun) -> list[FileRow]:
-    """Return the rows below a grid's headings, with their prices joined."""
+    """Return the rows below a grid's headings, with their prices joined unless in English."""
     inside = rows[grid.first : grid.end]
     columns = grid.columns
-    if not columns.texts:
+    if not columns.texts or is_english(row.text for row in rows[grid.start : grid.end]):
         return list(inside)
     joined: list[FileRow] = []
     above: Sequence[str] = ()

@@ -8,6 +8,7 @@ from itertools import chain, islice
 
 from models.criteria.rules.document_schema import DEEPEST
 from models.criteria.rules.import_report import Unused, UnusedKind
+from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.model import (
     USUAL_SCALES,
     FileRow,
@@ -67,7 +68,6 @@ MOST_TABLES = 12
 _ROWS_ABOVE = 14
 _MOST_LAYOUTS = 3
 _MOST_VARIANTS = 4
-_TITLE = re.compile(r"(?<!cao )\bbang\b|phieu|tieu chi|thang diem|cham diem|danh gia|chi so")
 _MOTTO = re.compile(r"cong hoa (?:xa hoi|xhcn)|doc lap\W+tu do|^dang cong san viet nam$")
 _LETTERHEAD = re.compile(
     r"(?:ubnd|hdnd|ub ?mttq|ldld|bch|uy ban|hoi|bo|so|(?:tong |chi )?cuc|(?:van )?phong(?! trao)"
@@ -108,7 +108,9 @@ def clean_rows(rows: Sequence[FileRow]) -> tuple[list[FileRow], list[Unused]]:
     """Return the rows that hold something, cleaned and numbered, and the hidden sheets."""
     shown = {row.sheet for row in rows if not row.hidden}
     sheets = dict.fromkeys(row.sheet for row in rows if row.sheet not in shown)
-    tidy = (replace(row, cells=tuple(map(_tidy, row.cells))) for row in rows if row.sheet in shown)
+    tidy = [replace(row, cells=tuple(map(_tidy, row.cells))) for row in rows if row.sheet in shown]
+    if not vocabulary.is_english(row.text for row in tidy):
+        tidy = [replace(row, cells=tuple(map(expand_short_forms, row.cells))) for row in tidy]
     kept = [replace(row, at=at) for at, row in enumerate(x for x in tidy if has_words(x.text))]
     return attach_footnotes(kept), [Unused(UnusedKind.HIDDEN_SHEET, name) for name in sheets]
 
@@ -116,7 +118,7 @@ def clean_rows(rows: Sequence[FileRow]) -> tuple[list[FileRow], list[Unused]]:
 def _tidy(cell: str) -> str:
     """Clean each line of a cell. A leading apostrophe is how Excel users protect a dash."""
     lines = map(clean_text, cell.translate(_WIDE).lstrip("'").splitlines())
-    return expand_short_forms("\n".join(filter(None, lines)))
+    return "\n".join(filter(None, lines))
 
 
 def find_tables(rows: Sequence[FileRow]) -> list[tuple[Block, TableBody]]:
@@ -310,7 +312,9 @@ def _find_title(rows: Sequence[FileRow], start: int) -> tuple[str, int | None]:
     goes_on = False
     for text, bold in texts:
         if _MOTTO.search(fold_text(text)):  # what stands above or beside it names the agency
-            candidates = [heading for heading in candidates if _TITLE.search(fold_text(heading[0]))]
+            candidates = [
+                heading for heading in candidates if vocabulary.TITLE.search(fold_text(heading[0]))
+            ]
         if (
             _FRAME.search(fold_text(text))
             or split_leading_number(text)[0].style
@@ -319,11 +323,11 @@ def _find_title(rows: Sequence[FileRow], start: int) -> tuple[str, int | None]:
             goes_on = False
         elif goes_on and text.isupper():
             candidates[-1] = (f"{candidates[-1][0]} {text}", bold)
-        elif _LETTERHEAD.match(fold_text(text)) and not _TITLE.search(fold_text(text)):
+        elif _LETTERHEAD.match(fold_text(text)) and not vocabulary.TITLE.search(fold_text(text)):
             goes_on = False
         else:
             candidates.append((text, bold))
-            goes_on = text.isupper() and bool(_TITLE.search(fold_text(text)))
+            goes_on = text.isupper() and bool(vocabulary.TITLE.search(fold_text(text)))
     title, _ = max(reversed(candidates), key=_rank_title, default=("", False))
     years = (_YEAR.search(fold_text(text)) for text, _ in ((title, False), *reversed(texts)))
     return title[:TITLE_AT_MOST], next((int(match[1]) for match in years if match), None)
@@ -331,5 +335,7 @@ def _find_title(rows: Sequence[FileRow], start: int) -> tuple[str, int | None]:
 
 def _rank_title(candidate: tuple[str, bool]) -> tuple[int, bool]:
     text, bold = candidate
-    is_titled = bool(_TITLE.search(fold_text(text))) and not text.endswith((".", ":", "…"))
+    is_titled = bool(vocabulary.TITLE.search(fold_text(text))) and not text.endswith(
+        (".", ":", "…")
+    )
     return text.isupper() + is_titled, bold

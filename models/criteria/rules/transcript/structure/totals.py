@@ -8,6 +8,7 @@ from decimal import Decimal
 from itertools import pairwise
 
 from models.criteria.rules.import_report import Unused, UnusedKind
+from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.model import RowKind
 from models.criteria.rules.transcript.scoring import find_points, sound_like_levels
 from models.criteria.rules.transcript.structure.cells import UnplacedLine
@@ -41,14 +42,9 @@ from models.criteria.rules.transcript.wording import (
 )
 from models.shared.text import fold_text
 
-_PART = r"(?:(?:cac )?(?:muc|phan|nhom|tieu chi|tieu chuan|noi dung) )?(?:[ivx]+|[a-e]|[0-9]+)\b"
+_PART = vocabulary.PART_NUMBER.pattern
 _TOTAL = re.compile(
-    rf"(?:total|(?:diem )?tong(?: cong)?(?: so)?(?: diem)?(?: chuan| toi da)?|cong|diem toi da"
-    r"|cong (?:so )?diem(?: chuan|(?= (?:muc|phan) )))"
-    rf"(?: {_PART}(?: ?[-+,–] ?{_PART})*)? ?(?:[:.=(].*)?"
-)
-_LIKELY_TOTAL = re.compile(
-    r"tong (?:cong|(?:so )?diem)\b|diem (?:cong )?toi da (?:cua |cho )?(?:muc|phan)"
+    rf"{vocabulary.TOTAL.pattern}(?: {_PART}(?: ?[-+,–] ?{_PART})*)? ?(?:[:.=(].*)?"
 )
 _FORMULA = re.compile(
     rf"diem (?:con lai|cuoi cung) ?[=(] ?{_PART}(?: ?[-+–−] ?{_PART})+\)?"
@@ -56,13 +52,12 @@ _FORMULA = re.compile(
     r"|(?:diem|ket qua)(?: thi dua)? (?:cuoi cung|chung cuoc|chinh thuc|thuc dat|sau khi [a-z ,]+)"
 )
 """The result after the deductions. A mere sum of parts may be the heading above them."""
-_CLOSING = re.compile(r"xep loai|phan loai|xep hang")
 _SIGNATURE = re.compile(
     r"(?:nguoi lap(?: bieu| bang)?|noi nhan|(?:tm\. )?(?:cum|khoi) truong|thu truong don vi)"
     r"(?: ?[:(].*)?"
 )
 _REMARK = re.compile(r"\b(?:(?:tính|nằm|cộng|trừ) (?:thêm |thẳng )?(?:ngoài|trong|vào)|chỉ tính)\b")
-_NOTE = re.compile(r"(?:ghi chú|lưu ý|chú ý)\b", re.IGNORECASE)
+_NOTE = re.compile(rf"{vocabulary.NOTE.pattern}\b", re.IGNORECASE)
 _COLUMN = 20
 """Levels between one column of words and the next; more than any numbering has."""
 
@@ -84,7 +79,7 @@ def read_total(entry: UnplacedLine) -> Decimal | None:
     name = fold_text(entry.line.name)
     if line.marked:
         return abs(line.points or ZERO) if line.marked == RowKind.TOTAL else None
-    is_called = _LIKELY_TOTAL.match(name) or _FORMULA.fullmatch(name)
+    is_called = vocabulary.LIKELY_TOTAL.match(name) or _FORMULA.fullmatch(name)
     likely = is_called and not line.number[-1:].isdigit()
     if not (likely or _TOTAL.fullmatch(name)) or limits_losses(line.text):
         return None
@@ -278,6 +273,8 @@ def _assign_sums(
         has_bonus = bool(bonus) and points == added[ROOT] + bonus and not below[place]
         is_last |= has_bonus
         is_total = points == largest and not fitting and (is_last or ends_here or not blank)
+        if vocabulary.SUBTOTAL.search(fold_text(entry.line.name)) and (below[place] or sums[1:]):
+            is_total = False
         above = items[max(place - 1, 0)]
         taken.append((entry.row.at, points))
         if points and total in (None, points) and (points == added[ROOT] or is_total):
@@ -341,7 +338,7 @@ def _split_tail(
             break
         if (
             line.points is None
-            and _CLOSING.search(fold_text(line.name))
+            and vocabulary.GRADES.search(fold_text(line.name))
             and not parse_level(line.name)
         ):
             closing = at
