@@ -21,7 +21,7 @@ _PERIODS = (
     r"|(?P<before>(?:kỳ|đợt|lần|quý|tháng) (?:trước|vừa rồi))"
     r"|(?P<half>(?:6|sáu) tháng(?: đầu(?: năm)?)?(?! cuối)|6 t|nửa đầu năm|giữa năm"
     r"|nửa năm(?: đầu| vừa rồi| qua)?(?! cuối| sau| nữa)"
-    r"|học k[ỳì] (?:1|i|một)|(?<!họp )(?<!nghị )sơ kết)"
+    r"|học (?:kỳ|kì) (?:1|i|một)|(?<!họp )(?<!nghị )sơ kết)"
     r"|(?P<whole>(?:(?<=kỳ )|(?<=đợt )|(?<=điểm )|(?<=còn ))(?:tổng kết|cuối năm))"
     r"|quý (?P<quarter>[1-4]|i{1,3}|iv|một|hai|ba|bốn)|tháng (?P<month>1[0-2]|[1-9])"
 )
