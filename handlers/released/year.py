@@ -75,6 +75,12 @@ from models.year.queries.half_years import Half
 from models.year.refusals import StepHasMeeting
 from models.year.rules.review_deadlines import Schedule
 
+# The months by which screens once chose a year.
+HALF = 6
+LATEST_SCHOOL_MONTH = 8
+YEAR_END_REPORTS_FROM = 9
+NEXT_YEAR_FROM = 10
+
 NUMBERS = 7
 LABEL = 40
 MAX_NAME_SHOWN = 24

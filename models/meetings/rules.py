@@ -235,15 +235,6 @@ def is_among_guests(name: str, names: str) -> bool:
     return any(fold_text(guest) == fold_text(name) for guest in list_guest_names(names))
 
 
-EARLIEST_SIGNING = 11
-"""The month from which the next year's agreement is signed, often at the year-end conference."""
-
-
-def signing_year(day: date) -> int:
-    """Return the year whose agreement is signed on `day`: from November on, the next one."""
-    return day.year + (day.month >= EARLIEST_SIGNING)
-
-
 # -- quorum (túc số) -------------------------------------------------------------------------------
 # The arithmetic is exact: shares are fractions, counts are whole units, nothing is rounded down.
 

@@ -18,7 +18,8 @@ from models.people.tables import Office, OfficeTerm
 from models.released.year_start import carry_over, plan_carry_over
 from models.shared.dates import end_of_day, is_working, local_date
 from models.shared.refusals import StaleCard
-from models.year.queries.calendar import find_review_year, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.current_review import find_closing_year
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import run_on
 from tests.home.walking import draw
@@ -203,6 +204,6 @@ async def test_the_outgoing_head_writes_the_agreement_and_her_successor_signs_fi
 
 def test_in_spring_the_papers_are_last_years_only_if_the_cluster_has_had_that_year(flat):
     def find(day):
-        return flat.do(lambda session: find_review_year(session, 1, day))
+        return flat.do(lambda session: find_closing_year(session, 1, day))
 
     assert (find(date(2026, 3, 1)), find(date(2027, 3, 1))) == (2026, 2026)

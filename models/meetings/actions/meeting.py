@@ -35,7 +35,6 @@ from models.meetings.rules import (
     checked_text,
     clean_reason,
     is_soon,
-    signing_year,
     usual_answer_by,
 )
 from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper, Reply
@@ -58,7 +57,7 @@ from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
 from models.shared.topic_names import cluster_topic
 from models.year.refusals import NothingPending
-from models.year.rules.steps import at_hour, review_year
+from models.year.rules.steps import at_hour
 
 # -- inviting --------------------------------------------------------------------------------------
 
@@ -275,18 +274,6 @@ def log_meeting_change(
 
 MORNING = time(7)
 _REVIEWS = (MeetingKind.PREPARATORY, MeetingKind.YEAR_END)
-
-
-def find_meeting_year(kind: MeetingKind, moment: datetime) -> int:
-    """Return the emulation year to which a meeting of this kind at that moment belongs.
-
-    The reviews of a year are held until March of the next; its agreement is signed from November of
-    the one before.
-    """
-    day = local_date(moment)
-    if kind is MeetingKind.SIGNING:
-        return signing_year(day)
-    return review_year(day) if kind in _REVIEWS else day.year
 
 
 def require_chair(me: Actor, cluster_id: int, kind: MeetingKind, year: int) -> None:

@@ -1,7 +1,7 @@
 """Which head an emulation year belongs to, when the office changes hands around its end."""
 
 from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 from typing import Protocol, TypeVar
 
 from models.shared.years import YearKind
@@ -58,17 +58,3 @@ def has_time_to_finish(left_on: date, today: date) -> bool:
     """Tell whether a head's last day in office was at most `MONTHS_TO_FINISH` months ago."""
     months = 12 * (today.year - left_on.year) + today.month - left_on.month
     return months + (today.day > left_on.day) <= MONTHS_TO_FINISH
-
-
-def find_year_to_finish(
-    from_on: date, to_on: date, next_to_on: date, handed_over: int | None, today: date
-) -> int | None:
-    """Return the year that a head still leads after her term, if there is one.
-
-    `next_to_on` ends the following term. `handed_over` is the last year that she has handed over.
-    """
-    year = max(list_years_headed(from_on, to_on), default=None)
-    months = 12 * (today.year - to_on.year) + today.month - to_on.month + (today.day > to_on.day)
-    if year is None or year == handed_over or months > MONTHS_TO_FINISH:
-        return None
-    return year if is_successors_term(to_on + timedelta(days=1), next_to_on, year) else None

@@ -49,7 +49,6 @@ from models.year.rules.steps import (
     is_usual,
     moved_plan,
     place_dossier,
-    review_year,
     usual_moment,
     usual_working_moment,
 )
@@ -711,19 +710,6 @@ def is_calendar_in_force(session: Session, cluster_id: int, year: int) -> bool:
 def find_working_year(session: Session, cluster_id: int, today: date) -> int:
     """Return the year that the cluster works on: last year until its final steps are over."""
     return find_current_review(session, cluster_id, today).year
-
-
-def find_review_year(session: Session, cluster_id: int, today: date) -> int:
-    """Return the year whose papers are due; this one if the cluster has nothing of the last."""
-    if (year := review_year(today)) == today.year:
-        return year
-    last = load_records(session, [cluster_id], [year], today)
-    return year if last.years or last.periods or last.meetings else today.year
-
-
-def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int:
-    """Return `find_working_year` from the records of the nearby years."""
-    return pick_current_review(records, cluster_id, today).year
 
 
 def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime) -> bool:

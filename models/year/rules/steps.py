@@ -194,8 +194,6 @@ _IN_ORDER = (
     (YearStep.MID_REVIEW, YearStep.YEAR_REPORT),
     (YearStep.GUIDANCE, YearStep.YEAR_REPORT),
 )
-LATEST_MONTH = 3
-"""Reviews of the year before are held until March (seen: 12 November to 15 March)."""
 LAST_MONTH = 6
 """The last month, in the following year, in which a year's handover may lie."""
 
@@ -372,11 +370,6 @@ def place_dossier(
     last = end_of_day(first_and_last_day(year, YearStep.DOSSIER, year_kind)[1])
     at = min(end_of_working_day(review, DAYS_FOR_DOSSIER), last)
     return min(at, handover) if days_between(review, handover) > 0 else at
-
-
-def review_year(day: date) -> int:
-    """Return the emulation year that a year-end or preparatory meeting on `day` reviews."""
-    return day.year - (day.month <= LATEST_MONTH)
 
 
 USUAL_HOUR = time(8)

@@ -20,9 +20,10 @@ from models.meetings.rules import (
     suggest_start_times,
     usual_answer_by,
 )
+from models.released.year_guesses import review_year
 from models.shared.dates import end_of_day, is_working, local_date
 from models.shared.refusals import DateInPast, HiddenCharacters, NotADate, TextTooLong, WhyNeeded
-from models.year.rules.steps import at_hour, review_year
+from models.year.rules.steps import at_hour
 
 NOW = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 STARTS = datetime(2026, 12, 15, 1, tzinfo=UTC)
