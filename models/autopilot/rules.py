@@ -20,6 +20,8 @@ SHORTEST_PERIOD = timedelta(hours=8)
 """With less time left until a deadline that the head chose, the clock opens nothing."""
 SHORTEST_EXPECTED_PERIOD = timedelta(days=3)
 """The same for last year's deadline, which the units have not been told."""
+DAYS_TO_REPLY = 5
+"""Working days in which the head can name a successor before the units hear that there is none."""
 ACTIVE_HOURS = range(8, 20)
 NOON = 12
 

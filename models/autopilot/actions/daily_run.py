@@ -18,7 +18,7 @@ from models.autopilot.queries.reviews import (
     find_unused_period,
     list_running_calendars,
 )
-from models.autopilot.rules import NOTICE
+from models.autopilot.rules import DAYS_TO_REPLY, NOTICE
 from models.autopilot.tables import CalendarNotice
 from models.criteria.queries import find_previous_adopted_table
 from models.elections.queries.vacancy import find_acting_term
@@ -27,7 +27,7 @@ from models.people.outbox import enqueue_daytime_letters, invalidate_screens, re
 from models.people.queries.members import joined_people, office_people
 from models.people.tables import Cluster, OpeningMode
 from models.scoring.tables import REVIEWS, PeriodCode
-from models.shared.dates import days_between, local_date
+from models.shared.dates import days_between, end_of_working_day, local_date
 from models.shared.topic_names import cluster_topic
 from models.year.actions.calendar import lock_year, start_calendar
 from models.year.queries.calendar import YearCalendar, year_calendar
@@ -55,7 +55,7 @@ def _is_closing_late(calendar: YearCalendar, now: datetime) -> bool:
     """Say whether a past year's conference is ahead, or the head may yet say how it went."""
     conference = calendar.state(YearStep.YEAR_REVIEW)
     is_past_year = calendar.year < calendar.year_kind.year_of(local_date(now))
-    is_recent = days_between(conference.at, now) <= NOTICE.days
+    is_recent = now <= end_of_working_day(conference.at, DAYS_TO_REPLY)
     return is_past_year and is_recent and calendar.is_planned(conference.step)
 
 
