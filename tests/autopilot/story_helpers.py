@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import partial
 from random import Random
 
 from sqlalchemy import delete
@@ -40,6 +41,7 @@ from tests.scoring.way import PeriodDriver
 
 MID_YEAR = PeriodCode.MID_YEAR
 YEAR_END = PeriodCode.YEAR_END
+NAMES = {MID_YEAR: "Hội nghị sơ kết", YEAR_END: "Hội nghị tổng kết"}
 CHANNELS = (ZaloUser, TelegramUser, ZaloUser, TelegramUser)
 ROTATION = (0, 2, 3)
 """The places in `UNITS` of the heads, in turn. The second unit stays the deputy."""
@@ -185,8 +187,10 @@ class Life(PeriodDriver):
     async def set_up(self):
         set_clock(self.stage, self.story.first_day, 14)
         first = next(x for x in self.conferences if x.is_typed)
-        pc = await create_cluster(self.stage, has_table=self.story.has_table)
-        await enter_conference(pc, first.day)
+        step = "start" if self.conferences[0].code is MID_YEAR else "review"
+        beginning = f"{self.story.year_kind}-{self.first_year}-{step}"
+        pc = await create_cluster(self.stage, has_table=self.story.has_table, beginning=beginning)
+        await enter_conference(pc, first.day, NAMES[first.code])
         invitations = await connect_and_invite(self.installation, pc)
 
         self.cluster = self.stage.rows(Cluster)[0].code
@@ -238,7 +242,8 @@ class Life(PeriodDriver):
     async def choose_day(self, conference):
         self.year = conference.year
         args = (1, conference.code, at_hour(conference.day))
-        self.act(adopt_schedule, *args, self.act(propose_schedule, *args).fingerprint)
+        proposal = self.act(partial(propose_schedule, year=self.year), *args)
+        self.act(partial(adopt_schedule, year=self.year), *args, proposal.fingerprint)
 
     async def invite(self, conference):
         if not self.remembers():

@@ -17,11 +17,10 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import working_day_by
 from models.shared.years import YearKind
-from tests.autopilot.story_helpers import MID_YEAR, YEAR_END, Life, Story
+from tests.autopilot.story_helpers import MID_YEAR, NAMES, YEAR_END, Life, Story
 from tests.autopilot.years_helpers import UNITS
 from tests.journeys.installation_helpers import install
 
-NAMES = {MID_YEAR: "Hội nghị sơ kết", YEAR_END: "Hội nghị tổng kết"}
 ABOUT_SHEETS = re.compile("tự chấm|thẩm định|bảng điểm", re.IGNORECASE)
 STORIES = [
     Story(year_kind, ways[month % 2], month)

@@ -29,13 +29,14 @@ def set_clock(stage, day, hour):
     stage.clock.advance(datetime.combine(day, time(hour), ZONE) - stage.clock())
 
 
-async def create_cluster(stage, *, has_table=True):
+async def create_cluster(stage, *, has_table=True, beginning=""):
     """Create the cluster on the set-up pages, and return the browser, which shows its page."""
     pc = OfficePC(stage)
     await pc.open(ROOT + SIGN_IN)
     await pc.press(pc.main_button, {"line.link": new_secret(stage)})
     roster = "\n".join([f"{UNITS[0]} (Cụm trưởng)", f"{UNITS[1]} (Cụm phó)", *UNITS[2:]])
-    await pc.choose("Tiếp tục", {"Tên cụm": "Cụm thi đua số 3", "mỗi dòng": roster})
+    answers = {"line.name": "Cụm thi đua số 3", "line.units": roster, "line.next": beginning}
+    await pc.press(pc.main_button, answers)
     await pc.choose("Tạo cụm")
     if has_table:
         await pc.choose("Tiếp theo")
@@ -45,9 +46,11 @@ async def create_cluster(stage, *, has_table=True):
     return pc
 
 
-async def enter_conference(pc, day):
+async def enter_conference(pc, day, name="Hội nghị tổng kết"):
     await pc.choose("Ngày hội nghị")
     await pc.choose("Tiếp tục", {"Ngày": f"{day:%d/%m/%Y}"})
+    if "Đây là hội nghị nào?" in pc.text:
+        await pc.choose(name)
     await pc.choose("Chọn ngày này")
 
 
