@@ -22,6 +22,7 @@ from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.consultation.rules.consultation import ConsultedKind
 from models.people.access import Seat
+from models.people.rules.consent import ConsentKind
 from models.reminders.duties.head_duties import Begin
 from models.scoring.tables import PeriodCode
 from models.shared.dates import days_between
@@ -121,7 +122,7 @@ def _name_appraisal(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
     if duty.about["what"] == "consent":
-        return t("Reply to confirmation request No. %(number)s", number=duty.about["request"])
+        return _name_consent(duty, t)
     if duty.about["what"] == "restored":
         return t("Repeat or cancel the vote “%(title)s”", title=duty.about["question"])
     if duty.about["what"] == "explain":
@@ -129,6 +130,14 @@ def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
     if duty.about["what"] == "object":
         return t("Check the score table, %(period)s", period=_name_period(duty, t))
     return _name_exchange(duty, names, t)
+
+
+def _name_consent(duty: Duty, t: Translator) -> Markup:
+    """Name a request without any person or unit, so that every channel may carry it."""
+    number = duty.about["request"]
+    if duty.about.get("change") == ConsentKind.UNITS:
+        return t("Reply to request No. %(number)s to change the member units", number=number)
+    return t("Reply to confirmation request No. %(number)s", number=number)
 
 
 def _name_exchange(duty: Duty, names: Names, t: Translator) -> Markup:

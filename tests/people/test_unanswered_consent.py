@@ -2,11 +2,16 @@
 
 import pytest
 
+from handlers.i18n import translator
+from handlers.reminders.duty_view import NO_NAMES, name_duty
+from handlers.reminders.public_wording import PublicTranslator
 from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest, Mandate, Role
+from models.shared.duties import Duty, DutyKind
 from tests.people.consents import answer, invite, seat, sees, use
 from tests.people.seats_helpers import gather, list_readers, press, voter_changes
 from tests.record.record_helpers import checked
+from tests.stage import MONDAY
 
 REMINDER = "Trả lời yêu cầu xác nhận số 1"
 LAPSED = "yêu cầu đã hết hạn xác nhận"
@@ -134,3 +139,16 @@ async def test_a_reminder_can_be_put_off_and_leads_to_its_request(stage):
     await people.officer.tap("Tôi xác nhận", message_id=people.officer.card_id)
 
     assert seat(newcomer).role == Role.LEADER
+
+
+@pytest.mark.parametrize(
+    ("change", "name"),
+    [("take", REMINDER), ("units", "Trả lời đề nghị số 1 về thay đổi đơn vị thành viên")],
+)
+def test_a_reminder_names_its_request_in_words_that_zalo_and_mail_may_carry(change, name):
+    about = {"what": "consent", "request": 1, "change": change}
+    duty = Duty(DutyKind.ANSWER, "consent:1", "1:1", 1, 1, MONDAY, about=about)
+    t = PublicTranslator.wrap(translator("vi"), {})
+
+    assert name_duty(duty, NO_NAMES, t) == name
+    assert t.is_public(name)

@@ -58,7 +58,7 @@ def _make_duties(session: Session, request: ConsentRequest, now: datetime) -> It
             unit_id=units[person_id],
             due_at=due_at,
             until=lapses_at,
-            about={"what": "consent", "request": request.id},
+            about={"what": "consent", "request": request.id, "change": request.kind.value},
             since=request.at,
             person_id=person_id,
         )
