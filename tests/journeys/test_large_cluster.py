@@ -43,7 +43,7 @@ def choose_answer(question, percent):
         return str(percent).replace(".", ",")
     if "kết quả là bao nhiêu" in question:
         return "100/100"
-    return "1" if "có bao nhiêu" in question else "A"
+    return "3" if "có bao nhiêu" in question else "A"
 
 
 async def submit_sheet(person, percent, wait_for_next_month):
@@ -109,7 +109,7 @@ def check_sheets(stage, percents):
         answers = {row.code: row.answer for row in stage.rows(Entry, sheet_id=submission.sheet_id)}
         own = [answers.pop(code) for code in ("I.1.1", "I.1.3", "I.3.1", "I.3.3", "III.3.3")]
         assert {Decimal(answer["actual"]) for answer in own} == {percent}
-        assert [answers[code] for code in ("III.1.2", "III.1.3", "III.1.4")] == [{"count": 1}] * 3
+        assert [answers[code] for code in ("III.1.2", "III.1.3", "III.1.4")] == [{"count": 3}] * 3
         others.update(map(str, answers.items()))
     assert set(others.values()) == {len(percents)}
 
