@@ -22,9 +22,8 @@ from models.honours.tables import HonourProposal, HonourState
 from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.queries.members import member_units
 from models.people.queries.unit_changes import load_memberships
-from models.people.queries.year_kind import load_year_kind
 from models.people.rules.consent import ConsentState
-from models.people.tables import ConsentRequest, Office, OfficeTerm
+from models.people.tables import Cluster, ConsentRequest, Office, OfficeTerm
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
 from models.scoring.queries.score_table.ranking import score_table
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
@@ -113,7 +112,8 @@ def read_decided_facts(
     session: Session, me: Actor | None, cluster_id: int, now: datetime
 ) -> DecidedFacts:
     """Read a cluster's terms, honours, criteria and score tables, whether passed or rejected."""
-    year_kind = load_year_kind(session, cluster_id)
+    cluster = session.get(Cluster, cluster_id)  # the work may have removed it
+    year_kind = cluster.year_kind if cluster else YearKind.CALENDAR
     since = year_kind.year_of(local_date(now)) - YEARS_BACK
     counted = session.exec(
         select(Motion, ReviewSession.year)
