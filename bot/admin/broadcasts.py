@@ -12,7 +12,7 @@ from bot.admin.admin_request import Visit, redirect_to
 from handlers.year.calendar_words import warn_of_days_off
 from handlers.year.review_deadlines_view import (
     describe_step_start,
-    name_conference,
+    name_with_year,
 )
 from models.admin.actions.broadcasts import (
     OfferOutcome,
@@ -126,7 +126,7 @@ def _show_date(
     """Ask which of several conferences is meant, or show the only one for confirmation."""
     page = partial(visit.page, "conference", clusters=clusters, write_key=_write_key)
     if len(conferences) > 1:
-        return page(shown="", conferences=conferences, name_conference=name_conference)
+        return page(shown="", conferences=conferences, name_with_year=name_with_year)
 
     (conference,) = conferences
     return page(

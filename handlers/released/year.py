@@ -77,6 +77,7 @@ from models.year.rules.review_deadlines import Schedule
 
 # The months by which screens once chose a year.
 HALF = 6
+MID_YEAR_MONTHS = range(4, 10)
 LATEST_SCHOOL_MONTH = 8
 YEAR_END_REPORTS_FROM = 9
 NEXT_YEAR_FROM = 10

@@ -77,7 +77,7 @@ def show_proposed_deadlines(
     turn: Turn,
     cluster_id: int,
     code: str,
-    at: datetime,
+    conference_at: datetime,
     year: int = 0,
     is_changed: bool = False,
 ) -> Screen:
@@ -90,15 +90,15 @@ def show_proposed_deadlines(
             turn.me,
             cluster_id,
             review,
-            at,
+            conference_at,
             turn.now,
             year=year,
             instead_of=instead_of,
         )
     except ConferenceTooSoon as refusal:
-        if local_date(at) != turn.today:
+        if local_date(conference_at) != turn.today:
             raise
-        starts_at = at if at > turn.now else None
+        starts_at = conference_at if conference_at > turn.now else None
         return view.render_conference_today(
             cluster_id, review, starts_at, refusal.said(turn.t), turn.t
         )

@@ -42,7 +42,7 @@ def _ask_for_day(layout: Layout, rows: Rows, cluster_id: int, **fields: str) -> 
     return compose(replace(layout, placeholder="07/01 14:00"), rows, asks=asks, **fields)
 
 
-def name_conference(conference: YearConference, t: Translator) -> Markup:
+def name_with_year(conference: YearConference, t: Translator) -> Markup:
     """Name a conference with its year."""
     return t("%(conference)s %(year)s", conference=conference.step.said(t), year=conference.year)
 
@@ -68,7 +68,7 @@ def ask_which_conference(
     layout = Layout(t("Which conference is it?"), body=format_step_date(at, t))
     rows = make_rows(
         *(
-            make_dating_button(name_conference(conference, t), cluster_id, conference, at)
+            make_dating_button(name_with_year(conference, t), cluster_id, conference, at)
             for conference in conferences
         ),
         is_new and button(t("Change the emulation year"), "beginning.ask", cluster_id),
