@@ -67,6 +67,8 @@ def render_handover(
     `onward` leads the new head into her year; `first_day` is that of her term, while it lies ahead.
     """
     may_tick = handover.gives and not handover.done
+    # Like its minutes and its letter, a finished list omits what the cluster never had.
+    lines = [line for line in handover.lines if line.is_stated or not handover.done]
     layout = Layout(
         _name_handover(handover.year, t),
         context=handover.cluster_name,
@@ -77,7 +79,7 @@ def render_handover(
         ),
         entries=tuple(
             _offer_tick(handover, number, line, t) if may_tick else _describe_line(number, line, t)
-            for number, line in enumerate(handover.lines, 1)
+            for number, line in enumerate(lines, 1)
         ),
         footnote=t("What is unfinished of the year passes to the new head with the handover.")
         if may_tick

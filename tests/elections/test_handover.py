@@ -75,6 +75,7 @@ async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     assert "Hoàn thành bàn giao" in coming.card
     assert any("Hai đơn vị đã xác nhận bàn giao: đã giao 4/6 nội dung" in text
                for text in member.texts)  # fmt: skip
+    assert (coming.card.count("Đã giao"), coming.card.count("Chưa giao")) == (4, 2)
     assert "handover" in [entry.kind for entry in stage.rows(RecordEntry)]
     assert handing.is_done()
 
