@@ -189,6 +189,7 @@ class Paper:
         *,
         sticky: bool = False,
         may_break: bool = False,
+        row_height: float = 0,
     ) -> None:
         """Write a table with borders; its heading repeats on each page, and no row is split."""
         table = self.document.add_table(rows=0, cols=len(columns), style="Table Grid")
@@ -197,6 +198,8 @@ class Paper:
         titles = [column["title"] for column in columns]
         for number, row in enumerate([titles, *rows]):
             self._row(table, columns, row, top=number == 0)
+            if number and row_height:
+                table.rows[-1].height = Cm(row_height)
             is_kept = number == 0 if may_break else number < len(rows) <= WHOLE
             stays = is_kept or (sticky and number == len(rows))
             for cell in table.rows[-1].cells:

@@ -79,12 +79,20 @@ class Official:
         self._add("blank", lines=lines)
 
     def table(
-        self, columns: Sequence[Column], rows: Sequence[Sequence[str]], *, may_break: bool = False
+        self,
+        columns: Sequence[Column],
+        rows: Sequence[Sequence[str]],
+        *,
+        may_break: bool = False,
+        row_height: float = 0,
     ) -> None:
-        """Add a table with borders; a few rows stay on one page unless it `may_break`."""
+        """Add a table with borders; a few rows stay on one page unless it `may_break`.
+
+        `row_height` is the least height of a row, in centimetres.
+        """
         cells = [list(row) for row in rows]
         titled = [replace(column, title=to_paper_text(column.title)) for column in columns]
-        self._add("table", columns=titled, rows=cells, may_break=may_break)
+        self._add("table", columns=titled, rows=cells, may_break=may_break, row_height=row_height)
 
     def picture(self, sha256: str) -> None:
         """Add a picture of the file store."""

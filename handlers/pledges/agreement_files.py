@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from handlers.documents.file_names import build_file_name
-from handlers.documents.paper.letterhead import load_letterhead
+from handlers.documents.paper.letterhead import Letterhead, load_letterhead
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file, to_paper_text
 from handlers.documents.stored_editions import (
     describe_correction,
@@ -15,7 +15,9 @@ from handlers.documents.stored_editions import (
 from handlers.pledges.agreement_paper import build_agreement_paper
 from handlers.screen import File
 from handlers.turn import Turn
+from models.dossier.rules.paper_details import suggest_place
 from models.pledges.queries.agreement import AgreementState, agreement_for
+from models.pledges.queries.ceremony import Ceremony, load_ceremony
 from models.pledges.queries.signatures import find_replaced, list_signatures_and_refusals
 from models.record.rules import hash_value
 from models.shared.dates import local_date
@@ -24,14 +26,18 @@ from models.year.queries.legal_basis import load_basis
 
 IN_TIME = timedelta(days=1)
 """The daily job stores an agreement within this time after its deadline."""
+_NO_PLACE = "without place"
+_NO_HEAD = "without head"
+_POSSIBLE_GAPS = ([_NO_PLACE], [_NO_HEAD], [_NO_PLACE, _NO_HEAD])
+"""What an edition may lack. These words are part of its stored fingerprint."""
 
 
 def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Edition, ...]:
     """Store the agreement if signing is over and its signatures are new; return its editions.
 
     Signing is over when every unit has answered or the deadline has passed. From then on each
-    change of the signatures makes a new edition, and so does the place, if the last one has
-    dots for it. Raises NotYourCluster.
+    change of the signatures makes a new edition, and so does the place or the year's head, if the
+    last one lacks it. Raises NotYourCluster.
     """
     subject = f"agreement:{agreement_id}"
     answers = list_signatures_and_refusals(turn.session, agreement_id)
@@ -48,16 +54,18 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
     last = editions[-1] if editions else None
     if last and last.fingerprint == fingerprint:
         return editions
-    has_place = bool(load_letterhead(turn.session, agreement.cluster_id, turn.today).place)
-    without_place = hash_value([fingerprint, "without place"])
-    if last and last.fingerprint == without_place:
-        if not has_place:
-            return editions
-        # The same signatures: it is the same paper with its place filled in, not a correction.
-        edition = replace(last, number=last.number + 1, fingerprint=fingerprint)
-        last = editions[-2] if editions[1:] else None
+
+    gaps = _list_gaps(turn, agreement)
+    mark = hash_value([fingerprint, *gaps]) if gaps else fingerprint
+    if last and last.fingerprint == mark:
+        return editions
+
+    incomplete = {hash_value([fingerprint, *lacking]) for lacking in _POSSIBLE_GAPS}
+    if last and last.fingerprint in incomplete:
+        # The same signatures: it is the same paper with a gap filled in, not a correction.
+        edition = replace(last, number=last.number + 1, fingerprint=mark)
+        last = next((old for old in reversed(editions) if old.fingerprint not in incomplete), None)
     else:
-        mark = fingerprint if has_place else without_place
         edition = Edition(
             subject, len(editions) + 1, local_date(at), turn.now - over_at > IN_TIME, mark
         )
@@ -68,14 +76,35 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
     return (*editions, edition)
 
 
+def _list_gaps(turn: Turn, agreement: AgreementState) -> list[str]:
+    """List what the paper needs and the cluster has not stated yet."""
+    gaps = []
+    if not load_letterhead(turn.session, agreement.cluster_id, turn.today).place:
+        gaps.append(_NO_PLACE)
+    if load_ceremony(turn.session, agreement, turn.today).office_day is None:
+        gaps.append(_NO_HEAD)
+    return gaps
+
+
+def _load_ceremony_letterhead(
+    turn: Turn, agreement: AgreementState, ceremony: Ceremony
+) -> Letterhead:
+    """Load the letterhead of the ceremony's day, with the signers of the agreement's year."""
+    office_day = ceremony.office_day or ceremony.day
+    head = load_letterhead(turn.session, agreement.cluster_id, office_day, year=agreement.year)
+    if ceremony.office_day is None:
+        head = replace(head, head="", head_post="", secretary="")
+    return replace(head, dated=ceremony.day, place=head.place or suggest_place(head.parent))
+
+
 def render_agreement_file(
     turn: Turn, agreement: AgreementState, suffix: str, corrects: Edition | None = None
 ) -> File:
     """Render the agreement as a file, naming the edition or the signed text that it replaces."""
     t = turn.t
-    day = local_date(agreement.at)
-    head = load_letterhead(turn.session, agreement.cluster_id, day, year=agreement.year)
-    basis = load_basis(turn.session, agreement.cluster_id, agreement.year, day).lines
+    ceremony = load_ceremony(turn.session, agreement, turn.today)
+    head = _load_ceremony_letterhead(turn, agreement, ceremony)
+    basis = load_basis(turn.session, agreement.cluster_id, agreement.year, ceremony.day).lines
     notes = [describe_correction(corrects, t)] if corrects else []
     codes = []
     if old := find_replaced(turn.session, agreement):
@@ -87,6 +116,5 @@ def render_agreement_file(
         )
     edition_name = format_edition_suffix(agreement.year, corrects.number + 1 if corrects else 1)
     name = build_file_name("giao-uoc-thi-dua", agreement.cluster_name, edition_name, suffix)
-    return make_deferred_paper_file(
-        name, build_agreement_paper(agreement, basis, head, t, notes, codes), t, turn.now
-    )
+    paper = build_agreement_paper(agreement, basis, head, t, notes, codes, ceremony.venue)
+    return make_deferred_paper_file(name, paper, t, turn.now)

@@ -9,6 +9,9 @@ from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
 from models.pledges.queries.agreement import AgreementState, UnitWord
 
+SIGNING_ROOM = 4.2
+"""The height of a unit's row in centimetres: a seal is 3.6 across, and the name stands below it."""
+
 
 def build_agreement_paper(
     agreement: AgreementState,
@@ -17,10 +20,11 @@ def build_agreement_paper(
     t: Translator,
     notes: Sequence[str] = (),
     codes: Sequence[str] = (),
+    venue: str = "",
 ) -> Official:
     """Build the paper: contents, targets, the units' signatures, and the head's at the end.
 
-    `notes` are printed below the contents, `codes` in the annex.
+    `notes` are printed below the contents, `codes` at the foot of every page.
     """
     subject = to_paper_text(t("Between the units of %(cluster)s", cluster=agreement.cluster_name))
     paper = Official(
@@ -29,15 +33,7 @@ def build_agreement_paper(
     paper.head(format_letterhead(head, t))
     paper.title(to_paper_text(t("EMULATION AGREEMENT %(year)s", year=agreement.year)), subject)
     paper.basis(basis, t)
-    paper.say(
-        to_paper_text(
-            t(
-                "The units of %(cluster)s agree to compete in the following contents in %(year)s:",
-                cluster=agreement.cluster_name,
-                year=agreement.year,
-            )
-        )
-    )
+    paper.say(_write_preamble(agreement, head, venue, t))
     for number, content in enumerate(agreement.contents, start=1):
         text = (
             f"{content.text.rstrip('.:')}: {content.planned}." if content.planned else content.text
@@ -49,13 +45,15 @@ def build_agreement_paper(
     paper.table(
         [
             Column(to_paper_text(t("No.")), 1.4, centred=True),
-            Column(to_paper_text(t("Unit")), 6.6),
-            Column(to_paper_text(t("Signature")), 8),
+            Column(to_paper_text(t("Unit")), 5.6),
+            Column(to_paper_text(t("Signature")), 9),
         ],
         [
             [str(number), unit.name, _describe_signature(unit, t)]
             for number, unit in enumerate((*agreement.units, *agreement.left), start=1)
         ],
+        may_break=True,
+        row_height=SIGNING_ROOM,
     )
     paper.say(
         to_paper_text(t("The units will carry out what they have agreed to.")), before_signing=True
@@ -67,12 +65,26 @@ def build_agreement_paper(
             answered[t.moment(unit.at)].append(unit.name)
     confirmations = [f"{moment}: {'; '.join(units)}." for moment, units in answered.items()]
     code = to_paper_text(t("Code of the text: %(code)s", code=agreement.text_hash[:16]))
-    annex = [
-        (t("When the answers were recorded"), confirmations),
-        (t("Codes for checking"), [f"{code}.", *codes]),
-    ]
-    add_audit_annex(paper, annex, t)
+    paper.foot(" ".join([f"{code}.", *codes]))
+    add_audit_annex(paper, [(t("When the answers were recorded"), confirmations)], t)
     return paper
+
+
+def _write_preamble(agreement: AgreementState, head: Letterhead, venue: str, t: Translator) -> str:
+    if venue and head.dated:
+        return t(
+            "Today, %(date)s, at %(venue)s, the units of %(cluster)s agree to compete in the "
+            "following contents in %(year)s:",
+            date=t.long_date(head.dated),
+            venue=venue.rstrip("."),
+            cluster=agreement.cluster_name,
+            year=agreement.year,
+        )
+    return t(
+        "The units of %(cluster)s agree to compete in the following contents in %(year)s:",
+        cluster=agreement.cluster_name,
+        year=agreement.year,
+    )
 
 
 def _describe_signature(unit: UnitWord, t: Translator) -> str:

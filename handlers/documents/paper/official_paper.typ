@@ -28,6 +28,11 @@
 // A short table is not torn between two pages; one with tall rows may be, between its rows.
 #let may-break(each) = each.at("may_break", default: false)
 #let is-whole(each) = each.rows.len() <= 10 and not may-break(each)
+#let row-height(each) = each.at("row_height", default: 0) * 1cm
+#let body-cell(words, height) = {
+  let content = if words == "" [] else { broken(words) }
+  if height == 0cm { content } else { grid(columns: (0pt, 1fr), align: top, box(height: height - 3.2mm), content) }
+}
 #let grid-of(each, sticky) = block(sticky: sticky and is-whole(each),
   above: 10pt, below: 12pt, width: 100%, breakable: not is-whole(each), {
   set table.cell(breakable: false) if may-break(each)
@@ -38,7 +43,7 @@
     columns: widths, inset: (x: 1.5mm, y: 1.6mm),
     align: (place, _) => horizon + (if each.columns.at(place).centred { center } else { left }),
     table.header(..each.columns.map(column => head-cell(column.title))),
-    ..each.rows.flatten().map(words => if words == "" [] else { broken(words) }),
+    ..each.rows.flatten().map(words => body-cell(words, row-height(each))),
   )
 })
 

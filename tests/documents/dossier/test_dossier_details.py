@@ -248,17 +248,18 @@ async def test_a_stored_agreement_gets_its_place_without_becoming_a_correction(s
     await head.tap_data("agreement.unit:1:0")
     await head.send_photo(picture())
     await head.tap_data("agreement.paper:1:docx")
-    dotted = head.files[-1][1]
+    first = head.files[-1][1]
+    assert "Thanh Hóa, ngày" in read_text(first), "the place in the council's name"
     await head.tap_data("dossier.detail:1:2026:TK:place")
     await head.send("Sầm Sơn")
     for _ in range(2):
         await head.tap_data("agreement.paper:1:docx")
 
-    assert read_text(head.files[-1][1]) == read_text(dotted).replace("……, n", "Sầm Sơn, n")
+    assert read_text(head.files[-1][1]) == read_text(first).replace("Thanh Hóa, ng", "Sầm Sơn, ng")
     assert not is_dotted(head.files[-1][1])
     assert len(stage.rows(PaperEdition)) == 2
     await head.tap("Bản trước")
-    assert head.files[-1][1] == dotted
+    assert head.files[-1][1] == first
 
 
 @pytest.mark.parametrize("payload", ["TK:mid_report_no", "TK:conclusion", "Q1:place", "TK:x"])

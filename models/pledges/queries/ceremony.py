@@ -1,0 +1,80 @@
+"""When and where an agreement is signed, and whose term as head it belongs to."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from sqlmodel import Session, col, select
+
+from models.meetings.queries.meeting import find_start_time
+from models.meetings.tables import Meeting, MeetingKind
+from models.people.queries.year_kind import load_year_kind
+from models.people.rules.year_head import list_years_headed
+from models.people.tables import Office, OfficeTerm
+from models.pledges.queries.agreement import AgreementState
+from models.shared.dates import local_date
+
+
+@dataclass(frozen=True, slots=True)
+class Ceremony:
+    """The signing of an agreement, as its paper states it."""
+
+    day: date
+    """The meeting's day; without a meeting, the day on which the text was sent to the units."""
+    venue: str
+    office_day: date | None
+    """A day in office of the head of the agreement's year; None until she is chosen."""
+
+
+def load_ceremony(session: Session, agreement: AgreementState, today: date) -> Ceremony:
+    """Load the day, venue and head of an agreement's signing."""
+    meeting = _find_signing_meeting(session, agreement, today)
+    day = local_date(find_start_time(meeting) if meeting else agreement.at)
+    # Until a meeting is called, its details are the head's draft.
+    venue = meeting.place if meeting and meeting.called_at else ""
+    is_at_year_end = meeting is not None and meeting.kind is MeetingKind.YEAR_END
+    office_day = _find_office_day(session, agreement, day, is_at_year_end=is_at_year_end)
+    return Ceremony(day, venue, office_day)
+
+
+def _find_signing_meeting(
+    session: Session, agreement: AgreementState, today: date
+) -> Meeting | None:
+    """Find the year's launch, or else the last year's closing conference, if units sign there."""
+    occasions = ((MeetingKind.SIGNING, agreement.year), (MeetingKind.YEAR_END, agreement.year - 1))
+    for kind, year in occasions:
+        query = select(Meeting).filter_by(
+            cluster_id=agreement.cluster_id, kind=kind, year=year, cancelled_at=None
+        )
+        for meeting in session.exec(query.order_by(col(Meeting.starts_at))).all():
+            if _is_signed_on(agreement, local_date(find_start_time(meeting)), today):
+                return meeting
+    return None
+
+
+def _is_signed_on(agreement: AgreementState, day: date, today: date) -> bool:
+    """Say whether units have signed on a meeting's day, or are still to sign then."""
+    if day < local_date(agreement.at):
+        return False
+
+    answers = [(local_date(unit.at), bool(unit.sha256)) for unit in agreement.units if unit.at]
+    # A page that was signed in the hall may be scanned days later.
+    if any(on == day or (is_paper and on > day) for on, is_paper in answers):
+        return True
+
+    has_ended_before = agreement.signed > 0 and local_date(agreement.sign_by) < day
+    return today <= day and len(answers) < len(agreement.units) and not has_ended_before
+
+
+def _find_office_day(
+    session: Session, agreement: AgreementState, day: date, *, is_at_year_end: bool
+) -> date | None:
+    """Return the first day, from `day` on, on which the head of the agreement's year has office."""
+    year_kind = load_year_kind(session, agreement.cluster_id)
+    terms = select(OfficeTerm).filter_by(cluster_id=agreement.cluster_id, office=Office.HEAD)
+    for term in session.exec(terms.order_by(col(OfficeTerm.from_on))).all():
+        if agreement.year in list_years_headed(term.from_on, term.to_on, year_kind):
+            return max(day, term.from_on, year_kind.first_day(agreement.year))
+
+    # Once the time for an election has passed, a head whom nobody follows acts on.
+    is_election_ahead = is_at_year_end or day < year_kind.first_day(agreement.year)
+    return None if is_election_ahead else day
