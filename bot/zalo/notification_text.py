@@ -26,6 +26,7 @@ from bot.zalo.meeting_questions import (
     point_to_secret_ballots,
     render_question,
 )
+from bot.zalo.meeting_summary import write_letters
 from bot.zalo.numbering_escape import reword_lines_resembling_options
 from bot.zalo.question_codes import (
     choose_code_prefix,
@@ -37,7 +38,7 @@ from bot.zalo.question_codes import (
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
-from handlers.reminders.letters import find_letter_link, rewrite_sent_letter
+from handlers.reminders.letters import find_letter_link
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
 from handlers.route import pack
@@ -105,12 +106,8 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     others = [letter for letter in letters if _is_mere_call(turn, letter)]
     alert = render_alert(turn, others) if others else None
     summary = [_read_call(alert.to_text(turn.t)[1], alert.route)] if alert else []
-    screens = (
-        rewrite_sent_letter(turn, letter.kind, letter.params)
-        for letter in letters
-        if letter not in others
-    )
-    told = {str(screen.text): _read_letter(screen) for screen in screens if screen}
+    in_full = [letter for letter in letters if letter not in others]
+    told = {str(screen.text): _read_letter(screen) for screen in write_letters(turn, in_full)}
     # The last one gets the reply, so what asks for nothing must not hide a task.
     news = sorted(
         told.values(), key=lambda item: (not item.route.startswith("results."), _has_task(item))

@@ -106,8 +106,12 @@ def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
 
 
 def _state_outcome(turn: Turn, state: BallotState) -> Markup:
-    """Give the result in a sentence; nothing before the count."""
-    if state.state is MotionState.OPEN:
+    """Give the result in a sentence; nothing before the count.
+
+    A ballot that is only redrawn in Telegram leaves it to the letter that stands beside it.
+    """
+    is_beside_letter = state.mine and not (turn.user_id or turn.by_page or turn.by_zalo)
+    if state.state is MotionState.OPEN or is_beside_letter:
         return Markup()
     return state_result(result_for(turn.session, turn.me, state.motion_id), turn.t)
 
@@ -444,5 +448,5 @@ def update_opening_letter(
     if votes_to_cast(states, turn.now):
         return _render_letter(turn, title, states, params)
     if len(states) == 1:
-        return render_ended_call(states[0], _state_outcome(turn, states[0]), turn.t)
+        return render_ended_call(states[0], turn.t)
     return render_ended_letter(title, params["agenda"], turn.t)

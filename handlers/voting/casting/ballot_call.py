@@ -12,18 +12,15 @@ from handlers.turn import Turn
 from handlers.voting.casting import choice_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
 from handlers.voting.casting.choice import BallotPaper, list_pick_choices
+from models.shared.messaging_tables import Card
 from models.voting.queries.ballot import BallotState, RollLine
 
 
 def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
     """Ask a voter one question, with its choices if a tap casts them."""
     t = turn.t
-    layout = view.describe_motion(state, turn.t)
     if all(line.voted for line in state.mine):
-        # It is not rewritten again, so it names neither the choice nor the deadline.
-        receipt = button(t("See the vote"), "ballot.show", state.motion_id)
-        recorded = join_lines(*(view.describe_recording(state, line, t) for line in state.mine))
-        return compose(replace(layout, body=recorded), ((receipt,),))
+        return _render_answered_call(turn, state)
     layout = replace(
         view.describe_ballot(state, state.mine[0], t),
         kind="card",
@@ -46,11 +43,26 @@ def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
     )
 
 
-def render_ended_call(state: BallotState, outcome: str, t: Translator) -> Screen:
-    """Render a call once its vote is over, with the outcome in place of the choices."""
-    layout = replace(
-        view.describe_motion(state, t), status=Status(t("Voting has ended")), body=outcome
-    )
+def _render_answered_call(turn: Turn, state: BallotState) -> Screen:
+    """Render a call that confirms the vote, or only leads to the receipt if the chat shows that.
+
+    It is not rewritten again, so it names neither the choice nor the deadline.
+    """
+    t = turn.t
+    layout = view.describe_motion(state, t)
+    card = turn.session.get(Card, turn.chat_id)
+    shows_ballot = card is not None and card.topic == view.make_ballot_topic(state)
+    if shows_ballot and all(line.has_own_vote for line in state.mine):
+        return compose(layout, ((button(t("See your vote"), "ballot.show", state.motion_id),),))
+
+    receipt = button(t("See the vote"), "ballot.show", state.motion_id)
+    recorded = join_lines(*(view.describe_recording(state, line, t) for line in state.mine))
+    return compose(replace(layout, body=recorded), ((receipt,),))
+
+
+def render_ended_call(state: BallotState, t: Translator) -> Screen:
+    """Render a call once its vote is over. The result has a letter of its own."""
+    layout = replace(view.describe_motion(state, t), status=Status(t("Voting has ended")))
     return compose(layout, ((button(t("See the vote"), "ballot.show", state.motion_id),),))
 
 

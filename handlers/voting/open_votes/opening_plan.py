@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from zlib import crc32
 
+from models.voting.actions.opening import SHORTEST
 from models.voting.queries.opening import MotionToOpen, Opening
 
 
@@ -43,10 +44,11 @@ class OpeningPlan:
         return [draft for draft in state.drafts if draft.motion_id in self.versions]
 
     def closes_at(self, now: datetime) -> datetime:
-        """Return the closing time if opened now; a duration ends on a full minute, as shown."""
+        """Return the closing time if opened now; a duration counts from the minute on the clock."""
         if self.until is not None:
             return self.until
-        return round_up_to_minute(now + timedelta(minutes=self.minutes))
+        end = now.replace(second=0, microsecond=0) + timedelta(minutes=self.minutes)
+        return max(end, round_up_to_minute(now + SHORTEST))
 
 
 def round_up_to_minute(moment: datetime) -> datetime:

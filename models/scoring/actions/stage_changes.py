@@ -1,7 +1,7 @@
 """Move a period through its stages: close self-scoring, open the table, agree, publish, reopen."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -235,15 +235,16 @@ def lock_voted_table(
     mover_id: int,
     now: datetime,
     delivery: Mapping[str, int],
+    informed: Collection[int] = (),
 ) -> None:
     """Lock a table that the units have approved, which ends the time for objections.
 
     Who: the count, by the head or by the clock (`me` is none). Raises PointsMissing before any
-    write.
+    write. The `informed` people learn of it from the vote's result, and get no second letter.
     """
     lock_present_points(session, me, period, now, mover_id)
     period.review_due_at = min(period.review_due_at or now, now)
-    _moved(session, me, period, "agreed", now, delivery=delivery)
+    _moved(session, me, period, "agreed", now, delivery=delivery, informed=informed)
 
 
 def lock_present_points(
@@ -452,12 +453,14 @@ def _moved(
     why: str = "",
     *,
     delivery: Mapping[str, int] | None = None,
+    informed: Collection[int] = (),
     **new: str,
 ) -> None:
     """Log a change of stage, notify everybody else, and update screens and reminders."""
     _note(session, me, period, verb, now, why, **new)
     joined = joined_people(session, period.cluster_id, local_date(now))
-    people = [person for person in joined if me is None or person != me.person_id]
+    others = [person for person in joined if me is None or person != me.person_id]
+    people = [person for person in others if person not in informed]
     key = f"{verb}:{period.id}:{period.version}"
     until = {"until": new["until"]} if "until" in new else {}
     thread = {"thread": f"period:{period.id}", **(delivery or {})}

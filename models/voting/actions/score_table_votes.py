@@ -16,6 +16,7 @@ from models.scoring.refusals import ApprovalOutdated, PointsMissing
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period
 from models.voting.actions.vote_messages import make_table_params
+from models.voting.queries.motion import result_readers
 from models.voting.queries.provisional_results import list_provisional, require_final_year
 from models.voting.queries.score_table_votes import find_approval, find_voted_period
 from models.voting.tables import Motion
@@ -94,8 +95,11 @@ def apply_table_vote(session: Session, motion: Motion, now: datetime, me: Actor 
     is_disputed = count_unanswered(session, period.id, ExchangeKind.OBJECTION)
     if period.stage is Stage.REVIEW and not is_disputed:
         delivery = make_table_params(is_closing=False)
+        readers = result_readers(session, motion, now)
         with suppress(PointsMissing):
-            stage_changes.lock_voted_table(session, me, period, motion.made_by, now, delivery)
+            stage_changes.lock_voted_table(
+                session, me, period, motion.made_by, now, delivery, informed=readers
+            )
 
     is_corrected = period.stage is Stage.LOCKED and was_published(session, period.id)
     if is_corrected and not list_provisional(session, period.cluster_id, period.year):
