@@ -45,8 +45,8 @@ def build_agreement_paper(
     paper.table(
         [
             Column(to_paper_text(t("No.")), 1.4, centred=True),
-            Column(to_paper_text(t("Unit")), 5.6),
-            Column(to_paper_text(t("Signature")), 9),
+            Column(to_paper_text(t("Unit")), 6.6),
+            Column(to_paper_text(t("Signature")), 8),
         ],
         [
             [str(number), unit.name, _describe_signature(unit, t)]
@@ -58,7 +58,10 @@ def build_agreement_paper(
     paper.say(
         to_paper_text(t("The units will carry out what they have agreed to.")), before_signing=True
     )
-    paper.signatures(list_signers(head, t))
+    secretary, signer = list_signers(head, t)
+    # The year is named, because its head may sign before her term begins.
+    office = to_paper_text(t("%(office)s for %(year)s", office=signer["as"], year=agreement.year))
+    paper.signatures([secretary, {**signer, "as": office.upper()}])
     answered = defaultdict[str, list[str]](list)
     for unit in (*agreement.units, *agreement.left):
         if unit.at:

@@ -41,7 +41,7 @@ async def sign_on_paper(head):
 
 
 def read_last_signer(paper):
-    return read_text(paper).partition("CỤM TRƯỞNG")[2].partition("Phụ lục")[0]
+    return read_text(paper).split("CỤM TRƯỞNG NĂM 2027")[1].partition("Phụ lục")[0]
 
 
 async def test_it_has_the_meetings_day_and_venue_and_the_next_head(either_stage):
