@@ -36,6 +36,14 @@ async def test_the_readme_quotes_the_english_tour_in_its_order():
     assert [line for line in quoted if line not in rest] == []
     assert VIETNAMESE_WORD.findall(" ".join(lines)) == []
 
+    tour = "\n".join(lines)
+    summary = tour.partition("The meeting is over")[2].partition("\n\n")[0]
+    assert tour.count("Passed: 6 of 6") == 2, "once in Zalo, and once in Telegram"
+    assert tour.count("agreed and locked") == 2
+    assert [summary.count(part) for part in ("Passed", "100 points", "Checkpoint", "http")] == [
+        1
+    ] * 4
+
 
 @pytest.mark.before_release
 def test_the_command_plays_in_the_language_of_the_setting_and_leaves_nothing_behind(tmp_path):

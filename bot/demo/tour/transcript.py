@@ -29,6 +29,7 @@ class Transcript(HurriedAudience):
             "zalo": f"{_name_unit(cluster.in_zalo)} · Zalo",
             "telegram": f"{_name_unit(cluster.in_telegram)} · Telegram",
         }
+        self._edit_note = t("(an earlier message, edited)")
         self._place = ""
         self._last_mark = ""
         self._zalo_messages_shown = 0
@@ -73,11 +74,12 @@ class Transcript(HurriedAudience):
             text = post.data.get("text", "")
             if text == self._telegram_texts.get(post.id, ""):
                 continue
+            note = self._edit_note if post.id in self._telegram_texts else ""
             self._telegram_texts[post.id] = text
             rows = post.data.get("reply_markup", {}).get("inline_keyboard", ())
             buttons = " ".join(f"[{key['text']}]" for row in rows for key in row)
             mark = _PERSON if post.sender == person.id else _BOT
-            self._print("telegram", mark, f"{text}\n{buttons}")
+            self._print("telegram", mark, f"{note}\n{text}\n{buttons}")
 
     def _print(self, place: str, mark: str, text: str) -> None:
         """Print a message without its empty lines, below the name of its chat."""

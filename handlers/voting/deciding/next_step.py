@@ -56,17 +56,18 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
 
 
 def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
-    """Add to a result outside a meeting that it has locked the table, and the head's next step."""
+    """Add to a result that it has locked the table, and outside a meeting the head's next step."""
     motion = turn.session.get_one(Motion, motion_id)
     review = find_review_of_vote(turn.session, motion, turn.now) if motion.closed_at else None
-    if review is None or turn.session.get_one(ReviewSession, motion.session_id).meeting_id:
+    if review is None:
         return screen
 
     has_locked = review.period is not None and review.period.locked_at == motion.closed_at
     if has_locked and motion.kind is MotionKind.SCORE_TABLE:
         screen = extend_letter(screen, footnote=turn.t("🔒 The table is agreed and locked."))
 
-    step = offer_next_step(turn, review)
+    is_at_meeting = turn.session.get_one(ReviewSession, motion.session_id).meeting_id is not None
+    step = None if is_at_meeting else offer_next_step(turn, review)
     if step is None:
         return screen
     others = (tuple(replace(link, style="") for link in row) for row in screen.rows)

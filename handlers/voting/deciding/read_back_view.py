@@ -36,7 +36,6 @@ from handlers.voting.deciding.table_view import (
 from handlers.voting.deciding.words import Waiting
 from handlers.voting.majority_words import describe_needed_votes
 from handlers.voting.open_votes.opening import MEETING_MINUTES
-from handlers.voting.open_votes.opening_plan import round_up_to_minute
 from handlers.voting.outcome.result_sentence import describe_sequel
 from handlers.voting.words import describe_voting_duration, join_short_names, warn_of_printing
 from handlers.year.layout_parts import make_rows
@@ -240,7 +239,7 @@ def ask_deadline(plan: PlannedVote) -> Screen:
     """Offer some deadlines, and take a typed one."""
     t = plan.turn.t
     now = plan.turn.now
-    offers = [round_up_to_minute(now + timedelta(hours=1))]
+    offers = [now.replace(second=0, microsecond=0) + timedelta(hours=1)]
     if plan.conference is None:
         offers += [choose_closing_time(now, days) for days in _WORKING_DAYS]
     rows = make_rows(

@@ -20,6 +20,7 @@ from models.voting.queries.results import (
     SessionResults,
     session_results,
 )
+from models.voting.rules.motion import MotionKind
 
 
 @on.letter("ballot-results")
@@ -35,7 +36,8 @@ def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     organises = may(turn.me, results.cluster_id, Right.PREPARE, results.year)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
     screen = add_consequences(turn, screen, together[-1].motion_id)
-    has_checkpoint = "checkpoint_of" in params if turn.by_zalo else organises
+    is_formal = any(result.kind is not MotionKind.QUICK for result in together)
+    has_checkpoint = "checkpoint_of" in params if turn.by_zalo else organises and is_formal
     head = has_checkpoint and find_chain_head(turn.session, results.cluster_id, results.year)
     return extend_letter(screen, footnote=explain_checkpoint(head, turn.t)) if head else screen
 

@@ -1,0 +1,68 @@
+"""A chat holds one receipt of a vote, and one announcement of its result."""
+
+from datetime import timedelta
+
+import pytest
+
+from handlers.voting.open_votes.opening_plan import OpeningPlan
+from models.voting.rules.motion import VotingForm
+from tests.stage import MONDAY
+from tests.voting.room import Room
+from tests.voting.sessions import SessionDriver
+
+pytestmark = pytest.mark.telegram  # they count a chat's messages
+
+RECEIPT = "Đã ghi nhận biểu quyết"
+RESULT = "Thông qua: 8/8"
+
+
+def count_messages(phone, words):
+    return sum(words in text for text in phone.texts)
+
+
+async def open_vote(stage, driver):
+    await stage.head()
+    member, sitting = await stage.joins("Hải quan"), driver(stage)
+    SessionDriver.everybody_joins(sitting)
+    motion = sitting.add(form=VotingForm.OPEN)
+    sitting.open()
+    await stage.later(seconds=2)
+    return member, sitting, motion
+
+
+@pytest.mark.parametrize("driver", [SessionDriver, Room])
+@pytest.mark.parametrize("votes_in_chat", [True, False])
+async def test_a_voter_reads_one_receipt_and_one_result(stage, driver, votes_in_chat):
+    member, sitting, motion = await open_vote(stage, driver)
+    if votes_in_chat:
+        await member.tap("Đồng ý")
+    sitting.cast_all(motion, *["yes"] * 8)
+    await stage.later(seconds=2)
+    assert count_messages(member, RECEIPT) == 1
+
+    sitting.close_early(motion)
+    await stage.later(seconds=2)
+    assert count_messages(member, RESULT) == 1
+
+    await member.tap_data(f"ballot.show:{motion}")
+    assert sum(RESULT in text and RECEIPT in text for text in member.texts) == 1
+
+
+async def test_the_call_leads_back_to_a_receipt_that_she_has_left(stage):
+    member, _, _ = await open_vote(stage, SessionDriver)
+    await member.tap("Đồng ý")
+    await stage.later(seconds=2)
+    await member.tap_data("home.show")
+    await member.tap("Xem phiếu đã bỏ")
+
+    assert RECEIPT in member.card
+
+
+@pytest.mark.parametrize(
+    ("second", "minutes", "expected"),
+    [(0, 30, 30), (1, 30, 30), (59, 30, 30), (0, 1, 1), (1, 1, 2)],
+)
+def test_a_vote_lasts_from_the_minute_on_the_clock_and_at_least_one(second, minutes, expected):
+    closes_at = OpeningPlan(1, {}, minutes).closes_at(MONDAY + timedelta(seconds=second))
+
+    assert closes_at == MONDAY + timedelta(minutes=expected)
