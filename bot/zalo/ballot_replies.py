@@ -1,7 +1,8 @@
 """Replies to a named vote.
 
-A code casts it at any time. A choice's own words cast a first vote if they can mean nothing else,
-and “đổi sang …” changes one. Any other text is told what stands, and gets the question again.
+A code casts it at any time. A choice's own words cast a first vote or add to one if they can mean
+nothing else, and “đổi sang …” changes one. Any other text is told what stands, and gets the
+question again.
 """
 
 import re
@@ -26,7 +27,7 @@ from models.shared.messaging_tables import Card
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.rules import typed_choice
-from models.voting.rules.coded_choice import find_named_title, only_states_codes
+from models.voting.rules.coded_choice import find_named_title, only_states_codes, read_named_choices
 from models.voting.rules.motion import Method, VotingForm
 
 _LONGEST = 120
@@ -160,9 +161,9 @@ class BallotReply:
         if self._card.asks and not (is_change or typed_choice.read_opinion(text)):
             return None
         named = [
-            (ballot, [key])
+            (ballot, choices)
             for ballot in self._ballots
-            if (key := typed_choice.read_whole_choice(text, ballot.labels)) is not None
+            if (choices := self._read_names(ballot, is_change=is_change))
         ]
         if len(named) == 1 and was_read and self._is_certain(*named[0], is_change=is_change):
             return self._cast(named)
@@ -179,6 +180,13 @@ class BallotReply:
             return self._ask_again(ballot, mentioned)
         return None
 
+    def _read_names(self, ballot: CodedBallot, *, is_change: bool) -> Choices:
+        """Return the choices that the text names. Elsewhere, units' names may report on a room."""
+        if ballot.is_shown or is_change:
+            return read_named_choices(self._text, ballot.labels, ballot.load_unit_names())
+        choices = read_named_choices(self._text, ballot.labels)
+        return [] if choices[1:] else choices
+
     def _find_named_ballot(self) -> CodedBallot | None:
         """Find the ballot that the text names by a code, or by words of its question."""
         letters = {code[1].upper() for code in self._codes}
@@ -190,9 +198,11 @@ class BallotReply:
 
     def _is_certain(self, ballot: CodedBallot, choices: Choices, *, is_change: bool) -> bool:
         """Say whether words that name a choice of only this vote can mean nothing else."""
-        if self._is_beside_secret or not ballot.state.is_one_tap:
+        if self._is_beside_secret:
             return False
-        if ballot.line.has_own_vote:
+        standing = set(ballot.line.marks or ())
+        only_adds = bool(standing) and standing < set(ballot.add_to_standing(choices))
+        if ballot.line.has_own_vote and (is_change or not only_adds):
             return is_change and not ballot.is_standing(choices)
         others = (x for x in self._asked if x.motion_id != ballot.state.motion_id)
         is_only_question = all(line.voted for state in others for line in state.mine)
@@ -219,13 +229,13 @@ class BallotReply:
     def _cast(self, chosen: Sequence[tuple[CodedBallot, Choices]]) -> Screen:
         """Cast these choices, and return their receipts above the next question, if any."""
         questions = {**self._prompt.questions}
-        is_change = typed_choice.announces_change(self._text)
+        chosen = [(ballot, ballot.add_to_standing(choices)) for ballot, choices in chosen]
         for ballot, choices in chosen:
             if question := questions.get(ballot.letter):
                 if self._sent_at < question.answered_at:  # its own correction has overtaken it
                     raise LateReply
                 questions[ballot.letter] = replace(question, answered_at=self._sent_at)
-            if objection := ballot.find_objection(choices, is_change=is_change):
+            if objection := ballot.find_objection(choices):
                 return self._reply(ballot, objection)
         receipts = join_paragraphs(*(ballot.cast(choices) for ballot, choices in chosen))
         self._card.screen = replace(self._prompt, questions=questions).store_in(self._card.screen)

@@ -135,8 +135,12 @@ async def test_in_zalo_codes_answer_it_and_every_option_is_counted(stage):
 
     for text, marks in (
         ("P2", ["o2"]),
-        ("P3", ["o2"]),
-        ("P1 P4", ["o2"]),
+        ("P3", ["o2", "o3"]),
+        ("P3", ["o2", "o3"]),
+        ("P1 P4", ["o2", "o3"]),
+        ("thêm P1 nữa", ["o1", "o2", "o3"]),
+        ("tôi chỉ chọn P2", ["o2"]),
+        ("thứ Tư nữa ạ", ["o2", "o3"]),
         ("đổi sang P1, P3 ạ", ["o1", "o3"]),
     ):
         await voter.send(text)

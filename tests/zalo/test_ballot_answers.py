@@ -1,8 +1,8 @@
 """Three sets of sixty model-written, model-labelled ways to answer a ballot.
 
 `meant` holds the numbers of the options that the voter wants; null if she has not decided. `casts`
-says whether her last message is enough. The held-out set was written without sight of the reader
-and labelled before its first run; `casts` records that run.
+says whether her last message is enough. The held-out set was written without sight of the first
+reader of codes; today it only guards against regressions.
 """
 
 import json

@@ -233,7 +233,7 @@ async def test_a_letter_is_free_a_week_after_its_vote_has_ended(stage):
 # -- several marks --------------------------------------------------------------------------------
 
 
-async def test_several_seats_take_their_codes_in_one_message(stage):
+async def test_several_seats_take_further_codes_while_there_is_room(stage):
     voter, sitting = await seat_voter(stage)
     motion = await call_vote(sitting, **choose_among(SCHOOLS, seats=2))
 
@@ -241,8 +241,15 @@ async def test_several_seats_take_their_codes_in_one_message(stage):
     assert NOT_COUNTED in await voter.send("P1 P2 P3")
     assert NOT_COUNTED in await voter.send("P1 P5")
     assert "Mới chọn 1" in await voter.send("P1")
-    assert "nhắn “đổi sang”" in await voter.send("P3")
-    assert (list_votes(stage), list_doubted(stage)) == ({motion: ["o1"]}, [motion])
+
+    for text in ("P3", "P3"):
+        await stage.later(seconds=5)
+        await voter.send(text)
+
+        assert (list_votes(stage), list_doubted(stage)) == ({motion: ["o1", "o3"]}, [])
+
+    assert "tối đa 2" in await voter.send("P2")
+    assert (list_votes(stage), list_doubted(stage)) == ({motion: ["o1", "o3"]}, [motion])
 
     await voter.send("đổi sang P3")
 
@@ -283,6 +290,7 @@ async def test_own_words_cast_a_first_vote_and_only_a_plain_change_changes_it(st
     await voter.send("Dạ, sầm sơn ạ")
 
     assert "Phiếu vẫn là Sầm Sơn" in await voter.send("Cửa Lò")
+    assert "Phiếu vẫn là Sầm Sơn" in await voter.send("thêm P3 nữa")
     assert list_votes(stage) == {motion: ["o2"]}
 
     await voter.send("đổi sang Hạ Long")

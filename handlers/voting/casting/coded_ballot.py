@@ -15,6 +15,7 @@ from models.people.refusals import NoSuchChoice
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
 from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.queries.motion import check_casting
+from models.voting.rules.coded_choice import adds_to_vote, replaces_vote
 from models.voting.rules.motion import Method, is_valid
 from models.voting.rules.typed_choice import is_acknowledgement, is_retraction, states_condition
 
@@ -55,21 +56,33 @@ class CodedBallot:
         """Say whether these choices are the vote that is recorded."""
         return self.line.marks == _to_marks(choices)
 
-    def find_objection(self, choices: Choices, *, is_change: bool) -> Markup:
-        """Say why codes cannot be cast as they are; empty if they can.
+    def add_to_standing(self, choices: Choices) -> Choices:
+        """Return the vote that a message's choices make: they add to it while there is room.
 
-        Codes that come one at a time may be meant to add up, but would replace each other.
+        They replace it if the message says so, or if they are a full ballot by themselves.
         """
         state = self.state
-        marks = _to_marks(choices)
-        if not is_valid(state.method, state.keys, state.seats, marks):
-            return self.ask_again()
+        standing = self.line.marks if self.line.has_own_vote else None
+        if not standing:
+            return choices
 
-        standing = self.line.marks or ()
-        may_add = 0 < len(standing) < state.seats and 0 < len(marks) < state.seats
-        if may_add and not is_change and not {*standing} <= {*marks}:
-            return self.ask_again(choices)
-        return Markup()
+        text = self.turn.text
+        names = [*self.labels.values(), *self.load_unit_names()]
+        is_whole = state.method is not Method.CHOOSE or len(choices) == state.seats
+        replaces = is_whole or not _to_marks(choices) or replaces_vote(text, names)
+        if replaces and not adds_to_vote(text, names):
+            return choices
+        return list(dict.fromkeys([*standing, *choices]))
+
+    def find_objection(self, choices: Choices) -> Markup:
+        """Say why these choices cannot be cast; empty if they can."""
+        state = self.state
+        if is_valid(state.method, state.keys, state.seats, _to_marks(choices)):
+            return Markup()
+
+        is_over = state.method is Method.CHOOSE and 1 < state.seats < len(choices)
+        limit = self.turn.t("At most %(most)s can be chosen.", most=state.seats)
+        return join_lines(is_over and limit, self.ask_again())
 
     def cast(self, choices: Choices) -> Markup:
         """Cast the vote, and return its receipt, which begins with the choice."""
@@ -86,13 +99,8 @@ class CodedBallot:
             unit=self.line.name,
         )
         hint = self._say_how_to_change()
-        if state.method is Method.CHOOSE and not state.is_poll and 0 < len(marks) < state.seats:
-            hint = t(
-                "You have chosen %(count)s of %(most)s. To choose more, send all the codes in one "
-                "message.",
-                count=len(marks),
-                most=state.seats,
-            )
+        if state.method is Method.CHOOSE and 0 < len(marks) < state.seats:
+            hint = self._say_how_to_add(len(marks)) + " " + hint
         return join_lines(recorded, describe_motion(state, t).title, hint)
 
     def ask_again(self, mentioned: Choices = ()) -> Markup:
@@ -157,6 +165,16 @@ class CodedBallot:
             return t("To answer, send just the codes of your choices in one message.")
         return t(
             "To vote, send just the codes in one message (up to %(most)s).", most=self.state.seats
+        )
+
+    def _say_how_to_add(self, count: int) -> Markup:
+        t = self.turn.t
+        if self.state.is_poll:
+            return t("To add an answer, send its code.")
+        return t(
+            "You have chosen %(count)s of %(most)s. To choose more, send another code.",
+            count=count,
+            most=self.state.seats,
         )
 
     def _say_how_to_change(self) -> Markup:

@@ -1,10 +1,12 @@
 """Decide whether the words around a ballot's codes leave the vote beyond doubt.
 
 The ways of objecting cannot be listed, so the harmless words are: courtesies, the voter's own unit
-and the names of what the codes stand for. Only a reason at the end is free text.
+and the names of what the codes stand for. Only a reason at the end is free text. A choice's own
+words may stand in place of its code.
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 
@@ -13,6 +15,7 @@ from models.voting.rules.motion import ABSTAIN, ANSWERS, NO, YES
 from models.voting.rules.typed_choice import (
     AGREE,
     drop_words,
+    find_named_choice,
     fold_letters,
     normalize_answer,
     states_condition,
@@ -33,14 +36,16 @@ _VOTING = (
     "|đồng ý|nhất trí|thống nhất|tán thành|choose|prefer|vote(?: for)?"
 )
 _CHANGING = "ấy(?: chết)?|à|nhầm|bấm|nghĩ|thôi|đổi|sửa|chuyển|lại|rồi|sang|thành|change to"
+_ADDING = "thêm|nữa|và|also|add|too|and"
 # “Phòng P2” alone is a room.
 _LEAD_IN = (
     f"(?:phòng|ban|hội) {_PRONOUN}|{_BODY}|{_VOTING}|{_COURTESY}|{_CHANGING}"
     "|thay mặt|đại diện|hoàn toàn|phương án|ý kiến|ý|mã|phiếu|của|xin phép|xin|cho|với|vào|theo"
     "|thích|thấy|nên|đi|được|cũng|vẫn|chỉ|cả|là|thì|vậy|mà|ok|i|we"
+    f"|{_ADDING}"
 )
 _JOINING = f"và|với|and|{_COURTESY}"
-_ENDING = f"{_COURTESY}|{_ADDRESSEE}|giúp|mới đúng|cơ"
+_ENDING = f"{_COURTESY}|{_ADDRESSEE}|giúp|mới đúng|cơ|nữa|too"
 """All that may follow the last code: “P1 nhầm” or “P1 thì thôi” would take it back."""
 _HARMLESS_SIGNS = re.compile(r"""[ .,:;!()\[\]"'“”*+&>–—✅👍🙏🌹❤😊\ufe0f-]*""")
 _TAKES_BACK = re.compile(r"(?<!\ba )\b(?:nham|thoi|doi|sua)$")
@@ -62,6 +67,14 @@ _OPINION = re.compile(
     rf"|(?P<{YES}>{AGREE}|ung ho|agree))\b"
 )
 _NEGATION = re.compile(r"\b(?:khong|chua|no|not|none)\b")
+_BEFORE_NAME = re.compile(
+    fold_text(
+        f"(?:^|[,:.]|\\b(?:{_VOTING}|{_ADDING}|dạ|vâng|sang|thành|nhầm|đi|được|change to))"
+        f"(?: ?\\b(?:cho|cả|lại|vào|phương án|{_BODY}))* ?$"
+    )
+)
+"""A name is also used in other sentences than a code is: “cho tôi xin báo cáo của Lê Lợi”."""
+_REPLACING = "nhầm|đổi|sửa|chuyển|(?<!với )lại|thôi|sang|thành|mới đúng|cơ(?! quan)|change to"
 _SHORTEST_INITIALS = 3
 _MASK = "\0"
 
@@ -104,6 +117,89 @@ def only_states_codes(
         and all(_says_only(joint, _JOINING, chosen) for joint in joints)
         and _says_only(ending, _ENDING, names)
     )
+
+
+def read_named_choices(
+    text: str, labels: Mapping[str, str], unit_names: Sequence[str] = ()
+) -> list[str]:
+    """Return the choices for which a message plainly votes by their words; none in any doubt."""
+    if (key := find_named_choice(text, labels)) is not None:
+        return [key]
+
+    is_approval = labels.keys() == set(ANSWERS)
+    if is_approval and "Thống Nhất" in text and text.strip() != "Thống Nhất":  # a unit's name
+        return []
+
+    own_unit = _list_unit_phrases(unit_names)
+    typed = _drop_voting_unit(normalize_answer(text), own_unit)
+    statement = fold_letters(_REASON.split(typed, maxsplit=1)[0])
+    mentions = _find_opinions(statement) if is_approval else _find_options(statement, labels)
+    spans = sorted(mentions)
+    choices = list(dict.fromkeys(mentions[span] for span in spans))
+    may_be_signed = choices[1:] and _MASK in _mask_phrases(statement, own_unit)
+    if not choices or may_be_signed:
+        return []
+    return choices if only_states_codes(typed, spans, labels, choices, unit_names) else []
+
+
+def _find_opinions(statement: str) -> dict[tuple[int, int], str]:
+    """Map the places of a yes, no or abstention to its key. “Chưa thống nhất” is undecided."""
+    opinions = _OPINION.finditer(statement)
+    return {x.span(): x.lastgroup or "" for x in opinions if not x[0].startswith("chua")}
+
+
+def _find_options(statement: str, labels: Mapping[str, str]) -> dict[tuple[int, int], str]:
+    """Map the places at which a statement names an option, or a part that only it has."""
+    owners = defaultdict[str, set[str]](set)
+    for key, label in labels.items():
+        for phrase in _list_name_phrases(label)[1:]:
+            owners[phrase].add(key)
+    wholes = {key: _list_name_phrases(label)[0] for key, label in labels.items()}
+    for whole in wholes.values():
+        owners[whole] = {key for key, name in wholes.items() if name == whole}
+
+    mentions: dict[tuple[int, int], str] = {}
+    for phrase in sorted(owners, key=len, reverse=True):
+        key, *rivals = owners[phrase]
+        is_usual_word = phrase != wholes[key] and not drop_words(_LEAD_IN, phrase).strip()
+        if not (rivals or is_usual_word or phrase.isdecimal()):
+            pattern = rf"(?<![\w/]){re.escape(phrase)}(?![\w/])"
+            for match in re.finditer(pattern, statement):
+                _add_mention(mentions, match.span(), key)
+
+    is_chosen = mentions and _BEFORE_NAME.search(statement[: min(mentions)[0]])
+    return mentions if is_chosen else {}
+
+
+def _add_mention(mentions: dict[tuple[int, int], str], span: tuple[int, int], key: str) -> None:
+    """Join a mention with those that it overlaps, unless they are of another, longer name."""
+    overlapping = [(start, end) for start, end in mentions if start < span[1] and span[0] < end]
+    if any(mentions[other] != key for other in overlapping):
+        return
+
+    for other in overlapping:
+        del mentions[other]
+    starts, ends = zip(span, *overlapping, strict=True)
+    mentions[min(starts), max(ends)] = key
+
+
+def replaces_vote(text: str, names: Iterable[str]) -> bool:
+    """Say whether a message gives its choices in place of earlier ones; `names` say nothing."""
+    words = _cut_to_own_words(text, names)
+    # Without its accent, “chỉ” (only) may be “chị”.
+    return drop_words(_REPLACING, words) != words or "chỉ" in words.split()
+
+
+def adds_to_vote(text: str, names: Iterable[str]) -> bool:
+    """Say whether a message gives its choices on top of earlier ones; `names` say nothing."""
+    words = _cut_to_own_words(text, names)
+    return drop_words("thêm|nữa|^và|also|add|too|^and", words) != words
+
+
+def _cut_to_own_words(text: str, names: Iterable[str]) -> str:
+    statement = _REASON.split(normalize_answer(text), maxsplit=1)[0]
+    phrases = [phrase for name in names for phrase in _list_name_phrases(name)]
+    return drop_words("tán thành|thành phố", _mask_phrases(statement, phrases))
 
 
 def _list_name_phrases(name: str) -> list[str]:

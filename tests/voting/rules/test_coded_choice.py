@@ -6,7 +6,12 @@ from random import Random
 import pytest
 
 from models.shared.text import fold_text
-from models.voting.rules.coded_choice import find_named_title, only_states_codes
+from models.voting.rules.coded_choice import (
+    find_named_title,
+    only_states_codes,
+    read_named_choices,
+    replaces_vote,
+)
 from models.voting.rules.typed_choice import find_mentioned_opinion, read_whole_choice
 
 YES_NO = {"yes": "Đồng ý", "no": "Không đồng ý", "abstain": "Không có ý kiến"}
@@ -75,6 +80,60 @@ def test_courtesies_never_hinder_a_code_and_never_hide_an_objection():
         parts.insert(rng.randrange(len(parts) + 1), objection)
 
         assert not is_cast(spell(" ".join(parts) + reason), labels), parts
+
+
+def test_a_label_is_taken_in_the_sentences_that_take_its_code():
+    rng = Random(11)  # noqa: S311 - seeded
+    for _ in range(300):
+        labels = rng.choice([YES_NO, PLACES, DAYS, UNITS])
+        key = rng.choice([*labels])
+        parts = [
+            rng.choice(["", "Dạ", "Kính gửi đ/c cụm trưởng,"]),
+            rng.choice(["", "trường em chọn", "xã An Bình xin biểu quyết"]),
+            labels[key],
+            rng.choice(["", "ạ.", "nhé em", ". Trân trọng cảm ơn!"]),
+        ]
+        reason = rng.choice(["", " vì hợp lý"])
+        spell = rng.choice([str, str.upper, fold_text])
+        unit = ("UBND xã An Bình", "An Bình")
+
+        assert read_named_choices(spell(" ".join(parts) + reason), labels, unit) == [key], parts
+
+        objection = rng.choice(["chưa", "trừ", "nếu", "bận", "?", "đừng", "hủy"])
+        parts.insert(rng.randrange(len(parts) + 1), objection)
+
+        assert read_named_choices(spell(" ".join(parts) + reason), labels, unit) == [], parts
+
+
+@pytest.mark.parametrize(
+    ("labels", "text", "choices"),
+    [
+        (YES_NO, "Trường em đồng ý ạ", ["yes"]),
+        (YES_NO, "Xã Hòa Bình đồng ý", []),
+        (YES_NO, "xã Thống Nhất", []),
+        (YES_NO, "bên em chưa thống nhất", []),
+        (PLACES, "nhất trí đi Hạ Long", ["o1"]),
+        (PLACES, "không đi Hạ Long", []),
+        (PLACES, "tổ chức", []),
+        (UNITS, "thống nhất", []),
+        (UNITS, "cho tôi xin báo cáo của Hòa Bình", []),
+        (UNITS, "chọn Hòa Bình. An Bình", []),
+        (DAYS, "tối thứ hai và thứ ba", ["o2", "o3"]),
+        (DAYS, "thứ hai - thứ ba", []),
+        ({"o1": "5 triệu", "o2": "1 triệu"}, "1,5 triệu", []),
+        ({"o1": "18/1", "o2": "18/12"}, "18/12", ["o2"]),
+    ],
+)
+def test_words_vote_only_if_they_can_mean_nothing_else(labels, text, choices):
+    assert read_named_choices(text, labels, ("UBND xã An Bình", "An Bình")) == choices
+
+
+def test_only_a_voters_own_words_say_that_a_code_replaces_her_vote():
+    names = ["Sáng thứ Hai", "Sở Y tế Thanh Hóa"]
+    replacing = ["Ấy nhầm, P2", "chuyển sang P2", "chọn lại P2", "chỉ P2", "P2 mới đúng"]
+    others = ["P2 sang thu hai", "y te thanh hoa chon P2", "tán thành P2", "P2 vì đã đổi lịch"]
+
+    assert [text for text in replacing + others if replaces_vote(text, names)] == replacing
 
 
 def test_the_word_for_yes_is_kept_apart_from_a_commune_of_that_name():
