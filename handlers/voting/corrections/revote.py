@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import timedelta
 from typing import Any
 
 from handlers import on
@@ -28,7 +27,6 @@ from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening import (
     DEFAULT_DAYS,
-    MEETING_MINUTES,
     open_or_warn,
     preview_drafts,
 )
@@ -50,13 +48,13 @@ from models.voting.queries.corrections import can_vote_again, list_revotes
 from models.voting.queries.motion import motion_for
 from models.voting.queries.results import load_motion_results, result_for
 from models.voting.refusals import NotRepeatable, StillOpen
+from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion, MotionState, ReviewSession
 
 _PER_PAGE = 12
 _TITLE_SHOWN = 120
-_REMOTE_MINUTES = timedelta(days=DEFAULT_DAYS) // timedelta(minutes=1)
 
 
 def _load_vote(turn: Turn, motion_id: int) -> EarlierVote:
@@ -297,10 +295,12 @@ def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Scre
     vote = _load_vote(turn, motion_id)
     revote = _draft_new_vote(vote, _read_mistake(name), choice)
     is_in_hall = find_revote_meeting(turn.session, vote.motion, turn.now) is not None
-    minutes = MEETING_MINUTES if is_in_hall else _REMOTE_MINUTES
+    until = None if is_in_hall else choose_closing_time(turn.now, DEFAULT_DAYS)
     manner = vote.cluster.voting_manner
     by_hands = is_in_hall and (manner == Manner.HANDS if manner else vote.motion.is_by_hands)
-    if warning := open_or_warn(turn, revote.session_id, [revote.id], minutes, by_hands=by_hands):
+    if warning := open_or_warn(
+        turn, revote.session_id, [revote.id], by_hands=by_hands, until=until
+    ):
         return warning
     if revote.form is VotingForm.PAPER:
         return send_ballots(turn, revote.session_id)

@@ -219,7 +219,7 @@ def list_consequences(vote: EarlierVote, mistake: Mistake, choice: str) -> Itera
     if find_revote_meeting(turn.session, vote.motion, turn.now):
         yield t("The units vote now, in the meeting")
     else:
-        yield t("The units vote on their phones within %(days)s days", days=DEFAULT_DAYS)
+        yield t("The units vote on their phones within %(days)s working days", days=DEFAULT_DAYS)
     if vote.is_election:
         yield t("The unit that is elected replaces %(unit)s, which is told", unit=vote.winners)
         yield from _list_term_consequences(vote)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from markupsafe import Markup
@@ -58,6 +58,7 @@ from models.voting.refusals import (
     NothingToOpen,
     VotesMissing,
 )
+from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import ReviewSession
@@ -66,7 +67,7 @@ from models.voting.tables import ReviewSession
 
 
 DEFAULT_DAYS = 3
-"""Days that a vote without a meeting is open, unless the head chooses otherwise."""
+"""Working days that a vote without a meeting is open, unless the head chooses otherwise."""
 MEETING_MINUTES = 30
 """Minutes that a vote at a meeting is open, unless something else is chosen."""
 
@@ -98,7 +99,7 @@ def _make_usual_plan(turn: Turn, state: Opening) -> OpeningPlan:
         return OpeningPlan(state.session_id, versions, minutes=minutes, usual=True)
     if state.roll_called:
         return OpeningPlan(state.session_id, versions, minutes=MEETING_MINUTES, usual=True)
-    until = end_of_day(turn.today + timedelta(days=DEFAULT_DAYS))
+    until = choose_closing_time(turn.now, DEFAULT_DAYS)
     return OpeningPlan(state.session_id, versions, until=until, usual=True)
 
 
@@ -114,7 +115,7 @@ def preview_drafts(turn: Turn, session_id: int, only: int | None = None) -> Scre
     state = _load_opening(turn, session_id)
     plan = _make_usual_plan(turn, state)
     if only and not state.at_meeting:  # those who were at its meeting have gone home
-        until = end_of_day(turn.today + timedelta(days=DEFAULT_DAYS))
+        until = choose_closing_time(turn.now, DEFAULT_DAYS)
         plan = _close_plan_at(plan, until, turn.now)
     versions = {key: version for key, version in plan.versions.items() if only in (None, key)}
     return _render_preview(turn, state, replace(plan, versions=versions))
@@ -124,8 +125,8 @@ def _render_preview(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen:
     offers = [
         (str(turn.t("until tonight")), end_of_day(turn.today)),
         (
-            str(turn.t.n("%(count)s day", "%(count)s days", DEFAULT_DAYS)),
-            end_of_day(turn.today + timedelta(days=DEFAULT_DAYS)),
+            str(turn.t.n("%(count)s working day", "%(count)s working days", DEFAULT_DAYS)),
+            choose_closing_time(turn.now, DEFAULT_DAYS),
         ),
     ]
     screen = view.render_preview(state, plan, offers, turn.now, turn.t)

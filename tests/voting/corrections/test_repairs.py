@@ -245,7 +245,7 @@ async def test_after_the_meeting_the_units_vote_again_on_their_phones(stage):
     await hall.tap("Mở biểu quyết lại")
     (revote,) = hall.open_motions
     hall.votes.cast_all(revote.id, *NO)
-    await stage.later(days=3, minutes=5)
+    await stage.later(days=3, hours=8)
 
     assert list_proposed_ranks(stage) == [1, 2]
     assert stage.rows(ReviewSession)[-1].title == "Biểu quyết lại ngày 16/12/2026"
@@ -320,7 +320,7 @@ async def test_a_new_election_after_the_meeting_moves_the_term_and_the_handover(
 
     assert await repair(hall, "Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại") == 4
     hall.votes.cast_all(hall.open_motions[0].id, *YES)
-    await stage.later(days=3, minutes=5)
+    await stage.later(days=3, hours=8)
 
     winner = hall.votes.unit("Hải quan")
     assert list_elected_heads(stage) == [winner]
@@ -369,7 +369,7 @@ async def test_a_head_in_office_by_mistake_hands_over_on_the_day_after_the_new_e
 
     await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
     hall.votes.cast_all(hall.open_motions[0].id, *YES)
-    await stage.later(days=3, minutes=5)
+    await stage.later(days=3, hours=8)
 
     first, second = (term for term in stage.rows(OfficeTerm, office="head") if term.motion_id)
     assert (first.to_on, second.from_on) == (date(2027, 1, 7), date(2027, 1, 8))
@@ -383,7 +383,7 @@ async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_no_t
     await hall.phone.tap_data("results.show:1")
     await hall.tap("Bầu lại", "ghi nhầm phiếu", "Mở bầu lại")
     hall.votes.cast_all(hall.open_motions[0].id, "no")
-    await stage.later(days=3, minutes=5)
+    await stage.later(days=3, hours=8)
 
     assert list_elected_heads(stage) == [hall.votes.unit("Kho bạc")]
     await hall.phone.send("/start")
