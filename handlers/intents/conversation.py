@@ -12,6 +12,7 @@ from handlers.field_kinds import OwnDraft
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.chair_requests import serve_chair_request
 from handlers.intents.commands import confirmation
+from handlers.intents.commands.command import Verb
 from handlers.intents.conversation_keys import ASIDE, COMMAND, DONE, GUESSED, SET_ASIDE, TYPED
 from handlers.intents.current_screen import (
     Reply,
@@ -171,6 +172,8 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     is_for_button = words and words in map(extract_meaningful_words, place.choices)
     if is_control or is_for_button or "=" in turn.text or not any(map(str.isalpha, turn.text)):
         raise NotUnderstood  # only a press does what a button says
+    if place.is_receipt and (reply := _serve_order_at_receipt(turn, place)):
+        return reply
     if place.is_ballot and mark_slots(Facts(turn), turn.text[:LONGEST]).find(UNIT):
         raise NotUnderstood
     requests = read_message(turn, turn.text, place.exchange)
@@ -181,6 +184,15 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     reply = _serve_read_message(turn, place, requests)
     may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
+
+
+def _serve_order_at_receipt(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Serve a clear order below a cast vote, unless its words could tell of a choice."""
+    requests = read_message(turn, turn.text, place.exchange)
+    first = requests[0]
+    if first.command is None or first.command.verb in (Verb.OBJECT, Verb.QUICK_VOTE):
+        return None
+    return serve_requests(turn, requests) if may_replace_confirmation(Facts(turn), first) else None
 
 
 def _serve_read_message(turn: Turn, place: TypingPlace, requests: list[Request]) -> Reply:

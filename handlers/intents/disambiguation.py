@@ -20,6 +20,7 @@ _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| v�
 """A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
 _OF_DECLARATION = r"(?:khai|tự chấm)(?: \w+){0,5} (?:bao nhiêu|mấy|gì|thế nào)"
 _OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|không)"
+_CHANGING_SHEET = "rút|thu hồi|lấy lại|hủy|sửa|chỉnh|bổ sung|nộp lại"
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 
@@ -69,10 +70,12 @@ def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> st
 
 
 def _choose_among_orders(facts: Facts, sentence: Sentence, intent: str) -> str:
-    """Tell handing in again from withdrawing, and giving points back from returning a sheet."""
+    """Tell looking or handing in from withdrawing, and giving points back from returning."""
     if intent == "return_sheet" and facts.appraises:
         is_of_points = restores_points(sentence.typed) or returns_points(sentence.typed)
         return "appraise" if is_of_points else intent
+    if intent == "withdraw" and sentence.find("xem|coi") and not sentence.find(_CHANGING_SHEET):
+        return "score"
     if intent == "withdraw" and sentence.find("nộp lại") and not sentence.find("rút|sửa|không"):
         return "hand_in" if facts.unsent else intent
     is_withdrawn = intent in ("item", "correct") and sentence.find("rút (?:lại|về|bảng)")

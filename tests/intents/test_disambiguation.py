@@ -5,7 +5,10 @@ from dataclasses import replace
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening, serve_requests
+from models.voting.rules.motion import VotingForm
+from tests.intents.commands_helpers import route_of
 from tests.intents.turns import with_turn
+from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
 
@@ -25,6 +28,34 @@ async def test_closing_self_scoring_is_the_heads_step_and_a_members_own_sheet(st
     assert list_routes(stage, head, "chốt tự chấm điểm luôn đi") == ["agreeing.close"]
     assert list_routes(stage, member, "chốt tự chấm điểm luôn đi") == ["sheet.show"]
     assert list_routes(stage, head, "tự chấm điểm luôn đi") == ["sheet.show"]
+
+
+async def test_looking_at_a_submitted_sheet_does_not_propose_withdrawing_it(stage):
+    member = await stage.joins("Cục Hải quan")
+    PeriodDriver(stage).submit_all()
+
+    assert list_routes(stage, member, "xem lại bảng đã nộp") == ["sheet.show"]
+    assert list_routes(stage, member, "rút lại bảng đã nộp để xem") == ["sheet.recall"]
+
+
+async def test_a_clear_order_is_served_below_a_cast_vote(stage):
+    head = await stage.head()
+    Gathering(stage)
+    stage.open_period()
+    sitting = SessionDriver(stage)
+    motion = sitting.add(form=VotingForm.OPEN)
+    sitting.open()
+    sitting.cast(motion, "Cục Thuế", "yes")
+    for text, is_order in (
+        ("dời cuộc họp sang 8h ngày 16/12", True),
+        ("gia hạn cho Hải quan đến 25/12", True),
+        ("tôi bầu cho Hải quan", False),
+    ):
+        await head.tap_data(f"ballot.show:{motion}")
+        await head.send(text)
+
+        assert route_of(stage, head).startswith("ask.command") is is_order, text
+        assert ("chưa làm đổi phiếu" in head.card) is not is_order, text
 
 
 async def test_closing_and_announcing_are_about_the_open_vote(stage):

@@ -29,6 +29,7 @@ def read(text, vocabulary):
     ("text", "states"),
     [
         ("vắng Ba Đình", {6: "absent"}),
+        ("Ba Đình xin vắng họp", {6: "absent"}),
         ("vang ba dinh", {6: "absent"}),
         ("có mặt đủ, vắng Ba Đình", {6: "absent"}),
         ("đủ, trừ trường Hàm Rồng ạ", {4: "absent"}),

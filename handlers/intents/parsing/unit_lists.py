@@ -32,7 +32,9 @@ _FILLERS = (
     "[,;:]|và|với|dạ|vâng|ạ|à|nhầm|nhé|em|tôi|thôi|chỉ(?: có)?|riêng|còn|là|thì|đã|rồi|hôm nay"
     "|các|đơn vị|xã|phường|trường|bên|số|and|only|is|are"
 )
-_AWAY = "vắng(?: mặt| họp)?|thiếu|(?:không|chưa) (?:có mặt|đến|tới|dự)(?: họp)?|absent"
+_AWAY = (
+    "(?:xin |báo )?vắng(?: mặt| họp)?|thiếu|(?:không|chưa) (?:có mặt|đến|tới|dự)(?: họp)?|absent"
+)
 _HERE = "có mặt|(?:vừa |mới )?(?:đến|tới)|present"
 _AGREES = "(?:giơ tay )?(?:đồng ý|nhất trí|tán thành|thống nhất)|giơ tay|agrees?"
 _DISAGREES = f"(?:giơ tay )?không (?:{_AGREES})|phản đối|disagrees?|against"
