@@ -141,9 +141,31 @@ def warn_of_quotas(plan: HonourPlan, t: Translator, *, may_edit: bool) -> tuple[
         )
         for honour, count, quota in plan.list_excesses()
     )
+    shared = list_warnings(_describe_shared_places(plan, t))
     if not may_edit:
-        return list_warnings(warnings)
-    return list_warnings(warnings, t("Quotas"), pack("honours.quotas", plan.cluster_id, plan.year))
+        return (*list_warnings(warnings), *shared)
+    route = pack("honours.quotas", plan.cluster_id, plan.year)
+    return (*list_warnings(warnings, t("Quotas"), route), *shared)
+
+
+def _describe_shared_places(plan: HonourPlan, t: Translator) -> list[Markup]:
+    """Say where a tie has put more units on an honour than its usual number, which is no quota."""
+    over_quota = [honour for honour, _, _ in plan.list_excesses()]
+    ranks = {row.unit_id: row.rank for row in plan.rows}
+    sentences = []
+    for honour in plan.ground.table.honours:
+        planned = [ranks[x.unit_id] for x in plan.select(Stand.PLANNED) if x.honour == honour]
+        places = plan.ground.quota(honour)
+        is_shared = 0 < places < len(planned) and planned[places - 1] == planned[places]
+        if is_shared and honour not in over_quota:
+            sentence = t(
+                "⚠️ %(honour)s: %(count)s units instead of %(places)s, because of a tie.",
+                honour=format_honour_name(honour, t),
+                count=len(planned),
+                places=places,
+            )
+            sentences.append(sentence)
+    return sentences
 
 
 def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Button]:

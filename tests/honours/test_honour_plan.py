@@ -117,6 +117,12 @@ async def test_a_usual_agenda_takes_the_honours_that_the_head_has_chosen(stage):
     assert [CERTIFICATE in title for title in others] == [True] * 3
 
 
+async def test_the_chair_is_told_that_a_tie_adds_a_unit_to_the_usual_number(stage):
+    hall = await reach_honours(stage)
+
+    assert f"{CERTIFICATE}: 3 đơn vị thay vì 2, do đồng hạng." in hall.text
+
+
 async def test_on_a_tie_both_are_proposed_and_the_quota_warns(stage):
     hall = await reach_honours(stage, lambda table: [{**honour, "count": 1} for honour in table])
     assert hall.text.count("chờ bình chọn") == 2
