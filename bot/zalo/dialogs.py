@@ -15,7 +15,7 @@ from handlers.home import zalo_view as view
 from handlers.home.concerned_seat import name_concerned_seat
 from handlers.layout import Entry, Layout
 from handlers.route import get_route_name
-from handlers.screen import Button, Screen, compose
+from handlers.screen import Button, Screen, compose, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card
 from models.shared.topic_names import read_topic_id, sheet_topic
@@ -34,8 +34,18 @@ def show_more(turn: Turn, card: Card, prompt: Prompt) -> Screen:
 def read_act_back(turn: Turn, card: Card, route: str, label: str) -> Screen:
     """Name a binding act that was chosen by a letter, and ask for its verb."""
     act = Button(view.name_act(choose_verb(label, route), turn.t), route, style="primary")
-    question = compose(_lay_out_below(card, bold(label)), ((act,),))
+    body = join_paragraphs(_quote_matter(card), bold(label))
+    question = compose(_lay_out_below(card, body), ((act,),))
     return name_concerned_seat(turn, _stay_at_card(turn, card, question))
+
+
+def _quote_matter(card: Card) -> Markup:
+    """Return what a dialog or a question is about, which its title alone does not name."""
+    layout = card.screen.get("layout", {})
+    asks = card.screen.get("dialog") or layout.get("title", "").endswith("?")
+    if not asks or _is_own_dialog(card):
+        return Markup()
+    return Markup(layout.get("body", ""))  # noqa: S704 - stored as HTML
 
 
 def ask_again(turn: Turn, card: Card) -> Screen:

@@ -232,6 +232,15 @@ async def test_after_a_second_gap_the_head_extends_and_her_old_buttons_do_nothin
     assert "mục" in checked(stage)
 
 
+async def test_in_zalo_the_read_back_of_a_count_names_the_held_vote(stage):
+    head = (await ZaloLine(stage).connect("Cục Thuế")).member
+    vote = await hold_vote(stage)
+    read_back = await head.send("A")
+
+    assert vote.row.title in read_back
+    assert read_back.endswith("Nhắn CHỐT để xác nhận.")
+
+
 async def test_a_head_in_zalo_extends_with_one_word(stage):
     head = (await ZaloLine(stage).connect("Cục Thuế")).member
     vote = await hold_vote(stage)

@@ -464,7 +464,7 @@ def add_own_hands(
     if len(set(lines)) > 1:  # after its title, a hand would read as the vote's winner
         entries = _list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)
         lines = [
-            Markup("{} ({})").format(line, to_plain_text(entry.label, _ANSWER_SHOWN))
+            Markup("{} ({})").format(line, entry.label)
             for line, entry in zip(lines, entries, strict=False)
         ]
     results = message.layout or Layout("", body=message.text)
