@@ -93,6 +93,8 @@ _REMOVE_PHOTO = re.compile(
     r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
     r"|(?:remove|delete) (?:the )?photos?"
 )
+_TAKES_OPTIONS = "quick.new"
+"""Options are sent without waiting for each reply, and are read back before the vote opens."""
 _DRAFTS = ("ask.", "quick.")
 """A typed order that its writer has dropped or replaced is not brought back."""
 _NEED_WHOLE_QUESTION = (
@@ -364,7 +366,7 @@ def _route_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
             sheet_id := unassigned_files.find_open_sheet(turn, card.topic)
         ):
             card.asks = pack(SHEET, sheet_id)
-    elif card.asks and _is_late(event, card):
+    elif card.asks and _is_late(event, card) and not card.route.startswith(_TAKES_OPTIONS):
         raise LateReply
 
 

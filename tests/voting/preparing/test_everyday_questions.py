@@ -128,6 +128,16 @@ async def test_in_zalo_options_follow_one_message_at_a_time(stage, question, opt
     assert motion.closes_at == datetime(2026, 11, 13, 17, tzinfo=ZONE)
 
 
+async def test_in_zalo_options_need_not_wait_for_each_reply(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    await head.send("/bieuquyet Họp ở đâu?")
+    for message in [head.write("Huế"), head.write("Vinh")]:
+        await stage.later(seconds=2)
+        await head.deliver(message)
+
+    assert head.last.startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh\n")
+
+
 async def test_an_option_is_added_and_removed_and_outlives_a_new_wording(stage):
     head = await stage.head()
     await head.send("/bieuquyet Quà tặng")
