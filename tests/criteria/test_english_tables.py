@@ -145,6 +145,7 @@ def test_the_readmes_table_imports_without_a_warning(separator):
         "Criterion,Score\nPlan,__/50\nReports,__/30\nTraining,__/20",
         "Criterion,Points\nPlan,max 50\nReports,0 to 30 points\nTraining,up to 20 pts.",
         "Scoring sheet\n\nDescription,max_points\nPlan,50\n,\nReports,30\nTraining,20",
+        "item_id,metric,potential_points\n1,Plan,50\n2,Reports,30\n3,Training,20",
         "1. Plan (50 points)\n2. Reports (max 30)\n3. Training: 20 points",
     ],
 )
@@ -176,6 +177,14 @@ def test_subtotals_need_no_headings_and_no_total():
     owner = Owner("Criterion | Points", rows)
 
     assert (shape(owner.data), owner.causes) == ([[40, 20, 25, 15]], [])
+
+
+def test_a_side_calculation_below_a_table_does_not_hide_its_column_of_points():
+    table = "Criterion | Points |\nPlan | 60 |\nReports | 40 |\nTotal | 100 |"
+    owner = Owner(table, "| North | 7\n| South | 9\n| East | 4\n| West | 8")
+
+    assert list_items(owner) == [("Plan", 60), ("Reports", 40)]
+    assert owner.causes == [IssueCause.LOST] * 4
 
 
 def test_levels_are_not_added_up():

@@ -68,17 +68,20 @@ DEGREE = Term(
 # -- headings of columns, as `fold_text` gives them ------------------------------------------------
 
 _SCORE = rf"(?:{POINTS_UNIT.en}|scores?)"
-_HIGHEST = r"(?:max(?:imum|\.)?|possible|available|allocated|allotted|standard|full|highest)"
+_HIGHEST = (
+    r"(?:max(?:imum|\.)?|possible|potential|available|allocated|allotted|standard|full|highest)"
+)
 _OF_POINTS = rf"(?:{_HIGHEST}|total|value|range|allocation|number of|no\. of)"
 _ASSESSOR = r"(?:apprais|review|assessor|evaluator|judge|verif|committee|council|cluster|peer)"
 _SUBJECT = (
     r"(?:sub-? ?)?(?:criteri(?:on|a)|categor(?:y|ies)|activit(?:y|ies)|(?:indicator|item|section"
-    r"|part|group|area|aspect|component|factor|task|question|parameter|element|dimension|kpi)s?)"
+    r"|part|group|area|aspect|component|factor|task|question|parameter|element|dimension"
+    r"|metric|kpi)s?)"
 )
 
 NUMBER_COLUMN = Term(
     vi=r"(stt|tt|so tt|so thu tu|thu tu|muc|khoan|ma|so|tc|#)\.?",
-    en=r"((s[lr]?|item|serial)\.? ?)?(no|nr|number)\.?|s/n|ref\.?|id|code",
+    en=r"((s[lr]?|serial|item|criterion)\.? ?)?(no|nr|number|id|code)\.?|s/n|ref\.?",
 )
 CRITERIA_COLUMN = Term(
     vi=r"^(cac |ten |nhom )?"

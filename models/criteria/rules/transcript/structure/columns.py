@@ -267,7 +267,7 @@ def _complete_names_and_points(named: Columns, rows: Sequence[Cells]) -> Columns
             held.setdefault(at, []).append(cell)
     places = sorted(held)
     numbers = [at for at in places if _mostly(number_in(cell).style for cell in held[at])]
-    amounts = [at for at in places if _mostly(cell_points(c.split("\n")[0]) for c in held[at])]
+    amounts = [at for at in places if _holds_amounts(held[at], is_headed=at == named.points)]
     words = [at for at in places if at not in numbers and at not in amounts]
     words = words or [at for at in places if at not in amounts][-1:]
     remarks = _find_remarks(words, held)
@@ -318,6 +318,15 @@ def _complete_names_and_points(named: Columns, rows: Sequence[Cells]) -> Columns
             sorted({*named.how, *(at for at in named.texts if at > max(texts))} - {*texts, *points})
         ),
     )
+
+
+def _holds_amounts(cells: Sequence[str], *, is_headed: bool) -> bool:
+    """Tell whether most cells are amounts.
+
+    Below a heading of points the first two suffice, since other matter may follow the table.
+    """
+    amounts = [cell_points(cell.partition("\n")[0]) for cell in cells]
+    return _mostly(amounts) or (is_headed and all(amounts[:2]))
 
 
 def _states_rule(cell: str) -> bool:
