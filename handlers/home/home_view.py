@@ -31,6 +31,7 @@ from handlers.home.tasks.setup_tasks import list_start_tasks
 from handlers.home.tasks.task import Task, make_duty_task
 from handlers.home.tasks.unit_tasks import (
     find_announcement_task,
+    list_coming_meetings,
     list_consent_requests,
     list_results,
     list_unit_tasks,
@@ -214,6 +215,7 @@ def _list_tasks(
         yield make_board_task(situation, glance)
     if glance and glance.period.stage is Stage.REVIEW:
         yield next(list_results(situation))
+    yield from list_coming_meetings(situation)
     scheduled = situation.is_head and find_upcoming_review(situation)
     if situation.is_head and not scheduled:
         yield from list_start_tasks(situation)

@@ -1,11 +1,11 @@
 """Before the conference, the head's main button leads on and cuts nothing short."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 from models.meetings.tables import Invitee, Meeting, Reply
 from models.scoring.tables import Sheet
 from models.shared.messaging_tables import Card
-from tests.meetings.meetings import living
+from tests.meetings.meetings import Gathering, living
 from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 
@@ -61,6 +61,20 @@ async def test_reminding_of_an_invitation_is_never_the_main_button(stage):
 
     assert any("Nhắc" in button["label"] for button in list_buttons(head))
     assert read_main(head) == []
+
+
+async def test_a_conference_gives_way_to_missing_sheets_but_not_to_finished_work(stage):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    meeting = Gathering(stage, starts_at=stage.clock() + timedelta(days=13))
+    PeriodDriver(stage).submit_all({}, but=(6, 7))
+    for phone in (head, member):
+        await phone.tap_data(f"invited.show:{meeting.id}")
+        await phone.tap("Dự họp")
+        await phone.send("/start")
+
+    assert read_main(head) == ["Bảng tiến độ"]
+    assert any(button["label"].startswith("Dự họp") for button in list_buttons(head))
+    assert read_main(member)[0].startswith("Dự họp")
 
 
 async def test_missing_sheets_are_entered_before_self_scoring_is_closed(stage):

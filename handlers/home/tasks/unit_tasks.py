@@ -25,6 +25,8 @@ from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
+from models.shared.dates import local_date
+from models.shared.duties import Duty, DutyKind
 
 CHANGES_SHOWN = 2
 
@@ -70,10 +72,23 @@ def list_unit_tasks(here: Situation) -> Iterator[Task]:
     for duty in here.duties:
         if period and sheet and (duty.thing, duty.ref) == (f"sheet:{period.id}", str(sheet.id)):
             yield replace(make_sheet_task(here, period, sheet), duty=duty)
+        elif _is_later_meeting(here, duty):
+            continue
         elif here.is_soon(duty) and not here.is_for_cluster(duty):
             is_listed = appraisal and appraisal.questions and duty.about.get("what") == "question"
             if not is_listed:
                 yield make_duty_task(here, duty)
+
+
+def list_coming_meetings(here: Situation) -> Iterator[Task]:
+    """List the meetings of the next days. Until its day, a meeting gives way to work."""
+    for duty in here.duties:
+        if _is_later_meeting(here, duty) and here.is_soon(duty):
+            yield make_duty_task(here, duty)
+
+
+def _is_later_meeting(here: Situation, duty: Duty) -> bool:
+    return duty.kind is DutyKind.MEETING and local_date(duty.due_at) > here.turn.today
 
 
 def find_announcement_task(here: Situation) -> Task | None:
