@@ -13,6 +13,15 @@ const DOUBLE_TAP_MS = 600;
 let sending = Promise.resolve();
 let fixedAt = 0;
 let isSubmitted = false;
+let isUsingMenus = false;
+
+/**
+ * Leave the menus to somebody who is correcting rows, also once the total matches.
+ * @param {ParentNode} root
+ */
+function keepMenus(root) {
+  if (isUsingMenus) root.querySelector("#grid-menus")?.setAttribute("open", "");
+}
 
 /**
  * @param {HTMLFormElement} form
@@ -34,6 +43,7 @@ function readChange(form, name, value) {
 function showGrid(fresh, changed) {
   const focused = document.activeElement?.id ?? "";
   if (document.querySelector("#whole-grid:checked")) fresh.querySelector("#whole-grid")?.setAttribute("checked", "");
+  keepMenus(fresh);
   if (!talk()) document.querySelector("main > .card")?.replaceWith(fresh.querySelector("main > .card") ?? "");
   else if (fresh.querySelector('#card [role="alert"]')) show(fresh);
   else refresh(fresh);
@@ -96,6 +106,7 @@ function onChange({ target }) {
   if (!isField || !target.matches("[data-correction]")) return;
   const { name, value } = target;
   dropDraft(target);
+  isUsingMenus = !document.querySelector("#grid-menus:not([open])");
   if (value) sending = sending.then(() => sendChange(name, value));
 }
 
@@ -129,4 +140,8 @@ export function startFileGrid() {
   document.addEventListener("change", onChange);
   document.addEventListener("click", onClick, true);
   document.addEventListener("keydown", onKeyDown);
+  document.addEventListener("page:shown", () => keepMenus(document));
+  document.addEventListener("page:leaving", () => {
+    isUsingMenus = false;
+  });
 }

@@ -141,8 +141,25 @@ async def test_a_pc_shows_twelve_rows_and_gives_the_wording_half_the_width(stage
 
         assert await page.evaluate(COUNT_ROWS_IN_SIGHT) >= 12
         assert 2 * name["width"] >= table["width"]
+        await page.click("#grid-menus summary")
         kind = page.locator(".kind select").first
         assert await kind.evaluate(MEASURE_SPARE_WIDTH, "Điểm thưởng") >= 0
+
+
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+@pytest.mark.parametrize("viewport", [PHONE, PC], ids=["phone", "pc"])
+async def test_a_table_whose_total_matches_has_menus_only_on_request(stage, viewport, tmp_path):
+    async with open_tour(stage, viewport=viewport, is_mobile=viewport is PHONE) as tour:
+        page = tour.page
+        await send_table(tour, {"name": "bang.docx", "mimeType": DOCX, "buffer": word_file()})
+        await page.screenshot(path=tmp_path / "plain.png")
+        await expect(page.locator(".sections select:visible")).to_have_count(0)
+
+        await page.get_by_text("Sửa cách đọc dòng, cột").click()
+
+        await page.screenshot(path=tmp_path / "menus.png")
+        await expect(page.locator("th select").first).to_be_visible()
+        await expect(page.locator(".kind select").first).to_be_visible()
 
 
 REMEDIES = """
