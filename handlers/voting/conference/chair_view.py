@@ -184,9 +184,11 @@ def render_conference_step(context: StepContext) -> Screen:
     if context.turn.by_zalo:  # “Thêm” numbers its lines anew, and has the whole programme
         previous = ()
         after = ()
+    panel, revotes = _split_off_revotes(context, panel)
     menu = (
         # Roll call stays in reach for late arrivals.
         *_list_steps(context, (*before[:1], *previous), "menu" if ended else "earlier"),
+        *revotes,
         *_list_steps(context, after[:_STEPS_AHEAD], "menu"),
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
@@ -196,9 +198,6 @@ def render_conference_step(context: StepContext) -> Screen:
         footnote = join_lines(panel.layout.footnote, announce_results(context, ended))
         panel = replace(panel, layout=replace(panel.layout, footnote=footnote))
         ended = []
-    if ended and context.turn.by_page:
-        voted = next(held for held in conference.steps if ended[-1] in held.motions)
-        rows = move_to_notice(rows, pack("revote.list", conference.meeting_id, voted.kind))
     route = "chair.nominees" if context.lists_all_units else "chair.show"
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
     screen = replace(screen, table=panel.table, asks=panel.asks)
@@ -208,6 +207,21 @@ def render_conference_step(context: StepContext) -> Screen:
         return screen
     results = announce_results(context, ended)
     return replace(screen.with_notice(results), toast="", drawn_notice=results)
+
+
+def _split_off_revotes(context: StepContext, panel: Panel) -> tuple[Panel, Rows]:
+    """On the page, make the link that repeats another step's vote a line of the programme."""
+    if not context.turn.by_page:
+        return panel, ()
+
+    own = pack("revote.list", context.conference.meeting_id, context.step.kind)
+    revotes = [
+        link
+        for link in panel.links
+        if link and get_route_name(link.to) == "revote.list" and link.to != own
+    ]
+    links = tuple(link for link in panel.links if link not in revotes)
+    return replace(panel, links=links), tuple((replace(link, role="menu"),) for link in revotes)
 
 
 def _render_panel(context: StepContext, ended: Sequence[Motion]) -> Panel:

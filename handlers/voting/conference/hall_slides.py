@@ -13,8 +13,8 @@ from handlers.formatting import bold, describe_departure
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
 from handlers.scoring.layouts import join_with_dots, name_item
-from handlers.scoring.papers.score_table_words import format_points
 from handlers.scoring.score_table.correcting import read_proposal
+from handlers.scoring.score_table.correcting_view import format_points
 from handlers.scoring.score_table.ranking_view import make_rank_status
 from handlers.scoring.score_table.session_view import (
     tabulate_parts,

@@ -13,6 +13,7 @@ from tests.page.visitor import served
 from tests.voting.assembly import Assembly
 
 TITLE = "Đề nghị tặng Bằng khen của Thủ tướng Chính phủ cho Sở Văn hóa, Thể thao và Du lịch"
+TWO_LINES = 44
 
 
 async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_path):
@@ -28,7 +29,7 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
                 await expect(page.locator(f"#card {selector}").first).to_be_in_viewport(ratio=0.99)
             await page.screenshot(path=tmp_path / f"{picture}.png")
 
-        for together in (1, 3):
+        for together, outcome in ((1, "đạt, 9/9 phiếu"), (3, "3/3 đạt")):
             stage.clock.advance(timedelta(seconds=10))
             motion_ids = [room.add(form=VotingForm.OPEN, title=TITLE) for _ in range(together)]
             room.open()
@@ -39,6 +40,10 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
             await page.get_by_role("button", name="Kiểm phiếu").click()
             # The election comes next, and begins with the choice of a nominee.
             await check(f"counted-{together}", ".notice", "h1", "[value^='chair.nominate']")
+            notice = page.locator("#card .notice")
+            await expect(notice).to_have_text(f"Vừa rồi: {outcome}")
+            assert (await notice.bounding_box())["height"] < TWO_LINES
+            await expect(page.locator(".current [value^='revote.']")).to_have_count(0)
             step = await page.locator("#card .current").bounding_box()
             assert 0 <= step["y"] - (await page.locator("#log").bounding_box())["y"] <= 12
 
@@ -52,6 +57,8 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
         await page.get_by_role("button", name="Bế mạc dù còn").click()
         await check("closed", ".file", "h1")
         await expect(page.locator("h1")).to_have_text("Đã bế mạc")
+        # She has not asked for the minutes, so they are not saved by themselves.
+        await expect(page.locator(".file a").first).to_contain_text("Bấm để lưu")
 
 
 async def test_the_manners_of_voting_share_a_line_above_the_action(stage, tmp_path):
@@ -66,6 +73,9 @@ async def test_the_manners_of_voting_share_a_line_above_the_action(stage, tmp_pa
         manners = await page.locator('#card [value^="chair.manner:"]').all()
         tops = [(await manner.bounding_box())["y"] for manner in manners]
         assert tops == [tops[0]] * 3
+        first = page.locator('#card li [value^="ranking.unit"]').first
+        await expect(first.locator("b")).to_have_text("1.000")
+        await expect(first).not_to_contain_text("hạng 1")
         await page.screenshot(path=tmp_path / "table.png")
 
         room.open(motion_id := room.add(MotionKind.SCORE_TABLE, VotingForm.OPEN))

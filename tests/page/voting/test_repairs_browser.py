@@ -208,7 +208,9 @@ async def test_the_wrong_unit_elected(stage, tmp_path):
     await elect(hall, "Kho bạc")
 
     async with use_phone(stage, f"chair.show:{hall.meeting.id}", tmp_path) as finger:
-        await expect(finger.card.get_by_text("Bầu lại")).to_be_in_viewport(ratio=0.99)
+        await expect(finger.card.locator(".notice")).to_have_text(
+            "Vừa rồi: Kho bạc Nhà nước trúng cử, 8/8 phiếu"
+        )
         assert await finger.repair("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại") == 4
     await hall.show()
     await hall.vote(*YES)
