@@ -1,4 +1,4 @@
-"""The page as a channel: a card is drawn on request, and letters are stored to show above it."""
+"""The page as a channel: a card is drawn on request, and letters are stored to show with it."""
 
 import asyncio
 import os

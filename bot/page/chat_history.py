@@ -71,7 +71,9 @@ def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> Vi
     if view.private:
         return view
     if not view.bubbles:
-        return replace(view, folded_bubbles=_list_exchanges(turn, replies, key))
+        is_on_screen = replies and replies[0].route == view.route and view.screen.get("notice")
+        past = replies[1:] if is_on_screen else replies
+        return replace(view, folded_bubbles=_list_exchanges(turn, past, key))
     latest = get_form_id(replies[0].update_id)
     earlier = [reply for reply in replies if get_form_id(reply.update_id) != latest]
     return replace(view, bubbles=[*_list_exchanges(turn, earlier, key), *view.bubbles])
@@ -91,6 +93,8 @@ def _add_outcome(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> V
         view = replace(view, typed=merged.get("typed", ""), filled=merged.get("filled", {}))
     if start:  # the browser has done something else since
         return view
+    if merged.get("download"):
+        view = replace(view, files=[replace(file, reply=parts[0].update_id) for file in view.files])
     return replace(
         view,
         bubbles=() if view.private else _to_bubbles(contents),
@@ -127,9 +131,9 @@ def _list_exchanges(turn: Turn, replies: Replies, key: BrowserKey) -> list[Bubbl
     for reply in reversed(todays[:EXCHANGES_SHOWN]):
         content = key.decrypt(reply.sealed)
         if "said" in content:
-            bubbles.append(Bubble(content["said"], mine=True))
+            bubbles.append(Bubble(content["said"], mine=True, at=reply.made_at))
         if "notice" in content:
-            bubbles.append(Bubble(content["notice"], mine=False))
+            bubbles.append(Bubble(content["notice"], mine=False, at=reply.made_at))
     return bubbles
 
 

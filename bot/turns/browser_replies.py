@@ -13,7 +13,7 @@ from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.home import looks_like_invitation_code
 from handlers.route import get_route_name
-from handlers.routing_tables import ACTS
+from handlers.routing_tables import ACTS, NEEDS
 from handlers.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
 from models.shared.tables import execute_write, fetch_prepared, new_row, select_columns
@@ -59,7 +59,7 @@ class Echo:
 
 
 def describe_answer(event: Event, card: Card) -> str:
-    """Return the person's answer as a bubble; none for navigation, ballots, codes and PINs."""
+    """Return the person's answer in words; none for navigation, ballots, codes and PINs."""
     if not event.reply_key or card.route.startswith("ballot."):
         return ""
     if event.file:
@@ -108,13 +108,15 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         "loud": echo.loud and bool(screen.toast),
         "secrets": screen.secrets,
         "joined": event.kind == "tap" and event.text.startswith("join.accept:"),
+        "download": bool(screen.files) and _asks_for_files(event),
     }
     if refused:
         typed = event.text if event.kind == "text" else event.file and event.file.caption
         content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
     elif echo.said:
-        answer = screen.notice or (screen.layout.title if screen.layout else "")
-        content |= {"said": echo.said, "notice": to_plain_text(answer, BUBBLE_LIMIT)}
+        # Of a press the chat keeps only what came of it.
+        said = "" if event.kind == "tap" else echo.said
+        content |= {"said": said, "notice": to_plain_text(screen.notice, BUBBLE_LIMIT)}
     content = {key: value for key, value in content.items() if value}
     execute_write(
         session,
@@ -130,6 +132,13 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         files=None if screen.files else [],
         made_at=now,
     )
+
+
+def _asks_for_files(event: Event) -> bool:
+    """Tell a request for files from an act that only brings some along."""
+    if event.kind == "tap":
+        return get_route_name(event.text) in NEEDS
+    return event.kind == "text"
 
 
 def attach_files(

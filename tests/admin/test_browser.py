@@ -54,6 +54,7 @@ async def test_a_name_survives_back_and_a_notice_a_reload_until_it_is_sent(page)
     await page.goto(f"{ROOT}/tao-cum")
     await page.get_by_label("Tên cụm").fill(NAME)
     await page.get_by_label("Các đơn vị").fill(UNITS)
+    await page.get_by_label("Tổng kết năm 2026").check()
     await press(page, "Tiếp tục")
     await page.go_back()
     await expect(page.get_by_label("Tên cụm")).to_have_value(NAME)
@@ -74,7 +75,7 @@ async def test_a_member_who_has_opened_a_notice_is_not_told_of_it_again(stage):
         await stage.later(seconds=5)
         stage.do(lambda session: send_notice(session, cluster.id, text, text, stage.clock()))
         await stage.later(seconds=5)
-        await page.goto("/")
+        await page.goto("/s/calendar.show:1")  # long enough to leave the notice out of sight
 
     async with signed_in_page(stage) as page:
         await notify("first")
@@ -90,6 +91,7 @@ async def test_one_press_divides_units_that_ran_together(page):
     await page.get_by_label("Tên cụm").fill(NAME)
     text = "Cụm gồm 4 đơn vị: Sở Y tế, Thành đoàn, Sở Văn hóa, Thể thao, Sở Nội vụ."
     await page.get_by_label("Các đơn vị").fill(text)
+    await page.get_by_label("Tổng kết năm 2026").check()
     await press(page, "Tiếp tục")
     await expect(page.locator(".verdict")).to_contain_text("Đọc được 3 đơn vị, danh sách ghi 4")
 

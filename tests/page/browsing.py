@@ -1,6 +1,7 @@
 """A signed-in phone with a real browser."""
 
 import contextlib
+import re
 
 from playwright.async_api import expect
 
@@ -44,4 +45,6 @@ async def press(page, route):
 
 
 async def read_storage(page):
-    return await page.evaluate("[localStorage, sessionStorage].flatMap(Object.values)")
+    """Return all that the browser keeps, except the number of the last letter that it showed."""
+    values = await page.evaluate("[localStorage, sessionStorage].flatMap(Object.values)")
+    return [value for value in values if not re.fullmatch(r'"letter-\d+"', value)]

@@ -20,10 +20,10 @@ NOW = datetime(2026, 11, 9, 2, tzinfo=UTC)
 WORDS = Markup("Nội dung")
 
 
-def draw(screen, **view):
+def draw(screen, route="a.b", **view):
     stored = serialize_screen(screen)
     hidden = {"form": "1", "drawn": "1"}
-    page = fromstring(chat_html.render_tab(View(stored, "a.b", hidden, **view), translator("vi")))
+    page = fromstring(chat_html.render_tab(View(stored, route, hidden, **view), translator("vi")))
     assert_shows(page.get_element_by_id("card"), stored, "press")
     assert len(page.xpath("//h1")) == 1
     return page
@@ -114,6 +114,24 @@ def test_an_unread_letter_stands_below_what_was_said_before_it():
     page = draw(Screen(WORDS), letters=[letter], bubbles=[Bubble("Xin chào", True)])
 
     assert texts(page, "//*[@id='letter-1']/preceding-sibling::p") == ["Xin chào", "Tin mới"]
+    assert page.xpath("//*[@id='card']/following-sibling::*/@id") == ["unread", "letter-1"]
+
+
+def test_earlier_letters_and_answers_stand_in_the_order_of_their_time():
+    letter = LetterView(1, serialize_screen(Screen(WORDS)), NOW)
+    answers = [Bubble("92", True, NOW.replace(hour=hour)) for hour in (1, 3)]
+    page = draw(Screen(WORDS), letters=[letter], folded_bubbles=answers)
+
+    assert [node.tag for node in page.get_element_by_id("earlier")][1:] == ["p", "article", "p"]
+
+
+@pytest.mark.parametrize(
+    ("title", "heading"), [("Lập hồ sơ", "Việc tiếp theo"), ("Hồ sơ 2026", "Hồ sơ 2026")]
+)
+def test_the_title_of_home_does_not_repeat_its_button(title, heading):
+    page = draw(compose(Layout(title), column("Lập hồ sơ", style="primary")), route="home.show")
+
+    assert texts(page, "//h1") == [heading]
 
 
 @pytest.mark.parametrize(("count", "said"), [(3, []), (9, ["Bên dưới có 9 lựa chọn"])])

@@ -11,7 +11,7 @@ from tests.voting.sessions import SessionDriver
 ZALO = "Mozilla/5.0 (Linux; Android 13) Chrome/109.0 Mobile Safari/537.36 Zalo android/12100"
 IN_VIEW = {
     "score": {
-        "reminder": ["#unread", "#unread + .letter .row > :first-child"],
+        "reminder": [".letter:last-child"],
         "sheet": ["h1", "#card .state", PRIMARY, "#text"],
         "item": ["h1", ".ask", "#card .row > *", ".rules > summary", "#text"],
         "answered": ["h1", ".notice", ".ask", "#text"],
@@ -61,7 +61,7 @@ async def test_each_screen_shows_what_matters_and_covers_nothing(stage, story):
     seen, faults = [], []
     async with open_tour(stage) as tour:
         async for name in getattr(tour, story)():
-            start = "#unread" if name == "reminder" else "#card"
+            start = ".letter:last-child" if name == "reminder" else "#card"
             screen_faults = await find_faults(tour.page, IN_VIEW[story][name], start)
             seen.append(name)
             faults += [f"{name}, {fault}" for fault in screen_faults]

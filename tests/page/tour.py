@@ -73,7 +73,6 @@ class Tour:
         sheet = way.sheet_of(UNIT)
         await self.stage.later(days=11)
         await self.open("home.show")
-        await self.page.click(".unread")
         yield "reminder"
         await self.open(f"sheet.show:{sheet}")
         yield "sheet"

@@ -1,11 +1,12 @@
 """Renders the chat and its error page. Both are complete without scripts."""
 
 import json
+from dataclasses import replace
 from functools import lru_cache
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
-from bot.page.rendering.buttons import arrange_card, arrange_letter, has_main_form
+from bot.page.rendering.buttons import HOME, Buttons, arrange_card, arrange_letter, has_main_form
 from bot.page.rendering.richtext import sanitize_html
 from bot.page.rendering.screen_content import read_content, read_fields
 from bot.page.rendering.tab_view import View
@@ -21,6 +22,12 @@ def render_tab(view: View, t: Translator, *, fragment: bool = False) -> str:
     # Their form is gone, but what was typed must not be.
     if view.filled and not fields and "file_grid" not in view.screen:
         typed = "\n".join(filter(None, view.filled.values()))
+
+    content = read_content(view.screen, view.cluster)
+    buttons = arrange_card(view.screen, t)
+    if view.route == HOME and _is_main_label(content.layout.title, buttons):
+        content = replace(content, layout=replace(content.layout, title=t("Your next step")))
+
     page = render_template(
         "chat.html",
         t,
@@ -29,18 +36,26 @@ def render_tab(view: View, t: Translator, *, fragment: bool = False) -> str:
         unit=view.unit,
         cluster=view.cluster,
         section=find_section(view.route),
-        content=read_content(view.screen, view.cluster),
-        buttons=arrange_card(view.screen, t),
+        content=content,
+        buttons=buttons,
         fields=fields,
         has_main_form=has_main_form(view.screen),
         typed=typed,
-        letters=[
-            (letter, _render_letter(letter.id, json.dumps(letter.screen), t))
+        letter_html={
+            letter.id: _render_letter(letter.id, json.dumps(letter.screen), t)
             for letter in view.letters
-        ],
+        },
         sanitize=sanitize_html,
     )
     return str(page)
+
+
+def _is_main_label(title: str, buttons: Buttons) -> bool:
+    """Tell whether a title only repeats the filled button."""
+    labels = (
+        action.label for _, row in buttons.rows for action in row if action.style == "primary"
+    )
+    return escape(title).striptags() in labels
 
 
 def render_error_page(words: Markup, t: Translator) -> str:

@@ -3,10 +3,12 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime
 
 from handlers.route import url_of
 from models.shared.stored_screen import StoredScreen
+
+_LONG_AGO = datetime.min.replace(tzinfo=UTC)
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +30,8 @@ class Download:
     size: int
     photo: bool
     caption: str
+    reply: int = 0
+    """The id of the update that has just asked for it. The browser then saves it at once."""
 
     @property
     def is_titled(self) -> bool:
@@ -41,11 +45,13 @@ class Bubble:
 
     text: str
     mine: bool
+    at: datetime = _LONG_AGO
+    """Gives it its place among the earlier letters."""
 
 
 @dataclass(frozen=True, slots=True, repr=False)
 class View:
-    """One tab: its screen, the chat above it, and what its forms send back."""
+    """One tab: its screen, the chat around it, and what its forms send back."""
 
     screen: StoredScreen
     """In the form of `bot.sending.screen_json.serialize_screen`."""

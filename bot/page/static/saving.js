@@ -1,4 +1,13 @@
+// Saves a file that was asked for as soon as it is ready.
 // On an iPhone's home screen a download opens a preview without a way back, so it is shared instead.
+
+import * as storage from "./storage.js";
+
+const SAVED = "saved-reply";
+/** Of downloads that begin together, a browser may keep only the last. */
+const BETWEEN_FILES_MS = 400;
+/** Stands in for the storage where that is blocked. */
+let savedReply = "";
 
 /**
  * Files that were fetched already. Safari refuses to share long after a tap; the next tap is in time.
@@ -31,7 +40,21 @@ async function shareDownload(event) {
   }
 }
 
+/** Save a reply's files once, however often and in however many tabs the reply is shown. */
+function saveRequestedFiles() {
+  const links = [...document.querySelectorAll("a")].filter((link) => link.dataset.reply);
+  const reply = links[0]?.dataset.reply;
+  if (!reply) return;
+  for (const hint of document.querySelectorAll("[data-saved]")) hint.textContent = hint.getAttribute("data-saved");
+  if (reply === savedReply || reply === storage.read(SAVED)) return;
+
+  savedReply = reply;
+  storage.write(SAVED, reply);
+  for (const [position, link] of links.entries()) setTimeout(() => link.click(), position * BETWEEN_FILES_MS);
+}
+
 export function startSaving() {
   const isOnHomeScreen = "standalone" in navigator && navigator.standalone === true;
   if (isOnHomeScreen && "share" in navigator) document.addEventListener("click", shareDownload);
+  else document.addEventListener("page:shown", saveRequestedFiles);
 }

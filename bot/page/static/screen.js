@@ -1,11 +1,12 @@
 // Puts a screen from the server in place: address, drafts, focus and scroll position.
-// Fires `page:leaving` before another question replaces this one, and `page:shown` after any change.
+// Fires `page:leaving` before another question replaces this one, `page:shown` after any change,
+// and `page:placed` once the scroll position is set.
 
 import { keepAllDrafts, keepDraft, restoreDrafts } from "./drafts.js";
+import { markPlace } from "./reading-place.js";
 import { person } from "./storage.js";
 
 const FIELDS = '#text, [name^="line."]:not(button)';
-const OPTION = "#card .option";
 const prefersChat = location.hash === "#chat";
 const byId = (id) => document.getElementById(id);
 const findTwin = (root, element) => (element?.id ? root.querySelector(`#${CSS.escape(element.id)}`) : null);
@@ -104,43 +105,32 @@ export function show(fresh, { replace = false, typedAhead = null } = {}) {
   if (typedAhead) keepDraft(typedAhead);
   prepare();
   presentQuestion(wasWriting);
+  announce("page:placed");
   if (!prefersChat) openWorksheet();
-}
-
-const findTop = (selector) => document.querySelector(selector).getBoundingClientRect().top;
-
-/** Put the rows back where they were, also if the screen is too short to be scrolled there. */
-function pinRows(top) {
-  if (Math.abs(findTop(OPTION) - top) < 1) return;
-  const [log, { style }] = [byId("log"), talk().querySelector(".thread")];
-  style.marginTop = "0";
-  const offset = findTop(OPTION) + log.scrollTop - top;
-  if (offset < 0) style.marginTop = `${-offset}px`;
-  else style.minHeight = `${log.clientHeight + offset}px`;
-  log.scrollTop = Math.max(offset, 0);
 }
 
 /** Bring the same screen up to date, leaving the reader where they are. */
 export function refresh(fresh) {
   const active = document.activeElement;
-  const anchor = document.querySelector(OPTION) && fresh.querySelector(OPTION) ? OPTION : "#card";
-  const anchorTop = findTop(anchor);
+  const returnToPlace = markPlace();
   const nameFold = (fold) => fold.id || fold.firstElementChild.textContent;
   const opened = [...document.querySelectorAll("details[open]")].map(nameFold);
   for (const fold of fresh.querySelectorAll("details")) fold.open ||= opened.includes(nameFold(fold));
   replaceAround(active.id === "text" || isTyping() ? active : null, fresh);
   history.replaceState(null, "", talk().dataset.url);
   prepare();
-  byId("log").scrollTop += findTop(anchor) - anchorTop;
-  if (anchor === OPTION) pinRows(anchorTop);
-  if (active.isConnected) return;
-  const sameButton = [...talk().querySelectorAll('[name="to"]')].reverse().find((each) => each.value === active.value);
-  (findTwin(document, active) ?? sameButton)?.focus({ preventScroll: true });
+  returnToPlace();
+  const sameButton = [...talk().querySelectorAll('[name="to"]')].find(
+    (each) => each.value === active.value && each.getAttribute("form") === active.getAttribute("form"),
+  );
+  if (!active.isConnected) (findTwin(document, active) ?? sameButton)?.focus({ preventScroll: true });
+  announce("page:placed");
 }
 
 export function startScreen() {
   history.replaceState(null, "", talk().dataset.url);
   prepare();
   presentQuestion();
+  announce("page:placed");
   if (!prefersChat) openWorksheet();
 }

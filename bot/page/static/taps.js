@@ -6,6 +6,7 @@ import { talk } from "./screen.js";
 const SAME_SPOT_PX = 24;
 let lastTap = { x: NaN, y: NaN, offered: [], answeredAt: -Infinity };
 let arrival = { at: -Infinity, offered: [] };
+let movedAt = -Infinity;
 
 const listOffered = () => [...talk().querySelectorAll('button[name="to"]')].map((each) => each.value);
 const isUnread = (since, event) => Math.max(event.timeStamp - since, 0) < Number(talk().dataset.doubleTap);
@@ -18,6 +19,9 @@ export const noteAnswer = () => (lastTap.answeredAt = performance.now());
 
 /** Call before showing a screen that nobody asked for. */
 export const noteArrival = () => (arrival = { at: performance.now(), offered: listOffered() });
+
+/** Call when the chat has scrolled by itself. */
+export const noteMove = () => (movedAt = performance.now());
 
 /** Whether this is the second half of a double tap, with whatever button is under the finger by now. */
 export function isSecondTap(event, button) {
@@ -46,8 +50,9 @@ export function moveConfirmOffFinger() {
   log.scrollTop += distance;
 }
 
-/** Whether a main button, or one that casts a vote, came up by itself just as the finger came down on something else. */
-export const isUnseen = (event, button) =>
-  button.matches('.primary, [value^="ballot.tap:"]') &&
-  !arrival.offered.includes(button.value) &&
-  isUnread(arrival.at, event);
+/** Whether the chat scrolled, or a main or voting button came up, just as the finger came down on something else. */
+export function isUnseen(event, button) {
+  if (button.matches("#log button") && isUnread(movedAt, event)) return true;
+  const isNew = !arrival.offered.includes(button.value) && isUnread(arrival.at, event);
+  return isNew && button.matches('.primary, [value^="ballot.tap:"]');
+}

@@ -186,12 +186,7 @@ async def test_the_chat_keeps_fields_and_what_was_taken_back(head):
     await tab.tap("Chuyển tệp sang")
     await tab.open("home.show")
 
-    assert tab.texts("mine")[-4:] == [
-        "Hoàn tác 7 mục đã xác nhận",
-        "Kết quả: 105 · Chỉ tiêu: 100",
-        "📎 a.pdf",
-        "Chuyển tệp sang I.1.3",
-    ]
+    assert tab.texts("mine") == ["Kết quả: 105 · Chỉ tiêu: 100", "📎 a.pdf"]
     assert "7 mục trở lại chưa chấm" in tab.tree.get_element_by_id("earlier").text_content()
 
 
@@ -200,19 +195,24 @@ async def test_the_chat_keeps_todays_exchanges(head):
     await tab.say("92")
     await tab.press("home.show")
     await tab.say("481902")  # may be a PIN
-    assert tab.tree.xpath("//*[@id='earlier']/p[contains(@class, 'mine')]/text()") == [
-        "Đúng, xác nhận",
-        "92",
-    ]
+    assert tab.tree.xpath("//*[@id='earlier']/p[contains(@class, 'mine')]/text()") == ["92"]
 
     questions = [f"hạn nộp khi nào{'?' * count}" for count in range(5)]
     for question in questions:
         await tab.say(question)
-    assert tab.texts("mine") == ["Đúng, xác nhận", "92", *questions]
+    assert tab.texts("mine") == ["92", *questions]
 
     head.stage.clock.advance(timedelta(hours=20))
     await tab.say("hạn nộp")
     assert tab.texts("mine") == ["hạn nộp"]
+
+
+async def test_no_bubble_repeats_the_title_of_a_screen(head):
+    tab = await Tab(head).open("home.show")
+    await tab.say("cài đặt")
+    await tab.say("hạn nộp")
+
+    assert tab.tree.xpath("//*[@class='thread']/p/text()")[-2:] == ["cài đặt", "hạn nộp"]
 
 
 async def test_the_chat_keeps_a_bounded_number_of_exchanges(head, monkeypatch):
