@@ -156,7 +156,7 @@ def ask_term(election: Election, t: Translator) -> Screen:
 def render_election_letter(election: Election, term: TermState, t: Translator) -> Screen:
     """Announce the elected unit and its recorded term."""
     body = t(
-        "The conference has elected %(unit)s as %(office)s, %(days)s.",
+        "The units have elected %(unit)s as %(office)s, %(days)s.",
         unit=term.unit_name,
         office=office_name(election.office, election.kind, t),
         days=format_term(term.from_on, term.to_on, t),

@@ -41,6 +41,7 @@ def test_a_request_takes_effect_for_those_who_may_and_for_nobody_else(play, scen
         "table",
         "reports",
         "vote",
+        "deciding",
         "honours",
         "meeting",
         "rollcall",

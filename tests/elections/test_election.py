@@ -83,7 +83,7 @@ async def test_the_head_records_the_election_of_seed_003(stage):
     assert terms(stage)[2:] == [("head", *USUAL, motion), ("deputy", *USUAL, other)]
     assert not stage.rows(Handover)
     assert [step.code for step in stage.rows(StepDone)] == ["handover"], "nobody is asked for one"
-    assert any("Hội nghị đã bầu Cục Thuế Thanh Hóa làm Cụm trưởng" in text
+    assert any("Các đơn vị đã bầu Cục Thuế Thanh Hóa làm Cụm trưởng" in text
                for text in member.texts)  # fmt: skip
     assert any("Cục Quản lý thị trường Thanh Hóa làm Cụm phó" in text
                for text in member.texts)  # fmt: skip

@@ -41,6 +41,7 @@ from handlers.voting.words import describe_voting_duration, join_short_names, wa
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan
+from models.scoring.queries.progress_board import sheets_in
 from models.scoring.tables import Period
 from models.voting.queries.due_decisions import Decision, ReviewState
 from models.voting.queries.motion import map_voting_leaders
@@ -116,7 +117,8 @@ def _lay_out_table(plan: PlannedVote, period: Period) -> tuple[Layout, list[Butt
         not period.stage.is_fixed and t("Once approved, the scores are locked."),
     )
     appraise = offer_appraising_first(table, t)
-    layout = Layout(plan.titles[0], body=join_paragraphs(list_totals(table, t), effects))
+    totals = list_totals(table, sheets_in(turn.session, period), t)
+    layout = Layout(plan.titles[0], body=join_paragraphs(totals, effects))
     return layout, [appraise] if appraise else []
 
 
@@ -212,9 +214,11 @@ def ask_nominees(plan: PlannedVote) -> Screen:
         office=office,
         year=plan.review.year + 1,
     )
-    back = ("decide.show", *plan.args) if nominees else ("decide.list", plan.review.cluster.id)
-    rows = (make_back_row(t, *back),)
-    return _compose(plan, Layout(title, entries=entries), rows, "decide.nominees")
+    if nominees:
+        back = make_back_row(t, "decide.show", *plan.args)
+    else:
+        back = make_back_row(t, "decide.list", plan.review.cluster.id)
+    return _compose(plan, Layout(title, entries=entries), (back,), "decide.nominees")
 
 
 def ask_method(plan: PlannedVote) -> Screen:

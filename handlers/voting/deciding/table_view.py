@@ -1,6 +1,6 @@
 """What the head reads about a score table before she puts it before the units."""
 
-from decimal import Decimal
+from collections.abc import Sequence
 from operator import itemgetter
 
 from markupsafe import Markup
@@ -16,33 +16,33 @@ from handlers.screen import (
     shorten_names,
 )
 from handlers.voting.words import join_short_names
-from models.criteria.rules.settings import Layer
-from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import Stage
+from models.scoring.tables import Sheet
 
 _ROOM_FOR_NAMES = 900
 """Characters with which the totals of thirty units are still one message in Zalo."""
 
 
-def list_totals(table: ScoreTable, t: Translator) -> Markup:
+def list_totals(table: ScoreTable, sheets: Sequence[Sheet], t: Translator) -> Markup:
     """List the units' totals, the best first.
 
     They are provisional until the table is open: the reader may not see every score of her own
-    unit, and the items that compare units are computed only then.
+    unit, and the items that compare units are computed only then. Its self-score then stands in.
     """
-    totals = [(row.listed_name, _get_total(row)) for row in table.rows if row.submitted]
+    declared = {sheet.id: sheet.points for sheet in sheets}
+    totals = []
+    for row in table.rows:
+        total = declared[row.sheet_id] if row.final is None else row.final
+        if row.submitted and total is not None:
+            totals.append((row.listed_name, total))
     totals.sort(key=itemgetter(1), reverse=True)
+
     names = shorten_names([name for name, _ in totals], _ROOM_FOR_NAMES)
     listed = join_with_dots(
         *(f"{name}: {t.points(total)}" for name, (_, total) in zip(names, totals, strict=True))
     )
     return listed if table.stage.is_open else join_lines(t("Provisional totals:"), listed)
-
-
-def _get_total(row: TableRow) -> Decimal:
-    if row.final is not None:
-        return row.final
-    return row.layers.get(Layer.SELF, Decimal(0))
 
 
 def explain_presenting(table: ScoreTable, t: Translator) -> Markup:

@@ -268,7 +268,8 @@ def _announce(
     append_entry(session, *key, "honours", {"proposals": proposals}, now, me, told=told)
     for row in made:
         if not (row.motion_id and is_provisional(session, row.motion_id)):
-            _tell(session, row, now)
+            # Whoever has counted the vote has its result before her.
+            _tell(session, row, now, but=me.person_id if me and row.motion_id else 0)
     note_honours(session, me, key, "proposed", now, new=proposals)
 
 
@@ -470,9 +471,10 @@ def _recorded(
     note_honours(session, me, (row.cluster_id, row.year), f"honour-{state.value}", now, new=facts)
 
 
-def _tell(session: Session, row: HonourProposal, now: datetime) -> None:
+def _tell(session: Session, row: HonourProposal, now: datetime, but: int = 0) -> None:
     """Queue a letter to the proposal's unit; it is worded from the state at sending time."""
-    people = joined_people(session, row.cluster_id, local_date(now), unit_id=row.unit_id)
+    joined = joined_people(session, row.cluster_id, local_date(now), unit_id=row.unit_id)
+    people = [person for person in joined if person != but]
     key = f"{row.id}:{row.state.value}:{now.isoformat()}"
     enqueue_letters(session, now, "honour", key, people, proposal=row.id, state=row.state.value)
 

@@ -235,7 +235,7 @@ def classify_decision(motion: Motion) -> Decision | None:
     if CHANGE in motion.subject:
         return Decision.POINTS
     step = classify_motion(motion.kind, motion.subject)
-    return Decision(step) if step in list(Decision) else None
+    return Decision(step) if step.value in list(Decision) else None
 
 
 def find_review_of_vote(session: Session, motion: Motion, now: datetime) -> ReviewState | None:

@@ -328,6 +328,18 @@ def play_honours(play):
     head.press("honours.award:1")
 
 
+def play_deciding(play):
+    head = play.head
+    scoring.open_period(play)
+    scoring.submit_sheets(play)
+    scoring.appraise_sheets(play)
+    head.press("decide.show:1:2026:TK:points", "decide.present:*")
+    head.type("decide.typed:1:2026:TK:table", "17:00 ngày mai")
+    head.press("decide.open:*")
+    cast_votes(play, 1)
+    head.press("voting.end:1", "decide.publish:1")
+
+
 def play_revote(play):
     head = play.head
     open_table(play)

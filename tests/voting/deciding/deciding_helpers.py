@@ -1,0 +1,51 @@
+"""A review of the sample cluster that is decided without a meeting."""
+
+from models.scoring.tables import PeriodCode
+from models.voting.queries.decision_obstacles import find_obstacle
+from models.voting.queries.due_decisions import find_review_to_decide, list_due_decisions
+from models.voting.tables import Motion, MotionState
+from tests.scoring.way import PeriodDriver
+from tests.voting.preparing.agenda_helpers import in_order
+from tests.voting.sessions import SessionDriver
+
+WHY = "Đã bổ sung minh chứng"
+
+
+class RemoteReview(SessionDriver):
+    """Its sheets are in, except those at the places `but`. Everybody can vote."""
+
+    def __init__(self, stage, code=PeriodCode.YEAR_END, but=()):
+        self.way = PeriodDriver(stage, code=code)
+        self.way.submit_all(in_order(8), but=but)
+        super().__init__(stage)
+
+    def list_due(self):
+        """Return what is due, each with the name of what it waits for."""
+
+        def read(session):
+            review = find_review_to_decide(session, 1, self.stage.clock())
+            due = list_due_decisions(session, review) if review else []
+            obstacles = {matter: find_obstacle(session, review, matter) for matter in due}
+            return {matter: obstacle and obstacle.name for matter, obstacle in obstacles.items()}
+
+        return self.stage.do(read)
+
+    @property
+    def running(self):
+        return self.stage.rows(Motion, state=MotionState.OPEN)
+
+    async def let_clock_count(self, *marks):
+        """Cast all eight votes in each open motion, by default in favour, and wait."""
+        motions = self.running
+        for motion in motions:
+            self.cast_all(motion.id, *(marks or ["yes"] * 8))
+        await self.run_out(motions[0].id)
+        await self.stage.later(minutes=1)
+
+
+async def order_vote(head, *labels):
+    await head.stage.settle()
+    await head.send("/start")
+    await head.tap_data("decide.list:1")
+    for label in labels:
+        await head.tap(label)
