@@ -33,10 +33,10 @@ async def test_she_acts_on_and_all_are_told_once_after_the_conference(either_sta
     stage = either_stage
     head = await stage.head()
     member = await stage.joins("Bảo hiểm")
-    await run_on(stage, 2027, 1, 15)
+    await run_on(stage, 2027, 1, 22)  # she has had five working days to name a successor
     assert count_texts(member, ACTS_ON) == 0
 
-    await run_on(stage, 2027, 1, 18)
+    await run_on(stage, 2027, 1, 25)
     await head.tap("năm 2027")
     assert any("Bảo hiểm" in label for label in head.buttons)
 

@@ -15,7 +15,7 @@ from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
-from tests.year.following import jump_to
+from tests.year.following import find_main, jump_to
 
 FRIDAY = date(2026, 12, 4)
 QUESTION = "Hội nghị tổng kết năm 2026 đã họp chưa?"
@@ -40,6 +40,19 @@ async def test_the_head_says_that_it_was_held_and_records_her_successor(either_s
     assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).done
     terms = stage.rows(OfficeTerm, cluster_id=1, office=Office.HEAD)
     assert terms[-1].from_on == date(2027, 1, 1)
+
+
+async def test_after_her_yes_home_leads_to_the_dossier_and_not_to_the_conference(stage):
+    head = await stage.head()
+    set_conference(stage, FRIDAY)
+    period = PeriodDriver(stage)
+    for advance in (period.submit_all, period.close, period.appraise_all, period.open):
+        advance()
+    await run_on(stage, 2026, 12, 7)
+    period.agree()
+    await head.tap("Đã họp rồi")
+
+    assert find_main(stage, head) == "dossier.show:1:2026"
 
 
 async def test_a_wrong_yes_is_taken_back_in_the_calendar(stage):

@@ -16,7 +16,7 @@ from models.scoring.tables import PeriodCode
 from models.voting.queries.minutes import REVIEWS
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
-from models.year.rules.steps import DateSource
+from models.year.rules.steps import DateSource, YearStep
 
 _REPORT_OF = {review.kind: code for code, review in REVIEW_OF.items()}
 
@@ -80,11 +80,13 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
 
 
 def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
-    """Lead to the conference, unless it was held here or the head has enclosed its minutes."""
+    """Lead to the conference, unless it is known to be held, or she has enclosed its minutes."""
     cluster_id = situation.cluster_id
     kind = MeetingKind.YEAR_END
-    meetings = [row for row in situation.get_records(year).meetings if row.kind in REVIEWS]
-    is_held = any(row.closed_at for row in meetings)
+    records = situation.get_records(year)
+    meetings = [row for row in records.meetings if row.kind in REVIEWS]
+    is_on_paper = any(row.code == YearStep.YEAR_REVIEW for row in records.done)
+    is_held = is_on_paper or any(row.closed_at for row in meetings)
     if is_held or has_own_minutes(situation.turn.session, cluster_id, year):
         return
     label = situation.t("🤝 Hold the year-end conference")
