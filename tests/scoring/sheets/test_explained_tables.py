@@ -93,6 +93,8 @@ async def test_a_batch_keeps_the_explanations_of_her_own_file_and_of_anothers(st
     head = await stage.head()
     await head.send_file("kho-bac.docx", make_table({AT_FULL_ITEM: "Có giấy khen"}))
     await head.send_file("cuc-thue.docx", make_table(EXPLANATIONS))
+    await head.tap("cuc-thue.docx")
+    await head.tap("Thuế")
 
     assert head.card.count(UNREAD) == 2
 
