@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby, pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
-from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.structure.columns import (
     get_cell,
     may_hold_scores,
@@ -14,16 +13,19 @@ from models.criteria.rules.transcript.structure.columns import (
     states_criteria,
 )
 from models.criteria.rules.transcript.structure.tables import FileRow
+from models.criteria.rules.transcript.vocabulary import (
+    EXPLANATION_COLUMN,
+    EXTRA_SCORE_COLUMN,
+    NOT_OWN_COLUMN,
+    NOT_POINTS_COLUMN,
+    SELF_SCORE_COLUMN,
+)
 from models.criteria.rules.transcript.wording import cell_points
 from models.shared.text import fold_text
 
 NAME, SCORE, SKIP = "name", "self", "skip"
 """The roles of a column. SKIP is also the kind of a row that is left out."""
-_OTHER_COLUMNS = (
-    vocabulary.NOT_POINTS_COLUMN,
-    vocabulary.EXTRA_SCORE_COLUMN,
-    vocabulary.NOT_OWN_COLUMN,
-)
+_OTHER_COLUMNS = (NOT_POINTS_COLUMN, EXTRA_SCORE_COLUMN, NOT_OWN_COLUMN)
 _YEAR = re.compile(r"^(?=20[0-9]{2}$)")
 """A bare year is a heading, and must not pass for points."""
 _FILLERS = "-–—.… "
@@ -121,8 +123,8 @@ def _find_headings(rows: Sequence[Sequence[str]]) -> tuple[tuple[str, ...], int]
 
 def _names_self_scores(heading: str) -> bool:
     text = fold_text(heading)
-    return bool(vocabulary.SELF_SCORE_COLUMN.search(text)) and not (
-        vocabulary.NOT_POINTS_COLUMN.search(text) or vocabulary.EXTRA_SCORE_COLUMN.match(text)
+    return bool(SELF_SCORE_COLUMN.search(text)) and not (
+        NOT_POINTS_COLUMN.search(text) or EXTRA_SCORE_COLUMN.match(text)
     )
 
 
@@ -183,8 +185,7 @@ def _scan(
     extras = [
         at
         for at, heading in enumerate(map(fold_text, table.headings))
-        if vocabulary.SELF_SCORE_COLUMN.search(heading)
-        and vocabulary.EXTRA_SCORE_COLUMN.match(heading)
+        if SELF_SCORE_COLUMN.search(heading) and EXTRA_SCORE_COLUMN.match(heading)
     ]
     is_spanned = get_cell(table.headings, column) and not get_cell(table.headings, column + 1)
     others = [
@@ -217,9 +218,7 @@ def _scan(
 def _holds_explanations(heading: str) -> bool:
     """Tell whether a column is for the unit's own explanations, not for an appraiser's."""
     text = fold_text(heading)
-    return bool(
-        vocabulary.EXPLANATION_COLUMN.search(text)
-    ) and not vocabulary.NOT_OWN_COLUMN.search(text)
+    return bool(EXPLANATION_COLUMN.search(text)) and not NOT_OWN_COLUMN.search(text)
 
 
 def _read_filled_cells(row: FileRow, columns: Sequence[int]) -> dict[int, str]:

@@ -94,7 +94,10 @@ def _purpose(label: str) -> str:
     words = label.partition("(")[0] or label
     if not words or len(words) > _LONGEST or words.lower() == "mức":  # not “mục”
         return ""
-    text = fold_text(words.replace("_", " ")).rstrip(":*")
+    if words.isascii():  # “max_points” and “Points:” are headings; “Số:” numbers a letter
+        words = words.replace("_", " ").rstrip(":*")
+
+    text = fold_text(words)
     tests = (
         (vocabulary.NUMBER_COLUMN.fullmatch, NUMBER),
         (vocabulary.SCORER_COLUMN.fullmatch, SCORER),
@@ -123,10 +126,8 @@ def _list_purposes(labels: Cells) -> list[str]:
 
 def states_criteria(heading: str) -> bool:
     """Tell whether a column holds the criteria's numbers, names or standard points."""
-    purpose = _purpose(heading)
-    return purpose in (NUMBER, TEXT, POINTS, WEIGHT) or bool(
-        vocabulary.SCALE_COLUMN.search(fold_text(heading))
-    )
+    is_scale = bool(vocabulary.SCALE_COLUMN.search(fold_text(heading)))
+    return is_scale or _purpose(heading) in (NUMBER, TEXT, POINTS, WEIGHT)
 
 
 def read_headings(
@@ -216,6 +217,10 @@ def _columns(purposes: list[str], labels: Cells) -> Columns:
     texts = [at for at in places(TEXT) if first is None or at < max([first, *spare])] or places(
         TEXT
     )[:1]
+    # Reports list shares too; only beside criteria are they weights.
+    weights = [
+        at for at in places(WEIGHT) if texts or vocabulary.WEIGHT.search(fold_text(labels[at]))
+    ]
     return Columns(
         next(iter(places(NUMBER)), None),
         tuple(texts),
@@ -227,15 +232,7 @@ def _columns(purposes: list[str], labels: Cells) -> Columns:
         next(iter(places(MINUS)), None),
         tuple(spare),
         tuple(labels),
-        # Reports list shares too; only beside criteria are they weights.
-        next(
-            (
-                at
-                for at in places(WEIGHT)
-                if texts or vocabulary.WEIGHT.search(fold_text(labels[at]))
-            ),
-            None,
-        ),
+        next(iter(weights), None),
         limits=tuple(places(LIMIT)),
     )
 
