@@ -30,7 +30,8 @@ _USUAL_MANNER = (
 )
 _DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
 _HIDDEN_NAMES = r"(?:ẩn|giấu|không \w+) tên"
-_ANY_MANNER = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|giơ tay|kín|ẩn danh|công khai"
+_SECRECY = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|kín|ẩn danh"
+_ANY_MANNER = f"{_SECRECY}|giơ tay|công khai(?: tên)?"
 _ANSWERS = "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?"
 _COURTESY = (
     rf"(?:xin )?(?:cảm ơn|đa tạ)|trân trọng|nhé|ạ|hí|đi|luôn|thôi|với|giúp|xem sao|please"
@@ -69,7 +70,7 @@ def widen_question(wording: Wording) -> Wording:
         words = sentence.cut(clause.start, clause.stop)
         is_apart = clause.stop <= start or clause.start >= end
         is_term = is_apart and mentions_majority_or_seats(words.typed)
-        is_order = _ends_order(words) or words.find(_ANY_MANNER)
+        is_order = _ends_order(words) or words.find(_SECRECY)
         continues = is_ordered_first and clause.start >= end and not is_order
         if is_term or continues:
             question.append(clause)

@@ -55,6 +55,9 @@ async def test_any_order_gives_its_whole_question(stage):
         "bầu Kho bạc làm cụm trưởng": "Bầu Kho bạc làm cụm trưởng",
         "biểu quyết góp quỹ trong 2 ngày, cần 2/3 đồng ý": "Góp quỹ, cần 2/3 đồng ý",
         "tạo bình chọn quà tặng hội nghị:\nẤm chén\nSổ tay": "Quà tặng hội nghị\nẤm chén\nSổ tay",
+        "biểu quyết thu quỹ, công khai chi tiêu": "Thu quỹ, công khai chi tiêu",
+        "lấy ý kiến năm sau họp trực tuyến": "Năm sau họp trực tuyến",
+        "start a poll: which venue?\nHall\nLibrary": "Which venue?\nHall\nLibrary",
         "start a vote on buying a new projector": "Buying a new projector",
     }
 
