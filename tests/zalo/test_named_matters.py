@@ -10,8 +10,8 @@ async def test_the_last_read_back_names_the_clerk_who_is_removed(stage):
     (leader,) = await join_without_page(stage, "Kho bạc")
     await leader.send("thêm cán bộ của đơn vị tôi")
     await leader.choose("Đặng Xuân Phong")
-    await leader.choose("Thôi đại diện")
-    read_back = await leader.send("A")
+    await leader.choose("Kết thúc đại diện")
+    read_back = await leader.send("B")
 
     assert "Đặng Xuân Phong" in read_back
     assert read_back.endswith("để xác nhận.")

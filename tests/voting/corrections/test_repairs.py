@@ -245,7 +245,7 @@ async def test_after_the_meeting_the_units_vote_again_on_their_phones(stage):
     await hall.tap("Mở biểu quyết lại")
     (revote,) = hall.open_motions
     hall.votes.cast_all(revote.id, *NO)
-    await stage.later(days=3, hours=8)
+    await stage.later(days=5, hours=8)  # three working days and a weekend
 
     assert list_proposed_ranks(stage) == [1, 2]
     assert stage.rows(ReviewSession)[-1].title == "Biểu quyết lại ngày 16/12/2026"
