@@ -38,6 +38,14 @@ QUESTIONS = 34
 """So many answers fill in the sample table, with its bonuses and deductions."""
 
 
+class WarnedUser(ZaloUser):
+    """Goes on with her question if the warning about the quota has come below it."""
+
+    @property
+    def screen(self):
+        return next(text for text in reversed(self.texts) if WARNING not in text)
+
+
 def choose_answer(question, percent):
     if "bao nhiêu phần trăm" in question:
         return str(percent).replace(".", ",")
@@ -88,12 +96,10 @@ async def hold_conference(stage, people):
     await head.send("giơ tay")
     await vote_by_hands(stage, head)
     for _ in ("head", "deputy"):
-        await head.send("1")
+        await head.choose("Xã ")  # the first nominee
         await vote_by_hands(stage, head)
 
-    if head.is_offered("Bỏ qua bước"):
-        await head.choose("Bỏ qua bước")
-    await chair(stage, head, "Mời xác nhận")
+    await chair(stage, head, "Bỏ qua bước", "Mời xác nhận")
     await wait_for_news(stage)
     witness = next(person for person in people[1:] if person.is_offered("Đúng"))
     await witness.choose("Đúng")
@@ -133,7 +139,7 @@ async def test_no_answer_or_vote_is_lost(size, sent_before, empty_url, tmp_path,
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         stage = installation.stage
         await stage.later(days=21)  # to the last day of November
-        people = [ZaloUser(installation, f"Nguyễn {place}") for place in PLACES[:size]]
+        people = [WarnedUser(installation, f"Nguyễn {place}") for place in PLACES[:size]]
         invitations = await set_up(
             installation, "Bot Zalo", TOKEN, units, SAMPLE_TABLE, "18/12/2026"
         )

@@ -1,12 +1,16 @@
 """Zalo's monthly quota loses nothing that a member sends, and strangers cannot use it up."""
 
+from datetime import timedelta
 from functools import partial
 
 import pytest
 
 from bot.commands.doctor import examine_quota
 from bot.zalo.quota import Quota
+from models.people.actions.channels.zalo_plan import list_reported_limits
+from models.shared.channel_status import NEARLY_SPENT
 from tests.admin.clerk import Clerk, served
+from tests.stage import MONDAY
 from tests.zalo.platforms import TOKEN, Chat, Group
 from tests.zalo.quota_helpers import WARNING, read_count, set_count
 from tests.zalo.vote_helpers import call_vote, list_votes, seat_voter
@@ -47,6 +51,19 @@ async def test_the_head_is_warned_at_four_fifths_once_in_each_month(either_stage
 
     assert warnings == [0, 1, 1, 2]
     assert WARNING not in member.transcript()
+
+
+async def test_a_head_who_joins_after_the_warning_gets_it_too(stage):
+    (member,) = await join_without_page(stage, "Kho bạc")
+    set_count(stage, member.platform, 2500)
+    await member.send("menu")
+    head = await member.zalo.accept_invitation(stage.code_for("Cục Thuế"), "head")
+    await notified(stage)
+
+    assert head.transcript().count(WARNING) == 1
+    assert stage.do(partial(list_reported_limits, since=MONDAY - timedelta(days=1))) == [
+        NEARLY_SPENT
+    ]
 
 
 @pytest.mark.parametrize(

@@ -21,6 +21,7 @@ from models.shared.messaging_tables import Inbox
 from models.shared.tables import insert_new
 
 WARN_FROM = PLAN_PEOPLE - 5
+_REPORTED_EVERY = {REPLY_REFUSED: timedelta(days=1), NEARLY_FULL: timedelta(days=30)}
 _BOT = AddressKind.ZALO_BOT
 _CALL = "plan"
 
@@ -48,23 +49,27 @@ def count_writer(session: Session, address: str, now: datetime) -> None:
     )
     chats = {*session.exec(writers), *(number_chat(_BOT, known) for known in session.exec(linked))}
     if len(chats) >= WARN_FROM:
-        _report_limit(session, NEARLY_FULL, now, once_since=now - timedelta(days=30))
+        _report_limit(session, NEARLY_FULL, now)
 
 
 def report_refused_reply(session: Session, now: datetime) -> None:
     """Report that Zalo has refused the reply to somebody who had just written."""
-    _report_limit(session, REPLY_REFUSED, now, once_since=now - timedelta(days=1))
+    _report_limit(session, REPLY_REFUSED, now)
 
 
 def report_nearly_spent(session: Session, now: datetime) -> None:
-    """Report, once in a month, that most of its messages have been sent."""
-    last_month = local_date(now).replace(day=1) - timedelta(days=1)
-    _report_limit(session, NEARLY_SPENT, now, once_since=end_of_day(last_month))
+    """Report that most of the month's messages are sent: once to each head, even a new one."""
+    first_day = local_date(now).replace(day=1)
+    enqueue_channel_warning(session, _BOT.value, f"{NEARLY_SPENT}:{first_day}", now, NEARLY_SPENT)
+
+    last_month_ended = end_of_day(first_day - timedelta(days=1))
+    if NEARLY_SPENT not in list_reported_limits(session, since=last_month_ended):
+        count_error(session, _BOT.value, CallError(_CALL, NEARLY_SPENT), now)
 
 
-def _report_limit(session: Session, limit: str, now: datetime, once_since: datetime) -> None:
+def _report_limit(session: Session, limit: str, now: datetime) -> None:
     """Tell the heads of a limit and record it for the operator, unless that was done lately."""
-    if limit not in list_reported_limits(session, once_since):
+    if limit not in list_reported_limits(session, now - _REPORTED_EVERY[limit]):
         enqueue_channel_warning(session, _BOT.value, f"{limit}:{now:%y%m%d}", now, limit)
         count_error(session, _BOT.value, CallError(_CALL, limit), now)
 
