@@ -141,7 +141,7 @@ def _name_by_title(task: Task) -> Task:
 
 
 def _list_quick_choices(situation: Situation, task: Task) -> Rows:
-    """List a quick vote's choices for the page, where its call stands out of sight above home."""
+    """List a quick vote's choices for the page, where its call may be folded away."""
     turn = situation.turn
     duty = task.duty
     if not (turn.by_page and duty and duty.kind is DutyKind.BALLOT and duty.about["all"] == 1):

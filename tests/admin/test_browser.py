@@ -72,6 +72,7 @@ async def test_a_member_who_has_opened_a_notice_is_not_told_of_it_again(stage):
     [cluster] = stage.rows(Cluster, code=CLUSTER)
 
     async def notify(text):
+        await page.goto("about:blank")
         await stage.later(seconds=5)
         stage.do(lambda session: send_notice(session, cluster.id, text, text, stage.clock()))
         await stage.later(seconds=5)

@@ -72,7 +72,7 @@ async def test_a_conference_gives_way_to_missing_sheets_but_not_to_finished_work
         await phone.tap("Dự họp")
         await phone.send("/start")
 
-    assert read_main(head) == ["Bảng tiến độ"]
+    assert read_main(head) == ["Bảng theo dõi tiến độ"]
     assert any(button["label"].startswith("Dự họp") for button in list_buttons(head))
     assert read_main(member)[0].startswith("Dự họp")
 

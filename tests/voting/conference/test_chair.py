@@ -267,10 +267,10 @@ async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, ele
     assert not any(route.startswith("chair.close") for route in routes)
     await election.tap(BACK)
     await election.vote(*["yes"] * 8)
-    assert election.text.startswith(
-        "Kết quả vừa rồi:\nThông qua quy chế: đạt, 8/8 phiếu\n\nBầu Cụm"
-    )
-    assert election.text.count("Thông qua quy chế") == 1
+    by_page = election.phone.stage.by_page
+    subject = "Vừa rồi:" if by_page else "Kết quả vừa rồi:\nThông qua quy chế:"
+    assert election.text.startswith(f"{subject} đạt, 8/8 phiếu\n\nBầu Cụm")
+    assert election.text.count("Thông qua quy chế") == (0 if by_page else 1)
 
 
 async def test_a_meeting_can_start_days_early(stage, hall):
@@ -383,7 +383,8 @@ async def test_a_result_is_announced_while_another_vote_runs(stage, election):
 
     await election.follow("Kiểm phiếu")
     await election.show()
-    assert election.text.startswith("Kết quả vừa rồi:\nNghỉ giải lao? đạt, 8/8 phiếu\n\nBầu")
+    subject = "Vừa rồi:" if stage.by_page else "Kết quả vừa rồi:\nNghỉ giải lao?"
+    assert election.text.startswith(f"{subject} đạt, 8/8 phiếu\n\nBầu")
     stage.clock.advance(timedelta(minutes=2))
     await election.show()
     assert election.text.startswith("Bầu")
@@ -391,6 +392,7 @@ async def test_a_result_is_announced_while_another_vote_runs(stage, election):
     assert "đủ phiếu thì chủ trì kiểm sớm" in election.text
 
 
+@pytest.mark.telegram
 async def test_many_results_are_summed_up_and_folded(election):
     title = "Thông qua dự thảo quy chế hoạt động và tiêu chí bình xét của Cụm, phần"
     election.votes.open(*[election.votes.add(title=f"{title} {n}") for n in range(3)])
@@ -450,5 +452,8 @@ async def test_the_sum_of_many_results_leaves_out_a_poll(election):
     await election.show()
     await election.tap("Kiểm phiếu")
 
-    assert election.text.startswith("Kết quả vừa rồi: 3/3 nội dung đạt")
-    assert "7/1" in election.card.screen["notice"]
+    if election.phone.stage.by_page:
+        assert election.text.startswith("Vừa rồi: 3/3 đạt\n\n")
+    else:
+        assert election.text.startswith("Kết quả vừa rồi: 3/3 nội dung đạt")
+        assert "7/1" in election.card.screen["notice"]
