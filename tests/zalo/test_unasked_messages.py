@@ -14,6 +14,7 @@ from tests.reminders.reminding_helpers import DUE_IN, until
 from tests.scoring.way import PeriodDriver
 from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import SessionDriver
+from tests.voting.witnesses import confirm_waiting_hands
 from tests.zalo.zalo_chat_helpers import join_without_page, notified, start
 
 CHECKPOINT = "Mã đối chiếu"
@@ -153,3 +154,25 @@ async def test_the_head_hears_of_several_joinings_at_once(stage):
     (notice,) = head.received[before:]
     assert notice.startswith("2 người đã tham gia bằng lời mời của đồng chí")
     assert (notice.count("Kho bạc"), notice.count("Cục Thống kê")) == (1, 1)
+
+
+async def test_a_meetings_summary_has_every_result_and_lets_a_unit_deny_its_hand(stage):
+    (member,) = await join_without_page(stage, "Kho bạc")
+    await stage.head()
+    room = Room(stage)
+    SessionDriver.everybody_joins(room)
+    by_hands = room.add(form=VotingForm.OPEN, title="Góp quỹ?")
+    room.open()
+    room.by(enter_remaining_hands, by_hands, ["yes"])
+    room.count_or_ask(by_hands)
+    confirm_waiting_hands(stage)
+    by_phone = room.add(form=VotingForm.OPEN, title="Đi Huế?")
+    room.open()
+    room.cast_all(by_phone, *["yes"] * 8)
+    room.close_early(by_phone)
+    room.meeting.by(rollcall.end_meeting, room.meeting.id)
+    await notified(stage)
+
+    assert member.last.startswith("Cuộc họp đã kết thúc")
+    assert member.last.count("8/8 đồng ý") == 2
+    assert "B. Đơn vị tôi bị ghi sai: Góp quỹ?" in member.last

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from handlers.voting.open_votes.opening_plan import OpeningPlan
-from models.voting.rules.motion import VotingForm
+from models.voting.rules.motion import MotionKind, VotingForm
 from tests.stage import MONDAY
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
@@ -66,3 +66,15 @@ def test_a_vote_lasts_from_the_minute_on_the_clock_and_at_least_one(second, minu
     closes_at = OpeningPlan(1, {}, minutes).closes_at(MONDAY + timedelta(seconds=second))
 
     assert closes_at == MONDAY + timedelta(minutes=expected)
+
+
+async def test_a_quick_votes_result_asks_the_head_to_keep_no_checkpoint(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    motion = sitting.add(kind=MotionKind.QUICK, form=VotingForm.OPEN)
+    sitting.open()
+    sitting.cast_all(motion, *["yes"] * 8)
+    sitting.close_early(motion)
+    await stage.later(seconds=2)
+
+    assert count_messages(head, RESULT) == 1
+    assert count_messages(head, "Mã đối chiếu") == 0
