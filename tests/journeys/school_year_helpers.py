@@ -127,6 +127,7 @@ async def hold_conference(stage, people):
     await chair(stage, head, "Mở biểu quyết")
     await vote(stage, present, YES, YES, YES, YES, ABSTAIN)
     await head.send("lấy ý kiến việc góp quỹ cụm 2 triệu")
+    await head.choose("Việc khác")
     await head.choose("Mở biểu quyết")
     await vote(stage, present, YES, NO, YES, YES, NO)
     await wait_for_news(stage)
