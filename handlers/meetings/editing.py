@@ -66,6 +66,7 @@ def ask_meeting_kind_and_start(
     if kind is None:
         return meeting_view.ask_meeting_kind(cluster_id, turn.t)
     year = choose_meeting_year(turn.session, cluster_id, kind, turn.now)
+    act.require_chair(turn.me, cluster_id, kind, year)
     day = planned_day(turn.session, cluster_id, kind, year)
     offers = suggest_start_times(day, turn.now)
     planned = offers[0] if offers and day and offers[0] <= at_hour(day) else None

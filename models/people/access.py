@@ -13,7 +13,7 @@ from datetime import date, timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple, Protocol, TypeVar
 
-from sqlalchemy import Row, bindparam, column, func, or_
+from sqlalchemy import Row, bindparam, column, func, literal_column, or_
 from sqlalchemy import table as table_named
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
@@ -186,7 +186,7 @@ _LAST_SCORED = (
     .where(
         _PERIOD.c.cluster_id == OfficeTerm.cluster_id,
         _PERIOD.c.code == "TK",
-        _PERIOD.c.stage != "cancelled",
+        _PERIOD.c.stage != literal_column("'cancelled'"),  # see `inline`
     )
     .correlate(OfficeTerm)
     .scalar_subquery()

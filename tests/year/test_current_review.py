@@ -107,6 +107,19 @@ def test_only_a_reviews_meeting_keeps_its_year_when_it_moves(flat, kind, year):
     assert [meeting.year for meeting in flat.rows(Meeting)] == [year]
 
 
+def test_the_outgoing_head_calls_her_late_conference_and_no_other_meeting(flat):
+    sitting = SessionDriver(flat)
+    flat.open_period()
+    hand_over(sitting)
+    starts_at = datetime(2027, 4, 20, tzinfo=UTC)
+
+    with pytest.raises(NotForYou):
+        sitting.by(create_draft, 1, MeetingKind.THEMATIC, "Hội nghị", starts_at)
+    sitting.by(create_draft, 1, MeetingKind.YEAR_END, "Hội nghị", starts_at)
+
+    assert [meeting.year for meeting in flat.rows(Meeting)] == [2026]
+
+
 def test_a_head_who_only_acted_finishes_the_year_that_she_led(either_stage):
     sitting = SessionDriver(either_stage)
     term = OfficeTerm(
