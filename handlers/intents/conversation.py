@@ -71,6 +71,7 @@ from handlers.intents.typed_confirmations import (
 )
 from handlers.intents.typed_votes import find_called_ballot, serve_typed_vote
 from handlers.intents.unchanged_screens import warn_of_no_vote
+from handlers.intents.vote_orders import serve_nominees, serve_vote_order
 from handlers.route import pack, unpack
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -87,6 +88,8 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         or serve_room_report(turn, place)
         or serve_chair_request(turn, place)
         or serve_typed_vote(turn, place)
+        or serve_nominees(turn, place)
+        or serve_vote_order(turn, place)
         or propose_named_items(turn, place)
         or serve_sheet_order(turn, place)
         or serve_yes_or_no(turn, place)

@@ -4,6 +4,7 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
+from handlers.intents.commands.vote_question import VOTE_VERB
 from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import speaks_of_self
@@ -11,10 +12,24 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.voting.deciding.next_step import has_own_decisions
 from models.people.queries.questions_to_head import list_inquiries
-from models.scoring.rules.appraiser_replies import restores_points, returns_points
+from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
+from models.voting.rules.motion import VotingForm
 
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})
+STATES_CHOICE = (
+    rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
+    r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
+)
+_MATTERS_OF_VOTES = frozenset(
+    {
+        *("sessions", "honours", "rule_honours", "dossier", "handover", "offices", "leaders"),
+        *("ranking", "rule_grades", "next_stage", "points", "unit", "item", "score", "correct"),
+        *("appraise", "object", "objections"),
+    }
+)
+"""Intents for which an order for a vote is taken because of what the vote is on."""
 _TAKING_BACK = frozenset({"undo", "remove"})
 _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| vào)? chưa"
 """A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
@@ -28,8 +43,13 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
     """Return the intent that this person more likely means; mostly the one that was guessed."""
     if not facts.cluster:
         return intent
+    if _orders_vote(facts, sentence, intent):
+        return "quick_vote"
     choose = _choose_among_questions if grammar.is_question(sentence) else _choose_among_orders
-    intent = choose(facts, sentence, intent)
+    return _choose_by_state(facts, sentence, choose(facts, sentence, intent))
+
+
+def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:
     match intent:
         case "inquiries" | "objections" | "object" | "rule_change_vote" | "withdraw":
             return _choose_among_disputes(facts, sentence, intent)
@@ -50,6 +70,35 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         case "next_stage":
             return _choose_vote_or_scores(facts, sentence)
     return intent
+
+
+def speaks_of_voting(sentence: Sentence) -> bool:
+    """Say whether a sentence has a word for a vote, other than in a reason that it gives."""
+    request = Sentence.read(BECAUSE.split(sentence.typed, maxsplit=1)[0])
+    return bool(request.find(VOTE_VERB)) or "vote" in _list_concepts(request)
+
+
+def _orders_vote(facts: Facts, sentence: Sentence, intent: str) -> bool:
+    """Say whether the head wants a new vote. Which one is for the review's state to offer."""
+    if intent not in ("vote", *_MATTERS_OF_VOTES) or not facts.look_up("run"):
+        return False
+    if grammar.is_question(sentence) or not speaks_of_voting(sentence):
+        return False
+    if _is_about_running_vote(facts, sentence, intent):
+        return False
+    return has_own_decisions(facts.turn, facts.cluster)
+
+
+def _is_about_running_vote(facts: Facts, sentence: Sentence, intent: str) -> bool:
+    """Say whether a sentence may ask for her waiting ballot, state her choice, or end a vote."""
+    if intent == "next_stage":
+        return _choose_vote_or_scores(facts, sentence) != intent
+    if intent != "vote" or not facts.votes:
+        return False
+
+    waiting = {unit.person_id for vote in facts.votes for unit in vote.waiting}
+    is_secret = any(vote.form is VotingForm.SECRET for vote in facts.votes)
+    return is_secret or facts.turn.me.person_id in waiting or bool(sentence.find(STATES_CHOICE))
 
 
 def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> str:

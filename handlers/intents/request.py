@@ -8,7 +8,7 @@ from handlers.intents.classifier.models import ANSWER, classify
 from handlers.intents.classifier.network import Guess
 from handlers.intents.commands.free_text import EVERYBODY, PERSON
 from handlers.intents.definitions import UNIT, load_matcher
-from handlers.intents.disambiguation import choose_neighbour
+from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, continues_last, find_follow_up
 from handlers.intents.interpretation import OPENS_FORM, Request, read_as_intent
@@ -35,10 +35,6 @@ DOUBTFUL_WEIGHT, SEQUEL_WEIGHT = 0.3, 5
 DECISIVE_WEIGHT = 100
 """The factor where a word or two settle it, as “đừng” turns round a command of any length."""
 _NEGATIONS = "đừng|khỏi|khoan|không(?! phải)|chưa|dont|not|no|never"
-_CHOICE = (
-    rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
-    r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
-)
 _GUESSES_READ = 5
 _IDLE_RATIO = 4
 """No button is offered for a reading that is so many times less likely than none at all."""
@@ -90,7 +86,9 @@ def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list
             () if sentence.find(f"{UNIT}|{EVERYBODY}") else ("quiet", "excuse", "later", "skip")
         )
         factors |= dict.fromkeys(("refusal", *of_self), DECISIVE_WEIGHT)
-    if sentence.find(_CHOICE) and facts.votes:  # a choice must not end up in a command or a route
+    if (
+        sentence.find(STATES_CHOICE) and facts.votes
+    ):  # a choice must not end up in a command or a route
         factors["vote"] = DECISIVE_WEIGHT
     odds = {label: x * factors.get(label, 1) for label, x in guesses}
     total = sum(odds.values())

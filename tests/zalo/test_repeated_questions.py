@@ -54,6 +54,7 @@ async def open_quick_vote(stage):
     chair, delegate, _ = await enter_hall(stage)
     await chair.choose("có mặt đủ")
     await chair.send("/bieuquyet Họp ngày 10/12?")
+    await chair.choose("Việc khác")
     await chair.send("MỞ")
     await notified(stage)
     return chair, delegate
@@ -128,6 +129,7 @@ async def test_the_chairs_own_call_does_not_replace_the_list_from_which_she_is_c
     chair, _, _ = await enter_hall(stage)
     await chair.choose("có mặt đủ")
     await chair.send("/bieuquyet Họp ngày 10/12?")
+    await chair.choose("Việc khác")
     await chair.send("MỞ")
     await chair.send("thêm")
     key = chair.key("Cả chương trình")

@@ -19,7 +19,7 @@ from handlers.intents.parsing.dates_and_times import MINUTES, SPAN, TIMES
 from handlers.intents.parsing.sentence import Sentence
 from models.voting.rules.stated_terms import mentions_majority_or_seats
 
-_VERB = (
+VOTE_VERB = (
     "biểu quyết|(?:bỏ|lấy) phiếu|bình chọn|(?:lấy|xin|hỏi) ý kiến|thăm dò|khảo sát|trưng cầu"
     "|vote|poll|ballot"
 )
@@ -38,7 +38,7 @@ _COURTESY = (
     rf"|{PERSON}|[,;]"
 )
 _ORDER_WORDS = (
-    f"{_VERB}|{_ANY_MANNER}|{_ANSWERS}|{_COURTESY}|{_USUAL_MANNER}"
+    f"{VOTE_VERB}|{_ANY_MANNER}|{_ANSWERS}|{_COURTESY}|{_USUAL_MANNER}"
     "|các (?:xã|trường|viện|thành viên)|cụm|khối|tập thể|ý kiến|phiếu|trả lời|hình thức|bằng"
     "|thời lượng|lần|nay|mở|tạo|lập|để|hỏi|coi|câu|chuyện|:|on|about|whether|to|for|until|by"
 )
@@ -60,7 +60,7 @@ def widen_question(wording: Wording) -> Wording:
     clauses = _list_clauses(sentence)
     last = runs[-1].stop
     end = next((clause.stop for clause in clauses if last - 1 in clause), last)
-    is_ordered_first = bool(sentence.cut(0, start).find(_VERB))
+    is_ordered_first = bool(sentence.cut(0, start).find(VOTE_VERB))
     stop = last
     while is_ordered_first and not _ends_order(sentence.cut(stop, end)):
         stop += 1
@@ -90,7 +90,7 @@ def quote_question(wording: Wording) -> str:
 
 def cut_off_order(sentence: Sentence) -> Sentence:
     """Return what follows the words that order a vote; the whole sentence if it has none."""
-    if not sentence.find(_VERB):
+    if not sentence.find(VOTE_VERB):
         return sentence
     return sentence.cut(_find_start(sentence, len(sentence.tokens)))
 
@@ -102,7 +102,7 @@ def list_unused_terms(frame: Sentence) -> list[str]:
     if (names := frame.find(_HIDDEN_NAMES)) and not frame.find("kín|ẩn danh"):
         return [frame.extract(names).typed]
 
-    hands = frame.find(f"(?:{_VERB}) [^:]*(?P<how>giơ tay) [^:]*:")
+    hands = frame.find(f"(?:{VOTE_VERB}) [^:]*(?P<how>giơ tay) [^:]*:")
     return [frame.extract(hands, "how").typed] if hands else []
 
 
@@ -115,7 +115,7 @@ def _find_untagged_question(sentence: Sentence) -> list[range]:
 def _find_start(sentence: Sentence, latest: int) -> int:
     """Return the index of the first word after the order's verb that is no part of the order."""
     lead = sentence.cut(0, latest)
-    verb = lead.find(_VERB)
+    verb = lead.find(VOTE_VERB)
     if verb is None:
         return latest
 
@@ -155,7 +155,7 @@ def _ends_order(words: Sentence) -> bool:
         return False
 
     is_polite = not words.drop(_COURTESY).tokens
-    says_how = words.find(f"{_VERB}|{_ANY_MANNER}|{_ANSWERS}|tạo|lập")
+    says_how = words.find(f"{VOTE_VERB}|{_ANY_MANNER}|{_ANSWERS}|tạo|lập")
     return bool(is_polite or says_how or _gives_deadline(words))
 
 

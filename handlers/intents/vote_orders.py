@@ -1,0 +1,73 @@
+"""Serve the head's typed order for a vote while a review has something to decide."""
+
+from dataclasses import replace
+
+from handlers.intents.commands import confirmation
+from handlers.intents.current_screen import TypingPlace
+from handlers.intents.disambiguation import speaks_of_voting
+from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import LastQuestion
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.splitting import read_message, read_vote_order
+from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
+from handlers.intents.request import LONGEST, extract_meaningful_words
+from handlers.route import unpack
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.deciding.decision_list import list_decisions
+from handlers.voting.deciding.next_step import has_own_decisions
+from handlers.voting.deciding.planned_vote import plan_vote
+from handlers.voting.deciding.read_back import nominate_units
+from models.scoring.tables import PeriodCode
+from models.voting.queries.due_decisions import Decision, load_review
+from models.year.queries.half_years import Half
+
+
+def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
+    """List the due decisions for an order for a vote; None for any other text.
+
+    It comes before the readers of points, which would take “biểu quyết trừ … 1 điểm” for her own
+    cut.
+    """
+    seat = turn.person.seat if turn.person else None
+    is_busy = place.asks or (place.holds_input and not place.route.startswith("decide."))
+    if seat is None or is_busy or len(turn.text) > LONGEST:
+        return None
+    if not (
+        speaks_of_voting(Sentence.read(turn.text)) and has_own_decisions(turn, seat.cluster_id)
+    ):
+        return None
+
+    words = extract_meaningful_words(turn.text)
+    labels = (link.label for link in (*place.buttons, *place.actions))
+    if words in map(extract_meaningful_words, labels):
+        return None
+    first, *others = read_message(turn, turn.text, LastQuestion())
+    if first.intents[:1] != ("quick_vote",) or any(other.command for other in others):
+        return None
+
+    turn = replace(turn, kept={})
+    command = read_vote_order(turn, turn.text)
+    if not command.text:
+        return list_decisions(turn, seat.cluster_id)
+    return confirmation.render_command(Facts(turn), command)
+
+
+def serve_nominees(turn: Turn, place: TypingPlace) -> Screen | None:
+    """Nominate the units that a text names or numbers on a planned election; else return None."""
+    route, args = unpack(place.route)
+    is_election = route in ("decide.nominees", "decide.show") and args[-1] == Decision.ELECTION
+    if not is_election or "?" in turn.text or len(turn.text) > LONGEST:
+        return None
+
+    key = Half(int(args[0]), int(args[1]), PeriodCode(args[2]))
+    plan = plan_vote(turn, load_review(turn.session, key, turn.now), Decision.ELECTION)
+    # Only the list shows numbers, so the read-back gets keys that nobody can type.
+    sign = 1 if route == "decide.nominees" else -1
+    listed = {sign * number: unit for number, unit in enumerate(plan.eligible, 1)}
+    named = parse_unit_list(turn.text, NAMES_ONLY, plan.units, listed)
+    if named is None or not named.states:
+        return None
+
+    unit_ids = [listed[number].unit_id for number in named.states]
+    return nominate_units(turn, key, Decision.ELECTION, unit_ids, stands=True)
