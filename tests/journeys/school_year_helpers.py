@@ -56,13 +56,13 @@ NO = "Không đồng ý"
 ABSTAIN = "Không có ý kiến"
 
 
-async def invite_schools(installation, user, size=None, day="27/11/2026"):
+async def invite_schools(installation, user, size=None, **when):
     """Set the cluster up for a class of user, and return the people and their invitations."""
     units = UNITS[:size]
     people = [user(installation, name) for name in PEOPLE[: len(units)]]
     if user is ZaloUser:
-        return people, await set_up(installation, "Bot Zalo", TOKEN, units, TABLE, day)
-    return people, await set_up(installation, "Telegram", DEFAULT_TOKEN, units, TABLE, day)
+        return people, await set_up(installation, "Bot Zalo", TOKEN, units, TABLE, **when)
+    return people, await set_up(installation, "Telegram", DEFAULT_TOKEN, units, TABLE, **when)
 
 
 async def work_through_year(stage, people, invitations):

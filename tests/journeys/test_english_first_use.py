@@ -89,8 +89,9 @@ async def submit_sheet(member):
 
 
 async def hold_vote(head, members):
-    await head.say("/vote Shall we meet in the town hall?")
-    await head.press("quick.open")
+    await head.say("/vote")
+    await head.press("decide.show")
+    await head.press("decide.open")
     for member in members:
         await member.open_home()
         await member.press("ballot.tap")
@@ -125,4 +126,5 @@ async def test_a_stranger_does_the_three_jobs_and_meets_no_vietnamese(tmp_path, 
 
         await hold_vote(head, (late, prompt))
         await expect(head.card).to_contain_text(re.compile("Passed: 3(/| of )3"))
+        await expect(head.card).to_contain_text("locked")
         await head.press("results.show")

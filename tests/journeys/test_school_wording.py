@@ -19,7 +19,9 @@ async def test_messages_titles_and_papers_name_the_school_year(empty_url, tmp_pa
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         stage = installation.stage
         people = [ZaloUser(installation, name) for name in PEOPLE[: len(UNITS)]]
-        invitations = await set_up(installation, "Bot Zalo", TOKEN, UNITS, TABLE, kind="school")
+        invitations = await set_up(
+            installation, "Bot Zalo", TOKEN, UNITS, TABLE, beginning="school-2026-review"
+        )
         await work_through_year(stage, people, invitations)
         titles = [row.title for table in (Meeting, Motion) for row in stage.rows(table)]
         files = [file for file in stage.rows(PaperFile) if file.name.endswith(".docx")]

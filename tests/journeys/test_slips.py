@@ -10,6 +10,7 @@ from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import TelegramUser, ZaloUser
 from tests.journeys.school_year_helpers import UNITS, invite_schools, work_through_year
 from tests.journeys.slip_helpers import SlipTrials
+from tests.journeys.vote_command_helpers import SIZE, decide_review, submit_sheets
 
 SEED = 1
 
@@ -26,3 +27,19 @@ async def test_a_slip_changes_no_fact(user, empty_url, tmp_path, monkeypatch, py
 
     assert trials.faults == []
     assert {*+trials.tried} == {*trials.slips, "news that arrived"}
+
+
+async def test_a_slip_changes_no_vote_without_a_meeting(
+    empty_url, tmp_path, monkeypatch, pytestconfig
+):
+    async with install(empty_url, tmp_path, monkeypatch) as installation:
+        people, invitations = await invite_schools(installation, ZaloUser, size=SIZE)
+        await submit_sheets(installation.stage, people, invitations, has_meeting=False)
+        trials = SlipTrials(installation, people, UNITS, pytestconfig.getoption("slips"), SEED)
+        for person in (people[0], people[-1]):  # the other members are alike
+            person.before_message = trials.try_slips
+        await decide_review(installation.stage, people, is_year_end=True, has_meeting=False)
+    print(f"tried {dict(trials.tried)}")
+
+    assert trials.faults == []
+    assert trials.tried.total() > 0

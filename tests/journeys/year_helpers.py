@@ -10,7 +10,9 @@ from tests.journeys.people_helpers import OfficePC
 SAMPLE_TABLE = object()
 
 
-async def set_up(installation, bot, token, units, table, day="27/11/2026", kind="calendar"):
+async def set_up(
+    installation, bot, token, units, table, day="27/11/2026", beginning="calendar-2026-review"
+):
     """Go through the set-up pages at the PC, and return the texts of the invitations."""
     pc = OfficePC(installation.stage)
     await pc.open(ROOT + SIGN_IN)
@@ -18,7 +20,7 @@ async def set_up(installation, bot, token, units, table, day="27/11/2026", kind=
     roster = "\n".join([f"{units[0]} (Cụm trưởng)", f"{units[1]} (Cụm phó)", *units[2:]])
     await pc.choose(
         "Tiếp tục",
-        {"Tên cụm": "Cụm thi đua số 3", "mỗi dòng": roster, "Sắp tới": f"{kind}-2026-review"},
+        {"Tên cụm": "Cụm thi đua số 3", "mỗi dòng": roster, "Sắp tới": beginning},
     )
     await pc.choose("Tạo cụm")
     await pc.choose("Tiếp theo")
