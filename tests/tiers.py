@@ -85,7 +85,8 @@ CI = {
         "bot": "scheduler",
         "bot/sending": "delivery outbox",
         "reminders": "reminding_edges",
-        "shared": "calendar past_days working_days",
+        "shared": "calendar past_days working_days years",
+        "year": "current_review",
         "year/rules": "review_deadlines year_steps",
     },
     "a main journey breaks; the first use runs in a browser": {
@@ -95,7 +96,10 @@ CI = {
         "journeys": "chat_alone english_first_use english_year vote_command zalo_year",
     },
     "a translation, the manual or a check is wrong": {
-        ".": "absent_words architecture catalogs docs docs_labels guards release_check tiers",
+        ".": """
+            absent_words architecture catalogs docs docs_labels guards release_check tiers
+            year_guesses
+        """,
         "web": "new_scripts",
     },
 }

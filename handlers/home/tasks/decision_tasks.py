@@ -28,7 +28,8 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
         return DecisionTasks()
     period = glance.period
     awaits_sheets = period.stage is Stage.SCORING and glance.submitted < glance.units
-    if awaits_sheets or period.stage is Stage.PUBLISHED or here.survey.has.correction:
+    has_other_task = here.survey.has.open_vote or here.survey.has.correction
+    if awaits_sheets or has_other_task or period.stage is Stage.PUBLISHED:
         return DecisionTasks()
 
     session = here.turn.session
