@@ -86,9 +86,11 @@ class Situation:
 
     def _is_task(self, duty: Duty) -> bool:
         """Leave out the head's steps that other tasks lead to in their time, and lapsed ones."""
+        is_lapsed = duty.quiet_after is not None and self.now > duty.quiet_after
+        if "report" in duty.about:  # once its review has ended, only the to-do list keeps it
+            return not is_lapsed
         if "by_head" not in duty.about or duty.cluster_id != self.cluster_id:
             return True
-        is_lapsed = duty.quiet_after is not None and self.now > duty.quiet_after
         return duty.about["code"] not in _LED_TO and not is_lapsed
 
     @cached_property
