@@ -418,7 +418,7 @@ async def test_going_back_to_the_choice_of_an_honour_shows_the_present_step(stag
     assert scored.card.route == picker
 
     await scored.show()
-    while not scored.card.screen["text"].count("giới thiệu đơn vị nào"):
+    while not scored.card.screen["text"].count("Giới thiệu đơn vị nào"):
         await scored.follow("Mở bình xét")
         motion = scored.open_motions[0]
         keys = tuple(option["key"] for option in motion.options[: motion.terms["seats"]])
