@@ -48,7 +48,7 @@ CI = {
         "voting/open_votes": "group_vote voting",
         "voting/outcome": "counting tellers",
         "voting/preparing": "everyday_questions",
-        "zalo": "ballot_delivery zalo_votes",
+        "zalo": "ballot_delivery quota zalo_votes",
     },
     "a secret choice leaks": {
         "bot": "ballot_key_store logs",

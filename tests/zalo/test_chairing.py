@@ -120,7 +120,7 @@ async def reach_nomination(stage):
     room = Room(stage)
     await notified(stage)
     await chair.send("menu")
-    assert "giới thiệu đơn vị nào" in await chair.choose("Điều hành")
+    assert "Giới thiệu đơn vị nào" in await chair.choose("Điều hành")
     return chair, room
 
 

@@ -42,7 +42,7 @@ def read_hall_screen(hall):
 
 async def test_one_nominee_is_elected_by_hands_in_four_taps_and_named(stage):
     hall = await begin(stage)
-    assert "giới thiệu đơn vị nào làm Cụm trưởng năm 2027?" in hall.text
+    assert "Giới thiệu đơn vị nào làm Cụm trưởng năm 2027?" in hall.text
     assert not [label for label in hall.phone.buttons if "✅" in label or "Mở bầu" in label]
 
     await hall.tap("Kho bạc")
@@ -87,7 +87,7 @@ async def test_after_a_rejection_the_chair_is_asked_again(stage):
     await hall.phone.tap_data(f"hands.all:{hall.open_motions[0].id}:no", hall.card.message_id)
     await hall.follow("Kiểm phiếu")
     assert "Kho bạc Nhà nước không trúng cử" in hall.text
-    assert "giới thiệu đơn vị nào làm Cụm trưởng" in hall.text
+    assert "Giới thiệu đơn vị nào làm Cụm trưởng" in hall.text
 
 
 async def test_the_table_takes_four_taps_and_closing_publishes_it(stage):

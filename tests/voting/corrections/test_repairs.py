@@ -63,7 +63,7 @@ async def test_a_vote_opened_by_mistake_is_cancelled_and_the_step_asks_afresh(st
     assert await repair(hall, "Hủy biểu quyết", "Mở nhầm", "Hủy biểu quyết") == 3
 
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
-    assert "giới thiệu đơn vị nào" in hall.text
+    assert "Giới thiệu đơn vị nào" in hall.text
     await elect(hall, "Hải quan")
     for paper in await close(hall):
         assert "Lý do: Mở nhầm biểu quyết" in paper
