@@ -153,6 +153,7 @@ async def test_in_an_empty_room_it_stays_a_draft_of_the_meetings_only_session(st
     head, meeting = await stage.head(), call_roll(stage)
     for question in ("Họp sáng?", "Họp chiều?"):
         await head.send(f"/bieuquyet {question}")
+        await head.tap("Việc khác")
         await head.tap("công khai")
 
     assert "không đủ phiếu" in head.card
