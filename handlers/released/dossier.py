@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import date
 
 from handlers.dossier import dossier_view as view
+from handlers.dossier.dossier_progress import DossierProgress
 from handlers.honours.honour_words import name_proposed_honour
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
@@ -66,14 +67,33 @@ def show_dossier(found: DossierState, t: Translator, propose: Button | None = No
     return compose(layout, rows, route=pack("dossier.show", *key))
 
 
-@also_accepts(view.render_paper)
+def _render_dated_paper(
+    progress: DossierProgress,
+    kind: PaperKind,
+    today: date,  # noqa: ARG001 - a released parameter
+    t: Translator,
+) -> Screen:
+    """Draw one paper for callers of 0.4.0 to 0.8.0, who also pass the day."""
+    return view.render_paper(progress, kind, t)
+
+
+@also_accepts(_render_dated_paper)
 def show_paper(found: DossierState, each: DossierPaperState, t: Translator) -> Screen:
     """Draw one paper: its draft, and the file that takes its place."""
     buttons = view.list_file_buttons(found, each, t)
     return view.compose_paper(found, each.kind, _describe_paper(each, t), buttons, t)
 
 
-@also_accepts(view.render_correction)
+def _render_dated_correction(
+    progress: DossierProgress,
+    t: Translator,
+    today: date,  # noqa: ARG001 - a released parameter
+) -> Screen:
+    """Draw a correction for callers of 0.4.0 to 0.8.0, who also pass the day."""
+    return view.render_correction(progress, t)
+
+
+@also_accepts(_render_dated_correction)
 def show_correction(found: DossierState, t: Translator) -> Screen:
     """Draw the papers that a correction would hold."""
     key = (found.cluster_id, found.year)

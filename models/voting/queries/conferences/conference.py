@@ -28,7 +28,7 @@ from models.scoring.tables import Period, TableVersion
 from models.shared.dates import local_date
 from models.shared.tables import select_columns
 from models.voting.queries.conferences.programme import (
-    REVIEWED,
+    find_review,
     find_reviewed_period,
     group_by_step,
     list_motions,
@@ -111,8 +111,8 @@ class Conference:
     @property
     def review(self) -> ReviewState:
         """The review that a mid-year, preparatory or year-end meeting decides."""
-        meeting = self.meeting
-        return ReviewState(self.cluster, meeting.year, REVIEWED[meeting.kind], self.period, meeting)
+        review = find_review(self.meeting)
+        return ReviewState(self.cluster, review.year, review.code, self.period, self.meeting)
 
     @property
     def quorum(self) -> Quorum:
