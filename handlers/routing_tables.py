@@ -25,7 +25,7 @@ from handlers.home.account import data_export, logins, notifications, settings
 from handlers.home.groups import posts, telegram_group, vote_posts, zalo_group
 from handlers.home.papers import bundles, mailing
 from handlers.honours import honour_plan, honours
-from handlers.intents import conversation, main_commands, question_to_head
+from handlers.intents import conversation, main_commands, question_to_head, vote_command
 from handlers.intents.answering import answers, guides
 from handlers.intents.rulebook import answers as rule_answers
 from handlers.meetings import (
@@ -114,7 +114,7 @@ from handlers.voting import criteria_changes, past_votes
 from handlers.voting.casting import ballot, divided_hands, show_of_hands, witnessing
 from handlers.voting.conference import chair, hall_codes, nominating, reopen, roll_call, score_votes
 from handlers.voting.corrections import revote, score_table_votes
-from handlers.voting.deciding import decision_list, publishing, read_back, unit_points, vote_command
+from handlers.voting.deciding import decision_list, publishing, read_back, unit_points
 from handlers.voting.open_votes import (
     absent_voters,
     early_count,

@@ -14,6 +14,7 @@ from handlers.voting.conference.chair_view import (
     render_conference_step,
     show_step,
 )
+from handlers.voting.deciding.planned_vote import keep_planned_vote
 from handlers.voting.deciding.read_back import show_decision
 from handlers.voting.open_votes import opening
 from handlers.voting.words import make_motion_wording
@@ -105,7 +106,8 @@ def _find_later_step(turn: Turn, meeting_id: int) -> Screen | None:
 @on.show("honours.levels")
 def ask_level(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Screen:
     """Ask whose honours the cluster proposes."""
-    return view.ask_level(_require_plan(turn, cluster_id, year, meeting_id), meeting_id, turn.t)
+    plan = _require_plan(turn, cluster_id, year, meeting_id)
+    return keep_planned_vote(turn, view.ask_level(plan, meeting_id, turn.t))
 
 
 @on.act("honours.level", light=True)
@@ -121,7 +123,7 @@ def list_units(turn: Turn, cluster_id: int, year: int, meeting_id: int, page: in
     if moved_on := _find_later_step(turn, meeting_id):
         return moved_on
     plan = _require_plan(turn, cluster_id, year, meeting_id)
-    return view.render_units(plan, meeting_id, page, turn.t)
+    return keep_planned_vote(turn, view.render_units(plan, meeting_id, page, turn.t))
 
 
 @on.show("honours.row")
@@ -133,7 +135,7 @@ def ask_honour(turn: Turn, cluster_id: int, year: int, unit_id: int, meeting_id:
     row = plan.find_row(unit_id)
     if row is None:
         raise UnknownButton
-    return view.ask_honour(plan, row, meeting_id, turn.t)
+    return keep_planned_vote(turn, view.ask_honour(plan, row, meeting_id, turn.t))
 
 
 @on.act("honours.set")

@@ -71,7 +71,12 @@ from handlers.intents.typed_confirmations import (
 )
 from handlers.intents.typed_votes import find_called_ballot, serve_typed_vote
 from handlers.intents.unchanged_screens import warn_of_no_vote
-from handlers.intents.vote_orders import serve_nominees, serve_vote_order
+from handlers.intents.vote_orders import (
+    render_vote_order,
+    serve_likely_vote_order,
+    serve_nominees,
+    serve_vote_order,
+)
 from handlers.route import pack, unpack
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -216,7 +221,7 @@ def _serve_read_message(turn: Turn, place: TypingPlace, requests: list[Request])
         return reply_aside(turn, place, requests)
     if COMMAND in turn.kept:
         return cancel_open_command(turn, first) or serve_on_card(turn, place, requests)
-    return serve_requests(turn, requests)
+    return serve_likely_vote_order(turn, requests) or serve_requests(turn, requests)
 
 
 def _asks_to_send_ballot(request: Request) -> bool:
@@ -266,6 +271,10 @@ def take_up_command(turn: Turn, intent: str = "") -> Screen:
     _, text = turn.kept.get(TYPED, ("", ""))
     if not text:
         raise StaleCard
+    if intent == "quick_vote":
+        request = read_message(turn, text, LastQuestion())[0]
+        return render_vote_order(replace(turn, text=text), request)
+
     requests = read_message(turn, text, LastQuestion(), intent)
     chosen = [replace(request, is_question=False) for request in requests]
     return serve_without_opening(replace(turn, text=text), chosen)

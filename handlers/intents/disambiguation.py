@@ -4,7 +4,7 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
-from handlers.intents.commands.vote_question import VOTE_VERB
+from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
 from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import speaks_of_self
@@ -30,6 +30,7 @@ _MATTERS_OF_VOTES = frozenset(
     }
 )
 """Intents for which an order for a vote is taken because of what the vote is on."""
+_SHORTEST_MATTER = 4
 _TAKING_BACK = frozenset({"undo", "remove"})
 _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| vào)? chưa"
 """A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
@@ -86,7 +87,16 @@ def _orders_vote(facts: Facts, sentence: Sentence, intent: str) -> bool:
         return False
     if _is_about_running_vote(facts, sentence, intent):
         return False
+    if intent == "vote" and not facts.votes and _brings_question(sentence):
+        return True
     return has_own_decisions(facts.turn, facts.cluster)
+
+
+def _brings_question(sentence: Sentence) -> bool:
+    """Say whether a matter follows the word for a vote, other than the writer's own choice."""
+    if not sentence.find(VOTE_VERB) or sentence.find(STATES_CHOICE):
+        return False
+    return len(cut_off_order(sentence).tokens) >= _SHORTEST_MATTER
 
 
 def _is_about_running_vote(facts: Facts, sentence: Sentence, intent: str) -> bool:

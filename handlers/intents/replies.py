@@ -37,7 +37,7 @@ from models.shared.text import WORDS_AT_MOST
 _OF_PERIOD = frozenset({*STAGES, "running", "opened", "fixed", "sheet", "sent", "unsent", "table"})
 """The facts that depend on how far the scoring period has come."""
 _BARE_WISH = 8
-"""With more words, a wish to ask the head holds the question, which is kept for forwarding."""
+"""With more words, a text may hold a question, which is kept for the head or for a vote."""
 
 
 class ScreenOpening(NamedTuple):
@@ -242,6 +242,9 @@ def render_offers(turn: Turn, request: Request) -> Screen:
     if facts.votes and any(offer.to.startswith("ask.take") for offer in buttons):
         sentence, buttons = compose_reply(turn, _offer_screens(facts, request))
     is_closed = request.is_refusal or request.remark not in (None, Remark.CHAT)
+    is_unread = not (buttons or request.is_settled)
+    if is_unread and stored and len(turn.text.split()) > _BARE_WISH and facts.look_up("run"):
+        buttons.append(button(turn.t("Put it to the vote"), "ask.take", "quick_vote"))
     if facts.seat and not (facts.look_up("run") or is_closed):
         head = office_name(Office.HEAD, facts.seat.cluster_kind, turn.t)
         label = turn.t("Ask the %(head)s", head=head)

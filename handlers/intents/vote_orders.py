@@ -1,17 +1,21 @@
-"""Serve the head's typed order for a vote while a review has something to decide."""
+"""Serve the head's typed order for a vote, which first gets the decisions that are due."""
 
 from dataclasses import replace
 
+from handlers.formatting import capitalise
 from handlers.intents.commands import confirmation
+from handlers.intents.commands.vote_question import VOTE_VERB
+from handlers.intents.commands.vote_terms import read_ordered_terms
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.disambiguation import speaks_of_voting
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
+from handlers.intents.interpretation import Request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message, read_vote_order
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from handlers.route import unpack
+from handlers.route import pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.deciding.decision_list import list_decisions
@@ -45,12 +49,41 @@ def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
     first, *others = read_message(turn, turn.text, LastQuestion())
     if first.intents[:1] != ("quick_vote",) or any(other.command for other in others):
         return None
+    return render_vote_order(turn, first)
 
+
+def serve_likely_vote_order(turn: Turn, requests: list[Request]) -> Screen | None:
+    """Serve a text that is an order for a vote by its likeliest reading; else return None.
+
+    The list of decisions asks back by itself. Without one, the text must speak of voting.
+    """
+    first, *others = requests
+    if others or not first.offers or first.offers[0].to != pack("ask.take", "quick_vote"):
+        return None
+    facts = Facts(turn)
+    # While a vote is open, a stray sentence may well be somebody's choice.
+    if facts.votes:
+        return None
+    if has_own_decisions(turn, facts.cluster):
+        return render_vote_order(turn, first)
+
+    order = read_message(turn, turn.text, LastQuestion(), "quick_vote")[0]
+    is_plain = order.command and not order.unused and Sentence.read(turn.text).find(VOTE_VERB)
+    return render_vote_order(turn, first) if is_plain else None
+
+
+def render_vote_order(turn: Turn, request: Request) -> Screen:
+    """Take the text as an order for a vote. `request` is how it reads without that hint."""
     turn = replace(turn, kept={})
+    facts = Facts(turn)
     command = read_vote_order(turn, turn.text)
     if not command.text:
-        return list_decisions(turn, seat.cluster_id)
-    return confirmation.render_command(Facts(turn), command)
+        return list_decisions(replace(turn, kept=read_ordered_terms(facts).kept), facts.cluster)
+
+    if not (request.is_understood or Sentence.read(turn.text).find(VOTE_VERB)):
+        # Nothing shows where the order ends and its question begins.
+        command = replace(command, text=capitalise(turn.text))
+    return confirmation.render_command(facts, command)
 
 
 def serve_nominees(turn: Turn, place: TypingPlace) -> Screen | None:

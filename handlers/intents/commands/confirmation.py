@@ -13,6 +13,7 @@ from handlers.field_kinds import OwnDraft
 from handlers.intents.commands import meetings, messages, scoring
 from handlers.intents.commands.command import Command, CommandKind, CommandSlot, Verb, name_units
 from handlers.intents.commands.corrections import fill_slot
+from handlers.intents.commands.vote_terms import read_ordered_terms
 from handlers.intents.conversation_keys import COMMAND
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
@@ -88,7 +89,7 @@ def render_command(facts: Facts, command: Command, slot: CommandSlot | None = No
     """Ask for `slot` or for the first missing one; if none is, ask for confirmation."""
     if command.verb is Verb.QUICK_VOTE:
         preview = partial(_preview_quick_vote, facts.turn, command)
-        return put_decisions_first(facts.turn, command.cluster, preview)
+        return put_decisions_first(facts.turn, command.cluster, read_ordered_terms(facts), preview)
     t = facts.turn.t
     kind = KINDS[command.verb]
     had_units = bool(command.units)

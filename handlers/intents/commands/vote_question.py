@@ -29,7 +29,9 @@ _USUAL_MANNER = (
     "|ngay|luôn|giúp|về|việc|nội dung|câu hỏi|vấn đề|này|sau|như|một|online|trực tuyến|xong"
 )
 _DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
-_HIDDEN_NAMES = r"(?:ẩn|giấu|không \w+) tên"
+_HIDDEN_NAMES = r"(?:ẩn|giấu|(?:không|đừng) \w+) tên"
+_SECRET = "kín|ẩn danh|secret|anonymous"  # noqa: S105 - no password
+_BEFORE_MANNER = f"(?:{VOTE_VERB}|bầu|phiếu|cần|phải|để|a)"
 _SECRECY = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|kín|ẩn danh"
 _ANY_MANNER = f"{_SECRECY}|giơ tay|công khai(?: tên)?"
 _ANSWERS = "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?"
@@ -104,6 +106,13 @@ def list_unused_terms(frame: Sentence) -> list[str]:
 
     hands = frame.find(f"(?:{VOTE_VERB}) [^:]*(?P<how>giơ tay) [^:]*:")
     return [frame.extract(hands, "how").typed] if hands else []
+
+
+def quote_secrecy(sentence: Sentence) -> str:
+    """Return the words by which an order asks for a secret ballot; empty if it does not."""
+    wanted = sentence.drop(rf"(?:không|đừng|khỏi|no|not)(?: {_BEFORE_MANNER}){{0,4}} (?:{_SECRET})")
+    match = wanted.find(f"(?:phiếu )?(?:{_SECRET})|{_HIDDEN_NAMES}|(?:không|đừng) công khai")
+    return wanted.extract(match).typed if match else ""
 
 
 def _find_untagged_question(sentence: Sentence) -> list[range]:

@@ -12,6 +12,7 @@ from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.deciding.next_step import list_own_decisions
+from handlers.voting.deciding.ordered_terms import OrderedTerms, get_ordered_terms
 from handlers.voting.deciding.words import explain_waiting, name_decision
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
@@ -30,22 +31,24 @@ _OTHER = "other_question"
 _WORDS_SHOWN = 80
 
 
-def put_decisions_first(turn: Turn, cluster_id: int, preview: Callable[[], Screen]) -> Screen:
+def put_decisions_first(
+    turn: Turn, cluster_id: int, terms: OrderedTerms, preview: Callable[[], Screen]
+) -> Screen:
     """List the due decisions, with the head's own question last; without any, `preview` that."""
     if not may_ask_question(turn, cluster_id):
-        return list_decisions(turn, cluster_id)
+        return list_decisions(replace(turn, kept=terms.kept), cluster_id)
 
     quick_vote = preview()
     stored = quick_vote.kept.get("quick")
     words = QuickQuestion(*stored).text if stored else ""
-    kept = {**quick_vote.kept, _OTHER: [quick_vote.route, words]}
+    kept = {**quick_vote.kept, **terms.kept, _OTHER: [quick_vote.route, words]}
     return _render_list(turn, cluster_id, kept) or quick_vote
 
 
 @on.show("decide.list")
 def list_decisions(turn: Turn, cluster_id: int) -> Screen:
     """List the due decisions; without any, ask for a question."""
-    kept = turn.kept if _OTHER in turn.kept else {}
+    kept = turn.kept if _OTHER in turn.kept else get_ordered_terms(turn).kept
     return _render_list(turn, cluster_id, kept) or ask_question(
         replace(turn, kept=kept), cluster_id
     )

@@ -2,14 +2,16 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import cached_property
 from typing import Any, NamedTuple
 
 from sqlmodel import Session
 
 from handlers.route import decode_moment, encode_moment
+from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.deciding.ordered_terms import OrderedTerms, get_ordered_terms
 from handlers.voting.words import format_title, make_cluster_wording
 from models.criteria.rules.settings import BallotRules
 from models.people.queries.members import MemberUnit, member_units
@@ -28,15 +30,17 @@ from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.rules.closing_time import choose_closing_time
+from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import (
     Manner,
+    choose_form,
     find_offered_manner,
     fit_form,
     list_possible_manners,
 )
 from models.voting.tables import MotionState
 
-_KEY = "decision"
+_KEY = "planned_vote"
 
 
 class Choices(NamedTuple):
@@ -60,6 +64,8 @@ class PlannedVote:
     is_paper_only: bool
     """Some voter can cast no secret ballot."""
     choices: Choices
+    ordered: OrderedTerms
+    """What her typed order has asked for. Her later choices go before it."""
 
     @property
     def args(self) -> tuple[object, ...]:
@@ -69,7 +75,8 @@ class PlannedVote:
     @property
     def kept(self) -> dict[str, Any]:
         """The choices as the card stores them, under the name of the votes that they are for."""
-        return {_KEY: [_name_votes(self.review, self.votes), list(self.choices)]}
+        name = _name_votes(self.review, self.votes)
+        return {**self.ordered.kept, _KEY: [name, list(self.choices)]}
 
     @cached_property
     def ballot(self) -> BallotRules:
@@ -89,10 +96,22 @@ class PlannedVote:
         return [manner for manner in possible if self.conference or manner is not Manner.HANDS]
 
     @property
+    def secret_manner(self) -> Manner | None:
+        """How the units can vote in secret: on phones, or else on paper."""
+        for manner in self.manners:
+            forms = {choose_form(manner, motion.kind, self.ballot) for motion in self.votes.planned}
+            if VotingForm.OPEN not in forms:
+                return manner
+        return None
+
+    @property
     def chosen_manner(self) -> Manner | None:
         """The manner that replaces the motions' own forms, if one does."""
         if self.choices.manner in self.manners:
             return Manner(self.choices.manner)
+        if self.ordered.secrecy and self.secret_manner:
+            return self.secret_manner
+
         # Units that do not meet cannot be handed paper ballots, unless their rules demand it.
         is_new = not (self.votes.drafts or self.votes.again)
         avoids_paper = self.is_paper_only and self.conference is None and is_new
@@ -109,8 +128,7 @@ class PlannedVote:
     @property
     def takes_nominees(self) -> bool:
         """Whether it is an election's first round. A repeated or further round has its own."""
-        is_first = not self.votes.again and all(draft.round == 1 for draft in self.votes.drafts)
-        return self.decision is Decision.ELECTION and is_first
+        return self.decision is Decision.ELECTION and _is_first_round(self.votes)
 
     @property
     def eligible(self) -> list[MemberUnit]:
@@ -127,10 +145,37 @@ class PlannedVote:
         return [unit for unit in self.eligible if unit.unit_id in unit_ids]
 
     @property
+    def takes_deadline(self) -> bool:
+        """Whether the vote runs until a set time. Hands and paper are counted on the spot."""
+        return self.manner not in (Manner.HANDS, Manner.PAPER)
+
+    @property
+    def minutes(self) -> int:
+        """The ordered duration, which runs from the opening; 0 if none applies."""
+        return self.ordered.minutes if self.takes_deadline and not self.choices.until else 0
+
+    @property
     def until(self) -> datetime | None:
         """The deadline; None for a meeting's usual minutes from the opening."""
+        if self.minutes:
+            return self.turn.now + timedelta(minutes=self.minutes)
+
+        ordered = self.ordered.until if self.takes_deadline else ""
         usual = None if self.conference else choose_closing_time(self.turn.now)
-        return decode_moment(self.choices.until) or usual
+        return decode_moment(self.choices.until or ordered) or usual
+
+    @property
+    def unmet_terms(self) -> list[str]:
+        """The words of her order that the vote cannot follow."""
+        ordered = self.ordered
+        unmet = []
+        if ordered.secrecy and self.secret_manner is None:
+            unmet.append(ordered.secrecy)
+
+        has_deadline = ordered.minutes or ordered.until or self.choices.until
+        if ordered.deadline and not (self.takes_deadline and has_deadline):
+            unmet.append(ordered.deadline)
+        return unmet
 
     @cached_property
     def titles(self) -> list[str]:
@@ -153,7 +198,7 @@ class PlannedVote:
             self.titles,
             [unit.unit_id for unit in self.nominees],
             self.manner.value,
-            encode_moment(self.until) if self.until else "",
+            self.minutes or (encode_moment(self.until) if self.until else ""),
             review.meeting.id if review.meeting else 0,
             hash_table_state(session, review.period) if review.period else "",
             [
@@ -188,9 +233,25 @@ def plan_vote(turn: Turn, review: ReviewState, decision: Decision) -> PlannedVot
         ]
     votes = replace(votes, new=tuple(new))
 
+    ordered = get_ordered_terms(turn)
     name, stored = turn.kept.get(_KEY, ("", ()))
-    choices = Choices(*stored) if name == _name_votes(review, votes) else Choices()
-    return PlannedVote(turn, review, decision, votes, conference, is_paper_only, choices)
+    if name == _name_votes(review, votes):
+        choices = Choices(*stored)
+    elif decision is Decision.ELECTION and votes.planned and _is_first_round(votes):
+        choices = Choices(nominees=ordered.list_nominees(votes.planned[0].kind))
+    else:
+        choices = Choices()
+    return PlannedVote(turn, review, decision, votes, conference, is_paper_only, choices, ordered)
+
+
+def keep_planned_vote(turn: Turn, screen: Screen) -> Screen:
+    """Carry the head's order and choices over a screen that leads back to the read-back."""
+    choices = {_KEY: turn.kept[_KEY]} if _KEY in turn.kept else {}
+    return replace(screen, kept={**screen.kept, **get_ordered_terms(turn).kept, **choices})
+
+
+def _is_first_round(votes: NextVotes) -> bool:
+    return not votes.again and all(draft.round == 1 for draft in votes.drafts)
 
 
 def _name_votes(review: ReviewState, votes: NextVotes) -> str:

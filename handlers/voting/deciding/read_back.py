@@ -16,7 +16,8 @@ from handlers.turn import Turn
 from handlers.voting.conference.words import name_table_change
 from handlers.voting.deciding import read_back_view as view
 from handlers.voting.deciding.decision_list import list_decisions
-from handlers.voting.deciding.planned_vote import PlannedVote, plan_vote
+from handlers.voting.deciding.ordered_terms import get_ordered_terms, warn_of_unmet_terms
+from handlers.voting.deciding.planned_vote import PlannedVote, keep_planned_vote, plan_vote
 from handlers.voting.deciding.unit_points import ask_unit
 from handlers.voting.deciding.words import (
     Waiting,
@@ -66,12 +67,17 @@ def _with_plan(
     if waiting := explain_waiting(turn, review, decision):
         return _show_waiting(turn, review, decision, waiting)
     if decision is Decision.POINTS and review.period:
-        return ask_unit(turn, review, review.period)
+        ordered = get_ordered_terms(turn)
+        warning = warn_of_unmet_terms([ordered.secrecy, ordered.deadline], turn.t)
+        units = ask_unit(turn, review, review.period)
+        return units.with_notice(warning) if warning else units
 
     plan = plan_vote(turn, review, decision)
     if plan.votes.lot:
         return show_result(turn, plan.votes.lot.id)
-    return serve(plan) if plan.votes.can_open else _complete_honours(turn, review)
+    if not plan.votes.can_open:
+        return keep_planned_vote(turn, _complete_honours(turn, review))
+    return serve(plan)
 
 
 def _show_waiting(turn: Turn, review: ReviewState, decision: Decision, waiting: Waiting) -> Screen:

@@ -27,6 +27,7 @@ from handlers.screen import (
 )
 from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.conference.voting_method import name_manner
+from handlers.voting.deciding.ordered_terms import warn_of_unmet_terms
 from handlers.voting.deciding.planned_vote import PlannedVote
 from handlers.voting.deciding.table_view import (
     explain_presenting,
@@ -43,7 +44,7 @@ from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan
 from models.scoring.queries.progress_board import sheets_in
 from models.scoring.tables import Period
-from models.voting.queries.due_decisions import Decision, ReviewState
+from models.voting.queries.due_decisions import Decision, ReviewState, list_vacant_offices
 from models.voting.queries.motion import map_voting_leaders
 from models.voting.queries.results import result_for
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
@@ -88,7 +89,7 @@ def render_read_back(plan: PlannedVote) -> Screen:
         body=join_paragraphs(layout.body, _describe_terms(plan)),
         entries=(*layout.entries, *_list_warnings(plan)),
     )
-    if plan.manner not in (Manner.HANDS, Manner.PAPER):
+    if plan.takes_deadline:
         changes.append(button(t("Change the closing time"), "decide.when", *plan.args))
     if plan.manners[1:]:
         changes.append(button(t("Change the method"), "decide.how", *plan.args))
@@ -145,9 +146,21 @@ def _lay_out_election(plan: PlannedVote) -> tuple[Layout, list[Button]]:
         return Layout(plan.titles[0], body=describe_sequel(result, t)), []
 
     names = join_short_names([unit.short_name for unit in plan.nominees], t)
-    layout = Layout(plan.titles[0], body=t("Nominated: %(names)s", names=names))
+    body = join_lines(t("Nominated: %(names)s", names=names), _say_head_comes_first(plan))
+    layout = Layout(plan.titles[0], body=body)
     change = button(t("Add or change nominees"), "decide.nominees", *plan.args)
     return layout, [change] if plan.takes_nominees else []
+
+
+def _say_head_comes_first(plan: PlannedVote) -> Markup:
+    """Say that this election is not the deputy's, while both offices are vacant."""
+    t = plan.turn.t
+    vacant = list_vacant_offices(plan.turn.session, plan.review)
+    if not vacant[1:] or plan.votes.planned[0].kind is not vacant[0]:
+        return NO_WORDS
+
+    head, deputy = (office_name(OFFICE_OF[kind], plan.review.cluster.kind, t) for kind in vacant)
+    return t("The %(head)s is elected first, then the %(deputy)s.", head=head, deputy=deputy)
 
 
 def _describe_terms(plan: PlannedVote) -> Markup:
@@ -159,6 +172,7 @@ def _describe_terms(plan: PlannedVote) -> Markup:
         t("Voting method: %(form)s.", form=_name_method(plan, plan.manner)),
         _describe_deadline(plan),
         needed and t("To pass, %(needed)s.", needed=needed),
+        warn_of_unmet_terms(plan.unmet_terms, t),
     )
 
 
@@ -171,10 +185,11 @@ def _name_method(plan: PlannedVote, manner: Manner) -> Markup:
 
 def _describe_deadline(plan: PlannedVote) -> Markup:
     t = plan.turn.t
-    if plan.manner in (Manner.HANDS, Manner.PAPER):
+    if not plan.takes_deadline:
         return NO_WORDS
-    if plan.until is None:
-        return t("Open for %(span)s.", span=describe_voting_duration(MEETING_MINUTES, t))
+    if plan.minutes or plan.until is None:
+        minutes = plan.minutes or MEETING_MINUTES
+        return t("Open for %(span)s.", span=describe_voting_duration(minutes, t))
     return t("Open until %(time)s %(day)s.", time=t.time(plan.until), day=t.day(plan.until))
 
 
@@ -218,7 +233,8 @@ def ask_nominees(plan: PlannedVote) -> Screen:
         back = make_back_row(t, "decide.show", *plan.args)
     else:
         back = make_back_row(t, "decide.list", plan.review.cluster.id)
-    return _compose(plan, Layout(title, entries=entries), (back,), "decide.nominees")
+    layout = Layout(title, body=_say_head_comes_first(plan), entries=entries)
+    return _compose(plan, layout, (back,), "decide.nominees")
 
 
 def ask_method(plan: PlannedVote) -> Screen:

@@ -31,7 +31,11 @@ from models.voting.queries.due_decisions import (
 
 
 def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
-    """Ask whose points are to change; before that, offer to present a table that is not open."""
+    """Ask whose points are to change; before that, offer to present a table that is not open.
+
+    Presenting cannot wait for the opening of the vote: it settles and reveals the very points and
+    ranks that the vote's read-back states.
+    """
     t = turn.t
     table = load_scores(turn, period)
     back = make_back_row(t, "decide.list", period.cluster_id)

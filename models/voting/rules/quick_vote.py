@@ -25,15 +25,13 @@ from models.voting.rules.motion import (
     usual_terms,
 )
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
-from models.voting.rules.stated_terms import split_off_terms
+from models.voting.rules.stated_terms import SENTENCE_BREAK, split_off_terms
 from models.voting.rules.typed_choice import read_opinion
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
 _BETWEEN_OPTIONS = re.compile(r"[;|]| / ")
 _BETWEEN_NAMES = re.compile(r",? or |, | hay | hoặc ")
 _ANY_DIVIDER = re.compile(r"[;|]|,(?![0-9])|(?<![0-9])/| [-–] | (?:hay|hoặc|và|or|and) ")
-_SENTENCE_BREAK = re.compile(r"[^\WA-Z][.!] +\w")
-"""In the last option of a line, this begins a remark. “TP. Huế” is an abbreviation."""
 _YES_OR_NO = re.compile(r"\b(?:khong|ko|chua)(?: a)?\W*$")
 _CLOSING_LINE = re.compile(r"(?:xin )?(?:tran trong(?: cam on)?|cam on(?: \w+){0,3})\W*")
 _ALTERNATIVES = re.compile(
@@ -264,7 +262,7 @@ def add_alternatives(text: str) -> str:
     if match is None or split_vote_lines(text)[1:] or _has_doubtful_commas(match["options"]):
         return text
     lead, *options = re.split(r",? (?:hay|hoặc)(?: là)?(?: ở| tại| vào)? |, ", match["options"])
-    if _SENTENCE_BREAK.search(options[-1]):
+    if SENTENCE_BREAK.search(options[-1]):
         return text
 
     # The first one is as long as the next, unless a name or a word such as “ở” shows its start.
@@ -295,7 +293,7 @@ def _split_at_colon(line: str) -> list[str]:
     """Split “Chọn nơi họp: Huế, Vinh” into question and options; leave any other line whole."""
     question, _, rest = line.rpartition(": ")
     asked = fold_text(question)
-    is_choice = _ASKS_WHICH.search(asked) or " / " in rest
+    is_choice = _ASKS_WHICH.search(asked) or " / " in rest or _offers_alternatives(asked, rest)
     is_yes_or_no = _YES_OR_NO.search(fold_text(rest))
     if not (question and is_choice) or is_yes_or_no or _PROPOSES.search(asked):
         return [line]
@@ -304,6 +302,16 @@ def _split_at_colon(line: str) -> list[str]:
     mark = "?" if line.endswith("?") else ""
     names = [option[:1].upper() + option[1:] for option in options]
     return [question + mark, *names] if len(names) > 1 else [line]
+
+
+def _offers_alternatives(topic: str, rest: str) -> bool:
+    """Say whether a topic is followed by a bare “A, B or C?”, and not by a whole question."""
+    names = _split_names(rest)
+    if not (names and _ENGLISH_ALTERNATIVES.search(rest)) or topic.endswith(("vote", "poll")):
+        return False
+
+    first, *others = (len(name.split()) for name in names)
+    return first <= max(others) + 1
 
 
 def _split_options(text: str) -> list[str]:
@@ -339,7 +347,7 @@ def has_unclear_options(text: str) -> bool:
         listed = lines[len(lines) - len(options) :]
         is_mixed = len({bool(_BULLET.match(line)) for line in listed}) > 1
         is_one_line = "\n" not in text.strip()
-        return is_mixed or (is_one_line and bool(_SENTENCE_BREAK.search(lines[-1])))
+        return is_mixed or (is_one_line and bool(SENTENCE_BREAK.search(lines[-1])))
 
     question, _, rest = first.rstrip("? ").partition("?")
     if not rest:

@@ -47,6 +47,8 @@ _MAJORITY = _compile(
 )
 _SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
 _COURTESIES = re.compile(r"(?:\W|\b(?:xin|tran trong|cam on|nhe|a|thanks|thank you)\b)*")
+SENTENCE_BREAK = re.compile(r"[^\WA-Z][.!] +\w")
+"""In the last option of a line, this begins a remark. “TP. Huế” is an abbreviation."""
 _DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
 _DEADLINE = _compile(
     r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|deadline(?! for| of)"
@@ -90,18 +92,31 @@ def mentions_majority_or_seats(text: str) -> bool:
 
 
 def find_trailing_words(content: MotionContent) -> str:
-    """Return the words after a title's question mark, unless they only thank or list its options.
+    """Return the words after a question or its options, unless they only thank or list options.
 
     Terms that bind have left the title, so in any language these words have no effect. Those that
     sound like a term are left to `list_unbound_terms`.
     """
     _, mark, rest = content.title.rpartition("?")
+    rest = _find_remark_after_options(content) or (rest if mark else "")
     words = fold_text(rest)
     lists_options = any(fold_text(option.label) in words for option in content.options)
     is_known_term = mentions_majority_or_seats(rest) or _SECRET.search(rest) or _NAMED.search(rest)
-    if not mark or lists_options or is_known_term or _COURTESIES.fullmatch(words):
+    if lists_options or is_known_term or _COURTESIES.fullmatch(words):
         return ""
     return rest.strip(' ,;:.()"“”')
+
+
+def _find_remark_after_options(content: MotionContent) -> str:
+    """Return the sentences that follow the last option, in its own label or in the title."""
+    labels = [option.label for option in content.options]
+    if not labels or any(map(SENTENCE_BREAK.search, labels[:-1])):
+        return ""
+
+    listed = re.search(f"{re.escape(labels[-1])}.*", content.title, re.IGNORECASE)
+    ending = listed[0] if listed else labels[-1]
+    start = SENTENCE_BREAK.search(ending)
+    return ending[start.end() - 1 :] if start else ""
 
 
 def list_unbound_terms(content: MotionContent, *, is_secret: bool, units: int = 0) -> list[str]:

@@ -78,3 +78,35 @@ async def test_a_typed_change_of_points_stays_the_vote_that_she_asked_for(stage)
     await head.tap("Mở biểu quyết")
 
     assert [motion.subject["change"]["typed"] for motion in review.running] == ["20"]
+
+
+async def test_with_nothing_due_an_order_is_read_back_at_once(stage):
+    head = await stage.head()
+    titles = []
+    for text in ORDERS[-5:]:
+        await head.tap_data("help.show")
+        await head.send(text)
+        titles.append(head.card.partition("\n")[0])
+
+    assert titles == [
+        "Năm sau họp trực tuyến mỗi quý một lần",
+        "Thu quỹ 2 triệu, công khai chi tiêu hằng tháng",
+        "Which venue?",
+        "Moving the meeting to March",
+        "Chọn 2 trong 3 nơi",
+    ]
+
+
+async def test_a_long_text_that_is_not_understood_can_be_put_to_the_vote(stage):
+    head = await stage.head()
+    RemoteReview(stage)
+    await order_vote(head)
+    await head.send(
+        "Đề nghị các đ/c chọn chuyên đề SHCM học kỳ 2. PA1 ứng dụng AI trong dạy học; "
+        "PA2 đổi mới kiểm tra, đánh giá; PA3 tư vấn tâm lý học đường"
+    )
+    await head.tap("Đưa ra biểu quyết")
+    assert LIST in head.card
+
+    await head.tap("Việc khác")
+    assert "Đề nghị các đ/c chọn chuyên đề" in head.card

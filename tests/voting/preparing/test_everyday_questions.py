@@ -17,6 +17,7 @@ from models.voting.rules.corrections import can_be_foreseen
 from models.voting.rules.further_options import add_options, read_further_options
 from models.voting.rules.motion import USUAL_BALLOT, VotingForm, check_motion
 from models.voting.rules.quick_vote import convert_to_plurality, parse_question
+from models.voting.rules.stated_terms import find_trailing_words
 from models.voting.tables import Motion
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.intents.turns import with_turn
@@ -76,6 +77,32 @@ async def test_an_order_keeps_the_alternatives_before_its_deadline(stage):
         f"{question.capitalize()}\n\n1. Thi cầu lông\n2. Bóng chuyền hơi\n3. Kéo co\n"
         "Hạn 15:00 thứ Ba 10/11."
     )
+
+
+@pytest.mark.parametrize(
+    ("text", "options"),
+    [
+        ("Sport: football, chess or table tennis?", ["Football", "Chess", "Table tennis"]),
+        ("Venue: Hue or Vinh?", ["Hue", "Vinh"]),
+        ("Venue: shall we meet in Hue or Vinh?", []),
+        ("Fund: raise it or not?", []),
+    ],
+)
+def test_bare_alternatives_after_a_topic_are_its_options(text, options):
+    assert [option.label for option in parse(text).options] == options
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("Thế nào?\nTốt\nKhá. Giữ bí mật", "Giữ bí mật"),
+        ("Thế nào: tốt, khá. Giữ bí mật\nTốt\nKhá", "Giữ bí mật"),
+        ("Ở đâu?\nVinh\nTP. Huế", ""),
+        ("Ở đâu?\nVinh. Đi tàu\nHuế. Đi xe", ""),
+    ],
+)
+def test_a_sentence_after_the_options_is_asked_about(text, words):
+    assert find_trailing_words(parse(text)) == words
 
 
 def test_options_give_the_same_vote_however_they_are_sent():

@@ -3,6 +3,8 @@
 from dataclasses import replace
 
 from handlers import advertised, on
+from handlers.intents.commands.vote_terms import read_ordered_terms
+from handlers.intents.facts import Facts
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
@@ -32,7 +34,10 @@ def serve_vote_command(turn: Turn) -> Screen:
 
     if not turn.text:
         return list_decisions(turn, cluster_id)
-    return put_decisions_first(turn, cluster_id, lambda: preview_typed_question(turn, cluster_id))
+    terms = read_ordered_terms(Facts(turn))
+    return put_decisions_first(
+        turn, cluster_id, terms, lambda: preview_typed_question(turn, cluster_id)
+    )
 
 
 def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:

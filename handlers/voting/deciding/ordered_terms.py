@@ -1,0 +1,50 @@
+"""What a typed order has said about its vote. The card keeps it until the vote is opened."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.turn import Turn
+
+_KEY = "ordered_terms"
+
+
+class OrderedTerms(NamedTuple):
+    """The terms for whichever decision the head picks from the list."""
+
+    secrecy: str = ""
+    """Her words that ask for a secret ballot."""
+    deadline: str = ""
+    """Her words that give a deadline. If it is possible, `minutes` or `until` holds it."""
+    minutes: int = 0
+    until: str = ""
+    """Encoded as in a payload."""
+    units: Sequence[int] = ()
+    elections: Sequence[str] = ()
+    """The kinds of election whose offices she has named."""
+
+    @property
+    def kept(self) -> dict[str, Any]:
+        """The terms as the card stores them; nothing if there are none."""
+        return {_KEY: list(self)} if any(self) else {}
+
+    def list_nominees(self, election: str) -> Sequence[int]:
+        """List the named units, unless some of them may be meant for another office."""
+        return self.units if set(self.elections) <= {election} else ()
+
+
+def get_ordered_terms(turn: Turn) -> OrderedTerms:
+    """Return the terms that the card keeps."""
+    return OrderedTerms(*turn.kept.get(_KEY, ()))
+
+
+def warn_of_unmet_terms(words: Sequence[str], t: Translator) -> Markup:
+    """Say that a vote will not have these terms of her order; nothing if all are empty."""
+    if not any(words):
+        return Markup()
+    return t(
+        "⚠️ You wrote “%(words)s”, but that does not apply to this vote.",
+        words="”, “".join(filter(None, words)),
+    )
