@@ -30,6 +30,7 @@ _MATTERS_OF_VOTES = frozenset(
     }
 )
 """Intents for which an order for a vote is taken because of what the vote is on."""
+_OWN_BALLOT = f"(?:cho (?:tôi|mình)|let me) (?:bầu|{VOTE_VERB})"
 _SHORTEST_MATTER = 4
 _TAKING_BACK = frozenset({"undo", "remove"})
 _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| vào)? chưa"
@@ -103,6 +104,8 @@ def _is_about_running_vote(facts: Facts, sentence: Sentence, intent: str) -> boo
     """Say whether a sentence may ask for her waiting ballot, state her choice, or end a vote."""
     if intent == "next_stage":
         return _choose_vote_or_scores(facts, sentence) != intent
+    if intent == "vote" and sentence.find(_OWN_BALLOT):
+        return True
     if intent != "vote" or not facts.votes:
         return False
 

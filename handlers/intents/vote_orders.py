@@ -88,9 +88,10 @@ def render_vote_order(turn: Turn, request: Request) -> Screen:
 
 def serve_nominees(turn: Turn, place: TypingPlace) -> Screen | None:
     """Nominate the units that a text names or numbers on a planned election; else return None."""
+    if not place.route.startswith(("decide.nominees:", "decide.show:")):
+        return None
     route, args = unpack(place.route)
-    is_election = route in ("decide.nominees", "decide.show") and args[-1] == Decision.ELECTION
-    if not is_election or "?" in turn.text or len(turn.text) > LONGEST:
+    if args[-1] != Decision.ELECTION or "?" in turn.text or len(turn.text) > LONGEST:
         return None
 
     key = Half(int(args[0]), int(args[1]), PeriodCode(args[2]))

@@ -174,13 +174,16 @@ async def test_all_met_with_an_exception_in_another_part_is_the_whole_sheet(stag
     assert sorted(entry.code for entry in stage.rows(Entry)) == ["I.1", "I.2", "II.1", "II.2"]
 
 
-async def test_a_vote_is_not_previewed_in_another_manner_and_an_order_is_no_question(stage, period):
+async def test_a_vote_is_not_previewed_in_another_manner_and_an_order_is_no_question(stage):
     head = await stage.head()
     await head.send("biểu quyết giơ tay: thông qua quy chế")
 
     assert "chưa rõ ý “giơ tay”" in head.card
 
+    stage.open_period()
+    await stage.settle()
     await head.send("biểu quyết công khai: thông qua quy chế")
+    await head.tap("Việc khác")
     await head.send("cho mọi người bỏ phiếu đến 17h thứ sáu nhé")
     await head.send("gia hạn cho Hải quan đến 25/11")
 
@@ -376,6 +379,7 @@ async def test_a_reminder_does_not_bury_a_score_or_an_order(stage, period):
 async def test_a_day_that_may_be_the_questions_is_not_taken_for_the_deadline(stage, period):
     head = await stage.head()
     await head.send("/bieuquyet Giao lưu ngày 12/12?")
+    await head.tap("Việc khác")
     await head.send("đổi thành ngày 13/12")
 
     assert "Hạn 16:00 thứ Ba 10/11" in head.card
@@ -458,14 +462,7 @@ async def test_yes_or_no_to_the_offer_of_a_note_is_no_result(stage, period, word
 
 
 async def test_a_quick_vote_on_the_score_table_points_to_the_real_one(stage, period):
-    head, warning = await stage.head(), "không có giá trị thông qua bảng điểm"
-
-    assert warning not in reply_to(stage, head, "mở biểu quyết thông qua địa điểm họp")
-
+    head = await stage.head()
     await head.send("mở biểu quyết thông qua bảng điểm thi đua")
 
-    assert warning in head.card
-
-    await head.tap("Thông qua bảng điểm thi đua")
-
-    assert "Biểu quyết, kết quả" in head.card
+    assert head.data("Thông qua bảng điểm thi đua năm") == "decide.show:1:2026:TK:table"

@@ -151,6 +151,7 @@ async def test_a_button_opens_only_the_question_that_it_was_shown_with(stage):
 
 async def test_in_an_empty_room_it_stays_a_draft_of_the_meetings_only_session(stage):
     head, meeting = await stage.head(), call_roll(stage)
+    await stage.settle()
     for question in ("Họp sáng?", "Họp chiều?"):
         await head.send(f"/bieuquyet {question}")
         await head.tap("Việc khác")
