@@ -19,7 +19,7 @@ from models.voting.rules.motion import ABSTAIN, NO, YES
 ABSENT = "absent"
 PRESENT = "present"
 
-Listed = Mapping[int, RollUnit | OnRoll]
+Listed = Mapping[int, RollUnit | OnRoll | MemberUnit]
 """The units that may be named, by their numbers."""
 
 _STATE = "xstate"
