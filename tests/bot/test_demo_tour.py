@@ -143,6 +143,7 @@ async def test_on_a_phone_it_is_all_done_for_a_vietnamese_reader_who_then_starts
         await reach_step(page, "remind")
         await expect(page.locator("#jobs .done")).to_have_count(0)
         await send(head, "biểu quyết nhanh")
+        await clicks(head.locator("#card").get_by_role("button", name="Việc khác"))
         await expect(head.locator("#card")).to_contain_text("Cần biểu quyết việc gì?")
 
         await page.get_by_role("link", name="Tự khám phá").click()
