@@ -262,9 +262,10 @@ def _list_action_rows(
 
 def _make_year_row(calendar: YearCalendar, reader: CalendarReader) -> tuple[Button, ...]:
     before, after = calendar.year - 1, calendar.year + 1
+    name = calendar.year_kind.format_number
     return tuple(
         button(label, "calendar.show", calendar.cluster_id, year)
-        for label, year in ((f"◀️ {before}", before), (f"{after} ▶️", after))
+        for label, year in ((f"◀️ {name(before)}", before), (f"{name(after)} ▶️", after))
         if reader.first_year <= year <= reader.last_year
     )
 

@@ -3,10 +3,12 @@
 import pickle
 import re
 from datetime import date
+from io import BytesIO
 from pathlib import Path
 
 import pytest
 from babel.messages.pofile import read_po
+from openpyxl import Workbook
 from sqlmodel import update
 
 import handlers
@@ -20,7 +22,10 @@ from models.criteria.rules.default_names import fit_default_title, translate_def
 from models.criteria.rules.editing.settings import move_to_year
 from models.people.tables import Cluster
 from models.shared.years import YearKind
+from tests.autopilot.calendar_helpers import change_cluster
+from tests.autopilot.years_helpers import TABLE, create_cluster
 from tests.databases import CLUSTER, OTHER_CLUSTER
+from tests.journeys.installation_helpers import install
 from tests.scoring.way import PeriodDriver
 
 HANDLERS = Path(handlers.__file__).parent
@@ -119,3 +124,28 @@ def test_a_table_that_is_kept_for_the_next_school_year_names_it():
     table = read_sample_criteria() | {"year": 2026, "title_vi": "TIÊU CHÍ NĂM HỌC 2026 - 2027"}
 
     assert move_to_year(table, 2027)["title_vi"] == "TIÊU CHÍ NĂM HỌC 2027 - 2028"
+
+
+async def test_the_calendar_turns_to_school_years(stage):
+    change_cluster(stage, year_kind=YearKind.SCHOOL)
+    head = await stage.head()
+    await head.tap_data("calendar.show:1:2026")
+
+    assert {"◀️ 2025–2026", "2027–2028 ▶️"} <= set(head.buttons)
+
+
+async def test_set_up_previews_an_untitled_table_by_school_year(empty_url, tmp_path, monkeypatch):
+    book = Workbook()
+    for row in (("TT", "Nội dung", "Điểm chuẩn"), *TABLE):
+        book.active.append(row)
+    file = BytesIO()
+    book.save(file)
+
+    async with install(empty_url, tmp_path, monkeypatch) as installation:
+        stage = installation.stage
+        pc = await create_cluster(stage, has_table=False, beginning="school-2026-start")
+        await pc.choose("Tiếp theo")
+        await pc.press(pc.main_button, file=("bang-diem.xlsx", file.getvalue()))
+        await pc.choose("Đúng, tiếp tục")
+
+    assert "Bảng tiêu chí năm học 2026–2027" in pc.text
