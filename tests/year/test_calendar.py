@@ -351,6 +351,16 @@ def _tick(session, me, year, step, *, done=True):
 # -- what a step hangs on ---------------------------------------------------------------------
 
 
+async def test_the_calendars_deadline_is_offered_once(stage):
+    year = Year(stage, 2026)
+    head = await stage.head()
+    year.moves(YearStep.YEAR_REPORT, end_of_day(date(2026, 11, 16)))
+    await opens(head, year, "step", "year_report")
+    await head.tap("Mở đợt tự chấm")
+
+    assert [label for label in head.buttons if "16/11" in label] == ["Theo lịch năm: thứ Hai 16/11"]
+
+
 async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     year, head = Year(stage, 2026), await stage.head()
     member = await stage.joins("Cục Hải quan")

@@ -146,7 +146,8 @@ def ask_due(
             if code in REVIEWS
             else t("Usual date: %(day)s", day=day)
         )
-        dates.insert(0, (str(usual), planned))
+        others = [(label, at) for label, at in dates if label != day]
+        dates = [(str(usual), planned), *others]
     args = (cluster_id, year, code.value)
     primary = 0 if planned else min(1, len(dates) - 1)  # two weeks, if they fit
     rows = []
