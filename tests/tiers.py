@@ -81,7 +81,7 @@ CI = {
         "zalo": "zalo_sheet",
     },
     "a reminder does not come": {
-        "autopilot": "conferences opening",
+        "autopilot": "conferences opening without_meeting",
         "bot": "scheduler",
         "bot/sending": "delivery outbox",
         "reminders": "reminding_edges",

@@ -43,7 +43,7 @@ def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     is_head = access.may(turn.me, params["cluster"], Right.RUN)
     match question:
         case Question.OUTCOME:
-            ask = view.ask_for_successor if review.conference.done else view.ask_whether_held
+            ask = view.ask_for_successor if review.conference.is_settled else view.ask_whether_held
             return ask(review, turn.t)
         case Question.TABLE:
             return view.ask_for_table(review, turn.t)

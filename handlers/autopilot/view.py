@@ -51,9 +51,9 @@ def _describe_settings(cluster: Cluster, reviews: Sequence[Review], t: Translato
             "sends conference reminders."
         )
 
-    planned = [describe_opening(review, review.opening, t) for review in reviews if review.opening]
+    planned = describe_next_opening(reviews, t)
     if planned:
-        opening = planned[0]
+        opening = planned
     elif cluster.opening_mode is OpeningMode.AUTOMATIC:
         opening = t(
             "The bot opens self-scoring two weeks before the calendar's deadline, once there is a "
@@ -86,6 +86,12 @@ def _list_choices(
             if scope is not cluster.scoring_scope:
                 yield make_scope_button(cluster.id, scope, t)
         yield button(t("Stop calendar reminders"), "autopilot.reminders", cluster.id, 0)
+
+
+def describe_next_opening(reviews: Sequence[Review], t: Translator) -> Markup:
+    """Describe the first opening that the clock will carry out; empty if there is none."""
+    planned = (describe_opening(review, review.opening, t) for review in reviews if review.opening)
+    return next(planned, Markup())
 
 
 def describe_opening(review: Review, opening: Opening, t: Translator) -> Markup:

@@ -41,6 +41,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
 from handlers.reminders.duty_view import QUESTION_SHOWN
+from handlers.route import pack
 from handlers.screen import (
     Button,
     Rows,
@@ -91,7 +92,8 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     unlisted = [task for task in others if task.action.to not in shown]
     reserved = int(_has_lately_agreed(here) and len(links) < room)  # a line for the repairs
     listed = _list_other_tasks(here, unlisted, room - reserved - len(links))
-    if here.is_head and len(links) + len(listed) < room - reserved:
+    asks_for_day = first.action.to == pack("schedule.day", here.cluster_id)
+    if here.is_head and not asks_for_day and len(links) + len(listed) < room - reserved:
         listed += _offer_other_conference_day(here, shown)
     may_repair = (here.is_head and here.period) or _has_lately_agreed(here)
     if may_repair and len(links) + len(listed) < room:

@@ -1,11 +1,12 @@
 """Screens of the planned reminders."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.autopilot.view import describe_next_opening
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status, warn
@@ -28,6 +29,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.year.layout_parts import join_parts
+from models.autopilot.queries.reviews import Review
 from models.people.tables import Office
 from models.reminders.plan import PlanState, ReminderScope, SlotState
 from models.reminders.rules.plan import Planned, hash_duty_subject
@@ -48,16 +50,21 @@ def format_moment(at: datetime, now: datetime, t: Translator) -> Markup:
     return Markup("{} {}").format(t.time(at), t.day(at, now))
 
 
-def render_reminder_plan(state: PlanState, page: int, now: datetime, t: Translator) -> Screen:
-    """Render a page of the planned reminders, the next one first."""
+def render_reminder_plan(
+    state: PlanState, page: int, now: datetime, t: Translator, reviews: Sequence[Review] = ()
+) -> Screen:
+    """Render a page of the planned reminders, and say when the next self-scoring opens."""
     desk = state.desk
     current = select_page(state.planned, page, PER_PAGE, "reminders.plan", desk.cluster_id)
+    summary = (
+        t("Units that finish in the meantime will not be reminded.")
+        if current.rows
+        else t("No reminders are planned, because nothing is due.")
+    )
     layout = Layout(
         t("Upcoming reminders"),
         context=desk.cluster_name,
-        body=t("Units that finish in the meantime will not be reminded.")
-        if current.rows
-        else t("No reminders are planned, because nothing is due."),
+        body=join_lines(describe_next_opening(reviews, t), summary),
         entries=tuple(_make_entry(planned, desk, now, t) for planned in current.rows),
     )
     steps = button(t("Reminder schedule"), "ladders.list", desk.cluster_id, role="menu")

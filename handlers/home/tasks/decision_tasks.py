@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
+from handlers.home.tasks.setup_tasks import find_near_review
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.voting.deciding.next_step import offer_next_step
 from models.scoring.rules.stages import Stage
@@ -18,7 +19,7 @@ class DecisionTasks(NamedTuple):
     begun: Sequence[Task] = ()
     """The units have approved the table without a meeting, so they go on that way."""
     possible: Sequence[Task] = ()
-    """A conference may decide it instead, so it is never the main button."""
+    """Never the main button: a conference may decide it instead, or the next review is near."""
 
 
 def list_decision_tasks(here: Situation) -> DecisionTasks:
@@ -41,4 +42,6 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
     has_met = any(map(has_roll, list_review_meetings(session, review)))
     task = make_task_from_button(step, context=period_name(period.code, period.year, here.t))
     is_begun = period.is_locked_as_voted and not has_met
-    return DecisionTasks(begun=[task]) if is_begun else DecisionTasks(possible=[task])
+    if not is_begun or (here.is_head and find_near_review(here)):
+        return DecisionTasks(possible=[task])
+    return DecisionTasks(begun=[task])

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from handlers.dossier.dossier_view import name_dossier
 from handlers.formatting import name_cluster_report
 from handlers.home.reader_facts import SOON, Situation
+from handlers.home.tasks.setup_tasks import find_near_review
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.screen import button
 from models.dossier.queries.dossier import has_own_minutes, read_details
@@ -101,7 +102,7 @@ def _list_mid_year_report(situation: Situation) -> Iterator[Task]:
     year = situation.this_year
     code = PeriodCode.MID_YEAR
     is_stale = situation.turn.today >= situation.seat.year_kind.closing_season(year)[0]
-    if is_stale or not _is_reviewed(situation, year, code):
+    if is_stale or not _is_reviewed(situation, year, code) or find_near_review(situation):
         return
     half = Half(situation.cluster_id, year, code)
     unasked = read_details(situation.turn.session, half, situation.now).unasked

@@ -28,7 +28,7 @@ def is_outcome_unknown(
     joined_at = find_first_joining(session, calendar.cluster_id)
     if joined_at is not None and joined_at > conference.at:
         return False
-    return not conference.done or lacks_successor(session, calendar, code, now)
+    return not conference.is_settled or lacks_successor(session, calendar, code, now)
 
 
 def lacks_successor(

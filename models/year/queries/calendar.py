@@ -122,11 +122,18 @@ class StepState:
     source: DateSource = DateSource.CALENDAR
     is_void: bool = False
     """Whether it is a meeting whose day does not count: see `_list_void_meetings`."""
+    is_waived: bool = False
+    """Whether it is a conference that nobody dated, of a review decided without a meeting."""
 
     @property
     def starts_at(self) -> datetime:
         """When a meeting on this date begins: at the usual hour, unless one was given."""
         return compute_meeting_start(self.at)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether it was done, or the cluster has done without it."""
+        return self.done or self.is_waived
 
     @property
     def usual(self) -> UsualDate:
@@ -204,7 +211,7 @@ class YearCalendar:
         """Say whether a meeting is still to come, whether or not it was called in the bot."""
         state = self.state(step)
         closing = self.state(YearStep.YEAR_REVIEW)
-        if state.done or state.starts_at <= now or (closing.link and closing.at <= now):
+        if state.is_settled or state.starts_at <= now or (closing.link and closing.at <= now):
             return False
         return self.is_planned(step)
 
@@ -222,7 +229,7 @@ class YearCalendar:
         """Return whether the year goes on without this step unless the head dates or begins it."""
         if state.link or state.is_chosen:
             return False
-        if state.step is YearStep.GUIDANCE:
+        if state.step is YearStep.GUIDANCE or state.is_waived:
             return True
         left_out = state.step in (YearStep.CROSS, YearStep.PREPARATORY)
         return left_out and (self._follows_conference(state) or bool(find_unordered(self.plan)))
@@ -317,7 +324,9 @@ class YearCalendar:
 
     def present(self, now: datetime) -> StepState | None:
         """Return the current step: the first one that is under way or still ahead."""
-        waiting = (state for state in self.steps if not state.done and not self.passed(state, now))
+        waiting = (
+            state for state in self.steps if not (state.is_settled or self.passed(state, now))
+        )
         return next((state for state in waiting if state.link or state.at >= now), None)
 
     def overdue(self, now: datetime) -> tuple[StepState, ...]:
@@ -411,6 +420,7 @@ def build_calendar(
     steps = _follow_conferences(steps, records, (cluster_id, year))
     void = _list_void_meetings(steps, records)
     steps = [replace(state, is_void=True) if state.step in void else state for state in steps]
+    steps = _waive_conferences(steps, records)
 
     own = {sheet.period_id: sheet for sheet in sheets}
     for period in (row for row in records.periods if row.period in reviews):
@@ -524,6 +534,21 @@ def _list_void_meetings(steps: Iterable[StepState], records: YearRecords) -> set
 
     uncalled = (state for state in steps if state.step in MEETING_OF and state.link is None)
     return {state.step for state in uncalled if is_called_off(state) or has_lapsed(state)}
+
+
+def _waive_conferences(steps: Iterable[StepState], records: YearRecords) -> list[StepState]:
+    """Mark the default conference of each review whose table was approved without a meeting."""
+    approved = {row.period for row in records.periods if row.is_voted and row.stage.is_fixed}
+    if any(row.kind is MeetingKind.PREPARATORY for row in records.meetings):
+        approved.discard(PeriodCode.YEAR_END)
+
+    conferences = {review.conference for code, review in REVIEW_OF.items() if code in approved}
+    return [
+        replace(state, is_waived=True)
+        if state.step in conferences and state.source is DateSource.USUAL
+        else state
+        for state in steps
+    ]
 
 
 def _list_hidden_steps(

@@ -192,6 +192,7 @@ _PARTS = {
         Period.id,
         col(Period.code).label("period"),
         Period.stage,
+        (col(Period.voted_version) == Period.version).label("is_voted"),
         Period.opened_by,
         Period.due_at,
         Period.grace_days,

@@ -1,0 +1,127 @@
+"""A review that is decided without a meeting announces none, and does not hold up the next."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from models.scoring.actions.score_table.versions import bind_version
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, PeriodCode
+from models.shared.dates import local_date
+from models.shared.years import YearKind
+from models.year.rules.steps import YearStep
+from tests.autopilot.calendar_helpers import change_cluster, count_texts, run_on, set_conference
+from tests.autopilot.years_helpers import Mornings, set_clock
+from tests.journeys.installation_helpers import install
+from tests.journeys.people_helpers import ZaloUser
+from tests.journeys.school_year_helpers import invite_schools
+from tests.journeys.vote_command_helpers import SIZE, decide_review
+from tests.journeys.year_helpers import join, wait_for_news
+from tests.scoring.way import PeriodDriver
+from tests.year.calendar_helpers import Year
+from tests.year.following import find_main, jump_to
+
+
+def lock_table(stage, *, is_voted=True, **period):
+    driver = PeriodDriver(stage, **period)
+    for advance in (driver.submit_all, driver.close, driver.appraise_all, driver.open):
+        advance()
+    stage.clock.advance(stage.rows(Period)[0].review_due_at - stage.clock() + timedelta(hours=9))
+    driver.agree()
+    if is_voted:
+        stage.do(lambda session: bind_version(session, driver.period_id))
+
+
+async def decide_first_term(installation):
+    """Set up schools in January with only May's conference, and approve the scores by phone."""
+    stage = installation.stage
+    set_clock(stage, date(2027, 1, 1), 14)
+    people, invitations = await invite_schools(
+        installation, ZaloUser, size=SIZE, day="28/5", beginning="school-2026-start"
+    )
+    await join(people, invitations)
+    await stage.later(hours=1)
+    head = people[0]
+    await head.go_home()
+    assert head.is_offered("Chọn ngày hội nghị")
+    assert not head.is_offered("Sửa ngày hội nghị")
+
+    await head.choose("Tự chấm điểm")
+    await head.send("12/1")
+    await head.choose("Mở đợt")
+    await wait_for_news(stage)
+    for person in people:
+        await person.go_home()
+        await person.choose("Bắt đầu tự chấm")
+        await person.confirm_part()
+        await person.confirm_part()
+        await person.choose("Nộp, tổng")
+    await wait_for_news(stage)
+    await decide_review(stage, people, is_year_end=False, has_meeting=False)
+    return people
+
+
+async def test_the_year_end_follows_an_unpublished_first_term(empty_url, tmp_path, monkeypatch):
+    async with install(empty_url, tmp_path, monkeypatch) as installation:
+        stage = installation.stage
+        head, *_, member = await decide_first_term(installation)
+        mornings = Mornings(stage, [head, member])
+        for day in (8, 14, 18):
+            await mornings.live_through(date(2027, 1, day))
+        news = [message.text for messages in mornings.unasked.values() for message in messages]
+        assert [text for text in news if "Hội nghị sơ kết" in text] == []
+        await head.go_home()
+        assert head.screen.startswith("Công bố kết quả")
+
+        await mornings.live_through(date(2027, 4, 28))
+        assert "29/04 bot sẽ mở" in head.screen
+        await head.go_home()
+        assert head.screen.startswith("Mở đợt tự chấm điểm")
+        assert head.is_offered("Công bố kết quả")
+        await head.send("/nhacviec")
+        assert "29/04 bot sẽ mở" in head.screen
+
+        await mornings.live_through(date(2027, 5, 5))
+        first_term, year_end = stage.rows(Period)
+        assert first_term.stage is Stage.LOCKED
+        assert (year_end.opened_by, local_date(year_end.due_at)) == (None, date(2027, 5, 6))
+        assert "06/05" in member.screen
+
+
+@pytest.mark.parametrize(
+    ("is_voted", "is_dated", "is_ahead"),
+    [(True, False, False), (True, True, True), (False, False, True)],
+)
+async def test_a_vote_waives_only_a_conference_that_nobody_dated(
+    stage, is_voted, is_dated, is_ahead
+):
+    if is_dated:
+        set_conference(stage, date(2027, 1, 15))
+    lock_table(stage, is_voted=is_voted)
+    jump_to(stage, 2027, 1, 7)
+    member = await stage.joins("Bảo hiểm")
+    await member.tap_data("calendar.step:1:2026:year_review")
+
+    assert bool(Year(stage, 2026).rung_for("year_review")) is is_ahead
+    assert "Hội nghị tổng kết" in member.card
+    assert ("Nếu cần" not in member.card) is is_ahead
+
+
+async def test_without_a_conference_only_the_successor_is_asked_for(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    lock_table(stage)
+    await run_on(stage, 2027, 1, 18)
+
+    assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).is_waived
+    assert count_texts(head, "đã họp chưa") == 0
+    assert count_texts(head, "Chưa có kết quả bầu") == 1
+
+
+async def test_home_turns_to_a_year_end_that_has_no_date_yet(stage):
+    head = await stage.head()
+    change_cluster(stage, year_kind=YearKind.SCHOOL)
+    lock_table(stage, code=PeriodCode.MID_YEAR)
+    jump_to(stage, 2027, 4, 20)
+
+    assert find_main(stage, head) == "schedule.day:1"
