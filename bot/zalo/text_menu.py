@@ -119,9 +119,15 @@ def compose_prompt(
 
 
 def write_unkeyed_text(screen: Screen) -> Markup:
-    """Return a screen's text with all its entries, for a place where none can be chosen."""
+    """Return a screen's text with all its entries, for a place where none can be chosen.
+
+    It becomes one paragraph, unless its body has several: these show which lines belong together.
+    """
     layout = _find_layout(screen)
-    return _write_text(screen, layout, {}).replace("\n\n", "\n") if layout else screen.text
+    if layout is None:
+        return screen.text
+    text = _write_text(screen, layout, {})
+    return text if "\n\n" in layout.body else text.replace("\n\n", "\n")
 
 
 def _find_layout(screen: Screen) -> Layout | None:
