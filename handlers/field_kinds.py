@@ -68,6 +68,8 @@ class OwnDraft:
     """As for an `OwnValue`, if the field also takes times or figures."""
     doubt: Callable[..., Markup] | None = None
     """Returns what is asked first about a text that does not look like an answer; else nothing."""
+    name_replacing: Callable[..., Markup] | None = None
+    """Returns the label of the button that replaces the draft, if “Replace” could mean a part."""
 
 
 @dataclass(frozen=True, slots=True)

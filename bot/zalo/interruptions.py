@@ -72,6 +72,15 @@ def keep_sheet_under_review(questions: Sequence[Interruption]) -> list[Interrupt
     return []
 
 
+def keep_crossed_news(card: Card, now: datetime) -> list[Interruption]:
+    """Return the questions that stay when an earlier one comes back in place of the card's news.
+
+    She has yet to answer the news, and may send their verb next.
+    """
+    questions = list_interruptions_with(card, now)
+    return [*keep_sheet_under_review(questions[:-1]), *questions[-1:]]
+
+
 def find_meant_question(text: str, card: Card, prompt: Prompt, *, was_read: bool) -> Card | None:
     """Return the interrupted question that a text answers, as a card that is not stored.
 

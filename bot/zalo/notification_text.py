@@ -41,12 +41,14 @@ from handlers.home import zalo_view as view
 from handlers.reminders.letters import find_letter_link
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
-from handlers.route import pack
+from handlers.route import get_route_name, pack, unpack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card, Letter
 from models.voting.queries.motion import motion_for
 from models.voting.queries.score_table_votes import find_voted_period
+from models.voting.rules.motion import VotingForm
+from models.voting.tables import Motion
 
 AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
@@ -141,6 +143,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
     before = Prompt.from_stored(card.screen)
     if _is_running_vote(card, before, turn.now):
         news = [item for item in news if not item.question.startswith("ballot.")]
+    news = [item for item in news if not _interrupts_count(turn, card, before, item)]
     if not news:
         raise NothingToSend
     called = [item.question for item in reversed(news) if item.question]
@@ -253,6 +256,29 @@ def _is_running_vote(card: Card, before: Prompt, now: datetime) -> bool:
     )
     is_in_dialog = card.route.startswith(CHAIR) and not is_at_chair_screen(card)
     return _is_recent(card, now) and (counts_hands or is_on_errand or is_in_dialog)
+
+
+def _interrupts_count(turn: Turn, card: Card, before: Prompt, item: News) -> bool:
+    """Say whether news offer a count to a head who is just confirming one of the same session.
+
+    Her receipt will offer whatever is left to count.
+    """
+    is_confirming = _is_recent(card, turn.now) and not (before.is_covered or before.is_unasked)
+    if item.letter is None or not is_confirming:
+        return False
+    offered = _find_counted_session(turn, _find_main_route(item.letter))
+    return offered is not None and offered == _find_counted_session(turn, before.find_act())
+
+
+def _find_counted_session(turn: Turn, route: str) -> int | None:
+    """Return the session whose finished votes a button counts; None for any other button."""
+    name = get_route_name(route)
+    if name in ("voting.end_all", "voting.ending_all"):
+        return int(unpack(route)[1][0])
+    if name not in ("voting.count", "voting.end"):
+        return None
+    motion = turn.session.get_one(Motion, int(unpack(route)[1][0]))
+    return None if motion.form is VotingForm.PAPER else motion.session_id
 
 
 def _find_main_option(prompt: Prompt) -> str:

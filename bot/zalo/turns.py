@@ -28,6 +28,7 @@ from bot.zalo.interruptions import (
     cover_question,
     find_meant_question,
     forget_old_exchanges,
+    keep_crossed_news,
     keep_sheet_under_review,
     list_interruptions_with,
 )
@@ -449,6 +450,8 @@ def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt
     has_accepted = has_just_acted and done is not None and done.word == Word.ACCEPT
     if has_accepted or fold_text(event.text) in WORDS:
         interruptions = []
+    elif is_resumed and prompt.is_unasked and prompt.find_act() and reply.route != card.route:
+        interruptions = keep_crossed_news(card, turn.now)
     elif has_just_acted or is_choice or is_resumed:
         interruptions = keep_sheet_under_review(list_interruptions_with(card, turn.now))
     elif is_replaced_draft or _is_unchanged(card, reply):

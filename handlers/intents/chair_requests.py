@@ -11,7 +11,7 @@ from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
 from models.people.queries.members import member_units
 from models.shared.dates import local_date
-from models.voting.queries.open_votes import load_vote_board
+from models.voting.queries.open_votes import list_finished_votes, load_vote_board
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
 from models.year.queries.calendar import MEETING_OF, year_calendar
@@ -32,15 +32,16 @@ _MANNERS = {
 
 def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Serve one of these orders from the head; None for any other text or writer."""
+    has_nothing_to_lose = place.is_ballot or place.route.startswith("voting.ending_all")
     # In a field, “Khai mạc” may be a line of the programme.
-    if place.asks or (place.holds_input and not place.is_ballot):
+    if place.asks or (place.holds_input and not has_nothing_to_lose):
         return None
 
     sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
     if sentence.find(_START):
         return _find_todays_meeting(Facts(turn))
     if sentence.find(_COUNT):
-        return _find_incomplete_vote(Facts(turn))
+        return _find_count(Facts(turn), place)
     return _find_manner_button(sentence, place) or _find_nomination(turn, place)
 
 
@@ -59,8 +60,11 @@ def _find_todays_meeting(facts: Facts) -> str | None:
     return pack("chair.show", facts.chaired) if facts.chaired else None
 
 
-def _find_incomplete_vote(facts: Facts) -> str | None:
-    """Return the route that says what the count waits for; None if some vote can be counted."""
+def _find_count(facts: Facts, place: TypingPlace) -> str | None:
+    """Return the route that offers the count, or says what it waits for.
+
+    There is none where the screen's own button counts: on the vote's board, and at a meeting.
+    """
     turn = facts.turn
     if not facts.look_up("run") or any(vote.form is VotingForm.PAPER for vote in facts.votes):
         return None
@@ -68,9 +72,18 @@ def _find_incomplete_vote(facts: Facts) -> str | None:
     boards = [
         load_vote_board(turn.session, turn.me, vote.motion_id, turn.now) for vote in facts.votes
     ]
-    if not boards or any(board.can_end for board in boards):
+    ready = [board for board in boards if board.can_end]
+    if not ready:
+        return pack("voting.waiting", boards[0].progress.motion_id) if boards else None
+    if any(board.at_meeting for board in ready):
         return None
-    return pack("voting.waiting", boards[0].progress.motion_id)
+
+    first = ready[0].progress
+    together = [board.progress for board in ready if board.progress.session_id == first.session_id]
+    if len(list_finished_votes(turn.session, together, turn.now)) > 1:
+        return pack("voting.ending_all", first.session_id)
+    shown = [pack("voting.show", board.progress.motion_id) for board in ready]
+    return None if place.route in shown else shown[0]
 
 
 def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | None:

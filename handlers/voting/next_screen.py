@@ -11,7 +11,7 @@ from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import add_own_ballot
 from handlers.voting.conference.chair_view import show_chair_screen
-from handlers.voting.deciding.next_step import add_consequences
+from handlers.voting.deciding.next_step import add_consequences, lead_with_step
 from handlers.voting.open_votes import progress_view
 from handlers.voting.open_votes.interrupted_votes_view import (
     render_held_votes,
@@ -78,7 +78,8 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
     if not vote.is_open:
         result = result_for(turn.session, turn.me, motion_id)
         ended = progress_view.render_ended_vote(state, turn.t, result)
-        return add_consequences(turn, ended, motion_id)
+        ended = add_consequences(turn, ended, motion_id)
+        return _offer_next_count(turn, ended, vote.session_id) if state.may_run else ended
     if (
         vote.is_interrupted
         and state.may_run
@@ -100,6 +101,16 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
         if turn.by_page
         else screen
     )
+
+
+def _offer_next_count(turn: Turn, result: Screen, session_id: int) -> Screen:
+    """Lead from a result to the session's other votes in which everybody has voted, if any."""
+    votes = load_session_progress(turn.session, turn.me, session_id, turn.now)
+    finished = list_finished_votes(turn.session, votes, turn.now)
+    if not finished:
+        return result
+    count = progress_view.offer_finished_votes(session_id, len(finished), turn.t)
+    return lead_with_step(result, count)
 
 
 def ask_about_interrupted_votes(turn: Turn, motion_id: int) -> Screen | None:
@@ -147,7 +158,8 @@ def _show_last_results(turn: Turn, session_id: int, votes: Sequence[VoteProgress
     if classify_decision(turn.session.get_one(Motion, last.motion_id)) is None:
         return None
     results = session_results(turn.session, turn.me, session_id)
-    together = [result for result in results.results if result.opening == last.opening]
+    openings = {vote.opening for vote in votes if vote.closed_at == last.closed_at}
+    together = [result for result in results.results if result.opening in openings]
     screen = render_results_letter(results, together, turn.t)
     rows = (*screen.rows, make_home_row(turn.t))
     screen = replace(screen, rows=rows, route=pack("voting.run", session_id, 0))

@@ -23,7 +23,7 @@ from tests.one_person.seats import OFFICES, SeatRules
 from tests.people.consents import use
 
 SUBJECTS = ("hands.", "voting.", "tellers.", "ballot.", "rollcall.", "chair.count", "chair.hands")
-COUNT = ("voting.end", "chair.count", "tellers.close")
+COUNT = ("voting.count", "voting.end", "chair.count", "tellers.close")
 PLACES = ("at a meeting", "outside a meeting", "with a member struck from the roll call")
 AT_MEETING, REMOTELY, WITHOUT_MEMBER = PLACES
 KINDS = ("quick", "honour", "head")

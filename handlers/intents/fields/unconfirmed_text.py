@@ -190,7 +190,8 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
     digest = proposal.digest
     if proposal.meets_draft:
         main = _choose_main_route(turn, proposal)
-        screen = view.offer_replace_or_append(question, text, digest, main, turn.t)
+        replacing = _name_replacing(turn, proposal.asks)
+        screen = view.offer_replace_or_append(question, text, digest, main, turn.t, replacing)
     else:
         is_own = not isinstance(get_kind(proposal.asks), ForOthers)
         doubt = word_doubt(replace(turn, text=text), proposal.asks)
@@ -199,6 +200,13 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
     kept = {key: value for key, value in turn.kept.items() if key not in (GUESSED, SET_ASIDE)}
     kept |= {**question.kept, PROPOSAL: list(proposal)}
     return replace(screen, asks=proposal.asks, kept=kept)
+
+
+def _name_replacing(turn: Turn, asks: str) -> Markup:
+    kind = get_kind(asks)
+    if not isinstance(kind, OwnDraft) or kind.name_replacing is None:
+        return NO_WORDS
+    return kind.name_replacing(read_draft(turn, asks), turn.t)
 
 
 def _choose_main_route(turn: Turn, proposal: TextProposal) -> str:

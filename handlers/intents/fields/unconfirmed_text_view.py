@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.formatting import bold, quote
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
-from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.screen import NO_WORDS, Rows, Screen, button, compose, join_lines, to_plain_text
 
 CONFIRM = "ask.confirm"
 APPEND = "ask.append"
@@ -30,24 +30,29 @@ def propose_text(
         else (t("Confirm"), t("Is this what you mean? It counts once you confirm."))
     )
     choices = (button(label, CONFIRM, digest, style="primary"), button(t("No"), DROP, digest))
-    return _cover_question(question, text, doubt or prompt, choices, t)
+    return _cover_question(question, text, doubt or prompt, (choices,), t)
 
 
 def offer_replace_or_append(
-    question: Screen, text: str, digest: str, main: str, t: Translator
+    question: Screen, text: str, digest: str, main: str, t: Translator, replacing: Markup = NO_WORDS
 ) -> Screen:
-    """Ask what a further text is to do to the draft, which the question's screen shows."""
+    """Ask what a further text is to do to the draft, which the question's screen shows.
+
+    `replacing` is a label that says what would be replaced. It needs a row of its own.
+    """
+    label = replacing or t("Replace")
     choices = (
         button(t("Add to it"), APPEND, digest, style="primary" if main == APPEND else ""),
-        button(t("Replace"), CONFIRM, digest, style="primary" if main == CONFIRM else ""),
+        button(label, CONFIRM, digest, style="primary" if main == CONFIRM else ""),
         button(t("No"), DROP, digest),
     )
     prompt = t("Add this to what you wrote before, or replace that?")
-    return _cover_question(question, text, prompt, choices, t)
+    rows = tuple((choice,) for choice in choices) if replacing else (choices,)
+    return _cover_question(question, text, prompt, rows, t)
 
 
 def _cover_question(
-    question: Screen, text: str, prompt: Markup, choices: tuple[Button, ...], t: Translator
+    question: Screen, text: str, prompt: Markup, choices: Rows, t: Translator
 ) -> Screen:
     shown = question.layout or Layout("", body=question.text)
     typed = quote(to_plain_text(text, _TEXT_SHOWN))
@@ -66,7 +71,7 @@ def _cover_question(
     back = tuple((link,) for row in question.rows for link in row if link.role == "back")
     return compose(
         layout,
-        (choices, *back),
+        (*choices, *back),
         route=question.route,
         topic=question.topic,
         takes=question.takes,

@@ -68,7 +68,10 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
 
     is_at_meeting = turn.session.get_one(ReviewSession, motion.session_id).meeting_id is not None
     step = None if is_at_meeting else offer_next_step(turn, review)
-    if step is None:
-        return screen
+    return lead_with_step(screen, step) if step else screen
+
+
+def lead_with_step(screen: Screen, step: Button) -> Screen:
+    """Make a step the screen's main button, above those that it has."""
     others = (tuple(replace(link, style="") for link in row) for row in screen.rows)
     return replace(screen, rows=((replace(step, style="primary"),), *others))

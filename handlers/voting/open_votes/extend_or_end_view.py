@@ -136,14 +136,7 @@ def confirm_ending_all(
     layout = Layout(
         t("End these votes now and count?"),
         context=title,
-        entries=warn_of_doubts(doubted, t)
-        + tuple(
-            Entry(
-                format_numbered_title(vote, vote.title, vote.round, t, TITLE),
-                f"{vote.voted}/{len(vote.roll)}",
-            )
-            for vote in votes
-        ),
+        entries=warn_of_doubts(doubted, t) + list_turnouts(votes, t),
         body=t("All ballots are opened at once; after that nobody can vote or change a vote."),
     )
     label = t.n("⏹ End and count %(count)s vote", "⏹ End and count %(count)s votes", len(votes))
@@ -153,6 +146,17 @@ def confirm_ending_all(
         ((end,), list_ways_back(button(t("◀️ All votes"), "voting.run", session_id), t)),
         route=pack("voting.ending_all", session_id),
         kept={"ending": [vote.motion_id for vote in votes]},
+    )
+
+
+def list_turnouts(votes: Sequence[VoteProgress], t: Translator) -> tuple[Entry, ...]:
+    """Name each vote, with how many of its units have voted."""
+    return tuple(
+        Entry(
+            format_numbered_title(vote, vote.title, vote.round, t, TITLE),
+            f"{vote.voted}/{len(vote.roll)}",
+        )
+        for vote in votes
     )
 
 

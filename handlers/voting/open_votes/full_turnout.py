@@ -8,6 +8,7 @@ from handlers.layout import Layout
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
 from handlers.voting.casting.opening_letter_view import render_ended_letter
+from handlers.voting.open_votes.extend_or_end_view import list_turnouts
 from handlers.voting.open_votes.opening import confirm_end, end_vote
 from handlers.voting.open_votes.progress_view import warn_of_doubts
 from handlers.voting.words import format_title
@@ -34,12 +35,17 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
     vote = votes[0]
     label = t("Count the votes now")
     doubts = warn_of_doubts(list_doubted_units(turn.session, votes), t)
-    turnout = t("All units that can vote have voted.")
     if len(votes) > 1:
         count = button(label, "voting.ending_all", agenda.id, style="primary")
-        return compose(Layout(agenda.title, body=turnout, entries=doubts), ((count,),))
+        layout = Layout(
+            t("These votes are ready to count"),
+            context=agenda.title,
+            entries=doubts + list_turnouts(votes, t),
+        )
+        return compose(layout, ((count,),))
+
     title = format_title(vote.title, vote.round, t)
-    layout = Layout(title, body=turnout, entries=doubts)
+    layout = Layout(title, body=t("All units that can vote have voted."), entries=doubts)
     if vote.voted == len(vote.roll):
         title = t("All %(count)s units have voted: %(title)s", count=vote.voted, title=title)
         layout = Layout(title, entries=doubts)

@@ -354,7 +354,7 @@ def _list_counting_steps(state: VoteBoard, now: datetime, t: Translator) -> list
             steps.append(button(t("Count without a witness"), "voting.end", motion_id))
         label = t("See the recorded votes") if hand_list.written else t("See the list of hands")
         steps.append(button(label, "hands.check", progress.session_id))
-    elif state.may_run and state.can_end and progress.is_quick and not state.at_meeting:
+    elif state.may_run and state.can_end and not state.at_meeting:
         steps.append(button(t("Count the votes now"), "voting.count", motion_id))
     elif state.may_run and (state.can_end or is_count_overdue(progress, now)):
         # At a meeting everybody has watched the vote, so there is nothing to confirm.
@@ -459,12 +459,6 @@ def render_open_votes(
         else "",
     )
     cast = button(t("🗳 Vote"), "ballot.list", session_id, style="" if to_end else "primary")
-    label = t.n(
-        "⏹ Count %(count)s finished vote",
-        "⏹ Count %(count)s finished votes",
-        to_end,
-    )
-    end = button(label, "voting.ending_all", session_id, style="primary")
     results = button(t("📊 Results"), "results.list", session_id)
     casting = may_vote and any(
         vote.takes_votes(now) and vote.form is not VotingForm.PAPER for vote in open_now
@@ -472,7 +466,7 @@ def render_open_votes(
     on_paper = [vote for vote in open_now if vote.form is VotingForm.PAPER and may_vote]
     style = "" if to_end or casting else "primary"
     rows = make_rows(
-        end if to_end else None,
+        offer_finished_votes(session_id, to_end, t) if to_end else None,
         *(
             button(t("Paper ballot count"), "tellers.show", vote.motion_id, style=style)
             for vote in on_paper[:1]
@@ -484,6 +478,12 @@ def render_open_votes(
     )
     screen_topic = group_topic(votes[0].cluster_id) if votes else ""
     return compose(layout, rows, route=current_page.route, topic=screen_topic)
+
+
+def offer_finished_votes(session_id: int, count: int, t: Translator) -> Button:
+    """Return the button that leads to counting a session's finished votes together."""
+    label = t.n("⏹ Count %(count)s finished vote", "⏹ Count %(count)s finished votes", count)
+    return button(label, "voting.ending_all", session_id, style="primary")
 
 
 def _render_entry(vote: VoteProgress, now: datetime, t: Translator) -> Entry:

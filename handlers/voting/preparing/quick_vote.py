@@ -3,9 +3,12 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
+from handlers.i18n import Translator
 from handlers.route import encode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -119,7 +122,15 @@ def _read_question(turn: Turn, cluster_id: int, _minutes: int = 0, is_new: bool 
     return question.text if question and not is_new else ""
 
 
-@on.text("quick.typed", kind=OwnDraft(_read_question, takes_questions=True))
+def _name_replacing(draft: str, t: Translator) -> Markup:
+    _, options = split_draft(draft)
+    return t("Replace question and options") if options else t("Replace the question")
+
+
+@on.text(
+    "quick.typed",
+    kind=OwnDraft(_read_question, takes_questions=True, name_replacing=_name_replacing),
+)
 def preview_typed_question(
     turn: Turn, cluster_id: int, minutes: int = 0, is_new: bool = False, takes_options: bool = False
 ) -> Screen:

@@ -339,7 +339,7 @@ async def test_words_of_the_next_step_point_to_its_button(stage):
     for _ in range(2):
         await head.send("kiểm phiếu")
 
-    assert "bấm “⏹ Kết thúc và kiểm phiếu”" in head.card
+    assert "bấm “Kiểm phiếu”" in head.card
     assert sitting.motion(motion).state is MotionState.OPEN
 
 

@@ -127,14 +127,10 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
     await stage.later(seconds=2)
 
     assert "Tất cả đơn vị có người bỏ phiếu đã bỏ phiếu" in living(head)
-    assert primary(head) == ["⏹ Kết thúc và kiểm phiếu"]
+    assert primary(head) == ["Kiểm phiếu"]
 
-    await head.tap("⏹ Kết thúc")
-
-    assert "kiểm phiếu ngay?" in living(head)
-
-    await head.tap("⏹ Kết thúc", settle=False)
-    await head.tap("⏹ Kết thúc", settle=False)
+    await head.tap("Kiểm phiếu", settle=False)
+    await head.tap("Kiểm phiếu", settle=False)
     await stage.settle()
 
     assert "Đã kiểm phiếu lúc" in living(head)
@@ -601,13 +597,12 @@ async def test_with_the_keys_out_of_reach_envelopes_wait_and_the_head_knows(stag
     assert "Đã hết giờ bỏ phiếu" in living(head)
     assert "chưa truy cập được nơi giữ khóa" in living(head)
 
-    await head.tap("⏹ Kết thúc")
-    await head.tap("⏹ Kết thúc")
+    await head.tap("Kiểm phiếu")
 
     assert "không mất phiếu nào" in living(head)
 
     monkeypatch.undo()
-    await head.tap("⏹ Kết thúc")
+    await head.tap("Kiểm phiếu")
 
     assert "Đã kiểm phiếu" in living(head)
     assert sitting.motion(motion).result["votes"]["yes"] == 8

@@ -168,6 +168,25 @@ async def test_in_zalo_options_need_not_wait_for_each_reply(stage):
     assert head.last.startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh\n")
 
 
+@pytest.mark.parametrize(
+    ("draft", "label"),
+    [
+        ("Họp ở đâu?\nLê Lợi\nNhà hàng Sen", "Thay, bỏ câu hỏi và phương án cũ"),
+        ("Họp ở nhà hàng Sen?", "Thay, bỏ câu hỏi cũ"),
+    ],
+)
+async def test_the_choice_to_replace_a_draft_says_what_is_lost(stage, draft, label):
+    head = await stage.head()
+    await head.send(f"/bieuquyet {draft}")
+    await head.send("à thôi bỏ nhà hàng, thay bằng Kim Đồng")
+
+    assert head.buttons[:3] == ["Thêm vào", label, "Không"]
+
+    await head.tap(label)
+
+    assert "Sen" not in head.card
+
+
 async def test_an_option_is_added_and_removed_and_outlives_a_new_wording(stage):
     head = await stage.head()
     await head.send("/bieuquyet Quà tặng")
