@@ -36,6 +36,11 @@ from models.shared.refusals import Refusal
 from models.shared.text import fold_text, many_lines
 
 _NUMBERING = re.compile(r"^\W*(?:(?:[0-9]+(?:\.[0-9]+)*|[ivx]+|[a-z])[.)/]|[0-9]+(?:\.[0-9]+)+)\s+")
+_SIGNING = re.compile(
+    r"\W*(?:signed(?: by)?|signature|dated?|(?:prepared|checked|approved) by|ngay|ky ten|chu ky"
+    r"|nguoi lap(?: bieu| bang)?|thu truong don vi|ky,? (?:va )?ghi ro ho ten)(?: ?[:(].*|[\W_]*)"
+)
+"""A folded cell of the block in which a sheet is signed and dated."""
 _WORDS_AT_LEAST = 3
 """How many words must agree where one text only begins with the other."""
 _WORDS_TELLING = 6
@@ -180,6 +185,12 @@ def _agree_with(item: Item, own_cell: str, cells_below: Sequence[str]) -> bool:
     return points in (*figures, sum(figures, ZERO), item.max - sum(figures, ZERO))
 
 
+def _is_signature_row(labels: Sequence[str], cell: str) -> bool:
+    """Return whether a row signs or dates the sheet, and holds no points."""
+    texts = (" ".join(fold_text(text).split()) for text in (*labels, cell))
+    return any(map(_SIGNING.fullmatch, texts)) and _read_figure(cell) is None
+
+
 def _shorten(labels: Sequence[str]) -> str:
     return " ".join(" ".join(labels).split())[:_SHOWN]
 
@@ -271,7 +282,7 @@ class _Matcher:
         ):
             if any(map(self._is_note, texts)):
                 self.notes[self.nodes[self.at].code].append((label, cell))
-            else:
+            elif not _is_signature_row(labels, cell):
                 self.found.unmatched.append((label, cell))
 
     def _is_note(self, words: Words) -> bool:

@@ -59,6 +59,22 @@ def test_a_cell_that_cannot_be_taken_is_named(cell):
     assert [refusal[:2] for refusal in filled_table.refused] == [("II.2", cell)]
 
 
+@pytest.mark.parametrize(
+    ("label", "cell", "is_reported"),
+    [
+        ("Signed: ........", "Date: .......", False),
+        ("Jane Smith", "Date: 5 Jan 2027", False),
+        ("NGƯỜI LẬP BIỂU", "GIÁM ĐỐC", False),
+        ("Signature", "5", True),
+        ("Signed agreements", "good", True),
+    ],
+)
+def test_a_signature_is_not_reported_as_lost_points(label, cell, is_reported):
+    filled_table = read([*fill(), ("", label, "", cell)])
+
+    assert filled_table.unmatched == ([(label, cell)] if is_reported else [])
+
+
 def test_totals_alone_give_no_item_any_points():
     filled_table = read(fill({at: "" for at in range(16) if at not in (0, 8, 11)}))
 
