@@ -170,6 +170,8 @@ _IN_WORDS = re.compile(
 )
 _ONLY_WITH_DIACRITICS = re.compile(r"(?:(?<=ngày )|(?<=tháng )|(?<=m[ùồ]ng ))(?:sáu|một)\b")
 """Without diacritics these read as “tháng sau”, next month, and “ngày mốt”, in two days."""
+_ENGLISH_HOUR = re.compile(r"(?<![\w/.:-])(?<!thang )(1[0-2]|[1-9])(?= ?[ap]m\b(?! lich))")
+"""The hour of “2pm”. Without diacritics, the lunar “tháng 2 âm” looks like one."""
 _REWORDINGS = (
     (re.compile(r"(?<=[0-9]) ?(?:(?:gio|h|g) ?)?ruoi\b"), ":30"),
     (re.compile(r"\b(?:ngay )?(?:mung|mong|hom) (?=[0-9])"), "ngay "),
@@ -192,7 +194,7 @@ _REWORDINGS = (
 
 def _reword(shown: str) -> str:
     """Fold a typed moment, drop its courtesies, and write “năm giờ rưỡi” as 5:30."""
-    wording = write_months_as_numbers(shown.lower())
+    wording = write_months_as_numbers(_ENGLISH_HOUR.sub(r"\1:00", shown.lower()))
     wording = fold_text(_ONLY_WITH_DIACRITICS.sub(_write_digits, wording))
     wording = _IN_WORDS.sub(_write_digits, _LEAD_IN.sub("", _COURTESY.sub("", wording, count=1)))
     for pattern, plain in _REWORDINGS:

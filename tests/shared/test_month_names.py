@@ -35,6 +35,25 @@ def spell_date(day, rng, *, with_year):
     return rng.choice([str, str.lower, str.upper])(weekday + text)
 
 
+@pytest.mark.parametrize(
+    ("text", "hour"),
+    [
+        ("Friday 22nd January at 2pm", time(14)),
+        ("9 AM Jan 22", time(9)),
+        ("22 January 12 pm", time(12)),
+        ("22 Jan 2:10pm", time(14, 10)),
+    ],
+)
+def test_an_english_hour_needs_no_minutes(text, hour):
+    assert parse_moment(text, NOW) == datetime.combine(date(2027, 1, 22), hour, ZONE)
+
+
+@pytest.mark.parametrize("text", ["15/1 am", "15 thang 1 am", "mùng 5 âm"])
+def test_a_lunar_date_is_not_taken_for_a_morning(text):
+    with pytest.raises(NotADate):
+        parse_moment(text, NOW)
+
+
 @pytest.mark.parametrize("seed", list_seeds(20))
 def test_a_date_is_read_in_any_spelling_and_so_is_its_read_back(seed):
     rng = Random(seed)  # noqa: S311
