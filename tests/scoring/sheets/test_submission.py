@@ -46,6 +46,16 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
     assert "I.1.2 · tối đa" in phone.card
 
 
+async def test_the_check_names_a_deduction_and_leads_to_it(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("I.1.1=100%\nT.3=1 lần")
+    await to_check(phone)
+    assert "Điểm trừ · T.3 (−10)" in phone.card
+
+    await phone.tap("Điểm trừ")
+    assert "T.3" in " ".join(phone.buttons)
+
+
 async def test_the_check_calls_an_item_that_was_not_assigned_neither_short_nor_full(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")

@@ -228,6 +228,7 @@ def render_checklist(
         *list_evidence_warnings(view, t, uses),
         *_list_additions(view, t),
         *sum_up_shortfalls(view, t),
+        *_list_deductions(view, t),
     ]
     layout = replace(
         lay_out_sheet(status, t),
@@ -294,6 +295,23 @@ def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
             to=pack("sheet.part", sheet_id, blank[0]),
             action=t("Fill in"),
         )
+
+
+def _list_deductions(view: SheetView, t: Translator) -> Iterator[Entry]:
+    """Yield the row for the stated penalties, which lower the total."""
+    part = view.loaded.table.deductions
+    states = [view.items[item.code] for item in part.items] if part else []
+    deducted = {state.item.code: abs(state.points) for state in states if state.points}
+    if not deducted:
+        return
+
+    named = [f"{code} (−{t.points(points)})" for code, points in deducted.items()]
+    index = find_part_index(view, next(iter(deducted)))
+    yield Entry(
+        t("Penalties"),
+        note=_join_first(named, ITEMS_SHOWN),
+        to=pack("sheet.part", view.status.sheet_id, index),
+    )
 
 
 def _describe_implausible(view: SheetView, t: Translator) -> dict[str, Markup]:
