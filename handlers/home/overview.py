@@ -17,7 +17,7 @@ from handlers.home.tasks.head_tasks import find_upcoming_review
 from handlers.home.tasks.task import Task
 from handlers.home.tasks.unit_tasks import (
     describe_appraisal,
-    describe_objection_deadline,
+    describe_objection_time,
     make_sheet_task,
 )
 from handlers.i18n import Translator
@@ -87,7 +87,7 @@ def _describe_period(situation: Situation, card: Layout) -> str:
         situation.final is not None
         and t("🏆 <b>Final points: %(points)s</b>", points=t.points(situation.final)),
         Markup(" ").join(standing),
-        describe_objection_deadline(period, t, situation.now),
+        describe_objection_time(situation, period),
     )
 
 

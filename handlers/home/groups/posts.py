@@ -27,7 +27,9 @@ from models.record.queries import find_chain_head
 from models.reminders.queries import list_public_duties
 from models.reminders.rules.group_reminders import find_topic
 from models.scoring.queries.score_table.published import load_public_table, load_published_table
+from models.scoring.tables import Period
 from models.shared.refusals import Refusal
+from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.open_votes import list_open_vote_progress
 from models.voting.queries.record import is_covered_in_zalo, load_record_entry
 from models.voting.rules.motion import VotingForm
@@ -105,7 +107,9 @@ def _write_meeting_eve(turn: Turn, cluster_id: int, params: Params) -> Markup:
 
 def _write_table(turn: Turn, _cluster_id: int, params: Params) -> Markup:
     table = load_public_table(turn.session, params["period"], turn.today)
-    return view.describe_table(table, turn.page, turn.t)
+    period = turn.session.get_one(Period, table.period_id)
+    until_count = takes_objections_until_count(turn.session, period, turn.now)
+    return view.describe_table(table, turn.page, turn.t, until_count=until_count)
 
 
 def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:

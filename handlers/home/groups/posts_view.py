@@ -51,14 +51,18 @@ def describe_meeting(
     )
 
 
-def describe_table(table: PublicTable, page: str, t: Translator) -> Markup:
+def describe_table(
+    table: PublicTable, page: str, t: Translator, *, until_count: bool = False
+) -> Markup:
     """Give the published results, or say that the table can be checked; empty at other stages."""
     period = period_name(table.code, table.year, t)
     link = format_link(page, pack("ranking.show", table.period_id), t)
     if table.stage is Stage.REVIEW and table.review_due_at:
         return join_lines(
             bold(t("📊 The score table for %(period)s is ready to check", period=period)),
-            t("Objections close at %(when)s.", when=t.moment(table.review_due_at)),
+            t("Units can object until the votes are counted.")
+            if until_count
+            else t("Objections close at %(when)s.", when=t.moment(table.review_due_at)),
             link,
         )
     if table.stage is not Stage.PUBLISHED:

@@ -27,6 +27,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
+from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 
 CHANGES_SHOWN = 2
 
@@ -119,7 +120,7 @@ def list_results(here: Situation) -> Iterator[Task]:
             t("Points, %(period)s", period=period_name(period.code, period.year, t)),
             status=Status(period.stage.said(t), "good" if period.stage.is_fixed else "waiting"),
             figure=None if here.final is None else Figure(t.points(here.final), t("final points")),
-            body=describe_objection_deadline(period, t, here.now),
+            body=describe_objection_time(here, period),
         )
         yield Task(layout, _make_result_button(here, period))
     if here.sheet:
@@ -205,6 +206,13 @@ def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> 
         return button(t("📤 Check and submit"), "sheet.check", sheet.id)
     words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Start self-scoring")
     return button(words, "sheet.next", sheet.id)
+
+
+def describe_objection_time(here: Situation, period: Period) -> str:
+    """Say what ends the objections to the open table: a count, or their deadline."""
+    if takes_objections_until_count(here.turn.session, period, here.now):
+        return here.t("Units can object until the votes are counted.")
+    return describe_objection_deadline(period, here.t, here.now)
 
 
 def describe_objection_deadline(period: Period, t: Translator, now: datetime | None = None) -> str:

@@ -52,6 +52,7 @@ from models.scoring.queries.sheets.sheet import SheetStatus, my_sheet
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
+from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.year.queries.calendar import STEP_OF, year_calendar
 from models.year.rules.review_deadlines import Milestone
 
@@ -126,7 +127,9 @@ def _tell_objection_deadline(facts: Facts) -> Answer:
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
     when = format_when(facts, period.review_due_at)
     sentence = t("Objections are taken until <b>%(when)s</b>.", when=when)
-    if period.stage.is_fixed or period.review_due_at < facts.turn.now:
+    if takes_objections_until_count(facts.session, period, facts.turn.now):
+        sentence = t("Units can object until the votes are counted.")
+    elif period.stage.is_fixed or period.review_due_at < facts.turn.now:
         sentence = t("The time for objections is over.")
     return sentence, button(t("Open the score table"), "ranking.show", period.id, 0)
 

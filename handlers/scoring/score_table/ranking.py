@@ -64,6 +64,7 @@ from models.voting.queries.conferences.scoring_session import (
     find_scoring_meeting,
     is_in_scoring_session,
     may_object,
+    takes_objections_until_count,
 )
 from models.voting.queries.due_decisions import Decision, is_decision_due, load_period_review
 from models.voting.queries.score_table_votes import find_approval, find_supporters
@@ -85,7 +86,13 @@ def _build_table(
     day = named_on or find_table_day(turn.session, period, turn.today)
     state = score_table(turn.session, period, reader, turn.now, day, changed)
     if period.stage.is_open and not changed:
-        state = replace(state, approval=find_approval(turn.session, period))
+        state = replace(
+            state,
+            approval=find_approval(turn.session, period),
+            takes_objections_until_count=takes_objections_until_count(
+                turn.session, period, turn.now
+            ),
+        )
         if any(row.proxy for row in state.rows):
             state = replace(state, supporters=find_supporters(turn.session, period))
     if not state.ranked:

@@ -136,6 +136,8 @@ def make_rank_status(state: ScoreTable, row: TableRow, t: Translator) -> Status 
 
 def describe_objection_time(state: ScoreTable, t: Translator) -> Markup:
     """Say until when units may object; empty unless the table is under review."""
+    if state.takes_objections_until_count:
+        return t("Units can object until the votes are counted.")
     until = state.period.review_due_at if state.stage is Stage.REVIEW else None
     return t("Objections close at %(when)s.", when=t.moment(until)) if until else NO_WORDS
 

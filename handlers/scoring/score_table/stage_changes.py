@@ -41,6 +41,7 @@ from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day, parse_moment
 from models.voting.actions.score_table_votes import publish_table
+from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.score_table_votes import find_approval
 from models.year.queries.review_deadlines import load_schedule
 from models.year.rules.review_deadlines import Milestone
@@ -214,6 +215,9 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     state = load_period_state(turn, period)
     own = people_access.list_own_unit_ids(turn.me, period.cluster_id)
     letter = render(state, turn.t)
+    if params["step"] == "opened-table":
+        until_count = takes_objections_until_count(turn.session, period, turn.now)
+        letter = view.render_table_opened_letter(state, turn.t, until_count=until_count)
     if reached_stage is Stage.PUBLISHED and len(own) == 1:
         total = load_agreed_totals(turn.session, period.id).get(min(own))
         letter = view.render_published_letter(state, turn.t, total)

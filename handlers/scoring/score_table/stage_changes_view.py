@@ -263,11 +263,14 @@ def render_appraisal_call(period: PeriodState, duty: Duty, t: Translator) -> Scr
     return compose(layout, ((appraise,),), duty=duty.thing)
 
 
-def render_table_opened_letter(period: PeriodState, t: Translator) -> Screen:
+def render_table_opened_letter(
+    period: PeriodState, t: Translator, *, until_count: bool = False
+) -> Screen:
     """Announce that the score table is open to objections."""
     until = period.review_due_at
+    deadline = until and t("Objections close at %(when)s.", when=t.moment(until))
     body = join_lines(
-        until and t("Objections close at %(when)s.", when=t.moment(until)),
+        t("Units can object until the votes are counted.") if until_count else deadline,
         not period.of_periods
         and t("If your unit disagrees with its points, it can now object instead of explaining."),
     )

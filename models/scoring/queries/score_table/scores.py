@@ -384,6 +384,7 @@ class ScoreTable:
     """Loaded only for papers."""
     are_honours_decided: bool = False
     """The units have decided every honour in the rows; none only follows from a rank."""
+    takes_objections_until_count: bool = False
 
     def table_for(self, row: TableRow) -> CriteriaTable:
         """Return the criteria table that a row's items belong to."""

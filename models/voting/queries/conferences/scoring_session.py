@@ -14,7 +14,7 @@ from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
-from models.voting.queries.score_table_votes import find_open_vote_on_scores
+from models.voting.queries.score_table_votes import find_open_table_vote, find_open_vote_on_scores
 from models.voting.queries.standing_changes import drop_slips
 from models.voting.rules.conference import StepKind
 
@@ -48,6 +48,16 @@ def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bo
         return False
     is_in_time = period.review_due_at is None or now <= period.review_due_at
     return is_in_time or is_in_scoring_session(session, me, period, now)
+
+
+def takes_objections_until_count(session: Session, period: Period, now: datetime) -> bool:
+    """Tell whether the count of an open vote on the table ends the objections, not their date."""
+    if period.stage is not Stage.REVIEW or find_open_table_vote(session, period) is None:
+        return False
+
+    # A meeting gives no more time to the units that are absent.
+    is_in_time = period.review_due_at is None or now <= period.review_due_at
+    return is_in_time or find_scoring_meeting(session, period, now) is None
 
 
 def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChange, ...]:
