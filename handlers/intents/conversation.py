@@ -52,6 +52,7 @@ from handlers.intents.parsing.splitting import read_message
 from handlers.intents.reminder_requests import serve_reminder_request
 from handlers.intents.repair_requests import find_named_repairs, find_repair
 from handlers.intents.replies import (
+    accept_offer,
     compose_reply,
     render_offers,
     serve_requests,
@@ -70,7 +71,11 @@ from handlers.intents.typed_confirmations import (
     serve_yes_or_no,
 )
 from handlers.intents.typed_votes import find_called_ballot, serve_typed_vote
-from handlers.intents.unchanged_screens import warn_of_no_vote
+from handlers.intents.unchanged_screens import (
+    is_question_after_vote,
+    lead_to_objection,
+    warn_of_no_vote,
+)
 from handlers.intents.vote_orders import (
     render_vote_order,
     serve_likely_vote_order,
@@ -185,6 +190,8 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     if place.is_ballot and mark_slots(Facts(turn), turn.text[:LONGEST]).find(UNIT):
         raise NotUnderstood
     requests = read_message(turn, turn.text, place.exchange)
+    if place.is_ballot and (offer := lead_to_objection(turn, requests[0])):
+        return offer
     if place.is_ballot and _asks_to_send_ballot(requests[0]):
         raise NotUnderstood  # the ballot then names the button that casts it
     if not requests[0].is_understood and "?" not in turn.text and find_called_ballot(turn, place):
@@ -211,7 +218,8 @@ def _serve_read_message(turn: Turn, place: TypingPlace, requests: list[Request])
     is_value = turn.text.lstrip()[0].isdigit() and not (
         first.offers or first.command or first.remark
     )
-    if is_value or (place.is_ballot and not first.is_sure):
+    may_be_choice = place.is_ballot and not (first.is_sure or is_question_after_vote(turn, place))
+    if is_value or may_be_choice:
         raise NotUnderstood
     may_be_for_head = first.remark is Remark.CHAT and turn.text.rstrip().endswith("?")
     if first.remark and not may_be_for_head and not place.route.startswith("ask.offer"):
@@ -276,7 +284,7 @@ def take_up_command(turn: Turn, intent: str = "") -> Screen:
         return render_vote_order(replace(turn, text=text), request)
 
     requests = read_message(turn, text, LastQuestion(), intent)
-    chosen = [replace(request, is_question=False) for request in requests]
+    chosen = [accept_offer(turn, request) for request in requests]
     return serve_without_opening(replace(turn, text=text), chosen)
 
 

@@ -13,11 +13,13 @@ from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.commands import confirmation as card
 from handlers.intents.commands.command import Command, explain_unknown_name
 from handlers.intents.conversation_keys import TYPED
+from handlers.intents.disambiguation import STATES_CHOICE, speaks_of_voting
 from handlers.intents.facts import FEATURES, RIGHTS, STAGES, Facts
 from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, submit_text
 from handlers.intents.interpretation import Request
+from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
-from handlers.route import unpack
+from handlers.route import pack, unpack
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -144,6 +146,16 @@ def _mention_unused(turn: Turn, request: Request) -> Markup:
     return turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
 
 
+def accept_offer(turn: Turn, request: Request) -> Request:
+    """Make an order of a reading that its writer has chosen; its card warns of unused words."""
+    request = replace(request, is_question=False)
+    if request.command is None or not request.unused:
+        return request
+
+    remarks = (*request.command.remarks, _mention_unused(turn, request).unescape())
+    return replace(request, command=replace(request.command, remarks=remarks), unused=())
+
+
 def point_to_screen(turn: Turn, link: Button) -> Markup:
     """Say where something is done."""
     return turn.t("That is under “%(place)s”.", place=link.label)
@@ -233,13 +245,27 @@ def _offer_screens(facts: Facts, request: Request) -> Request:
     return replace(request, command=None, offers=tuple(map(facts.make_button, targets)))
 
 
+def _may_tell_choice(facts: Facts, request: Request) -> bool:
+    """Say whether a stray text may be a choice in an open vote; a question for a new one is not."""
+    if not facts.votes:
+        return False
+
+    text = facts.turn.text
+    is_question = text.rstrip().endswith("?") and len(text.split()) > _BARE_WISH
+    is_for_new_vote = any(offer.to == pack("ask.take", "quick_vote") for offer in request.offers)
+    if not (is_question and is_for_new_vote):
+        return True
+    sentence = mark_slots(facts, text)
+    return speaks_of_voting(sentence) or bool(sentence.find(STATES_CHOICE))
+
+
 def render_offers(turn: Turn, request: Request) -> Screen:
     """Reply to a text that leads nowhere by itself; a member may pass it on to the head."""
     facts = Facts(turn)
     sentence, buttons = compose_reply(turn, request)
-    # While a vote is open, a stray sentence may well be somebody's choice.
-    stored = {} if facts.votes or len(turn.text) > WORDS_AT_MOST else {TYPED: ["", turn.text]}
-    if facts.votes and any(offer.to.startswith("ask.take") for offer in buttons):
+    is_private = _may_tell_choice(facts, request)
+    stored = {} if is_private or len(turn.text) > WORDS_AT_MOST else {TYPED: ["", turn.text]}
+    if is_private and any(offer.to.startswith("ask.take") for offer in buttons):
         sentence, buttons = compose_reply(turn, _offer_screens(facts, request))
     is_closed = request.is_refusal or request.remark not in (None, Remark.CHAT)
     is_unread = not (buttons or request.is_settled)

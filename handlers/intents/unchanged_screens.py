@@ -2,15 +2,22 @@
 
 from dataclasses import replace
 
+from markupsafe import Markup
+
 from handlers.intents.current_screen import TypingPlace
-from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
-from handlers.intents.request import extract_meaningful_words
+from handlers.intents.facts import Facts
+from handlers.intents.interpretation import Request
+from handlers.intents.parsing.grammar import ControlWord, asks_for_facts, match_control_phrase
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.reply_view import add_reply, render_reply
+from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.typed_confirmations import say_nothing_done
 from handlers.intents.typed_votes import find_called_ballot, list_running_ballots
-from handlers.screen import Screen, join_lines
+from handlers.screen import Button, Screen, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from models.voting.queries.asked_votes import list_asked_votes
+from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 
 _STEP_SCREENS = ("chair.show", "voting.show")
 
@@ -21,6 +28,36 @@ def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
     hints = (say_nothing_done(turn, x) for x in buttons if x.to.startswith("ballot.cast"))
     warning = turn.t("⚠️ That message does not count as a vote.")
     return screen.with_notice(join_lines(warning, *hints))
+
+
+def _link_objection(turn: Turn) -> Button | None:
+    """Return the button to an objection while the table is voted on."""
+    facts = Facts(turn)
+    if not (facts.latest and takes_objections_until_count(turn.session, facts.latest, turn.now)):
+        return None
+
+    target = facts.find_target("object")
+    return facts.make_button(target) if target else None
+
+
+def _offer_objection(turn: Turn, ballot: Screen) -> Screen:
+    """Add the way to an objection, which a text typed on the ballot may have been meant as."""
+    link = _link_objection(turn)
+    return add_reply(ballot, _say_objections_are_open(turn), [link]) if link else ballot
+
+
+def lead_to_objection(turn: Turn, request: Request) -> Screen | None:
+    """Answer a wish to object in Zalo, whose ballots offer nothing but their codes."""
+    is_wish = turn.by_zalo and request.intents[:1] == ("object",)
+    link = _link_objection(turn) if is_wish else None
+    if link is None:
+        return None
+
+    return render_reply(_say_objections_are_open(turn), [link], turn.t, route="ask.offer")
+
+
+def _say_objections_are_open(turn: Turn) -> Markup:
+    return turn.t("Units can object until the votes are counted.")
 
 
 def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
@@ -38,12 +75,19 @@ def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
     if turn.by_zalo:  # which answers with the ballot's codes
         return None
     if place.is_receipt:
-        return screen
-    return warn_of_no_vote(turn, screen) if place.awaits_vote else None
+        return _offer_objection(turn, screen)
+    return warn_of_no_vote(turn, _offer_objection(turn, screen)) if place.awaits_vote else None
 
 
 def _ask_for_vote(turn: Turn, motion_id: int) -> Screen:
-    return warn_of_no_vote(turn, show_ballot(replace(turn, kept={}), motion_id))
+    ballot = show_ballot(replace(turn, kept={}), motion_id)
+    return warn_of_no_vote(turn, _offer_objection(turn, ballot))
+
+
+def is_question_after_vote(turn: Turn, place: TypingPlace) -> bool:
+    """Say whether a text asks something below a vote that has ended, while no other is open."""
+    is_question = asks_for_facts(Sentence.read(turn.text[:LONGEST])) or "?" in turn.text
+    return is_question and not Facts(turn).votes and _shows_ended_vote(place.redraw())
 
 
 def _shows_ended_vote(screen: Screen) -> bool:

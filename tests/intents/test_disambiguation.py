@@ -104,3 +104,15 @@ async def test_a_doubtful_reading_opens_no_form(stage):
     guess = ScreenOpening(doubtful.rows[0][0], is_guess=True)
     assert guess.is_only_offered(clear)
     assert not guess.is_only_offered(doubtful)
+
+
+async def test_an_offered_command_is_read_back_with_the_words_that_it_cannot_use(stage):
+    head = await stage.head()
+    await stage.joins("Cục Hải quan")
+    stage.open_period()
+    await stage.settle()
+    await head.send("remind St Mary's")
+    await head.tap("Gửi lời nhắc")
+
+    assert "St Mary's”" in head.card
+    assert head.data("Gửi lời nhắc").startswith("ask.run")
