@@ -14,6 +14,7 @@ from handlers.intents.interpretation import Request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message, read_vote_order
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
+from handlers.intents.repair_requests import find_repair
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.route import pack, unpack
 from handlers.screen import Screen
@@ -48,6 +49,8 @@ def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
         return None
     first, *others = read_message(turn, turn.text, LastQuestion())
     if first.intents[:1] != ("quick_vote",) or any(other.command for other in others):
+        return None
+    if find_repair(turn, first):  # “mở nhầm biểu quyết” regrets a vote, and orders none
         return None
     return render_vote_order(turn, first)
 

@@ -183,7 +183,7 @@ async def test_a_head_of_two_clusters_reads_where_she_calls_the_roll_or_opens_a_
     SessionDriver(stage)
     question = "/bieuquyet Chọn 2 nơi?\nHuế\nVinh\nHà Tĩnh"
 
-    assert await list_unnamed(head, question, "b", "mở") == []
+    assert await list_unnamed(head, question, "việc khác", "b", "mở") == []
     assert [motion.cluster_id for motion in stage.rows(Motion, state=MotionState.OPEN)] == [1]
 
 
