@@ -11,6 +11,7 @@ from tests.documents.sample_files import picture
 from tests.meetings.meetings import Gathering
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting
 from tests.scoring.way import PeriodDriver
+from tests.voting.preparing.agenda_helpers import in_order
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
 from tests.zalo.reading_helpers import find_verb
@@ -59,10 +60,13 @@ async def test_words_that_do_nothing_are_told_the_way(stage):
 
 async def test_a_quick_vote_on_the_score_table_offers_the_real_one_first(stage):
     head, _ = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    PeriodDriver(stage).submit_all(in_order(8))
+    await notified(stage)
     reply = await head.send("mở biểu quyết thông qua bảng điểm thi đua")
 
-    assert "không có giá trị thông qua bảng điểm" in reply
-    assert "A. Thông qua bảng điểm thi đua" in reply
+    assert "Biểu quyết việc gì?" in reply
+    assert "1. Thông qua bảng điểm" in reply
+    assert "không làm đổi điểm" in await head.choose("Việc khác")
 
 
 async def test_verbs_set_the_dates_and_open_the_review(stage):

@@ -92,14 +92,14 @@ async def test_a_secret_ranking_is_not_offered_but_an_open_one_is(stage):
     }
 
 
-async def test_a_conference_elects_on_paper_and_does_not_offer_phones(stage):
+async def test_a_conference_elects_on_paper_and_offers_phones_only_for_a_named_vote(stage):
     await join_in_zalo(stage)
     hall = Hall(stage, await stage.head())
     await hall.arrive()
     await hall.follow("Có mặt đủ 8")
     await hall.tap("bầu tự do")
 
-    assert hall.manners == ["Giơ tay", "✅ Phiếu giấy"]
+    assert hall.manners == ["Giơ tay", "✅ Phiếu giấy", "Điện thoại, ghi tên"]
     assert "có đơn vị chỉ dùng Zalo" in hall.text
 
     await hall.follow("Mở bầu")

@@ -234,7 +234,8 @@ async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(eith
         room.open()
         await group.wait(seconds=1)
 
-        assert re.search("🗳.*Đề nghị.*Nhận phiếu đến.*ballot", group.posts[-1], re.DOTALL)
+        assert re.search("🗳.*Đề nghị.*Nhận phiếu đến", group.posts[-1], re.DOTALL)
+        assert PAGE not in group.posts[-1]  # a show of hands has no ballot to open
 
         for motion in motions:
             room.by(enter_remaining_hands, motion, ["yes"])
