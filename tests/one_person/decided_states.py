@@ -21,6 +21,7 @@ from tests.voting.corrections.repair_helpers import (
     join_deputy,
 )
 from tests.voting.corrections.table_votes_helpers import Review
+from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import witness_hands
@@ -114,6 +115,22 @@ async def elect_a_unit_that_never_joined(stage):
     await settle_unattended_votes(stage.app.database, stage.clock)
 
 
+async def reject_table_without_a_meeting(stage):
+    await _decide_from_afar(RemoteReview(stage), NO, "Thông qua")
+
+
+async def refuse_honours_and_elect_another_unit_without_a_meeting(stage):
+    review = RemoteReview(stage)
+    await _decide_from_afar(review, YES, "Thông qua")
+    await _decide_from_afar(review, NO, "Khen thưởng")
+    await _decide_from_afar(review, YES, "Bầu", "Kho bạc")
+
+
+async def _decide_from_afar(review, marks, *labels):
+    await order_vote(await review.stage.head(), *labels, "Mở biểu quyết")
+    await review.let_clock_count(*marks)
+
+
 class Sweep(NamedTuple):
     """A screen that shows a decision, its subject's packages, and writes that must get tried."""
 
@@ -151,8 +168,12 @@ DECIDED_STATES = {
     ],
     adopt_criteria_and_submit_sheets: [
         Sweep("period.manage:1", ("scoring.period_changes",), {"period.cancelled"}),
+        Sweep("decide.list:1", ("voting.deciding",), {"decide.present", "decide.open"}),
     ],
-    reject_table: [Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"})],
+    reject_table: [
+        Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"}),
+        Sweep("decide.list:1", ("voting.deciding", "voting.corrections"), {"decide.open"}),
+    ],
     reject_criteria: [Sweep("criteria.show:1:2027", ("criteria",), {"criteria.adopt"})],
     elect_a_unit_that_never_joined: [
         Sweep("people.unit:1:3", ("people.units",), {"units.change"}),
@@ -163,5 +184,17 @@ DECIDED_STATES = {
     change_paper_sheet_and_reject_revised_criteria: [
         Sweep(f"proxy.show:{PAPER_SHEET}", ("scoring.sheets.on_behalf",), {"proxy.remove"}),
         Sweep("criteria.show:1:2027", ("criteria",), {"criteria.adopt"}),
+    ],
+    reject_table_without_a_meeting: [
+        Sweep(
+            "decide.show:1:2026:TK:table",
+            ("voting.deciding", "voting.corrections"),
+            {"decide.open", "revote.reason"},
+        ),
+        Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"}),
+    ],
+    refuse_honours_and_elect_another_unit_without_a_meeting: [
+        Sweep("decide.list:1", ("voting.deciding", "honours"), {"decide.open"}),
+        Sweep("decide.publishing:1", ("voting.deciding",), {"decide.publish"}),
     ],
 }
