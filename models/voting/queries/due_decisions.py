@@ -207,13 +207,19 @@ def list_vacant_offices(session: Session, review: ReviewState) -> list[MotionKin
     if review.meeting or not unelected:
         return unelected
 
-    # This year's terms may run on for some weeks, but not into next year's second half.
-    midyear = review.cluster.year_kind.end_of_month(review.year + 1, 6)
-    terms = select(OfficeTerm.office).filter_by(cluster_id=review.cluster.id)
-    settled = set(session.exec(terms.where(OfficeTerm.to_on > midyear)))
+    settled = set(map_next_holders(session, review))
     if _is_dossier_sent(session, review):
         settled.add(Office.DEPUTY)
     return [kind for kind in unelected if OFFICE_OF[kind] not in settled]
+
+
+def map_next_holders(session: Session, review: ReviewState) -> dict[Office, int]:
+    """Map each office that has a term for the year after a review to the id of its unit."""
+    # This year's terms may run on for some weeks, but not into next year's second half.
+    midyear = review.cluster.year_kind.end_of_month(review.year + 1, 6)
+    terms = select(OfficeTerm).filter_by(cluster_id=review.cluster.id)
+    terms = terms.where(OfficeTerm.to_on > midyear).order_by(col(OfficeTerm.to_on).desc())
+    return {term.office: term.unit_id for term in session.exec(terms)}
 
 
 def map_won_elections(session: Session, cluster_id: int, year: int) -> dict[MotionKind, Motion]:

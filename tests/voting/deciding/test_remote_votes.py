@@ -1,9 +1,10 @@
 """The head puts a review's decisions to the vote without a meeting."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 import pytest
 
+from models.people.tables import Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, PeriodCode, ScoreChange, Sheet
 from models.shared.dates import ZONE
@@ -141,6 +142,23 @@ async def test_an_election_takes_nominees_and_a_deadline_and_goes_on_after_a_tie
     await review.let_clock_count(*keys * 4)
     await order_vote(head, "Bầu", OPEN)
     assert [(motion.round, motion.follows_id) for motion in review.running] == [(2, first.id)]
+
+
+async def test_a_unit_that_was_named_head_cannot_stand_for_deputy(either_stage):
+    head = await either_stage.head()
+    review = RemoteReview(either_stage)
+    term = OfficeTerm(
+        cluster_id=1,
+        unit_id=review.unit("Kho bạc"),
+        office=Office.HEAD,
+        from_on=date(2027, 1, 1),
+        to_on=date(2027, 12, 31),
+    )
+    either_stage.do(lambda session: session.add(term))
+    await order_vote(head, "Bầu Cụm phó")
+
+    assert "Cục Thuế" in head.buttons
+    assert "Kho bạc Nhà nước" not in head.buttons
 
 
 async def test_a_change_of_honours_returns_to_their_read_back(stage):

@@ -8,6 +8,7 @@ from sqlmodel import Session
 from models.criteria.rules.settings import BallotRules
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
 from models.honours.queries.honour_plan import list_honour_drafts
+from models.people.tables import Office
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period
 from models.voting.queries.conferences.conference import Conference, Step
@@ -17,6 +18,7 @@ from models.voting.queries.due_decisions import (
     ReviewState,
     is_motion_on,
     list_vacant_offices,
+    map_next_holders,
     map_won_elections,
 )
 from models.voting.queries.opening import load_voting_rules
@@ -52,7 +54,7 @@ class NextVotes:
     lot: Motion | None = None
     """A motion whose tie must first be broken by lot."""
     elected: frozenset[int] = frozenset()
-    """Units that have won one office, and do not stand for the other."""
+    """Units that have one of the two offices, and do not stand for the other."""
 
     @property
     def can_open(self) -> bool:
@@ -182,6 +184,9 @@ def _plan_election(
     if kind is None:
         return NextVotes()
     elected = frozenset(map(find_elected_unit, won.values()))
+    if kind is MotionKind.DEPUTY and MotionKind.HEAD not in won:  # the head was named
+        elected |= {map_next_holders(session, review)[Office.HEAD]}
+
     step = replace(step, motions=tuple(motion for motion in step.motions if motion.kind is kind))
     if begun := _continue_votes(step, at_once=1):
         return replace(begun, elected=elected)
