@@ -9,7 +9,7 @@ from handlers.home.tasks.setup_tasks import find_near_review
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.voting.deciding.next_step import offer_next_step
 from models.scoring.rules.stages import Stage
-from models.voting.queries.due_decisions import find_review_to_decide, list_review_meetings
+from models.voting.queries.due_decisions import list_review_meetings, pick_review_to_decide
 from models.voting.queries.motion import has_roll
 
 
@@ -34,14 +34,16 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
         return DecisionTasks()
 
     session = here.turn.session
-    review = find_review_to_decide(session, here.cluster_id, here.now)
+    review = pick_review_to_decide(session, here.survey.records, here.cluster_id, here.now)
     step = offer_next_step(here.turn, review) if review and review.period is period else None
     if review is None or step is None:
         return DecisionTasks()
 
-    has_met = any(map(has_roll, list_review_meetings(session, review)))
     task = make_task_from_button(step, context=period_name(period.code, period.year, here.t))
-    is_begun = period.is_locked_as_voted and not has_met
-    if not is_begun or (here.is_head and find_near_review(here)):
+    if not period.is_locked_as_voted:
+        return DecisionTasks(possible=[task])
+
+    has_met = any(map(has_roll, list_review_meetings(session, review)))
+    if has_met or (here.is_head and find_near_review(here)):
         return DecisionTasks(possible=[task])
     return DecisionTasks(begun=[task])

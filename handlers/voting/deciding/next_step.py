@@ -13,6 +13,7 @@ from models.voting.queries.decision_obstacles import find_running_vote
 from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
+    find_next_decision,
     find_review_of_vote,
     find_review_to_decide,
     list_due_decisions,
@@ -25,9 +26,13 @@ def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
     """List the due decisions that the reader may open; an outgoing head holds no election."""
     if not may(turn.me, review.cluster.id, Right.RUN, review.year):
         return []
-    is_in_office = may(turn.me, review.cluster.id, Right.RUN)
     due = list_due_decisions(turn.session, review)
-    return [decision for decision in due if is_in_office or decision is not Decision.ELECTION]
+    return [decision for decision in due if _may_open(turn, review, decision)]
+
+
+def _may_open(turn: Turn, review: ReviewState, decision: Decision) -> bool:
+    year = None if decision is Decision.ELECTION else review.year
+    return may(turn.me, review.cluster.id, Right.RUN, year)
 
 
 def has_own_decisions(turn: Turn, cluster_id: int) -> bool:
@@ -47,9 +52,10 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
     if review.meeting or not may(turn.me, review.cluster.id, Right.RUN, review.year):
         return None
 
-    if due := list_own_decisions(turn, review):
-        is_running = find_running_vote(turn.session, review, due[0])
-        return None if is_running else offer_decision(turn, review, due[0])
+    decision = find_next_decision(turn.session, review)
+    if decision and _may_open(turn, review, decision):
+        is_running = find_running_vote(turn.session, review, decision)
+        return None if is_running else offer_decision(turn, review, decision)
     if review.period and review.period.stage is Stage.LOCKED:
         return button(turn.t("Publish the result"), "decide.publishing", review.period.id)
     return make_record_term_button(turn, review.cluster.id, review.year)

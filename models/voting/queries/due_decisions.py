@@ -17,7 +17,8 @@ from models.meetings.tables import Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet
+from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
+from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.programme import REVIEWED, find_review, list_motions
 from models.voting.queries.score_table_votes import (
@@ -30,9 +31,10 @@ from models.voting.rules.conference import StepKind, classify_motion
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.tables import Motion, MotionState, ReviewSession
+from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.current_review import list_nearby_years
 from models.year.queries.half_years import Half, find_dossier_sent_day
 from models.year.queries.review_deadlines import REVIEW_OF
-from models.year.tables import StepDone
 
 
 class Decision(StrEnum):
@@ -65,7 +67,10 @@ class ReviewState:
 
 def load_review(session: Session, key: Half, now: datetime) -> ReviewState:
     """Read a review, with its meeting if that is being held."""
-    running = find_running_meeting(session, key.cluster_id, now)
+    return _build_review(session, key, find_running_meeting(session, key.cluster_id, now))
+
+
+def _build_review(session: Session, key: Half, running: Meeting | None) -> ReviewState:
     is_own = running is not None and running.kind in REVIEWED and find_review(running) == key
     return ReviewState(
         cluster=session.get_one(Cluster, key.cluster_id),
@@ -82,39 +87,48 @@ def load_period_review(session: Session, period: Period, now: datetime) -> Revie
 
 
 def find_review_to_decide(session: Session, cluster_id: int, now: datetime) -> ReviewState | None:
+    """Load a cluster's records, and return the review whose decisions are at hand."""
+    today = local_date(now)
+    records = load_records(session, [cluster_id], list_nearby_years(today), today)
+    return pick_review_to_decide(session, records, cluster_id, now)
+
+
+def pick_review_to_decide(
+    session: Session, records: YearRecords, cluster_id: int, now: datetime
+) -> ReviewState | None:
     """Find the review of the running meeting, or else the last that has sheets or an invitation.
 
     There is none once the head has said that its conference was held on paper.
     """
     running = find_running_meeting(session, cluster_id, now)
     if running and running.kind in REVIEWED:
-        return load_review(session, find_review(running), now)
+        return _build_review(session, find_review(running), running)
 
-    begun = _list_begun_reviews(session, cluster_id)
+    begun = [key for key in _list_begun_reviews(records) if key.cluster_id == cluster_id]
     if not begun:
         return None
     latest = max(begun, key=lambda key: (key.year, REVIEWS.index(key.code)))
-    return None if _was_held_on_paper(session, latest) else load_review(session, latest, now)
+    return None if _was_held_on_paper(records, latest) else _build_review(session, latest, running)
 
 
-def _list_begun_reviews(session: Session, cluster_id: int) -> list[Half]:
-    periods = select(Period).where(
-        Period.cluster_id == cluster_id, col(Period.code).in_(REVIEWS), NOT_CANCELLED
-    )
-    scored = [Half(cluster_id, period.year, period.code) for period in session.exec(periods)]
-    return [*scored, *map(find_review, _list_called_meetings(session, cluster_id))]
+def _list_begun_reviews(records: YearRecords) -> list[Half]:
+    scored = [row for row in records.periods if row.period in REVIEWS]
+    called = [row for row in records.meetings if row.kind in REVIEWED]
+    return [
+        *(Half(row.cluster_id, row.year, row.period) for row in scored),
+        *(Half(row.cluster_id, row.year, REVIEWED[row.kind]) for row in called),
+    ]
+
+
+def _was_held_on_paper(records: YearRecords, key: Half) -> bool:
+    done = records.narrow(key.cluster_id, key.year).done
+    return any(row.code == REVIEW_OF[key.code].conference for row in done)
 
 
 def _list_called_meetings(session: Session, cluster_id: int) -> Sequence[Meeting]:
     query = select(Meeting).filter_by(cluster_id=cluster_id, cancelled_at=None)
     query = query.where(col(Meeting.kind).in_(REVIEWED), col(Meeting.called_at).is_not(None))
     return session.exec(query.order_by(col(Meeting.starts_at))).all()
-
-
-def _was_held_on_paper(session: Session, key: Half) -> bool:
-    conference = REVIEW_OF[key.code].conference
-    done = select(StepDone).filter_by(cluster_id=key.cluster_id, year=key.year, code=conference)
-    return session.exec(done).first() is not None
 
 
 def list_review_meetings(session: Session, review: ReviewState) -> list[Meeting]:
@@ -131,14 +145,18 @@ def list_review_meetings(session: Session, review: ReviewState) -> list[Meeting]
 def has_due_decisions(session: Session, cluster_id: int, now: datetime) -> bool:
     """Say whether the cluster is in a review that has something to decide."""
     review = find_review_to_decide(session, cluster_id, now)
-    return review is not None and any(
-        is_decision_due(session, review, decision) for decision in Decision
-    )
+    return review is not None and find_next_decision(session, review) is not None
 
 
 def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
     """List what is undecided, whether it can be voted on now or waits for something."""
     return [decision for decision in Decision if is_decision_due(session, review, decision)]
+
+
+def find_next_decision(session: Session, review: ReviewState) -> Decision | None:
+    """Find the first matter that is undecided, without reading the later ones."""
+    due = (decision for decision in Decision if is_decision_due(session, review, decision))
+    return next(due, None)
 
 
 def is_decision_due(session: Session, review: ReviewState, decision: Decision) -> bool:
