@@ -173,6 +173,7 @@ async def test_only_a_new_order_replaces_the_draft_of_a_quick_vote(stage, text, 
     stage.open_period()
     await notified(stage)
     await head.send("/bieuquyet Có đi tham quan không?")
+    await head.choose("Việc khác")
 
     assert ("tham quan" not in await head.send(text)) is is_replaced
 
