@@ -210,7 +210,8 @@ def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> 
 
 def describe_objection_time(here: Situation, period: Period) -> str:
     """Say what ends the objections to the open table: a count, or their deadline."""
-    if takes_objections_until_count(here.turn.session, period, here.now):
+    is_voting = here.survey.has.open_vote
+    if is_voting and takes_objections_until_count(here.turn.session, period, here.now):
         return here.t("Units can object until the votes are counted.")
     return describe_objection_deadline(period, here.t, here.now)
 
