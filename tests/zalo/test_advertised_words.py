@@ -57,6 +57,7 @@ async def test_on_a_ballot_the_sheet_comes_with_a_warning_that_no_vote_is_cast(s
     for unit in ("Cục Hải quan", "Cục Thống kê", "Bảo hiểm xã hội", "Ngân hàng"):
         await stage.joins(unit)
     await head.send("/bieuquyet Góp quỹ cụm 2 triệu?")
+    await head.tap("Việc khác")
     await head.tap("Mở biểu quyết")
     await notified(stage)
 

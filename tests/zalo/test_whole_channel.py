@@ -181,6 +181,7 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
     assert "Bầu Cụm trưởng, Cụm phó (bước 2/" in await chair.send("tiếp tục")
 
     await chair.send("/bieuquyet Họp ngày 10/12?")
+    await chair.choose("Việc khác")
     await choose_in_turn(chair, "công khai", "Hủy biểu quyết", "Mở nhầm", "Hủy biểu quyết")
     await choose_in_turn(chair, "Cả chương trình", "Bế mạc", "Bế mạc dù")
 
