@@ -218,6 +218,7 @@ def test_no_route_both_shows_and_acts():
 
 def test_every_letter_that_is_owed_can_be_worded():
     kind_stands = {
+        "enqueue": 2,
         "enqueue_letters": 2,
         "enqueue_daytime_letters": 2,
         "enqueue_letter_at": 3,

@@ -81,19 +81,21 @@ CI = {
         "zalo": "zalo_sheet",
     },
     "a reminder does not come": {
-        "autopilot": "conferences opening without_meeting",
+        "autopilot": "conferences ending opening several_years without_meeting",
         "bot": "scheduler",
         "bot/sending": "delivery outbox",
         "reminders": "reminding_edges",
         "shared": "calendar past_days working_days years",
-        "year": "current_review",
+        "year": "current_review expected_dates",
         "year/rules": "review_deadlines year_steps",
     },
     "a main journey breaks; the first use runs in a browser": {
         "admin": "beginning",
         "bot": "first_start",
         "intents": "slash_commands",
-        "journeys": "chat_alone english_first_use english_year vote_command zalo_year",
+        "journeys": """
+            chat_alone english_first_use english_year remote_counts vote_command zalo_year
+        """,
     },
     "a translation, the manual or a check is wrong": {
         ".": """

@@ -123,6 +123,10 @@ class Reader:
         await asyncio.sleep(MIN_READING_TIME.total_seconds())
         async with self._answered():
             await buttons.first.click()
+            # The page refuses a press just after a letter has moved the chat, and says so.
+            if await self.page.locator('[data-about="missed"]').is_visible():
+                await asyncio.sleep(MIN_READING_TIME.total_seconds())
+                await buttons.first.click()
 
     async def say(self, text):
         await self.page.locator("#text").fill(text)

@@ -94,7 +94,10 @@ async def hold_vote(head, members):
     await head.press("decide.open")
     for member in members:
         await member.open_home()
+        await member.press("ballot.show")
+        await expect(member.card).to_contain_text("91.5")
         await member.press("ballot.tap")
+    await head.say("/vote")
     await head.press("ballot.tap")
     await head.press("voting.count")
 
