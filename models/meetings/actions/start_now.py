@@ -60,7 +60,7 @@ def start_unplanned(
 
     Who: the head. Refuses: what `create_draft` and `start_meeting` refuse.
     """
-    access.seat_in(me, cluster_id)
+    access.require(me, cluster_id, Right.RUN, access.get_year_to_finish(me, cluster_id))
     year = choose_meeting_year(session, cluster_id, kind, now)
     require_chair(me, cluster_id, kind, year)
     # Locked, so that two presses at one moment start one meeting.
