@@ -27,6 +27,7 @@ TABLE = (
 )
 CLAIMS_FIFTEEN = r"[^✓]*Tổ chức phong trào thi đua 15\b"
 """The row of that table's last item, while it has no answer."""
+MID_YEAR_DAY = "23/07"
 ACHIEVEMENTS = "Các đơn vị đã xây dựng 12 mô hình thi đua mới."
 SLIPS = {
     "Cục Thuế": "Cục Thuể",
@@ -64,6 +65,8 @@ class Mind:
         """Return an offered choice that is wanted more than what the screen suggests."""
         wanted = [self.plan.manner, r"Cả \d+ phiếu (đều )?đồng ý.*", r"\d+ đơn vị còn lại: .*"]
         wanted += [] if self.plan.has_own_table else ["Dùng bảng mẫu"]
+        if "Đây là hội nghị nào?" in browser.title:
+            wanted.append(".*sơ kết.*" if MID_YEAR_DAY in browser.text else ".*tổng kết.*")
         for choice in browser.buttons:
             if (
                 re.fullmatch("|".join(wanted), read_text(choice))
@@ -111,7 +114,7 @@ class Mind:
             (r"^Cụm phó \(nếu có\)", lambda _: plan.units[1]),
             ("^Tệp bảng tiêu chí", lambda _: ("bang-diem.docx", word_file(TABLE))),
             ("^Ngày, kèm giờ", lambda _: plan.conference),
-            ("ngày nào.*07/01 14:00", lambda _: "23/07"),  # the set-up has dated the year-end
+            ("ngày nào.*07/01 14:00", lambda _: MID_YEAR_DAY),  # the set-up has dated the year-end
             ("họ và tên của đồng chí", lambda _: self.name),
             ("nhập địa điểm|^Địa điểm", lambda _: "Hội trường tầng 3"),
             ("gửi ảnh hoặc bản chụp", lambda _: ("ban-ky.png", picture())),
