@@ -160,7 +160,7 @@ async def test_an_honour_voted_again_after_the_dossier_is_explained_in_every_pap
     await show(head, f"results.show:{third.motion_id}")
     await hall.tap("Biểu quyết lại", "Nhầm đơn vị", "Ngân hàng", "Mở biểu quyết lại")
     hall.votes.cast_all(hall.open_motions[0].id, *YES)
-    await stage.later(days=3, minutes=5)
+    await hall.votes.run_out(hall.open_motions[0].id)
 
     await show(head, "dossier.download:1:2026")
     contents = ZipFile(BytesIO(head.files[-1][1])).read("00_muc-luc.docx")
@@ -176,7 +176,7 @@ async def test_an_honour_voted_again_after_the_dossier_is_explained_in_every_pap
     withdrawn, added = submission.split("Nội dung đính chính:\n")[1].splitlines()[:2]
     assert withdrawn == f"- Rút đề nghị tặng {third.vi} cho Kho bạc Nhà nước tỉnh. {why}"
     assert added.startswith(f"- Bổ sung đề nghị tặng {third.vi} cho Ngân hàng")
-    assert added.endswith(f"theo kết quả biểu quyết ngày 19/12/2026. {why}")
+    assert added.endswith(f"theo kết quả biểu quyết ngày 21/12/2026. {why}")
     meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
     assert "Cột đề nghị đã ghi theo các thay đổi sau cuộc họp" in meeting
     assert "thay cho" not in meeting
@@ -195,7 +195,7 @@ async def test_a_corrected_submission_names_who_was_elected_again(stage):
     await show(hall.phone, f"results.show:{stage.rows(Motion)[-1].id}")
     await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
     hall.votes.cast_all(hall.open_motions[0].id, *YES)
-    await stage.later(days=3, minutes=5)
+    await hall.votes.run_out(hall.open_motions[0].id)
 
     await show(hall.phone, "dossier.number:1:2026")
     await show(hall.phone, "dossier.corrected:1:2026:2")

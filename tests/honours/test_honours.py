@@ -459,8 +459,8 @@ def test_a_secret_ballot_among_few_shows_no_numbers(flat):
 
 def test_counted_twice_a_unit_is_proposed_once(flat):
     honours = Honours(flat, TWO)
-    honours.close_early(honours.voted("Cục Thuế", FLAG))
-    assert honours.proposes("Cục Thuế", "Cục Thuế") == 0
+    honours.close_early(honours.voted("Kho bạc", PROVINCE))
+    assert honours.proposes("Kho bạc", "Kho bạc") == 0
 
     assert len(flat.rows(HonourProposal)) == 1
     assert [entry.kind for entry in flat.rows(RecordEntry)].count("honours") == 1

@@ -26,7 +26,7 @@ def found_cluster(stage):
 
 
 @pytest.mark.by_page_too
-async def test_a_vote_takes_thirteen_acts(stage):
+async def test_a_vote_takes_thirteen_acts(stage, by_page):
     found_cluster(stage)
     phones = [await stage.joins(unit, cluster=CODE) for unit in UNITS]
     head, before = phones[0], len(stage.rows(Inbox))
@@ -47,8 +47,9 @@ async def test_a_vote_takes_thirteen_acts(stage):
     print(*head.texts, *phones[-1].texts, sep="\n---\n")
 
     assert len(stage.rows(Inbox)) - before == 13
-    # Once on the card that each already had, and once in the message that alerts her.
-    assert [sum(RESULT in text for text in phone.texts) for phone in phones] == [2] * 10
+    # Each reads it in the message that alerts her. The head's card and a page show it as well.
+    times = [2] * 10 if by_page else [2] + [1] * 9
+    assert [sum(RESULT in text for text in phone.texts) for phone in phones] == times
     assert "nội dung" not in "".join(text for text in phones[-1].texts if QUESTION in text)
 
     await head.tap("Biên bản kiểm phiếu")

@@ -236,6 +236,7 @@ async def test_at_a_meeting_raised_hands_answer_it(stage):
     head = await stage.head()
     room = Room(stage)
     await head.send(f"/bieuquyet {TYPED}\n(chọn nhiều)")
+    await head.tap("Việc khác")
     await head.tap(OPEN)
     [motion] = stage.rows(Motion)
     room.by(enter_remaining_hands, motion.id, ["o1", "o3"])

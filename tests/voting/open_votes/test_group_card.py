@@ -282,7 +282,7 @@ async def test_the_pointer_to_the_preview_gives_way_to_the_call(either_stage):
 
     assert len(group.posts) == 2
     assert "3. Cửa Lò" in group.last
-    assert "Thông qua khi đạt trên 1/2" in group.last
+    assert "Thông qua khi đạt số phiếu cao nhất" in group.last
 
     await group.says(head, f"{BOT} Sầm Sơn")
 

@@ -292,7 +292,7 @@ async def test_a_session_is_named_and_given_up_once(either_stage):
     stage = either_stage
     head = await stage.head()
     await presses(head, "agenda.list:1")
-    await head.tap("➕ Biểu quyết ngoài")
+    await head.tap("Soạn chương trình biểu quyết")
     await head.tap("✍️ Tự lập từng nội dung")
     await head.tap("✏️ Đổi tên")
     await head.enter("Phiên bình xét <đợt 1>")
