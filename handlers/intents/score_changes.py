@@ -80,6 +80,9 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
 
 def _is_moving_points(place: TypingPlace) -> bool:
     """Say whether the head has come to this screen by asking for a vote on a unit's points."""
+    if not place.route:  # a new chat has no screen yet
+        return False
+
     route, args = unpack(place.route)
     if route == _EDITOR:
         return args[2:] == ("1",)

@@ -16,6 +16,7 @@ from tests.documents.sample_files import picture
 from tests.meetings.meetings import Gathering
 from tests.notifications.mail_helpers import PAGE, opens_a_period
 from tests.page.visitor import served
+from tests.scoring.way import PeriodDriver
 from tests.zalo.zalo_chat_helpers import answered, at_first_item, reminded, start
 
 LATE = "câu hỏi trước"
@@ -424,6 +425,24 @@ async def test_the_chat_works_only_between_consent_and_its_end(stage, kind):
     assert list(answered(stage)) == ["I.1.1"]
     assert not stage.rows(Account, channel="zalo")
     assert not [card for card in stage.rows(Card) if "zalo" in card.screen]
+
+
+async def test_the_first_text_after_consent_is_served_while_the_table_is_open(stage):
+    chat = await (await start(stage)).join("Kho bạc", agrees=False)
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    way.open()
+    await stage.settle()
+    async with served(stage) as url:
+        visitor = chat.visit(url)
+        await visitor.look("/may")
+        await visitor.press("Tôi đồng ý")
+
+    reply = await chat.send("xem bảng xếp hạng")
+
+    assert "không còn hiệu lực" not in reply
+    assert "Hải quan" in reply
 
 
 async def test_the_consent_is_for_one_address_and_one_person(stage):
