@@ -63,4 +63,11 @@ def publish_result(turn: Turn, period_id: int) -> Screen:
         publish_table(turn.session, turn.me, period_id, turn.now)
     if _list_unrecorded_winners(turn, period):
         record_won_terms(turn.session, turn.me, period.cluster_id, period.year, turn.now)
-    return show_table(turn, period_id).with_notice(turn.t("📣 The result has been published."))
+
+    t = turn.t
+    notice = join_lines(
+        t("📣 The result has been published."),
+        bool(_list_unrecorded_winners(turn, period))
+        and t("⚠️ A term of office could not be recorded. Please check that election's result."),
+    )
+    return show_table(turn, period_id).with_notice(notice)

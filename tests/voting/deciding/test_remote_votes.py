@@ -144,9 +144,7 @@ async def test_an_election_takes_nominees_and_a_deadline_and_goes_on_after_a_tie
     assert [(motion.round, motion.follows_id) for motion in review.running] == [(2, first.id)]
 
 
-async def test_a_unit_that_was_named_head_cannot_stand_for_deputy(either_stage):
-    head = await either_stage.head()
-    review = RemoteReview(either_stage)
+def name_next_head(review):
     term = OfficeTerm(
         cluster_id=1,
         unit_id=review.unit("Kho bạc"),
@@ -154,7 +152,28 @@ async def test_a_unit_that_was_named_head_cannot_stand_for_deputy(either_stage):
         from_on=date(2027, 1, 1),
         to_on=date(2027, 12, 31),
     )
-    either_stage.do(lambda session: session.add(term))
+    review.stage.do(lambda session: session.add(term))
+
+
+@pytest.mark.parametrize("is_taken", [False, True])
+async def test_publishing_says_if_another_term_was_in_the_way(stage, is_taken):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    for labels in (["Thông qua"], ["Bầu", "Hải quan"]):
+        await order_vote(head, *labels, "Mở biểu quyết")
+        await review.let_clock_count()
+    if is_taken:
+        name_next_head(review)
+    await head.send("/start")
+    await head.tap_data("decide.publish:1")
+
+    assert any(term.motion_id for term in stage.rows(OfficeTerm)) != is_taken
+    assert ("chưa ghi được" in head.card) == is_taken
+
+
+async def test_a_unit_that_was_named_head_cannot_stand_for_deputy(either_stage):
+    head = await either_stage.head()
+    name_next_head(RemoteReview(either_stage))
     await order_vote(head, "Bầu Cụm phó")
 
     assert "Cục Thuế" in head.buttons
