@@ -321,7 +321,9 @@ async def test_the_chair_votes_on_her_own_screen(stage):
     await stage.joins("Kho bạc")  # if only the chair has a phone, the room votes by hands
     head, room = await stage.head(), Room(stage)
     room.by(remember_manner, room.cluster_id, Manner.PHONES)
+    await stage.settle()
     await head.send("/bieuquyet Nghỉ giải lao?")
+    await head.tap("Việc khác")
     await head.tap("công khai")
     await head.tap_data(f"chair.show:{stage.rows(ReviewSession, id=room.id)[0].meeting_id}")
     await head.tap("Không đồng ý", message_id=head.card_id)

@@ -208,7 +208,8 @@ async def test_english_words_bind_or_are_asked_about(stage):
     for question, shown, first_button in (
         ("Which is best? Water Board, Library or Parks Office", "3. Parks Office", "công khai"),
         ("Approve the budget? Deadline 17:00 13/11", "17:00 thứ Sáu 13/11", "công khai"),
-        ("Approve the budget? Deadline Friday 5pm", "⚠️ Câu hỏi có ghi “Deadline", "công khai"),
+        ("Approve the budget? Deadline Friday 5pm", "17:00 thứ Sáu 13/11", "công khai"),
+        ("Approve the budget? Deadline as usual", "⚠️", "công khai"),
         ("Approve the budget? (anonymous)", "Approve the budget?\n", "bỏ phiếu kín"),
         ("Which days? (multiple choice)\nMonday\nFriday", "được chọn nhiều", "công khai"),
         ('"Where shall we meet?" "Town hall" "Library"', "⚠️ “Town hall", "công khai"),
