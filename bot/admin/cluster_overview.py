@@ -38,10 +38,20 @@ def _list_limits(visit: Visit, session: Session) -> list[str]:
     """List the Zalo bot's recent limits; that of its messages for as long as it holds."""
     reported = list_reported_limits(session, since=visit.now - LIMITS_SHOWN_FOR)
     limits = [limit for limit in reported if limit != NEARLY_SPENT]
-    quota = Quota(visit.services.config.zalo_bot_monthly)
-    if quota.is_nearly_spent(session, AddressKind.ZALO_BOT, visit.now):
+    config = visit.services.config
+    quota = Quota(config.zalo_bot_monthly)
+    if config.zalo_bot_token and quota.is_nearly_spent(session, AddressKind.ZALO_BOT, visit.now):
         limits.append(NEARLY_SPENT)
     return limits
+
+
+def _describe_zalo_usage(visit: Visit, session: Session) -> str:
+    """Say how many of the month's messages the Zalo bot has sent; nothing without such a bot."""
+    config = visit.services.config
+    if not config.zalo_bot_token:
+        return ""
+    sent = count_sent(session, AddressKind.ZALO_BOT, visit.now)
+    return describe_usage(sent, config.zalo_bot_monthly, visit.t)
 
 
 async def show_desk(visit: Visit) -> Response:
@@ -57,13 +67,13 @@ async def show_desk(visit: Visit) -> Response:
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
     unheard = await visit.run(partial(list_unheard_channels, channels=config.list_channels()))
     limits = await visit.run(partial(_list_limits, visit))
-    sent = await visit.run(partial(count_sent, kind=AddressKind.ZALO_BOT, now=visit.now))
+    zalo_usage = await visit.run(partial(_describe_zalo_usage, visit))
     return visit.page(
         "desk",
         outages=[describe_unheard_channel(gap.channel, gap.since, visit.t) for gap in unheard],
         silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],
         limits=[describe_limit(limit, visit.t) for limit in limits],
-        zalo_usage=config.zalo_bot_token and describe_usage(sent, config.zalo_bot_monthly, visit.t),
+        zalo_usage=zalo_usage,
         rows=[row for row in rows if not row.archived],
         archived=[row for row in rows if row.archived],
         years=years,

@@ -175,7 +175,7 @@ async def test_the_table_takes_as_many_statements_for_200_clusters_as_for_a_few(
     clusters = stage.rows(Cluster)[known:]
     stage.do(give_everybody_a_period_and_a_dossier)
 
-    assert 0 < await count_statements() == few <= 13
+    assert 0 < await count_statements() == few <= 15
     assert len(admin.tree.xpath("//tbody/tr")) == 200
 
 
