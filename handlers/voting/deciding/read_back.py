@@ -35,12 +35,12 @@ from models.honours.queries.honour_plan import load_plan
 from models.people.access import Right, require
 from models.people.refusals import ConsentNeeded
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, parse_moment
+from models.shared.dates import parse_moment
+from models.shared.savepoint import open_savepoint
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.opening import check_closing_time
 from models.voting.actions.review_votes import draft_review_votes, set_nominees
-from models.voting.actions.score_table_votes import present_table
 from models.voting.queries.decision_obstacles import find_running_vote
 from models.voting.queries.due_decisions import (
     Decision,
@@ -49,6 +49,7 @@ from models.voting.queries.due_decisions import (
     is_decision_due,
     load_review,
 )
+from models.voting.queries.opening import load_opening
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion
@@ -211,16 +212,39 @@ def take_typed_deadline(
 
 @on.act("decide.open", word=Word.OPEN)
 def open_decision(
-    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision, stamp: str
+    turn: Turn,
+    cluster_id: int,
+    year: int,
+    code: PeriodCode,
+    decision: Decision,
+    stamp: str,
+    is_warned: bool = False,
 ) -> Screen:
     """Open the vote that was read back; a second press shows it."""
 
     def open_if_unchanged(plan: PlannedVote) -> Screen:
         if plan.stamp != stamp:
             return _read_back(plan).with_notice(say_changed_meanwhile(turn.t))
-        return open_planned_vote(plan)
+        warning = _warn_of_shortage(plan) if plan.presents_table and not is_warned else None
+        return warning or open_planned_vote(plan)
 
     return _with_plan(turn, Half(cluster_id, year, code), decision, open_if_unchanged)
+
+
+def _warn_of_shortage(plan: PlannedVote) -> Screen | None:
+    """Warn if too few units could vote on a plan, and store nothing.
+
+    The usual warning leads on to stored drafts, which cannot be opened before their table is.
+    """
+    turn = plan.turn
+    with open_savepoint(turn.session) as trial:
+        [motion] = _draft_motions(plan)
+        state = load_opening(
+            turn.session, turn.me, motion.session_id, turn.now, has_page=bool(turn.page)
+        )
+        draft = next(draft for draft in state.drafts if draft.motion_id == motion.id)
+        trial.undo()
+    return view.render_shortage(plan, state, draft) if state.is_short(draft) else None
 
 
 def open_planned_vote(plan: PlannedVote) -> Screen:
@@ -236,14 +260,16 @@ def open_planned_vote(plan: PlannedVote) -> Screen:
             return request_consent(turn, needed)
 
     drafts = _draft_motions(plan)
-    if plan.decision is Decision.TABLE and review.period:
-        until = plan.until or end_of_day(turn.today)
-        present_table(turn.session, turn.me, review.period.id, until, turn.now)
-
     session_id = drafts[0].session_id
-    motion_ids = [draft.id for draft in drafts]
-    by_hands = manner is Manner.HANDS
-    if warning := open_or_warn(turn, session_id, motion_ids, by_hands=by_hands, until=plan.until):
+    warning = open_or_warn(
+        turn,
+        session_id,
+        [draft.id for draft in drafts],
+        by_hands=manner is Manner.HANDS,
+        until=plan.until,
+        presents_table=plan.presents_table,
+    )
+    if warning:
         return warning
     if manner is Manner.PAPER and not turn.by_zalo:
         return send_ballots(turn, session_id)

@@ -37,6 +37,7 @@ from handlers.voting.deciding.table_view import (
 from handlers.voting.deciding.words import Waiting
 from handlers.voting.majority_words import describe_needed_votes
 from handlers.voting.open_votes.opening import MEETING_MINUTES
+from handlers.voting.open_votes.opening_view import lay_out_shortage
 from handlers.voting.outcome.result_sentence import describe_sequel
 from handlers.voting.words import describe_voting_duration, join_short_names, warn_of_printing
 from handlers.year.layout_parts import make_rows
@@ -46,6 +47,7 @@ from models.scoring.queries.progress_board import sheets_in
 from models.scoring.tables import Period
 from models.voting.queries.due_decisions import Decision, ReviewState, list_vacant_offices
 from models.voting.queries.motion import map_voting_leaders
+from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.queries.results import result_for
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.rules.closing_time import choose_closing_time
@@ -102,6 +104,26 @@ def render_read_back(plan: PlannedVote) -> Screen:
     return _compose(plan, layout, rows, "decide.show")
 
 
+def render_shortage(plan: PlannedVote, state: Opening, draft: MotionToOpen) -> Screen:
+    """Say that too few units could vote on a plan, and offer what would help."""
+    t = plan.turn.t
+    remedies = []
+    if state.meeting_id and state.present < len(state.units):
+        remedies.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
+    if state.may_invite and any(unit.must_join for unit in state.units):
+        remedies.append(button(t("👥 Invite representatives"), "people.inviting", state.cluster_id))
+    if plan.manners[1:]:
+        remedies.append(button(t("Change the method"), "decide.how", *plan.args))
+
+    rows = make_rows(
+        *remedies,
+        button(t("Open anyway"), "decide.open", *plan.args, plan.stamp, 1),
+        make_back_row(t, "decide.show", *plan.args),
+    )
+    layout = replace(lay_out_shortage(state, [draft], t), entries=tuple(_list_warnings(plan)))
+    return _compose(plan, layout, rows, "decide.show", unasked=True)
+
+
 def _compose(plan: PlannedVote, layout: Layout, rows: Rows, route: str, **fields: Any) -> Screen:
     layout = replace(layout, section=plan.turn.t("Open a vote"))
     return compose(layout, rows, route=pack(route, *plan.args), kept=plan.kept, **fields)
@@ -136,7 +158,21 @@ def _lay_out_honours(plan: PlannedVote) -> tuple[Layout, list[Button]]:
     change = button(
         t("Change the proposals"), "honours.units", cluster_id, year, honour_plan_view.BEFORE_VOTE
     )
-    return replace(layout, entries=warnings), [change]
+    return replace(layout, entries=(*_warn_of_unproposed(plan), *warnings)), [change]
+
+
+def _warn_of_unproposed(plan: PlannedVote) -> list[Entry]:
+    """Name the units of the head's order for which the plan proposes no honour."""
+    t = plan.turn.t
+    proposed = {motion.subject.get("unit") for motion in plan.votes.planned}
+    left_out = set(plan.ordered.units) - proposed
+    names = [unit.short_name for unit in plan.units if unit.unit_id in left_out]
+    if not names:
+        return []
+    warning = t(
+        "In your message, but not proposed here: %(units)s", units=join_short_names(names, t)
+    )
+    return [Entry(warning, warns=True)]
 
 
 def _lay_out_election(plan: PlannedVote) -> tuple[Layout, list[Button]]:

@@ -219,8 +219,12 @@ def open_or_warn(
     *,
     by_hands: bool = False,
     until: datetime | None = None,
+    presents_table: bool = False,
 ) -> Screen | None:
-    """Open those of these motions that are drafts; or return the warning, and open none."""
+    """Open those of these motions that are drafts; or return the warning, and open none.
+
+    `presents_table`: opening closes self-scoring. Its read-back has given the warnings itself.
+    """
     state = _load_opening(turn, session_id)
     versions = {
         draft.motion_id: draft.version for draft in state.drafts if draft.motion_id in motion_ids
@@ -228,6 +232,10 @@ def open_or_warn(
     plan = OpeningPlan(session_id, versions, minutes)
     if until and versions:
         plan = _close_plan_at(plan, until, turn.now)
+    if presents_table:
+        return open_selected_motions(
+            turn, state, plan, is_warned=True, by_hands=by_hands, presents_table=True
+        )
     if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
         return _render_preview(turn, state, plan)
     return open_selected_motions(turn, state, plan, by_hands=by_hands) if versions else None
@@ -240,6 +248,7 @@ def open_selected_motions(
     *,
     is_warned: bool = False,
     by_hands: bool = False,
+    presents_table: bool = False,
 ) -> Screen | None:
     """Open the planned motions, or return the warning. Every screen opens votes through here."""
     chosen = plan.list_chosen(state)
@@ -256,6 +265,7 @@ def open_selected_motions(
             turn.rng,
             by_hands=by_hands,
             has_page=bool(turn.page),
+            presents_table=presents_table,
         )
     except AlreadyDecided as decided:
         return render_reason_question(turn, decided.motion_id)

@@ -128,10 +128,8 @@ def _lay_out_plan(
     )
 
 
-def _add_warning(
-    layout: Layout, state: Opening, short: Sequence[MotionToOpen], t: Translator
-) -> Layout:
-    """Put the shortage of voters on top, and the motions below the remedies."""
+def lay_out_shortage(state: Opening, short: Sequence[MotionToOpen], t: Translator) -> Layout:
+    """Say how many units can vote on the motion that lacks the most voters."""
     worst = max(short, key=state.count_missing_voters)
     able = state.count_able(worst)
     missing = state.count_missing_voters(worst)
@@ -142,11 +140,20 @@ def _add_warning(
         )
     else:
         title = t("Some units in the room cannot vote")
-    listed = join_lines(*(entry.to_text() for entry in layout.entries if not entry.warns))
     return Layout(
         title,
         status=Status(t("Not opened yet"), "bad"),
         figure=Figure(str(able), t("/%(all)s units can vote", all=len(state.units))),
+    )
+
+
+def _add_warning(
+    layout: Layout, state: Opening, short: Sequence[MotionToOpen], t: Translator
+) -> Layout:
+    """Put the shortage of voters on top, and the motions below the remedies."""
+    listed = join_lines(*(entry.to_text() for entry in layout.entries if not entry.warns))
+    return replace(
+        lay_out_shortage(state, short, t),
         body=layout.body,
         entries=tuple(entry for entry in layout.entries if entry.warns),
         footnote=join_lines(layout.title, listed, layout.question),

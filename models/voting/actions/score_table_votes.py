@@ -1,5 +1,6 @@
 """Present a score table for the vote, lock it once approved, and hold back an outdated result."""
 
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime
 
@@ -15,11 +16,12 @@ from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import ApprovalOutdated, PointsMissing
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period
+from models.shared.dates import end_of_day, local_date
 from models.voting.actions.vote_messages import make_table_params
 from models.voting.queries.motion import result_readers
 from models.voting.queries.provisional_results import list_provisional, require_final_year
 from models.voting.queries.score_table_votes import find_approval, find_voted_period
-from models.voting.tables import Motion
+from models.voting.tables import Motion, ReviewSession
 
 
 def refuse_outdated(session: Session, period: Period | None) -> None:
@@ -71,6 +73,21 @@ def present_table(
 
     end_timer(session, me, period_id, Timer.SHEETS, now)
     stage_changes.open_table(session, me, period_id, until, now)
+
+
+def present_voted_tables(
+    session: Session, me: Actor, motion_ids: Iterable[int], closes_at: datetime, now: datetime
+) -> None:
+    """Present the tables that these motions approve, for objections until their vote closes.
+
+    A meeting takes them for the rest of its day. Who and refusals: as `present_table`.
+    """
+    for motion_id in motion_ids:
+        motion = session.get_one(Motion, motion_id)
+        is_at_meeting = session.get_one(ReviewSession, motion.session_id).meeting_id is not None
+        until = max(closes_at, end_of_day(local_date(now))) if is_at_meeting else closes_at
+        if period := find_voted_period(session, motion):
+            present_table(session, me, period.id, until, now)
 
 
 def lock_voted_period(session: Session, motion: Motion) -> None:

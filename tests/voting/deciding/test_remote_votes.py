@@ -10,7 +10,9 @@ from models.scoring.tables import Exchange, PeriodCode, ScoreChange, Sheet
 from models.shared.dates import ZONE
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.tables import Motion, MotionState
+from tests.scoring.way import PeriodDriver
 from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, order_vote
+from tests.voting.preparing.agenda_helpers import in_order
 
 OPEN = "Mở biểu quyết"
 
@@ -35,6 +37,19 @@ async def test_the_read_back_says_what_opening_does_and_a_second_press_adds_noth
     assert review.running == [motion]
     assert len(motion.ranking) == 7
     assert stage.period().review_due_at == motion.closes_at
+
+
+async def test_a_warning_of_too_few_voters_leaves_self_scoring_open(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    PeriodDriver(stage).submit_all(in_order(8))
+    await order_vote(head, "Thông qua", OPEN)
+    assert "1/8" in head.card
+    assert (stage.period().stage, stage.rows(Motion)) == (Stage.SCORING, [])
+
+    await head.tap("Vẫn mở")
+    assert stage.period().stage is Stage.REVIEW
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN]
 
 
 @pytest.mark.parametrize(("matter", "act"), [("Thông qua", OPEN), ("một đơn vị", "Trình bảng")])
