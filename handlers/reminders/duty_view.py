@@ -282,7 +282,11 @@ def warn_of_unsubmitted_sheet(duty: Duty, t: Translator) -> str:
 def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet."""
     if duty.is_optional:
-        return t("If your unit agrees with its points, you can skip this.")
+        return join_lines(
+            duty.about["what"] == "object"
+            and t("Objections close sooner if a vote approves the table."),
+            t("If your unit agrees with its points, you can skip this."),
+        )
     if duty.is_expected:
         unconfirmed = t("This date is provisional; the invitation will confirm it.")
         return (

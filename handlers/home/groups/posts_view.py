@@ -9,6 +9,7 @@ from handlers.formatting import bold, period_name
 from handlers.i18n import Translator
 from handlers.reminders.public_duties_view import NAMES_ROOM, format_link
 from handlers.route import pack
+from handlers.scoring.objection_time import announce_objection_time
 from handlers.screen import join_lines, shorten_names
 from models.meetings.queries.notices import MeetingNotice
 from models.people.rules.zalo_posts import PostTopic
@@ -60,9 +61,7 @@ def describe_table(
     if table.stage is Stage.REVIEW and table.review_due_at:
         return join_lines(
             bold(t("📊 The score table for %(period)s is ready to check", period=period)),
-            t("Units can object until the votes are counted.")
-            if until_count
-            else t("Objections close at %(when)s.", when=t.moment(table.review_due_at)),
+            announce_objection_time(table.review_due_at, t, until_count=until_count),
             link,
         )
     if table.stage is not Stage.PUBLISHED:

@@ -11,6 +11,7 @@ from handlers.layout import Entry, Layout
 from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.objection_time import announce_objection_time
 from handlers.screen import (
     Button,
     Screen,
@@ -145,7 +146,7 @@ def describe_time_limit(timer: Timer, until: datetime, now: datetime, t: Transla
     return {
         Timer.SHEETS: t("Sheets will not be accepted after %(when)s.", when=when),
         Timer.EXPLANATIONS: t("Explanations are accepted until <b>%(when)s</b>.", when=when),
-        Timer.OBJECTIONS: t("Objections close at %(when)s.", when=when),
+        Timer.OBJECTIONS: announce_objection_time(until, t),
     }[timer]
 
 

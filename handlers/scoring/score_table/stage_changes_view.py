@@ -12,6 +12,7 @@ from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.objection_time import announce_objection_time
 from handlers.scoring.period_changes.time_limits_view import (
     format_deadline_day,
     list_time_left,
@@ -268,9 +269,8 @@ def render_table_opened_letter(
 ) -> Screen:
     """Announce that the score table is open to objections."""
     until = period.review_due_at
-    deadline = until and t("Objections close at %(when)s.", when=t.moment(until))
     body = join_lines(
-        t("Units can object until the votes are counted.") if until_count else deadline,
+        until and announce_objection_time(until, t, until_count=until_count),
         not period.of_periods
         and t("If your unit disagrees with its points, it can now object instead of explaining."),
     )

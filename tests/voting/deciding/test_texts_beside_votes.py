@@ -29,6 +29,15 @@ async def test_objections_are_said_to_end_with_the_count(either_stage):
         assert UNTIL_COUNT in member.card, route
 
 
+async def test_the_tables_letter_says_that_a_vote_can_end_objections_sooner(stage):
+    member = await stage.joins("Hải quan")
+    review = RemoteReview(stage)
+    review.way.close()
+    review.way.open(days=3)
+    await stage.later(minutes=2)
+    assert any("trừ khi bảng điểm được biểu quyết thông qua" in text for text in member.texts)
+
+
 async def test_a_unit_objects_from_its_ballot_and_the_count_leaves_the_table_open(stage):
     member = await stage.joins("Hải quan")
     review = await open_table_vote(stage)
