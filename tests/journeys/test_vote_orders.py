@@ -21,6 +21,7 @@ LINES = {
     "election": "Bầu Cụm trưởng và",
     "other": "Việc khác",
 }
+LEVEL = "Khen thưởng của UBND tỉnh"
 
 
 async def follow_order(stage, head, order):
@@ -31,9 +32,8 @@ async def follow_order(stage, head, order):
     if "Biểu quyết việc gì?" not in head.screen:
         return ""
 
-    await head.choose(LINES[order["kind"]])
-    if "Chọn cấp khen thưởng" in head.screen:
-        await head.choose("UBND tỉnh")
+    takes_level = order["kind"] == "honours" and head.is_offered(LEVEL)
+    await head.choose(LEVEL if takes_level else LINES[order["kind"]])
     return head.screen
 
 

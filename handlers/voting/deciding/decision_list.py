@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from handlers import on
+from handlers.honours.honour_plan_view import BEFORE_VOTE
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_home_row
@@ -17,6 +18,8 @@ from handlers.voting.deciding.words import explain_waiting, name_decision
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from handlers.year.layout_parts import make_rows
+from models.honours.queries.honour_plan import load_plan
+from models.honours.rules.honour_plan import LEVELS
 from models.shared.dates import local_date
 from models.voting.queries.due_decisions import (
     Decision,
@@ -61,7 +64,7 @@ def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen
     if review is None or not due:
         return None
 
-    entries = [_describe_decision(turn, review, decision) for decision in due]
+    entries = [entry for decision in due for entry in _describe_decision(turn, review, decision)]
     if may_ask_question(turn, cluster_id):
         route, words = kept.get(_OTHER, (pack("quick.new", cluster_id), ""))
         entries.append(_describe_other_question(route, words, t))
@@ -77,13 +80,30 @@ def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen
     return compose(layout, rows, route=pack("decide.list", cluster_id), kept=kept)
 
 
-def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> Entry:
+def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> list[Entry]:
     waiting = explain_waiting(turn, review, decision)
-    return Entry(
+    if decision is Decision.HONOURS and not waiting:
+        honours = load_plan(turn.session, review.cluster.id, review.year, asks_level=True)
+        if honours and honours.lacks_level:
+            return _describe_levels(review, turn.t)
+
+    entry = Entry(
         name_decision(turn, review, decision),
         note=waiting.reason if waiting else "",
         to=pack("decide.show", *review.key, decision),
     )
+    return [entry]
+
+
+def _describe_levels(review: ReviewState, t: Translator) -> list[Entry]:
+    """Offer the honours of each authority, which spares the head the question of their level."""
+    names = {
+        "province": t("Honours from the province"),
+        "ministry": t("Honours from the ministry"),
+        "central": t("Honours from the Government"),
+    }
+    route = ("honours.level", review.cluster.id, review.year)
+    return [Entry(names[level], to=pack(*route, level, BEFORE_VOTE)) for level in LEVELS]
 
 
 def _describe_other_question(route: str, words: str, t: Translator) -> Entry:

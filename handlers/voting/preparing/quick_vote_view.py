@@ -248,7 +248,7 @@ def _ask_about_words(terms: Sequence[str], trailing: str, t: Translator) -> Mark
         )
     if trailing:
         return t(
-            "⚠️ “%(words)s” is only part of the question, and sets no option or rule. Change the "
+            "⚠️ “%(words)s” is only text on the ballot, and adds no option or rule. Change the "
             "question, or open it as it is?",
             words=trailing,
         )
