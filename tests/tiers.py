@@ -15,7 +15,7 @@ import pytest
 
 TESTS = Path(__file__).parent
 QUICK = {
-    "reminders": "reminding",
+    "reminders": "reminding sheet_reminders",
     "reminders/rules": "*",
     "scoring/rules": """
         appraiser_replies clauses evidence filled_table final_points item_matching periods ranking
@@ -31,7 +31,20 @@ QUICK = {
 """Folder -> its files in the quick tier, without `test_` and `.py`. They need only Python."""
 QUICK_TESTS = {
     "autopilot/test_conferences.py": ["test_opening_the_scoring_leaves_the_conferences_reminders"],
+    "shared/test_years.py": ["test_a_year_holds_exactly_the_days_of_its_span"],
+    "voting/casting/test_casting.py": ["test_a_ranking_names_all_of_them"],
+    "voting/outcome/test_counting.py": ["test_a_missing_vote_prevents_an_early_count"],
     "voting/test_vote.py": ["test_without_quorum_nothing_is_read"],
+    "year/test_calendar.py": ["test_only_those_who_owe_a_step_are_asked_for_it"],
+    "year/test_current_review.py": [
+        "test_a_school_year_goes_on_through_january",
+        "test_an_unfinished_review_gives_way_to_the_next_and_can_still_be_closed",
+        "test_year_end_sheets_end_the_mid_year_review_before_its_day",
+    ],
+    "year/test_expected_dates.py": [
+        "test_an_inherited_date_is_a_working_day_of_its_year",
+        "test_the_sheets_deadline_follows_the_conference_unless_it_was_chosen",
+    ],
 }
 """File -> the tests that are in the quick tier without the rest of it."""
 CI = {

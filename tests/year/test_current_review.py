@@ -84,6 +84,15 @@ def test_an_unfinished_review_gives_way_to_the_next_and_can_still_be_closed(flat
     assert read_years(flat, 2027, 5, 1) == (2027, MID, 2026, 2027)
 
 
+def test_year_end_sheets_end_the_mid_year_review_before_its_day(flat):
+    set_all(flat, Cluster, year_kind=YearKind.SCHOOL)
+    assert read_years(flat, 2026, 12, 1) == (2026, MID, 2026, 2026)
+
+    flat.open_period()
+
+    assert read_years(flat, 2026, 12, 1) == (2026, END, 2026, 2026)
+
+
 def test_a_review_on_paper_ends_when_the_head_says_so(flat):
     flat.open_period()
     held = StepDone(cluster_id=1, year=2026, code="year_review", unit_id=1, by=1, at=flat.clock())

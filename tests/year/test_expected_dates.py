@@ -75,6 +75,17 @@ def test_an_inherited_date_is_a_working_day_of_its_year(last, inherited):
     assert dates == {YearStep.SIGNING: at_hour(inherited)}
 
 
+def test_the_sheets_deadline_follows_the_conference_unless_it_was_chosen():
+    conference, sheets = YearStep.YEAR_REVIEW, YearStep.YEAR_REPORT
+    plan = usual_plan(2027, YearKind.CALENDAR) | {conference: at_hour(date(2027, 12, 22))}
+
+    def derive(*chosen):
+        return derive_dates(GivenDates(2027, YearKind.CALENDAR, plan, fixed=chosen))
+
+    assert local_date(derive(conference)[sheets]) == date(2027, 11, 30)
+    assert sheets not in derive(conference, sheets)
+
+
 @pytest.mark.parametrize("year_kind", YearKind)
 def test_whatever_is_inherited_the_review_is_in_order_and_its_conference_stays(year_kind):
     rng = Random(1)  # noqa: S311 - the same dates each time

@@ -1,7 +1,8 @@
 """What a review has to decide in each of its states, and what each decision waits for."""
 
-from datetime import date
+from datetime import date, timedelta
 
+import pytest
 from sqlalchemy import update
 
 from models.people.tables import OfficeTerm
@@ -10,6 +11,7 @@ from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.tables import PeriodCode
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.queries.due_decisions import has_due_decisions
+from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.tables import StepDone
 from tests.voting.deciding.deciding_helpers import WHY, RemoteReview
 
@@ -32,9 +34,19 @@ def test_a_mid_year_decides_only_scores_and_none_once_they_are_published(stage):
     assert review.list_due() == {}
 
 
+def test_the_year_end_takes_the_place_of_an_undecided_mid_year(stage):
+    review = RemoteReview(stage, PeriodCode.MID_YEAR)
+    stage.open_period()
+    assert review.list_due() == ALL_DUE | {"table": "SHEETS", "points": "SHEETS"}
+
+
 def test_the_scores_wait_for_a_first_sheet(stage):
     review = RemoteReview(stage, but=tuple(range(8)))
     assert review.list_due() == ALL_DUE | {"table": "SHEETS", "points": "SHEETS"}
+
+
+def test_the_scores_do_not_wait_for_the_last_sheet(stage):
+    assert RemoteReview(stage, but=tuple(range(1, 8))).list_due() == ALL_DUE
 
 
 def test_the_scores_wait_for_an_appraisal_that_is_begun(stage):
@@ -64,6 +76,24 @@ def test_a_table_that_was_locked_without_a_vote_is_due_until_it_is_published(sta
 
     review.way.publish()
     assert review.list_due() == {"honours": None, "election": None}
+
+
+@pytest.mark.parametrize(
+    ("mark", "due"), [("yes", {"honours": None, "election": None}), ("no", ALL_DUE)]
+)
+def test_a_vote_on_a_locked_table_leads_to_the_honours_only_if_it_passes(stage, mark, due):
+    review = RemoteReview(stage)
+    review.way.close()
+    review.way.open()
+    review.by(lock_table, review.way.period_id)
+    stage.clock.advance(timedelta(minutes=1))
+    motion_id = review.add(MotionKind.SCORE_TABLE, VotingForm.OPEN)
+    review.open(motion_id)
+    assert review.list_due()["table"] == "OPEN_VOTE"
+
+    review.cast_all(motion_id, *[mark] * 8)
+    review.close_early(motion_id)
+    assert review.list_due() == due
 
 
 def test_offices_that_have_next_years_terms_need_no_election(stage):
