@@ -47,6 +47,7 @@ async def test_the_button_opens_the_sheet_and_the_old_message_then_says_that_it_
     assert len(officer.texts) == before
 
 
+@pytest.mark.slow
 async def test_of_several_reminders_only_the_last_says_that_it_is_done(stage):
     await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)
@@ -214,6 +215,7 @@ async def test_every_cluster_has_an_alarm_and_it_lies_ahead(stage):
     assert all(alarm.at > stage.clock() >= alarm.ran_until for alarm in alarms)
 
 
+@pytest.mark.slow
 async def test_a_message_that_goes_on_telling_of_what_is_done_is_edited_once(stage, monkeypatch):
     await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)

@@ -364,6 +364,7 @@ async def test_a_ballot_without_receipt_shows_no_code(stage):
     assert "Mã đối chiếu" not in phone.card
 
 
+@pytest.mark.slow
 async def test_the_explanation_can_always_be_read_again(stage):
     phone, sitting = await ready(stage)
     sitting.add()
@@ -377,6 +378,7 @@ async def test_the_explanation_can_always_be_read_again(stage):
     assert phone.buttons[0] == "Đồng ý"
 
 
+@pytest.mark.slow
 async def test_the_released_button_below_the_explanation_opens_the_ballot(stage):
     phone, sitting = await ready(stage, read=False)
     motion = sitting.add()
@@ -532,6 +534,7 @@ def change_terms(stage, motion_id, **changes):
     stage.do(work)
 
 
+@pytest.mark.slow
 async def test_a_long_agenda_is_paged_and_what_has_ended_stands_last(stage):
     phone, sitting = await ready(stage)
     first, *_ = [sitting.add(title=f"Đề nghị tặng Bằng khen cho đơn vị số {n}") for n in range(9)]
@@ -550,6 +553,7 @@ async def test_a_long_agenda_is_paged_and_what_has_ended_stands_last(stage):
 
 
 @pytest.mark.parametrize("voted", [True, False])
+@pytest.mark.slow
 async def test_of_a_void_vote_nobody_is_told_that_they_did_not_vote(stage, voted):
     """What was cast is destroyed unread, so nothing is known of it any more."""
     phone, sitting = await ready(stage)
@@ -591,6 +595,7 @@ async def test_the_written_opinion_that_the_office_entered_is_shown(stage):
     assert not any("Bỏ phiếu lại" in label for label in phone.buttons)
 
 
+@pytest.mark.slow
 async def test_a_further_round_says_so(stage):
     phone, sitting = await ready(stage)
     options = sitting.unit_options("Kho bạc", "Dự trữ")
@@ -602,6 +607,7 @@ async def test_a_further_round_says_so(stage):
     assert "(vòng 2)" in phone.card
 
 
+@pytest.mark.slow
 async def test_ended_motions_are_folded_while_others_are_open(stage):
     phone, sitting = await ready(stage)
     first, _ = sitting.add(), sitting.add()

@@ -174,6 +174,7 @@ async def test_its_quorum_is_chosen_beside_the_question_and_keeps_the_duration(s
     assert motion.closes_at - motion.opened_at <= timedelta(minutes=6)
 
 
+@pytest.mark.slow
 async def test_one_that_was_held_back_by_a_warning_keeps_its_duration(stage):
     head, room = await stage.head(), Room(stage, "Kho bạc", "Hải quan", "Thống kê")
     await head.tap_data(f"quick.new:{room.cluster_id}")
@@ -234,6 +235,7 @@ async def test_who_asks_for_a_secret_ballot_gets_it_as_the_main_button(stage):
     ]
 
 
+@pytest.mark.slow
 async def test_one_is_counted_and_has_its_minutes_while_another_is_open(stage):
     head, sitting = await stage.head(), SessionDriver(stage)
     for question in ("Họp sáng?", "Họp chiều?"):
@@ -299,8 +301,11 @@ FRIDAY = datetime(2026, 11, 13, 17, tzinfo=ZONE)
     "texts",
     [
         ["lấy ý kiến việc góp quỹ cụm 2 triệu, hạn 17h thứ sáu"],
-        ["/bieuquyet Góp quỹ cụm 2 triệu, hạn 17h thứ sáu"],
-        ["lấy ý kiến các trường về việc góp quỹ cụm 2 triệu", "hạn đến 17h thứ sáu", "ok"],
+        pytest.param(["/bieuquyet Góp quỹ cụm 2 triệu, hạn 17h thứ sáu"], marks=pytest.mark.slow),
+        pytest.param(
+            ["lấy ý kiến các trường về việc góp quỹ cụm 2 triệu", "hạn đến 17h thứ sáu", "ok"],
+            marks=pytest.mark.slow,
+        ),
         ["/bieuquyet Góp quỹ cụm 2 triệu", "2 ngày", "sáng mai", "đổi hạn sang chiều thứ sáu nhé"],
     ],
 )
@@ -325,8 +330,13 @@ def test_a_deadline_that_is_voted_on_stays_in_the_question(question):
     assert split_off_deadline(question, FRIDAY) == (question, None)
 
 
-@pytest.mark.parametrize("request_words", ["/bieuquyet", "biểu quyết"])
-@pytest.mark.parametrize(("words", "minutes"), [("10 phút", 10), ("2 tiếng", 120), ("1 phút", 5)])
+@pytest.mark.parametrize(
+    "request_words", ["/bieuquyet", pytest.param("biểu quyết", marks=pytest.mark.slow)]
+)
+@pytest.mark.parametrize(
+    ("words", "minutes"),
+    [("10 phút", 10), pytest.param("2 tiếng", 120, marks=pytest.mark.slow), ("1 phút", 5)],
+)
 async def test_a_duration_is_no_part_of_the_question(stage, request_words, words, minutes):
     head, _ = await stage.head(), SessionDriver(stage)
     await head.send(f"{request_words} Góp quỹ 2 triệu, hạn {words}")
@@ -342,6 +352,7 @@ def test_a_duration_that_is_no_deadline_stays_in_the_question(question):
     assert split_off_duration(question) == (question, 0)
 
 
+@pytest.mark.slow
 async def test_a_choice_says_that_the_most_votes_win(stage):
     head = await stage.head()
     await head.send("biểu quyết họp ở Huế hay Vinh, hạn 17h thứ sáu")
@@ -367,6 +378,7 @@ async def test_a_deadline_that_has_passed_is_neither_taken_nor_opened(stage):
     assert not stage.rows(Motion)
 
 
+@pytest.mark.slow
 async def test_the_question_is_typed_anew_and_keeps_its_deadline(stage):
     head = await stage.head()
     await head.send("/bieuquyet Góp quỹ?")
@@ -378,6 +390,7 @@ async def test_the_question_is_typed_anew_and_keeps_its_deadline(stage):
     assert "Hạn 17:00 thứ Sáu 13/11" in head.card
 
 
+@pytest.mark.slow
 async def test_a_plain_yes_never_replaces_the_question(stage):
     head = await stage.head()
     await head.send("/bieuquyet Góp quỹ?")
