@@ -219,6 +219,8 @@ class Cluster:
             await phone.send(answer)
         elif card.route.startswith("appraisal.why") and "nhập lý do" in card.screen["text"]:
             await phone.send(STOCK_ANSWERS["ask.slot:text"])
+        elif card.route.startswith("decide.list"):  # her own question is the last line
+            await phone.tap("Việc khác")
 
         card = self.read_card(phone)
         for button in restore_buttons(card.screen):
