@@ -205,7 +205,7 @@ async def _page(config: Config) -> list[Finding]:
         return []
     url = config.public_url
     reached = url or t("from this machine only")
-    message = t("at http://%(place)s, %(reached)s", place=config.web_listen, reached=reached)
+    message = t("set to http://%(place)s, %(reached)s", place=config.web_listen, reached=reached)
     if not url:
         mend = t("connect a Zalo or Telegram bot, or put an HTTPS address into PUBLIC_URL")
         return [Finding(t("page"), config.has_bot, message, mend)]

@@ -180,7 +180,7 @@ def name_approvers(session: Session, request: ConsentRequest, today: date, t: Tr
         _describe_other_units_say(session, request, today, t),
         t(
             "If nobody of the unit or of the deputy's unit can, ask whoever runs the server to "
-            "confirm request No. %(number)s.",
+            "confirm request No. %(number)s, with the command “thidua consent %(number)s”.",
             number=str(request.id),
         ),
     )

@@ -151,9 +151,10 @@ def confirm_invite_all(cluster_id: int, units: Sequence[Unrepresented], t: Trans
     )
     label = t.n("🎟 Create %(count)s code", "🎟 Create %(count)s codes", len(uninvited))
     make = button(label, "people.all", cluster_id, len(uninvited), style="primary")
+    choose = button(t("Choose whom to give a new code"), "people.show", cluster_id)
     return compose(
         layout,
-        (*(((make,),) if uninvited else ()), make_units_row(cluster_id, t)),
+        ((make if uninvited else choose,), make_units_row(cluster_id, t)),
         route=pack("people.inviting", cluster_id),
     )
 

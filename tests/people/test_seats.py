@@ -209,6 +209,7 @@ async def test_without_a_deputy_the_operator_confirms_a_lost_phone(stage, monkey
         return stage.do(lambda s: seat_consent.confirm_or_list(s, number, translator("vi")))
 
     assert "người quản lý máy chủ xác nhận yêu cầu số 1" in new_phone.card
+    assert "thidua consent 1" in new_phone.card
     assert "Phạm Anh Toàn" in run(None)[0]
     assert seat(new_phone) is None
 
