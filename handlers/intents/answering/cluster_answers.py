@@ -13,12 +13,14 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.periods import split_period_key
 from handlers.screen import Button, button, join_lines, to_plain_text
 from handlers.year.calendar_words import format_short_date, name_calendar_step
-from models.elections.queries.election import list_coming_terms
+from models.elections.queries.election import OFFICE_OF, find_elected_unit, list_coming_terms
 from models.meetings.queries.meeting import meeting_for
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
 from models.scoring.tables import REVIEWS, PeriodCode
+from models.voting.queries.conferences.conference import find_unrecorded_election
 from models.year.queries.calendar import MEETING_OF, year_calendar
+from models.year.queries.current_review import find_closing_year
 from models.year.queries.named_reviews import find_coming_review
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource
@@ -161,7 +163,26 @@ def tell_offices(facts: Facts) -> Answer:
         "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
     )
     link = button(t("Calendar"), "calendar.show", facts.cluster)
-    return join_lines(*holders, *_name_successors(facts), members), link
+    return join_lines(*holders, *_name_successors(facts), *_name_elected(facts), members), link
+
+
+def _name_elected(facts: Facts) -> list[Markup]:
+    """Name a unit that has won an election, while its term is not recorded."""
+    turn = facts.turn
+    year = find_closing_year(turn.session, facts.cluster, turn.today)
+    election = find_unrecorded_election(turn.session, facts.cluster, year)
+    if election is None:
+        return []
+    return [
+        turn.t(
+            "Elected as %(office)s for %(year)s: <b>%(unit)s</b>",
+            office=office_name(OFFICE_OF[election.kind], turn.seat.cluster_kind, turn.t),
+            year=year + 1,
+            unit=unit.name,
+        )
+        for unit in facts.units
+        if unit.unit_id == find_elected_unit(election)
+    ]
 
 
 def _name_successors(facts: Facts) -> list[Markup]:

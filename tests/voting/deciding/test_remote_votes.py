@@ -52,6 +52,15 @@ async def test_a_warning_of_too_few_voters_leaves_self_scoring_open(either_stage
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN]
 
 
+async def test_the_warning_leads_to_a_new_code_if_every_unit_has_had_one(stage):
+    head = await stage.head()
+    PeriodDriver(stage).submit_all(in_order(8))
+    await order_vote(head, "Thông qua", OPEN, "Mời", "Tạo 7 mã")
+    await order_vote(head, "Thông qua", OPEN, "Mời", "cấp mã mới")
+
+    assert head.data("Kho bạc").startswith("people.unit:")
+
+
 @pytest.mark.parametrize(("matter", "act"), [("Thông qua", OPEN), ("một đơn vị", "Trình bảng")])
 async def test_a_sheet_that_comes_after_the_read_back_has_it_read_again(stage, matter, act):
     head = await stage.head()
@@ -157,6 +166,18 @@ async def test_an_election_takes_nominees_and_a_deadline_and_goes_on_after_a_tie
     await review.let_clock_count(*keys * 4)
     await order_vote(head, "Bầu", OPEN)
     assert [(motion.round, motion.follows_id) for motion in review.running] == [(2, first.id)]
+
+
+async def test_the_winner_is_named_with_the_offices_before_her_term_is_recorded(stage):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    await order_vote(head, "Bầu", "Hải quan", OPEN)
+    await head.tap_data("ask.answer:offices")
+    assert "Được bầu" not in head.card
+
+    await review.let_clock_count()
+    await head.tap_data("ask.answer:offices")
+    assert "Được bầu làm Cụm trưởng năm 2027: Cục Hải quan" in head.card
 
 
 def name_next_head(review):
