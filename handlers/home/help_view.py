@@ -105,7 +105,10 @@ def render_help(
     seat: Seat | None, t: Translator, *, by_page: bool = False, page: str = ""
 ) -> Screen:
     """Explain how to use the bot, for this person's role and for a chat or the page."""
+    # On the page they are folded away, which keeps the guides in sight on a phone.
+    other_commands = explain_other_commands(seat, t)
     tips = join_paragraphs(
+        by_page and other_commands,
         t(
             "Every answer is saved straight away. You can stop at any time and continue later, on "
             "any device."
@@ -129,7 +132,7 @@ def render_help(
         t("Help"),
         body=join_paragraphs(
             explain_main_jobs(seat, t),
-            explain_other_commands(seat, t),
+            not by_page and other_commands,
             t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
             if seat is not None
             else t("Press a button, or type the answer when a question is asked."),

@@ -80,7 +80,7 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     for task in _list_tasks(here, news, decisions.begun):
         unique.setdefault(task.action.to, task)
     first, *others = [*unique.values()] or [_make_idle_task(here)]
-    others = [*decisions.possible, *others]
+    others = [*decisions.pressing, *others, *decisions.possible]
     others.sort(key=lambda task: task is not news)
     others = _name_like_tasks(first, others)
     links = [restyle_button(link, "link") for link in _list_links(here, first)]

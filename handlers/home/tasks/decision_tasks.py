@@ -20,6 +20,8 @@ class DecisionTasks(NamedTuple):
     """The units have approved the table without a meeting, so they go on that way."""
     possible: Sequence[Task] = ()
     """Never the main button: a conference may decide it instead, or the next review is near."""
+    pressing: Sequence[Task] = ()
+    """The vote on a table that is not locked yet, which comes right after the main button."""
 
 
 def list_decision_tasks(here: Situation) -> DecisionTasks:
@@ -40,10 +42,12 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
         return DecisionTasks()
 
     task = make_task_from_button(step, context=period_name(period.code, period.year, here.t))
-    if not period.is_locked_as_voted:
-        return DecisionTasks(possible=[task])
+    if not period.stage.is_fixed:
+        return DecisionTasks(pressing=[task])
 
-    has_met = any(map(has_roll, list_review_meetings(session, review)))
-    if has_met or (here.is_head and find_near_review(here)):
+    is_remote = period.is_locked_as_voted and not any(
+        map(has_roll, list_review_meetings(session, review))
+    )
+    if not is_remote or (here.is_head and find_near_review(here)):
         return DecisionTasks(possible=[task])
     return DecisionTasks(begun=[task])
