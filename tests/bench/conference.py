@@ -65,6 +65,8 @@ class Conference:
                 stack.push_async_callback(phone.browser.close)
                 await phone.visit("home.show")
             await phones[0].send(f"/bieuquyet {question}")
+            if phones[0].shows("Biểu quyết việc gì?"):  # versions before 0.9.0 have no such list
+                await phones[0].press("Việc khác")
             tasks = await stack.enter_async_context(asyncio.TaskGroup())
             for phone in phones:
                 stack.callback(tasks.create_task(phone.follow()).cancel)

@@ -20,6 +20,8 @@ async def call_to_vote(stage, voter, question):
     """Open a vote; return its id and that of the message which calls the voter."""
     head = await stage.head()
     await head.send(f"/bieuquyet {question}")
+    if "Việc khác" in head.card:  # a review is under way
+        await head.tap("Việc khác")
     await head.tap("Mở")
     await head.tap("Vẫn mở")
     await stage.later(minutes=5)

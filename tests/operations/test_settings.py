@@ -102,7 +102,8 @@ def test_a_path_in_the_public_address_is_a_warning(monkeypatch):
 
     assert (result.exit_code, "PUBLIC_URL has a path" in result.stderr) == (0, True)
     assert serve.await_args.args[0].public_url == "https://thidua.example/thidua"
-    assert (doctor.exit_code, "PUBLIC_URL has a path" in doctor.stdout) == (1, True)
+    unwrapped = " ".join(doctor.stdout.split())
+    assert (doctor.exit_code, "PUBLIC_URL has a path" in unwrapped) == (1, True)
 
 
 def test_adding_env_begins_no_second_database(tmp_path, monkeypatch):

@@ -155,6 +155,9 @@ class Chat:
     async def visit(self, route):
         await self._navigate(f"/s/{route}")
 
+    def shows(self, words):
+        return words in self._page
+
     async def press(self, label):
         tree = html.fromstring(self._page)
         buttons = tree.xpath("//section[@id='card']//button[@form='press']")

@@ -53,6 +53,7 @@ async def test_no_vote_is_lost_or_doubled_and_the_hall_screen_recovers(sqlite_ur
         await asyncio.gather(*(driver.open("home.show") for driver in drivers))
 
         await head.draft_quick_vote(QUESTION)
+        await head.press("Việc khác")
         await head.press("Mở bỏ phiếu kín")
         await expect(hall.locator("h1")).to_have_text(QUESTION)
         await asyncio.gather(*(driver.wait_for_ballot() for driver in drivers))

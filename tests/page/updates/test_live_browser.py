@@ -74,6 +74,8 @@ async def test_a_quick_vote_is_typed_in_lines_and_counts_down(stage, page):
     await open_vote(stage)
     await page.goto("/s/home.show")
     await say(page, "biểu quyết nhanh")
+    await page.get_by_role("button", name="Việc khác").click()
+    await expect(page.locator("#card")).not_to_contain_text("Việc khác")
     await expect(page.locator("#pending")).to_be_empty()
     await page.locator("#text").press_sequentially("Họp ở đâu?\nHuế\nVinh")
     await expect(page.locator("#text")).to_have_value("Họp ở đâu?\nHuế\nVinh")

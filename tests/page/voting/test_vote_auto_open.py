@@ -60,6 +60,7 @@ async def test_thirty_phones_get_their_own_ballots_within_800_statements(either_
     async with meeting_in(stage, 30) as hall:
         head, *members = hall.tabs
         await head.say("/bieuquyet Nội dung")
+        await head.tap("Việc khác")
         await stage.settle()
         for tab in members:
             await tab.press("home.show")  # unlike a link, this leaves a card to keep current

@@ -204,6 +204,7 @@ async def test_a_person_who_represents_a_member_scores_nobody_from_outside(stage
 
 OPEN = {
     *("home.show", "help.show", "join.decline", "group.status", "personal.show", "personal.file"),
+    "settings.languages",
     *("settings.show", "settings.name", "settings.quiet", "settings.zone", "ways.show"),
     *("join.done", "join.again", "reminders.pending"),
     *("bells.show", "bells.device", "join.next", "ask.offer", "ask.guide", "reminders.mine"),

@@ -108,7 +108,8 @@ async def test_one_tap_of_another_unit_counts_the_vote(either_stage):
     await either_stage.later(seconds=2)
 
     assert hall.room.motion(hall.motion).result["votes"]["yes"] == 8
-    assert "(có phiếu giơ tay" in living(hall.head)
+    outcome = "Vừa rồi: đạt, 8/8 phiếu" if either_stage.by_page else "(có phiếu giơ tay"
+    assert outcome in living(hall.head)
     assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await hall.read_result()
     assert "CHÚ Ý" not in checked(either_stage)
     assert "Kho bạc Nhà nước tỉnh đã xác nhận" in said_in(hall.room, numbered(hall.room))
