@@ -86,7 +86,7 @@ def _ask_for_presence(turn: Turn, meeting_id: int) -> Screen | None:
 def _ask_witness(turn: Turn, session_id: int) -> Screen | None:
     screen = show_hands_to_witness(turn, session_id)
     is_asked = any(get_route_name(button.to) in ANSWERS for button in screen.buttons)
-    return screen.with_notice(view.render_witness_request_heading(turn.t)) if is_asked else None
+    return _add_heading(screen, view.render_witness_request_heading(turn.t)) if is_asked else None
 
 
 def _ask_for_vote(turn: Turn, question: str) -> Screen | None:
@@ -99,7 +99,12 @@ def _ask_for_vote(turn: Turn, question: str) -> Screen | None:
         view.render_ballot_heading(len(named), turn.t), list_voter_lines(notes, turn.t)
     )
     ballot = show_ballot(turn, state.motion_id, line.unit_id)
-    return drop_page_buttons(turn, ballot).with_notice(notice)
+    return _add_heading(drop_page_buttons(turn, ballot), notice)
+
+
+def _add_heading(question: Screen, heading: Markup) -> Screen:
+    """Put a heading above a question, which is then sent even if the reader has it already."""
+    return replace(question.with_notice(heading), below=True)
 
 
 def _list_uncast(turn: Turn, question: str) -> list[Vote]:

@@ -5,7 +5,7 @@ from models.voting.actions.opening_letters import drop_opening_letter
 from models.voting.rules.motion import VotingForm
 from tests.meetings.meetings import Gathering
 from tests.voting.room import Room
-from tests.zalo.vote_helpers import call_vote, list_votes, seat_voter
+from tests.zalo.vote_helpers import REPORT, call_vote, list_votes, seat_voter
 from tests.zalo.zalo_chat_helpers import notified, start
 
 
@@ -35,3 +35,14 @@ async def test_an_invitation_that_comes_with_a_ballot_says_where_it_is_answered(
     assert "GIẤY MỜI" in invitation
     assert invitation.endswith("nhắn MENU để xem việc này.")
     assert "P1. Đồng ý" in ballot
+
+
+async def test_a_repeated_code_is_followed_by_the_whole_next_ballot(stage):
+    voter, sitting = await seat_voter(stage)
+    first = sitting.add(form=VotingForm.OPEN)
+    await call_vote(sitting, REPORT)
+    receipt = await voter.send("P1")
+
+    assert "Q1. Đồng ý" in receipt
+    assert await voter.send("P1") == receipt
+    assert list_votes(stage) == {first: ["yes"]}
