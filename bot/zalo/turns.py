@@ -50,6 +50,7 @@ from bot.zalo.question_codes import (
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt
 from handlers.home import zalo_view as view
+from handlers.home.zalo_wording import load_zalo_translator
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
@@ -59,6 +60,7 @@ from handlers.scoring.sheets.attachments.evidence import pack_removal
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.people.queries.logins import InvitationState, find_valid_invitation
 from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import (
     LateReply,
@@ -67,6 +69,7 @@ from models.people.refusals import (
     PhotosOnly,
     QuestionFromBackup,
 )
+from models.people.tables import Person
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood, SentTwice
 from models.shared.text import fold_text, strip_courtesies
@@ -398,6 +401,7 @@ def store_reply(
     if screen.secrets and screen.route == "ways.show":  # a sign-in code leaves the question open
         cover_question(card)
         return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
+    turn = _update_language(turn, screen)
     screen = allowed_routes.restrict_to_zalo(turn, screen, card.route)
     if event.withheld:
         screen = screen.with_notice(view.say_message_discarded(turn.t))
@@ -428,6 +432,19 @@ def store_reply(
         chat_id=card.chat_id,
         secrets=screen.secrets,
     )
+
+
+def _update_language(turn: Turn, reply: Screen) -> Turn:
+    """Return the turn in its reply's language, which a setting or an invitation may have set."""
+    source: Person | InvitationState | None = None
+    if turn.person:
+        source = turn.session.get(Person, turn.person.person_id)
+    elif invitation_id := reply.kept.get("invitation"):
+        source = find_valid_invitation(turn.session, invitation_id, turn.now, turn.today)
+
+    if source is None or source.locale == turn.t.locale:
+        return turn
+    return replace(turn, t=load_zalo_translator(source.locale))
 
 
 def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt:

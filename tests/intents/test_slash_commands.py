@@ -167,9 +167,11 @@ async def test_in_zalo_the_language_is_chosen_by_a_letter(stage):
     zalo = await start(stage)
     chat = await zalo.join("Kho bạc")
 
-    for text in ("/language", "B", "/help"):
-        await chat.send(text)
+    await chat.send("/language")
+    settings = await chat.send("B")
+    await chat.send("/help")
 
+    assert settings.endswith("Send a number or a letter to choose.")
     assert "/deadline: When the self-assessment is due" in chat.last
 
 

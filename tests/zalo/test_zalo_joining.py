@@ -5,7 +5,7 @@ from random import Random
 from types import SimpleNamespace
 
 import pytest
-from sqlalchemy import delete
+from sqlalchemy import delete, update
 
 from handlers.i18n import translator
 from handlers.people.invitation_view import format_invitation
@@ -17,6 +17,7 @@ from models.people.queries.zalo_consent import number_chat
 from models.people.tables import (
     Account,
     AddressKind,
+    Cluster,
     ConsentRequest,
     Mandate,
     NotificationAddress,
@@ -321,3 +322,13 @@ async def test_a_leader_hands_on_her_seat_in_zalo(stage):
 
     assert find_member(successor).seat.unit_id == unit_id
     assert find_member(leader).seat is None
+
+
+async def test_an_invitation_is_read_back_wholly_in_its_clusters_language(stage):
+    stage.do(lambda session: session.execute(update(Cluster).values(locale="en")))
+    chat = Chat(await start(stage), "lan")
+
+    question = await chat.send(stage.code_for("Kho bạc"))
+
+    assert question.startswith("Is this you:")
+    assert question.endswith("Send a letter to choose, or MENU.")
