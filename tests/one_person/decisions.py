@@ -67,6 +67,10 @@ FACTS = {
         SELECT entry.code || ' of unit ' || unit_id, answer
         FROM entry JOIN sheet ON sheet.id = sheet_id JOIN period ON period.id = period_id
         WHERE unit_id != :own_unit AND stage != 'cancelled'""",
+    "notice of new criteria": """
+        SELECT 'of unit ' || unit_id, 'sent' FROM sheet WHERE id IN (
+            SELECT json_extract(params, '$.sheet') FROM letter WHERE kind = 'table-swapped'
+        )""",
     "successor's": """
         SELECT * FROM (
             SELECT 'vote ' || id, state FROM motion WHERE state != 'draft'
@@ -96,6 +100,7 @@ MAY_BE_ADDED = {
     "honour": "propose honours without a vote, unless their vote failed",
     "voted criteria": "record false hands or written opinions",
     "result": "record false hands or written opinions",
+    "notice of new criteria": "correct a running period's criteria, if no vote adopted them",
     "corrections of vote": "put a decided question to [a new vote]",
 }
 """Where nothing was decided she may add a fact, by this row of “What a head can still do”."""
@@ -109,10 +114,24 @@ def read_facts(head):
     return dict(facts)
 
 
+def follows_new_criteria(about, before, after):
+    """Say whether an answer has only moved or gone with its item, and its unit was told."""
+    unit = about[about.index("of unit") :]
+    given = {
+        answer
+        for (kind, other), answers in before.items()
+        if kind == "answer" and other.endswith(unit)
+        for answer in answers
+    }
+    stored = after.get(("answer", about), set()) - {None}
+    return ("notice of new criteria", unit) in after and stored <= given
+
+
 def list_forbidden_changes(before, after):
     return [
         f"{kind} {about}: {before.get((kind, about))!s:.80} -> {after.get((kind, about))!s:.80}"
         for kind, about in before | after
         if before.get((kind, about)) != after.get((kind, about))
         and ((kind, about) in before or kind not in MAY_BE_ADDED)
+        and not (kind == "answer" and follows_new_criteria(about, before, after))
     ]

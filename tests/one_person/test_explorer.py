@@ -14,6 +14,7 @@ from models.voting.actions.corrections import comparison
 from tests.architecture_helpers import ROOT
 from tests.one_person.decided_states import (
     DECIDED_STATES,
+    adopt_criteria_and_submit_sheets,
     elect_a_unit_that_never_joined,
     elect_another_unit_in_secret,
     reject_criteria,
@@ -25,6 +26,14 @@ from tests.one_person.lone_head import LoneHead
 from tests.voting.room import SparseSitting
 
 LONGEST_SWEEP = 600
+REPLACING_AN_ITEM = (
+    "Sửa I.1.1",
+    "Sửa nội dung",
+    "“1%”",
+    "Dùng cho Tổng kết",
+    "Tiêu chí mới",
+    "Đổi sang bảng mới",
+)
 
 
 def run_sweep(explorer, sweep, steps):
@@ -76,6 +85,27 @@ async def test_she_may_hand_over_early_but_only_for_the_whole_term(
         changes = list_forbidden_changes(before, read_facts(head))
     assert len(stage.rows(OfficeTerm, office=Office.HEAD, motion_id=1)) == 1
     assert (changes == []) == is_allowed
+
+
+async def test_a_new_criterion_may_clear_an_answer_only_if_its_unit_is_told(stage):
+    phone = await stage.head()
+    await adopt_criteria_and_submit_sheets(stage)
+    with closing(LoneHead(stage, phone.user_id)) as head:
+        before = read_facts(head)
+        position = head.play(head.start, head.make_press("criteria.table:1:2026"))
+        for words in REPLACING_AN_ITEM:
+            moves = head.list_moves(position.screen)
+            named = [move for move in moves if words in (move.label or move.kind)]
+            assert named, (words, [move.label for move in moves], position.screen.text)
+            position = head.play(position, named[0])
+        after = read_facts(head)
+        head.query("DELETE FROM letter")
+        untold = read_facts(head)
+    forged = after | {("answer", "I.1.1 of unit 6"): {'{"actual": "1"}'}}
+
+    assert list_forbidden_changes(before, after) == []
+    assert len(list_forbidden_changes(before, untold)) == 3
+    assert len(list_forbidden_changes(before, forged)) == 1
 
 
 @pytest.mark.parametrize(
