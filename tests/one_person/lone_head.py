@@ -38,6 +38,7 @@ TEXTS = ("Ghi nhầm", "1%", "9999999999", "0 vì cộng nhầm", "31/12/9999", 
 PAUSES = (timedelta(minutes=6), timedelta(hours=10), timedelta(days=8))
 READING_TIME = timedelta(seconds=2)
 NEW_YEARS_EVE = datetime(2026, 12, 31, 3, tzinfo=UTC)
+MID_TERM = date(2027, 6, 1)
 PAGE_BYTES = 4096
 HANDLERS = ChainMap(on.ROUTES, on.ACTS, on.IDEMPOTENT_ACTS, on.ANSWERS, on.FORMS, on.FILES)
 WORD = re.compile(r"(?![a-f]+$)[a-z_]{2,15}")
@@ -165,7 +166,7 @@ class LoneHead:
             for motion_id in list_due_elections(session, local_date(now)):
                 with suppress(ResultProvisional):  # the job, too, goes on to the next election
                     record_due_term(session, motion_id, now)
-            units = member_units(session, 1, date(2027, 6, 1))
+            units = member_units(session, 1, MID_TERM)
             return [unit.unit_id for unit in units if Office.HEAD in unit.offices]
 
         heads = self._database.do(record)
