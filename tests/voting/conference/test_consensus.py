@@ -49,7 +49,8 @@ async def test_one_nominee_is_elected_by_hands_in_four_taps_and_named(stage):
     await hall.follow("Mở bầu Cụm trưởng")
     assert "Giới thiệu: Kho bạc Nhà nước tỉnh" in hall.text
     await hall.follow(*BY_HANDS)
-    assert "Bầu Cụm trưởng năm 2027: Kho bạc Nhà nước trúng cử, 8/8 phiếu" in hall.text
+    subject = "Vừa rồi" if stage.by_page else "Bầu Cụm trưởng năm 2027"
+    assert f"{subject}: Kho bạc Nhà nước trúng cử, 8/8 phiếu" in hall.text
     assert "bầu Kho bạc Nhà nước tỉnh làm Cụm trưởng năm 2027" in read_hall_screen(hall)
     assert "Kho bạc" not in "".join(hall.phone.buttons)
 
