@@ -14,6 +14,7 @@ from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.score_table.correcting_view import format_points, name_change
 from handlers.scoring.score_table.ranking_view import (
+    describe_objection_time,
     explain_grade,
     has_details,
     join_reasons,
@@ -192,6 +193,7 @@ def render_items(
     size = len(entries) if page is None else PART_SHOWN
     own_route = "decide.unit" if for_vote else "ranking.unit"
     listed = select_page(entries, page or 0, size, own_route, row.sheet_id)
+    invites_objections = table.takes_objections_until_count and not may_correct
     layout = Layout(
         row.listed_name,
         context=join_with_dots(
@@ -199,6 +201,7 @@ def render_items(
         ),
         status=make_rank_status(table, row, t),
         figure=make_total_figure(row, t),
+        due=describe_objection_time(table, t) if invites_objections else "",
         body=join_lines(
             explain_grade(row, table, t),
             list_proposals(row, table, t),

@@ -24,7 +24,7 @@ async def test_objections_are_said_to_end_with_the_count(either_stage):
     await open_table_vote(either_stage)
     assert any(UNTIL_COUNT in text for text in member.texts)
 
-    for route in ("ranking.show:1:0", "ranking.own:1", "ask.answer:objecting"):
+    for route in ("ranking.show:1:0", "ranking.own:1", "ranking.unit:2:0", "ask.answer:objecting"):
         await member.tap_data(route)
         assert UNTIL_COUNT in member.card, route
 
