@@ -34,7 +34,6 @@ from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.current_review import list_nearby_years
 from models.year.queries.half_years import Half, find_dossier_sent_day
-from models.year.queries.review_deadlines import REVIEW_OF
 
 
 class Decision(StrEnum):
@@ -98,7 +97,7 @@ def pick_review_to_decide(
 ) -> ReviewState | None:
     """Find the review of the running meeting, or else the last that has sheets or an invitation.
 
-    There is none once the head has said that its conference was held on paper.
+    What it has left undecided can still be voted on after its conference.
     """
     running = find_running_meeting(session, cluster_id, now)
     if running and running.kind in REVIEWED:
@@ -108,7 +107,7 @@ def pick_review_to_decide(
     if not begun:
         return None
     latest = max(begun, key=lambda key: (key.year, REVIEWS.index(key.code)))
-    return None if _was_held_on_paper(records, latest) else _build_review(session, latest, running)
+    return _build_review(session, latest, running)
 
 
 def _list_begun_reviews(records: YearRecords) -> list[Half]:
@@ -118,11 +117,6 @@ def _list_begun_reviews(records: YearRecords) -> list[Half]:
         *(Half(row.cluster_id, row.year, row.period) for row in scored),
         *(Half(row.cluster_id, row.year, REVIEWED[row.kind]) for row in called),
     ]
-
-
-def _was_held_on_paper(records: YearRecords, key: Half) -> bool:
-    done = records.narrow(key.cluster_id, key.year).done
-    return any(row.code == REVIEW_OF[key.code].conference for row in done)
 
 
 def _list_called_meetings(session: Session, cluster_id: int) -> Sequence[Meeting]:

@@ -103,8 +103,8 @@ def test_offices_that_have_next_years_terms_need_no_election(stage):
     assert list(review.list_due()) == ["table", "points", "honours"]
 
 
-def test_a_conference_on_paper_leaves_nothing_to_vote_on(stage):
+def test_a_conference_on_paper_leaves_its_decisions_to_be_voted_on(stage):
     review = RemoteReview(stage)
     held = StepDone(cluster_id=1, year=2026, code="year_review", unit_id=1, by=1, at=stage.clock())
     stage.do(lambda session: session.add(held))
-    assert review.list_due() == {}
+    assert review.list_due() == ALL_DUE
