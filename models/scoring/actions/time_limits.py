@@ -15,6 +15,7 @@ from models.scoring.actions.period_helpers import (
     refresh_period,
 )
 from models.scoring.actions.stage_changes import close_scoring
+from models.scoring.queries.sheet_deadlines import get_lateness_start, sheet_due
 from models.scoring.queries.time_limits import Timer, get_chosen_deadline, list_limits
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
@@ -28,7 +29,8 @@ def set_timer(
 
     Who: the cluster's head. When: the period is at the timer's stage. Does: sets one limit for all
     units, logs it, and tells those whose limit changes. A deadline for sheets that lies beyond it
-    comes forward with it. Refuses: NotForYou, NotYourCluster, WrongStage, DateInPast.
+    comes forward with it: all units are told, and lateness still counts from the old deadline.
+    Refuses: NotForYou, NotYourCluster, WrongStage, DateInPast.
     """
     period = access.period_to_finish(session, me, period_id, lock=True)
     if until <= now:
@@ -60,6 +62,7 @@ def _change_limit(
     sheets = lock_sheets(session, period)
     before = set(list_limits(session, period, timer, now))
     previous = get_chosen_deadline(period, timer)
+    is_cut_short = timer is Timer.SHEETS and until < max(now, period.due_at)
     _store_limit(period, sheets, timer, until)
     after = set(list_limits(session, period, timer, now))
     if previous == until and before == after:
@@ -68,7 +71,10 @@ def _change_limit(
     facts = {"timer": timer.value, "until": until.isoformat()}
     old = {str(limit.unit_id): limit.until.isoformat() for limit in before}
     log_change(session, me, period, "set-timer", now, old=old, new={**facts, "units": units})
-    people = list_recipients(session, me, period, units, now)
+
+    # Who is ranked concerns every unit, also those that have submitted.
+    told = [sheet.unit_id for sheet in sheets] if is_cut_short else units
+    people = list_recipients(session, me, period, told, now)
     key = f"{period.id}:{timer}:{until.timestamp()}:{now.timestamp()}"
     enqueue_letters(session, now, "timer-set", key, people, period=period.id, **facts)
     refresh_period(session, me, period, now)
@@ -77,10 +83,12 @@ def _change_limit(
 def _store_limit(period: Period, sheets: Sequence[Sheet], timer: Timer, until: datetime) -> None:
     """Store the new limit in the period, and in the sheets that have one of their own."""
     if timer is Timer.SHEETS:
+        for sheet in sheets:
+            if until < sheet_due(sheet, period):
+                sheet.announced_due_at = get_lateness_start(sheet, period)
+            sheet.due_at = sheet.due_at and min(sheet.due_at, until)
         period.late_until = until
         period.due_at = min(period.due_at, until)
-        for sheet in sheets:
-            sheet.due_at = sheet.due_at and min(sheet.due_at, until)
     elif timer is Timer.EXPLANATIONS:
         period.explain_until = until
         for sheet in sheets:

@@ -72,6 +72,12 @@ def _is_reopened(sheet: Sheet, period: Period) -> bool:
     return extended or sheet.state == SheetState.RETURNED
 
 
+def get_lateness_start(sheet: Sheet, period: Period) -> datetime:
+    """Return the moment after which a sheet is late. Ending its time early does not move it."""
+    due_at = sheet_due(sheet, period)
+    return max(due_at, sheet.announced_due_at or due_at)
+
+
 def days_late(sheet: Sheet, period: Period, now: datetime) -> int:
     """Return how many days late the sheet is if submitted now, at least its earlier late days."""
-    return max(late_days(sheet_due(sheet, period), now), sheet.late_days)
+    return max(late_days(get_lateness_start(sheet, period), now), sheet.late_days)

@@ -24,6 +24,7 @@ from models.scoring.queries.period import PeriodState, period_state
 from models.scoring.queries.sheet_deadlines import (
     days_late,
     find_missed_deadline,
+    get_lateness_start,
     is_sheet_closed,
     sheet_due,
 )
@@ -414,7 +415,8 @@ def preview_entry(
     """Build a sheet's view with an unsaved proxy entry. Receipt on the due day is not late."""
     status = sheet_status(open_sheet, now)
     period = open_sheet.period
-    days = max((entry.proxy.received_on - local_date(status.due_at)).days, 0)
+    due_on = local_date(get_lateness_start(open_sheet.sheet, period))
+    days = max((entry.proxy.received_on - due_on).days, 0)
     fine = late_points(days, period.late_per_day, period.late_cap)
     status = replace(status, late_days=days, late_points=fine, proxy=entry.proxy)
     return _view_entry(session, open_sheet, entry, status, None, saved=False)
