@@ -55,8 +55,10 @@ def serve_room_report(turn: Turn, place: TypingPlace) -> Reply | None:
 
 def _serve_attendance(turn: Turn, place: TypingPlace) -> Reply | None:
     is_read_back = get_route_name(place.route) == "chair.absent"
-    is_asked = is_read_back or any(action.to.startswith("chair.tick:") for action in place.actions)
-    meeting_id = int(unpack(place.route)[1][0]) if is_asked else _find_meant_meeting(turn, place)
+    ticks = (action.to for action in place.actions if action.to.startswith("chair.tick:"))
+    roll_route = place.route if is_read_back else next(ticks, "")
+    is_asked = bool(roll_route)
+    meeting_id = int(unpack(roll_route)[1][0]) if is_asked else _find_meant_meeting(turn, place)
     if meeting_id is None:
         return None
     context = load_meeting_step(turn, meeting_id)

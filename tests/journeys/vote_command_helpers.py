@@ -62,10 +62,10 @@ async def count_votes(stage, head, matter):
 async def decide_review(stage, people, *, is_year_end, has_meeting):
     head = people[0]
     await head.send(VOTE)
+    await head.choose("Thông qua")
     if has_meeting:
-        await head.choose("Điều hành", "ó mặt đủ")
-        await head.send(VOTE)
-    await head.choose("Thông qua", "Mở biểu quyết")
+        await head.choose("ó mặt đủ")
+    await head.choose("Mở biểu quyết")
     await cast_votes(stage, people, YES, YES, YES, NO)
     await count_votes(stage, head, "Thông qua")
     if not is_year_end:

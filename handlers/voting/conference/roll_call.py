@@ -2,12 +2,15 @@
 
 from handlers import on
 from handlers.layout import Layout, Status
+from handlers.navigation import back_button
 from handlers.reply_words import Word
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines, shorten_names
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.conference.words import describe_attendance
+from handlers.voting.deciding.read_back import show_decision
+from handlers.voting.deciding.roll_first import get_waiting_decision, keep_waiting_decision
 from handlers.voting.unit_numbers import decode_numbers, encode_numbers, number_invited_units
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.queries.meeting import meeting_for
@@ -52,17 +55,21 @@ def read_attendance_back(turn: Turn, meeting_id: int, absent: str) -> Screen:
         )
     if recorded:
         buttons.append(button(t("Correct the attendance"), "rollcall.there", meeting_id, 0))
-    buttons.append(
-        button(
+
+    decision = get_waiting_decision(turn, meeting_id)
+    if decision:
+        back = back_button(t, "decide.show", *conference.review.key, decision)
+    else:
+        back = button(
             t("Back to the conference"), "chair.show", meeting_id, role="back" if arriving else ""
         )
-    )
-    return compose(
+    screen = compose(
         Layout(t("Roll call"), status=status, body=body, section=t("Chair the meeting")),
-        tuple((action,) for action in buttons),
+        tuple((action,) for action in (*buttons, back)),
         route=pack("chair.absent", meeting_id, absent),
         is_dialog=True,
     )
+    return keep_waiting_decision(turn, screen, meeting_id, decision) if decision else screen
 
 
 @on.act("chair.roll", word=Word.ROLL_CALL)
@@ -75,9 +82,14 @@ def record_attendance(turn: Turn, meeting_id: int, arriving: str) -> Screen:
 
 
 def show_recorded_attendance(turn: Turn, meeting_id: int) -> Screen:
-    """Show the meeting's current step with the receipt of its roll call."""
-    units = load_meeting_step(turn, meeting_id).conference.units
+    """Show the roll call's receipt above the decision that waited for it, or the current step."""
+    conference = load_meeting_step(turn, meeting_id).conference
+    units = conference.units
     away = [unit for unit in units if unit.here is None]
     attendance = describe_attendance(len(units), away, turn.t)
     receipt = turn.t("✅ Attendance has been recorded. %(attendance)s", attendance=attendance)
+
+    decision = get_waiting_decision(turn, meeting_id)
+    if decision and conference.quorum.met:
+        return show_decision(turn, *conference.review.key, decision).with_notice(receipt)
     return show_chair_screen(turn, meeting_id, receipt)

@@ -10,24 +10,20 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_home_row
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, to_plain_text
+from handlers.screen import Screen, compose, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.deciding.next_step import list_own_decisions
 from handlers.voting.deciding.ordered_terms import OrderedTerms, get_ordered_terms
 from handlers.voting.deciding.words import explain_waiting, name_decision
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
-from handlers.year.layout_parts import make_rows
 from models.honours.queries.honour_plan import load_plan
 from models.honours.rules.honour_plan import LEVELS
-from models.shared.dates import local_date
 from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
     find_review_to_decide,
-    list_review_meetings,
 )
-from models.voting.queries.motion import has_roll
 
 _OTHER = "other_question"
 """The card's key for the route and the words of the question that the head has typed."""
@@ -51,7 +47,8 @@ def put_decisions_first(
 @on.show("decide.list")
 def list_decisions(turn: Turn, cluster_id: int) -> Screen:
     """List the due decisions; without any, ask for a question."""
-    kept = turn.kept if _OTHER in turn.kept else get_ordered_terms(turn).kept
+    terms = get_ordered_terms(turn)._replace(is_remote=False)
+    kept = turn.kept if _OTHER in turn.kept else terms.kept
     return _render_list(turn, cluster_id, kept) or ask_question(
         replace(turn, kept=kept), cluster_id
     )
@@ -69,15 +66,12 @@ def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen
         route, words = kept.get(_OTHER, (pack("quick.new", cluster_id), ""))
         entries.append(_describe_other_question(route, words, t))
 
-    start = offer_todays_meeting(turn, review)
     layout = Layout(
         t("What is the vote on?"),
         entries=tuple(entries),
-        footnote=t("To vote in today's meeting, call its roll first.") if start else "",
         section=t("Open a vote"),
     )
-    rows = make_rows(start, make_home_row(t))
-    return compose(layout, rows, route=pack("decide.list", cluster_id), kept=kept)
+    return compose(layout, (make_home_row(t),), route=pack("decide.list", cluster_id), kept=kept)
 
 
 def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> list[Entry]:
@@ -114,11 +108,3 @@ def _describe_other_question(route: str, words: str, t: Translator) -> Entry:
     return Entry(
         t("Another question, for opinions only: “%(words)s”", words=quoted), to=route, short=name
     )
-
-
-def offer_todays_meeting(turn: Turn, review: ReviewState) -> Button | None:
-    """Return the button to a meeting of the review that is called for today and has not begun."""
-    for meeting in list_review_meetings(turn.session, review):
-        if local_date(meeting.starts_at) == turn.today and not has_roll(meeting):
-            return button(turn.t("Run today's conference"), "chair.show", meeting.id)
-    return None

@@ -24,6 +24,8 @@ class OrderedTerms(NamedTuple):
     units: Sequence[int] = ()
     elections: Sequence[str] = ()
     """The kinds of election whose offices she has named."""
+    is_remote: bool = False
+    """She has chosen to vote from afar, although a meeting is called for today."""
 
     @property
     def kept(self) -> dict[str, Any]:

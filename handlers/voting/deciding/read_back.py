@@ -18,6 +18,7 @@ from handlers.voting.deciding import read_back_view as view
 from handlers.voting.deciding.decision_list import list_decisions
 from handlers.voting.deciding.ordered_terms import get_ordered_terms, warn_of_unmet_terms
 from handlers.voting.deciding.planned_vote import PlannedVote, keep_planned_vote, plan_vote
+from handlers.voting.deciding.roll_first import ask_roll
 from handlers.voting.deciding.unit_points import ask_unit
 from handlers.voting.deciding.words import (
     Waiting,
@@ -46,6 +47,7 @@ from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
     classify_decision,
+    find_meeting_without_roll,
     is_decision_due,
     load_review,
 )
@@ -67,18 +69,26 @@ def _with_plan(
         return list_decisions(turn, key.cluster_id).with_notice(notice)
     if waiting := explain_waiting(turn, review, decision):
         return _show_waiting(turn, review, decision, waiting)
+
+    ordered = get_ordered_terms(turn)
+    meeting = find_meeting_without_roll(turn.session, review, turn.now)
+    if meeting and not ordered.is_remote:
+        return ask_roll(turn, review, decision, meeting.id)
     if decision is Decision.POINTS and review.period:
-        ordered = get_ordered_terms(turn)
         warning = warn_of_unmet_terms([ordered.secrecy, ordered.deadline], turn.t)
         units = ask_unit(turn, review, review.period)
         return units.with_notice(warning) if warning else units
 
     plan = plan_vote(turn, review, decision)
+    return serve(plan) if plan.votes.can_open else _complete_plan(plan)
+
+
+def _complete_plan(plan: PlannedVote) -> Screen:
+    """Lead to what a plan without any vote lacks: the lot that breaks a tie, or honours."""
+    turn = plan.turn
     if plan.votes.lot:
         return show_result(turn, plan.votes.lot.id)
-    if not plan.votes.can_open:
-        return keep_planned_vote(turn, _complete_honours(turn, review))
-    return serve(plan)
+    return keep_planned_vote(turn, _complete_honours(turn, plan.review))
 
 
 def _show_waiting(turn: Turn, review: ReviewState, decision: Decision, waiting: Waiting) -> Screen:
@@ -118,6 +128,16 @@ def show_decision(
 
 
 # -- the head's choices ---------------------------------------------------------------------------
+
+
+@on.show("decide.remote")
+def choose_remote_vote(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
+) -> Screen:
+    """Read a decision back as a vote from afar, on the day of the review's meeting."""
+    ordered = get_ordered_terms(turn)._replace(is_remote=True)
+    turn = replace(turn, kept={**turn.kept, **ordered.kept})
+    return show_decision(turn, cluster_id, year, code, decision)
 
 
 @on.show("decide.nominees")

@@ -13,6 +13,7 @@ from sqlmodel import Session, col, select
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
 from models.honours.queries.honour_plan import Stand, load_plan
 from models.honours.queries.honours import list_proposals, votes_of_year
+from models.meetings.rules import compute_roll_call_end
 from models.meetings.tables import Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.queries.period import find_period
@@ -21,6 +22,7 @@ from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.programme import REVIEWED, find_review, list_motions
+from models.voting.queries.motion import has_roll
 from models.voting.queries.score_table_votes import (
     find_approval,
     find_voted_period,
@@ -131,6 +133,18 @@ def list_review_meetings(session: Session, review: ReviewState) -> list[Meeting]
         return [review.meeting]
     called = _list_called_meetings(session, review.cluster.id)
     return [meeting for meeting in called if find_review(meeting) == review.key]
+
+
+def find_meeting_without_roll(
+    session: Session, review: ReviewState, now: datetime
+) -> Meeting | None:
+    """Find a meeting of the review that is called for today, and whose roll is yet to be called."""
+    for meeting in list_review_meetings(session, review):
+        has_day_come = local_date(meeting.starts_at) <= local_date(now)
+        is_today = has_day_come and now < compute_roll_call_end(meeting.starts_at, meeting.ends_at)
+        if is_today and not (has_roll(meeting) or meeting.closed_at):
+            return meeting
+    return None
 
 
 # -- what is due ----------------------------------------------------------------------------------

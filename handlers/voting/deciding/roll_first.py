@@ -1,0 +1,48 @@
+"""On the day of a review's meeting, ask for the roll before any of its decisions.
+
+Only the roll tells a vote who is absent, so that its count need not wait for them.
+"""
+
+from dataclasses import replace
+
+from handlers.navigation import make_back_row
+from handlers.route import pack
+from handlers.screen import Screen, button, compose
+from handlers.turn import Turn
+from handlers.voting.conference.chair_view import load_meeting_step
+from handlers.voting.conference.step_panels import render_roll_call_panel
+from handlers.voting.deciding.planned_vote import keep_planned_vote
+from handlers.year.layout_parts import make_rows
+from models.voting.queries.due_decisions import Decision, ReviewState
+from models.voting.rules.conference import StepKind
+
+_KEY = "decision_after_roll"
+
+
+def ask_roll(turn: Turn, review: ReviewState, decision: Decision, meeting_id: int) -> Screen:
+    """Ask who is absent, as the chair's screen does, and offer to vote from afar instead."""
+    t = turn.t
+    panel = render_roll_call_panel(load_meeting_step(turn, meeting_id, StepKind.ROLL))
+    layout = replace(
+        panel.layout, title=t("The cluster meets today: roll call first"), section=t("Open a vote")
+    )
+    rows = make_rows(
+        *panel.list_rows(),
+        button(t("No meeting, vote from afar"), "decide.remote", *review.key, decision),
+        make_back_row(t, "decide.list", review.cluster.id),
+    )
+    screen = compose(layout, rows, route=pack("decide.show", *review.key, decision))
+    return keep_waiting_decision(turn, screen, meeting_id, decision)
+
+
+def get_waiting_decision(turn: Turn, meeting_id: int) -> Decision | None:
+    """Return the decision for which a meeting's roll is being called, if the card keeps one."""
+    kept_id, decision = turn.kept.get(_KEY, (None, ""))
+    return Decision(decision) if kept_id == meeting_id else None
+
+
+def keep_waiting_decision(
+    turn: Turn, screen: Screen, meeting_id: int, decision: Decision
+) -> Screen:
+    """Carry a decision, with what the head has said about it, over a screen of the roll call."""
+    return keep_planned_vote(turn, replace(screen, kept={_KEY: [meeting_id, decision.value]}))

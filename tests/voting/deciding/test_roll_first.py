@@ -1,0 +1,70 @@
+"""On the day of the review's meeting, a decision asks for the roll first."""
+
+from datetime import timedelta
+
+import pytest
+
+from models.meetings.tables import Meeting
+from models.scoring.rules.stages import Stage
+from models.voting.queries.motion import list_unit_ids_on_ballot
+from models.voting.tables import ReviewSession
+from tests.meetings.meetings import Gathering
+from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+OPEN = "Mở biểu quyết"
+ROLL_FIRST = "điểm danh trước"
+
+
+def call_meeting(stage, hours=0.5):
+    return Gathering(stage, starts_at=stage.clock() + timedelta(hours=hours))
+
+
+def find_meeting_id(stage, motion):
+    return stage.rows(ReviewSession, id=motion.session_id)[0].meeting_id
+
+
+async def test_the_count_does_not_wait_for_a_unit_that_the_roll_found_absent(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    review = RemoteReview(stage)
+    call_meeting(stage)
+    await notified(stage)
+    await head.send("/bieuquyet")
+    assert ROLL_FIRST in await head.send("1")
+
+    await head.send("8")
+    assert "Nhắn MỞ" in await head.send("điểm danh")
+    await head.send("mở")
+    [motion] = review.running
+    review.cast_all(motion.id, *["yes"] * 7)
+    review.close_early(motion.id)
+    assert stage.period().stage is Stage.LOCKED
+
+
+@pytest.mark.parametrize(("answer", "is_in_hall"), [("Có mặt đủ", True), ("từ xa", False)])
+async def test_her_order_outlives_the_question(stage, answer, is_in_hall):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    meeting = call_meeting(stage)
+    await order_vote(head)
+    await head.send("/vote bầu Kho bạc làm cụm trưởng")
+    for label in ("Bầu Cụm", answer, OPEN):
+        await head.tap(label)
+
+    [motion] = review.running
+    assert list_unit_ids_on_ballot(motion) == {review.unit("Kho bạc")}
+    assert find_meeting_id(stage, motion) == (meeting.id if is_in_hall else None)
+
+
+@pytest.mark.parametrize(("hours", "is_asked"), [(5, True), (24, False)])
+async def test_a_held_button_asks_for_the_roll_only_on_the_day(stage, hours, is_asked):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    await order_vote(head, "Thông qua")
+    press = head.data(OPEN)
+    call_meeting(stage, hours)
+    await head.tap_data(press)
+
+    assert any(ROLL_FIRST in text for text in head.texts) == is_asked
+    assert len(review.running) == (0 if is_asked else 1)
+    assert stage.rows(Meeting)[0].roll_opened_at is None
