@@ -13,7 +13,7 @@ from handlers.year.calendar_words import (
 from models.consultation.rules.consultation import Article
 from models.consultation.rules.consulted_table import CRITERION
 from models.criteria.rules.table import CriteriaTable
-from models.year.queries.calendar import YearCalendar
+from models.year.queries.calendar_state import YearCalendar
 
 
 def write_plan_text(calendar: YearCalendar, t: Translator) -> str:

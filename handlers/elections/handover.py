@@ -36,7 +36,7 @@ from models.people.refusals import NotForYou
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.shared.refusals import UnknownButton
 from models.voting.tables import MotionState
-from models.year.queries.calendar import load_coming_term
+from models.year.queries.working_years import load_coming_term
 
 
 @on.show("handover.show")

@@ -35,7 +35,7 @@ from models.movements.queries import OnHome, list_ongoing_movements
 from models.people.rules.features import Feature
 from models.people.tables import Office
 from models.scoring.rules.stages import Stage
-from models.year.queries.calendar import YearCalendar
+from models.year.queries.calendar_state import YearCalendar
 
 DUTIES_SHOWN = 3
 MOVEMENTS_SHOWN = 2

@@ -25,8 +25,9 @@ from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import StepState, YearCalendar, build_calendar
+from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.current_review import pick_closing_year, pick_current_review
 from models.year.queries.half_years import Half
 from models.year.rules.steps import USUAL, Who, YearStep

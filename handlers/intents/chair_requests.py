@@ -14,7 +14,8 @@ from models.shared.dates import local_date
 from models.voting.queries.open_votes import list_finished_votes, load_vote_board
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
-from models.year.queries.calendar import MEETING_OF, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import MEETING_OF
 
 _FILLERS = f"{POLITE}|dạ|bây giờ|chúng ta|ta|xin|thôi|nào|ngay|hôm nay|now|please"
 _START = (

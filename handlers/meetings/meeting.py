@@ -39,8 +39,9 @@ from models.people.queries.members import list_reachable_people, member_units
 from models.shared.refusals import UnknownButton
 from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
-from models.year.queries.calendar import find_working_year, year_calendar
+from models.year.queries.calendar import year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
+from models.year.queries.working_years import find_working_year
 from models.year.rules.review_deadlines import propose_deadlines
 
 

@@ -29,7 +29,7 @@ from models.reminders.rules.plan import (
     Planned,
 )
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import MEETING_OF
+from models.year.queries.calendar_state import MEETING_OF
 
 MAX_SECTION_LINES = 6
 """How many lines a section of the summary shows; the others are counted."""

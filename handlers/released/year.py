@@ -70,7 +70,7 @@ from models.pledges.rules.agreement import AgreementItem
 from models.practices.queries import PracticeState
 from models.released.copied_dates import Copied
 from models.scoring.tables import PeriodCode
-from models.year.queries.calendar import StepState, YearCalendar
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.half_years import Half
 from models.year.refusals import StepHasMeeting
 from models.year.rules.review_deadlines import Schedule

@@ -27,7 +27,7 @@ from models.reminders.duties.head_duties import Begin
 from models.scoring.tables import PeriodCode
 from models.shared.dates import days_between
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import MEETING_OF, PERIOD_OF
+from models.year.queries.calendar_state import MEETING_OF, PERIOD_OF
 from models.year.rules.steps import YearStep
 
 QUESTION_SHOWN = 120

@@ -26,7 +26,8 @@ from models.reports.actions import report as act
 from models.reports.queries.report import Reports, ReportState, load_reports
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.shared.refusals import Refusal, UnknownButton
-from models.year.queries.calendar import STEP_OF, StepState, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import STEP_OF, StepState
 from models.year.queries.half_years import Half
 
 

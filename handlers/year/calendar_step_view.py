@@ -38,7 +38,13 @@ from handlers.year.calendar_words import (
 from handlers.year.layout_parts import collect, count_units, group, list_warnings, make_rows
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
-from models.year.queries.calendar import MEETING_OF, PERIOD_OF, LinkKind, StepState, YearCalendar
+from models.year.queries.calendar_state import (
+    MEETING_OF,
+    PERIOD_OF,
+    LinkKind,
+    StepState,
+    YearCalendar,
+)
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import MoveMode, StepMove, YearStep
 

@@ -34,7 +34,8 @@ from handlers.year.review_deadlines_view import make_replan_button, warn_of_over
 from models.people.tables import Office
 from models.shared.dates import local_date, name_holiday
 from models.shared.topic_names import cluster_topic
-from models.year.queries.calendar import LinkKind, StepState, YearCalendar, find_listed_date
+from models.year.queries.calendar import find_listed_date
+from models.year.queries.calendar_state import LinkKind, StepState, YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import YearStep

@@ -15,7 +15,7 @@ from models.shared.dates import (
     local_date,
     name_holiday,
 )
-from models.year.queries.calendar import StepState, YearCalendar
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.rules.steps import USUAL, StepMove, Who, YearStep, moved_plan
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from handlers.i18n import Translator
 from handlers.year.calendar_words import describe_step_task, name_calendar_step
 from models.shared.dates import end_of_day, local_date
-from models.year.queries.calendar import YearCalendar
+from models.year.queries.calendar_state import YearCalendar
 
 if TYPE_CHECKING:
     import icalendar

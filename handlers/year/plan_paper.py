@@ -20,7 +20,8 @@ from handlers.year.calendar_words import (
     name_step_owner,
 )
 from models.people.tables import Office
-from models.year.queries.calendar import StepState, YearCalendar, find_listed_date
+from models.year.queries.calendar import find_listed_date
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.rules.steps import YearStep
 
 CODE = "KH"

@@ -35,8 +35,8 @@ from models.voting.queries.motion import _check_elector, _load_seats, _load_vota
 from models.voting.rules.motion import MotionTerms
 from models.voting.rules.voters import choose_voters
 from models.voting.tables import Elector, Motion
-from models.year.queries.calendar import Key, group_dates, group_done
 from models.year.queries.calendar_rows import load_records
+from models.year.queries.calendar_steps import Key, group_dates, group_done
 from models.year.rules.steps import YearStep
 
 TAKEN_OVER = RULE_KEYS

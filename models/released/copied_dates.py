@@ -12,7 +12,7 @@ from models.shared.dates import (
     to_local_time,
     working_day_by,
 )
-from models.year.queries.calendar import YearCalendar
+from models.year.queries.calendar_state import YearCalendar
 from models.year.rules.expected_dates import add_a_year
 from models.year.rules.steps import (
     LATER,

@@ -21,7 +21,9 @@ from models.scoring.queries.progress_board import latest_period
 from models.scoring.rules.stages import Stage
 from models.shared.dates import days_between, local_date, to_local_time, working_day_from
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import StepState, year_calendar, years_under_way
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import StepState
+from models.year.queries.working_years import years_under_way
 
 
 @dataclass(frozen=True, slots=True)

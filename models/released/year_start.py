@@ -33,12 +33,9 @@ from models.year.actions.calendar import (
     put_in_force,
     set_date,
 )
-from models.year.queries.calendar import (
-    StepState,
-    YearCalendar,
-    year_calendar,
-)
+from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.coming_meetings import list_meetings_to_call
 from models.year.refusals import (
     CalendarInForce,

@@ -21,7 +21,7 @@ from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import DateInPast, TextTooLong, UnknownButton
 from models.year.actions import calendar as act
-from models.year.queries.calendar import find_working_year
+from models.year.queries.working_years import find_working_year
 from models.year.refusals import (
     CalendarInForce,
     DateOutsideYear,

@@ -41,7 +41,7 @@ from models.voting.queries.witnessing import find_session_to_witness, list_hand_
 from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
 from models.voting.tables import MotionState, ReviewSession
-from models.year.queries.calendar import MEETING_OF
+from models.year.queries.calendar_state import MEETING_OF
 from models.year.queries.review_deadlines import REVIEW_OF
 
 _WITH_PAPERS = {review.kind for review in REVIEW_OF.values()}

@@ -16,14 +16,11 @@ from handlers.screen import Button, button
 from models.people.queries.logins import list_unrepresented_units
 from models.scoring.actions.period import DEFAULT_GRACE_DAYS
 from models.scoring.tables import PeriodCode
-from models.year.queries.calendar import (
-    STEP_OF,
-    YearCalendar,
-    is_year_over,
-)
+from models.year.queries.calendar_state import STEP_OF, YearCalendar
 from models.year.queries.progress import find_succession
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.scored_periods import list_scored_periods
+from models.year.queries.working_years import is_year_over
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import DateSource, YearStep
 

@@ -53,7 +53,8 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
-from models.year.queries.calendar import STEP_OF, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import STEP_OF
 from models.year.rules.review_deadlines import Milestone
 
 

@@ -19,7 +19,8 @@ from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.voting.queries.conferences.conference import find_unrecorded_election
-from models.year.queries.calendar import MEETING_OF, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import MEETING_OF
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.named_reviews import find_coming_review
 from models.year.queries.review_deadlines import REVIEW_OF

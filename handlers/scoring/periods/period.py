@@ -45,9 +45,10 @@ from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind
-from models.year.queries.calendar import find_working_year, planned_due
+from models.year.queries.calendar import planned_due
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
+from models.year.queries.working_years import find_working_year
 from models.year.rules.review_deadlines import Milestone
 
 OFFERED_DAYS = (7, 14, 21, 30)

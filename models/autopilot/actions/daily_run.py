@@ -30,7 +30,8 @@ from models.scoring.tables import REVIEWS, PeriodCode
 from models.shared.dates import days_between, end_of_working_day, local_date
 from models.shared.topic_names import cluster_topic
 from models.year.actions.calendar import lock_year, start_calendar
-from models.year.queries.calendar import YearCalendar, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import YearCalendar
 from models.year.rules.steps import DateSource, YearStep
 
 

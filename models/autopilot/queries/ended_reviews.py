@@ -9,7 +9,7 @@ from models.elections.queries.handover import load_outlook
 from models.elections.queries.succession import list_election_states
 from models.scoring.tables import PeriodCode
 from models.shared.dates import days_between
-from models.year.queries.calendar import YearCalendar
+from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
 
 ASKED_WITHIN = timedelta(days=21)

@@ -26,8 +26,9 @@ from models.scoring.queries.period import find_cancelled, is_self_scored
 from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date
 from models.voting.queries.voted_criteria import is_rejected
-from models.year.queries.calendar import STEP_OF, StepState, YearCalendar, build_calendar
+from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import load_records
+from models.year.queries.calendar_state import STEP_OF, StepState, YearCalendar
 from models.year.queries.coming_meetings import list_running_years
 from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import REVIEW_OF

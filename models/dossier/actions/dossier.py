@@ -21,7 +21,7 @@ from models.shared.refusals import DateInFuture
 from models.shared.tables import insert_new
 from models.shared.topic_names import cluster_topic
 from models.year.actions.calendar import set_done
-from models.year.queries.calendar import is_calendar_in_force
+from models.year.queries.working_years import is_calendar_in_force
 from models.year.rules.steps import YearStep
 
 

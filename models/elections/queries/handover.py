@@ -16,9 +16,9 @@ from models.people.queries.members import unit_names
 from models.people.tables import Cluster, ClusterKind
 from models.shared.dates import end_of_day, local_date
 from models.shared.tables import same_fields
-from models.year.queries.calendar import is_year_over
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.progress import Succession, find_succession
+from models.year.queries.working_years import is_year_over
 
 
 @dataclass(frozen=True, slots=True)

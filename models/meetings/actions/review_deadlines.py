@@ -36,7 +36,8 @@ from models.year.actions.calendar import (
 )
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
 from models.year.queries.beginning import load_beginning
-from models.year.queries.calendar import YearCalendar, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.review_deadlines import FIRST_OPEN, REVIEW_OF
 from models.year.refusals import (
     ConferenceTooFar,

@@ -46,8 +46,9 @@ from models.shared.dates import local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import HandCheck, Motion, MotionState
-from models.year.queries.calendar import YearCalendar, build_calendar
+from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import Schedules, build_schedules
 

@@ -14,8 +14,8 @@ from models.reminders.duties.active_subjects import Survey
 from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar import StepState, YearCalendar
 from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.progress import find_succession
 from models.year.rules.steps import YearStep, due_for
 

@@ -10,8 +10,9 @@ from sqlmodel import Session
 
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import MEETING_OF, build_calendar
+from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.calendar_state import MEETING_OF
 from models.year.queries.coming_meetings import list_meetings_to_call, list_running_years
 from models.year.queries.current_review import list_nearby_years
 from models.year.rules.steps import YearStep, usual_moment

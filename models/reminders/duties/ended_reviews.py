@@ -7,7 +7,8 @@ from models.reminders.duties.active_subjects import Survey
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty
-from models.year.queries.calendar import STEP_OF, build_calendar
+from models.year.queries.calendar import build_calendar
+from models.year.queries.calendar_state import STEP_OF
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import usual_moment
 

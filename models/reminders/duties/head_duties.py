@@ -35,8 +35,8 @@ from models.scoring.tables import (
 from models.shared.dates import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
-from models.year.queries.calendar import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.calendar_state import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.coming_meetings import list_meetings_to_call
 from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import REVIEW_OF, find_deadline

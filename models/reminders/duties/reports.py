@@ -12,7 +12,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import fetch_prepared
-from models.year.queries.calendar import PERIOD_OF, StepState, YearCalendar
+from models.year.queries.calendar_state import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
 
 COMES_NEAR = timedelta(days=30)

@@ -25,12 +25,8 @@ from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
-from models.year.queries.calendar import (
-    MEETING_OF,
-    LinkKind,
-    YearCalendar,
-    year_calendar,
-)
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import MEETING_OF, LinkKind, YearCalendar
 from models.year.refusals import (
     DateOutsideYear,
     StepHasMeeting,

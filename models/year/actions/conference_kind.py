@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, delete
 
 from models.shared.dates import local_date
-from models.year.queries.calendar import STEP_OF, YearCalendar
+from models.year.queries.calendar_state import STEP_OF, YearCalendar
 from models.year.queries.open_conferences import YearConference
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.refusals import ReviewUnderWay

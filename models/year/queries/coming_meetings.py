@@ -2,8 +2,8 @@
 
 from datetime import date, datetime
 
-from models.year.queries.calendar import MEETING_OF, StepState, YearCalendar
 from models.year.queries.calendar_rows import YearRecords
+from models.year.queries.calendar_state import MEETING_OF, StepState, YearCalendar
 from models.year.rules.steps import first_and_last_day
 
 

@@ -7,7 +7,9 @@ from sqlmodel import Session
 
 from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import local_date
-from models.year.queries.calendar import MEETING_OF, find_working_year, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import MEETING_OF
+from models.year.queries.working_years import find_working_year
 from models.year.rules.steps import YearStep
 
 

@@ -8,7 +8,8 @@ from sqlmodel import Session
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
-from models.year.queries.calendar import YearCalendar, year_calendar
+from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.current_review import find_closing_year, find_current_review
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import YearStep, first_and_last_day

@@ -33,7 +33,7 @@ from models.shared import audit_verbs
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.queries.units.membership import check_change, is_built_on
-from models.year.queries.calendar import find_working_year
+from models.year.queries.working_years import find_working_year
 
 _AS_HEAD = {"office": Office.HEAD.value}
 

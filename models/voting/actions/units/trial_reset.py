@@ -28,7 +28,7 @@ from models.shared.topic_names import cluster_topic
 from models.voting.actions.units.membership import lock_unit_changes
 from models.voting.queries.units.trial_reset import load_trial
 from models.voting.refusals import TrialIsVoting
-from models.year.queries.calendar import find_working_year
+from models.year.queries.working_years import find_working_year
 
 RESTARTED = "restarted"
 """The verb in the audit log, and the kind of the record's entries."""

@@ -24,7 +24,7 @@ from models.voting.actions.units.membership import lock_unit_changes, record_nam
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.rules.motion_edits import TITLE_LIMIT
 from models.voting.tables import Motion
-from models.year.queries.calendar import find_working_year
+from models.year.queries.working_years import find_working_year
 
 
 def respell_unit(

@@ -1,0 +1,339 @@
+"""A year's calendar and its steps, as screens and duties read them."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from enum import StrEnum
+from types import MappingProxyType
+
+from models.meetings.tables import MeetingKind
+from models.people.rules.features import Feature
+from models.people.tables import ClusterKind, OpeningMode, ScoringScope
+from models.scoring.tables import PeriodCode
+from models.shared.dates import local_date
+from models.shared.years import YearKind
+from models.year.queries.review_deadlines import (
+    REVIEW_OF,
+)
+from models.year.queries.scored_periods import is_in_scope
+from models.year.rules.review_deadlines import Schedule
+from models.year.rules.steps import (
+    FOLLOWERS,
+    USUAL,
+    DateSource,
+    StepMove,
+    UsualDate,
+    Who,
+    YearStep,
+    compute_meeting_start,
+    find_disorder,
+    find_unordered,
+    is_usual,
+    moved_plan,
+)
+
+MEETING_OF: Mapping[YearStep, MeetingKind] = MappingProxyType(
+    {
+        YearStep.MID_REVIEW: MeetingKind.MID_YEAR,
+        YearStep.PREPARATORY: MeetingKind.PREPARATORY,
+        YearStep.YEAR_REVIEW: MeetingKind.YEAR_END,
+    }
+)
+PERIOD_OF: Mapping[YearStep, PeriodCode] = MappingProxyType(
+    {YearStep.MID_REPORT: PeriodCode.MID_YEAR, YearStep.YEAR_REPORT: PeriodCode.YEAR_END}
+)
+STEP_OF: Mapping[PeriodCode, YearStep] = MappingProxyType(
+    {code: step for step, code in PERIOD_OF.items()}
+)
+SHEETS_OF = {review.conference: STEP_OF[code] for code, review in REVIEW_OF.items()}
+_ENDS_WITH = {
+    step: code
+    for code, review in REVIEW_OF.items()
+    for step in (review.conference, *review.steps.values())
+}
+
+
+class LinkKind(StrEnum):
+    """The kinds of object that can determine a step's date."""
+
+    PERIOD = "period"
+    ROUND = "round"
+    MEETING = "meeting"
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """The period, round or meeting that sets a step's date. `ref` is a period or meeting id."""
+
+    kind: LinkKind
+    ref: int
+    movable: bool
+    """Whether moving the step moves this date; a meeting is rescheduled on its own screen."""
+
+
+@dataclass(frozen=True, slots=True)
+class StepState:
+    """A step of a cluster's year."""
+
+    step: YearStep
+    at: datetime
+    usual_at: datetime
+    done: bool
+    done_by: frozenset[int] = frozenset()
+    """The current members that have done their part of the step."""
+    link: Link | None = None
+    is_skipped: bool = False
+    """Whether it counts as done only because the year has gone on without it."""
+    is_suggested: bool = False
+    """Whether its date is only expected, as nobody chose it for this year. It is never overdue."""
+    is_chosen: bool = False
+    """Whether the head has typed its date."""
+    is_sent: bool = False
+    """Whether its date is that of an agreement which the units were sent."""
+    source: DateSource = DateSource.CALENDAR
+    is_void: bool = False
+    """Whether it is a meeting whose day does not count: see `_list_void_meetings`."""
+    is_waived: bool = False
+    """Whether it is a conference that nobody dated, of a review decided without a meeting."""
+
+    @property
+    def starts_at(self) -> datetime:
+        """When a meeting on this date begins: at the usual hour, unless one was given."""
+        return compute_meeting_start(self.at)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether it was done, or the cluster has done without it."""
+        return self.done or self.is_waived
+
+    @property
+    def usual(self) -> UsualDate:
+        """The step's defaults, which are the same in every year."""
+        return USUAL[self.step]
+
+    @property
+    def asked(self) -> bool:
+        """Whether the calendar itself sends reminders for the step."""
+        return self.usual.asked
+
+    @property
+    def by_units(self) -> bool:
+        """Whether each unit does the step, rather than the head."""
+        return self.usual.who is Who.UNITS
+
+    def is_held(self, now: datetime) -> bool:
+        """Return whether the step is a meeting that has begun and is not over."""
+        is_meeting = self.link is not None and self.link.kind is LinkKind.MEETING
+        return is_meeting and self.at <= now and not self.done
+
+    @property
+    def movable(self) -> bool:
+        """Whether the step's date can be changed in the calendar."""
+        return not (self.done or self.is_sent) and (self.link is None or self.link.movable)
+
+
+@dataclass(frozen=True, slots=True)
+class YearCalendar:
+    """A cluster's year, its steps in the order of their dates."""
+
+    cluster_id: int
+    cluster_name: str
+    kind: ClusterKind
+    year: int
+    theme: str
+    planned_at: datetime | None
+    steps: tuple[StepState, ...]
+    units: Mapping[int, str]
+    """Unit id -> short name, in the roster's order."""
+    heads: frozenset[int]
+    """The units that are the cluster's head today."""
+    scheduled: frozenset[YearStep] = frozenset()
+    """The conferences from which deadlines were counted backwards."""
+    features: frozenset[Feature] = frozenset(Feature)
+    hidden: tuple[StepState, ...] = ()
+    """Steps that do not apply: see `_list_hidden_steps`."""
+    reviews: Mapping[PeriodCode, Schedule] = field(default_factory=dict)
+    """Each review's meetings, and the dates that bind in its unfinished stages."""
+    scoring_scope: ScoringScope = ScoringScope.ALL
+    opening_mode: OpeningMode = OpeningMode.AUTOMATIC
+    reminds_of_reviews: bool = True
+    year_kind: YearKind = YearKind.CALENDAR
+
+    def has_begun(self, now: datetime) -> bool:
+        """Say whether the year's first day has come."""
+        return self.year_kind.first_day(self.year) <= local_date(now)
+
+    def is_planned(self, step: YearStep) -> bool:
+        """Say whether the cluster has such a meeting, and nothing has overtaken its date."""
+        state = self.state(step)
+        if state.link is not None:
+            return True
+        if state.is_void or state in self.hidden:
+            return False
+        if step is YearStep.PREPARATORY:
+            is_own = state.source is not DateSource.USUAL
+            return state.is_chosen or (is_own and self.has_preparatory)
+
+        sheets = self.state(SHEETS_OF[step])
+        is_overtaken = local_date(sheets.at) > local_date(state.at)
+        return not (state.is_suggested and is_overtaken)
+
+    def is_ahead(self, step: YearStep, now: datetime) -> bool:
+        """Say whether a meeting is still to come, whether or not it was called in the bot."""
+        state = self.state(step)
+        closing = self.state(YearStep.YEAR_REVIEW)
+        if state.is_settled or state.starts_at <= now or (closing.link and closing.at <= now):
+            return False
+        return self.is_planned(step)
+
+    def has_ended(self, code: PeriodCode, now: datetime) -> bool:
+        """Say whether a review's conference was held, or its day has gone by in silence."""
+        state = self.state(REVIEW_OF[code].conference)
+        is_past = local_date(state.at) < local_date(now)
+        return state.done or (is_past and self.is_planned(state.step))
+
+    def scores(self, code: PeriodCode) -> bool:
+        """Say whether the cluster has not chosen to do without scoring in that period."""
+        return is_in_scope(self.scoring_scope, code)
+
+    def is_optional(self, state: StepState) -> bool:
+        """Return whether the year goes on without this step unless the head dates or begins it."""
+        if state.link or state.is_chosen:
+            return False
+        if state.step is YearStep.GUIDANCE or state.is_waived:
+            return True
+        left_out = state.step in (YearStep.CROSS, YearStep.PREPARATORY)
+        return left_out and (self._follows_conference(state) or bool(find_unordered(self.plan)))
+
+    def _follows_conference(self, state: StepState) -> bool:
+        return YearStep.YEAR_REVIEW in self.scheduled or state.source is DateSource.DERIVED
+
+    def is_undated(self, state: StepState) -> bool:
+        """Return whether this is a preparatory meeting whose date only follows the conference."""
+        is_left_out = state.step is YearStep.PREPARATORY and self.is_optional(state)
+        return is_left_out and self._follows_conference(state)
+
+    @property
+    def can_drop_preparatory(self) -> bool:
+        """Whether a preparatory meeting is dated but not called, and the year can do without it."""
+        state = self.state(YearStep.PREPARATORY)
+        is_spare = self.planned_at is None or self.is_optional(replace(state, is_chosen=False))
+        return state.is_chosen and state.link is None and is_spare
+
+    def is_dated(self, state: StepState) -> bool:
+        """Return whether the head has given a meeting its day, or has called it."""
+        return state.is_chosen or state.link is not None or state.step in self.scheduled
+
+    def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
+        """Return the start of a coming meeting that the head has dated but not called yet."""
+        for state in self.steps:
+            if MEETING_OF.get(state.step) is kind and self.is_dated(state) and not state.link:
+                return state.starts_at if state.starts_at > now else None
+        return None
+
+    @property
+    def has_preparatory(self) -> bool:
+        """Whether the head has called a preparatory meeting, or has dated one that is needed."""
+        state = self.state(YearStep.PREPARATORY)
+        is_dated = not is_usual(state.step, self.year, state.at, self.year_kind)
+        return state.link is not None or (is_dated and not self.is_optional(state))
+
+    @property
+    def is_dossier_early(self) -> bool:
+        """Whether the dossier is due before the only meeting that can decide what it holds."""
+        dossier = self.state(YearStep.DOSSIER)
+        review = self.state(YearStep.YEAR_REVIEW)
+        is_before = local_date(dossier.at) < local_date(review.at)
+        return is_before and not (dossier.done or review.done or self.has_preparatory)
+
+    @property
+    def unordered(self) -> frozenset[YearStep]:
+        """The steps exempt from order checks. In a schedule the dossier follows the conference."""
+        free = self.done.union(find_unordered(self.plan), (state.step for state in self.hidden))
+        if YearStep.YEAR_REVIEW not in self.scheduled:
+            is_left_out = self.is_optional(self.state(YearStep.PREPARATORY))
+            return free | {YearStep.PREPARATORY} if is_left_out else free
+        optional = (state.step for state in self.steps if self.is_optional(state))
+        return free | {YearStep.DOSSIER, *optional}
+
+    def find_misplaced(
+        self, now: datetime, changes: Sequence[StepMove] = ()
+    ) -> tuple[YearStep, YearStep] | None:
+        """Find two coming steps whose dates are out of order, and return them in their proper one.
+
+        With `changes`, only a pair that these would cause.
+        """
+        if not changes and self.is_dossier_early and self.state(YearStep.DOSSIER).at > now:
+            return YearStep.YEAR_REVIEW, YearStep.DOSSIER
+        plan = moved_plan(self.plan, changes)
+        moved = {change.step for change in changes}
+        ahead = (x for x in self.steps if x.at > now or x.is_held(now))
+        coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
+        if moved & SHEETS_OF.keys():  # expected dates will follow the conference
+            coming -= {x.step for x in self.steps if x.is_suggested and x.step not in SHEETS_OF}
+        ignored = {*YearStep} - coming - moved | find_unordered(plan)
+        return find_disorder(plan, moved or coming, ignored)
+
+    def passed(self, state: StepState, now: datetime) -> bool:
+        """Return whether a step that is not done has lapsed, so that nobody is asked for it.
+
+        Its date came before the calendar was in force, or the date is past and the step is optional
+        or its review has ended or a following step took place without it.
+        """
+        if state.done:
+            return False
+        review_code = _ENDS_WITH.get(state.step)
+        if self.is_optional(state) or (review_code and self.has_ended(review_code, now)):
+            return state.at <= now
+        followed = not state.asked and any(
+            after in self.done for after in FOLLOWERS.get(state.step, ())
+        )
+        if state.step is YearStep.PREPARATORY:  # the dossier may still be on its way then
+            review = self.state(YearStep.YEAR_REVIEW)
+            followed = followed or (review.link is not None and review.at <= now)
+        return state.at <= (self.planned_at or now) or (followed and state.at <= now)
+
+    def present(self, now: datetime) -> StepState | None:
+        """Return the current step: the first one that is under way or still ahead."""
+        waiting = (
+            state for state in self.steps if not (state.is_settled or self.passed(state, now))
+        )
+        return next((state for state in waiting if state.link or state.at >= now), None)
+
+    def overdue(self, now: datetime) -> tuple[StepState, ...]:
+        """Return the steps whose chosen date has passed and which nobody has done or begun.
+
+        Cross-scoring is the head's choice: where no round was opened, nothing is missing.
+        """
+        return tuple(
+            state
+            for state in self.steps
+            if state.at < now
+            and state.step is not YearStep.CROSS
+            and not (state.done or state.link or state.is_suggested or self.passed(state, now))
+        )
+
+    def place(self, state: StepState) -> int:
+        """Return the step's position in the year, counted from 1."""
+        return self.steps.index(state) + 1
+
+    def state(self, step: YearStep) -> StepState:
+        """Return the state of a step, even of a hidden one."""
+        return next(state for state in (*self.steps, *self.hidden) if state.step is step)
+
+    @property
+    def plan(self) -> dict[YearStep, datetime]:
+        """Each step's date."""
+        return {state.step: state.at for state in (*self.steps, *self.hidden)}
+
+    @property
+    def done(self) -> frozenset[YearStep]:
+        """The steps that are done."""
+        return frozenset(state.step for state in self.steps if state.done)
+
+    @property
+    def fixed(self) -> frozenset[YearStep]:
+        """The steps that never move along with another step."""
+        return frozenset(state.step for state in self.steps if not state.movable).union(
+            self.scheduled, self.unordered
+        )
