@@ -190,6 +190,16 @@ def _describe_table(context: _Context, table: Difference) -> Iterator[Markup]:
         yield t(
             "Lock the score table for %(period)s, which the units have rejected.", period=period
         )
+    elif table.get("is_publishing"):
+        yield t(
+            "Publish the score table for %(period)s, which was put to the vote and has not passed.",
+            period=period,
+        )
+    elif table.get("is_undecided"):
+        yield t(
+            "Lock the score table for %(period)s, which was put to the vote and has not passed.",
+            period=period,
+        )
     else:
         yield t("Change the score table for %(period)s.", period=period)
 

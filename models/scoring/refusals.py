@@ -629,6 +629,10 @@ class ApprovalOutdated(Refusal):
     )
 
 
+class TableBeingVoted(Refusal):
+    words = "The units are still voting on the score table. Please wait for the result."
+
+
 class PointsNeeded(Refusal):
     words = (
         "Nothing has been saved yet. Please type the item's new points (or result) and the reason."

@@ -9,6 +9,9 @@ from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.layout import Entry, Layout, Status
 from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
+from handlers.scoring.score_table.pending_vote import (
+    find_pending_vote,
+)
 from handlers.screen import Button, button
 from models.dossier.queries.dossier_facts import list_differences
 from models.scoring.queries.score_table.reopening import (
@@ -18,10 +21,9 @@ from models.scoring.queries.score_table.reopening import (
     waiting_reopening,
     was_published,
 )
-from models.scoring.rules.stages import Stage, TableApproval
+from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Reopening
-from models.voting.queries.score_table_votes import find_approval, list_table_motions
-from models.voting.tables import MotionState
+from models.voting.queries.score_table_votes import find_approval
 
 DIFFERENCES_SHOWN = 2
 
@@ -73,12 +75,17 @@ def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> 
         return False
     if not here.leads(period.year):
         return False
+    if pending := find_pending_vote(here.turn, period):
+        if not pending.is_running:  # an open vote has its own task
+            tasks.own.append(_make_task(here, period, pending.step, pending.reason))
+        return False
     if period.stage is Stage.REVIEW:
         lock = button(t("🔒 Lock the score table again"), "agreeing.next", period.id)
         tasks.own.append(_make_task(here, period, lock, t("The score table has been reopened.")))
         return False
     if (approval := find_approval(session, period)).needs_vote:
-        _add_vote_task(here, period, approval, tasks)
+        vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
+        tasks.own.append(_make_task(here, period, vote, summarize_approval(approval, t)))
         return False
     if was_published(session, period.id):
         publish = button(t("📣 Publish the result again"), "agreeing.next", period.id)
@@ -106,18 +113,6 @@ def _add_request_task(
         task = _make_task(here, period, look, body)
         title = t("Waiting for confirmation")
         tasks.awaited.append(replace(task, layout=replace(task.layout, title=title)))
-
-
-def _add_vote_task(
-    here: Situation, period: Period, approval: TableApproval, tasks: CorrectionTasks
-) -> None:
-    """Lead the head to the new vote; a vote that is open has its own task."""
-    t = here.t
-    last = list_table_motions(here.turn.session, period)[-1]
-    if last.state is MotionState.OPEN and period.voted_version == period.version:
-        return
-    vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
-    tasks.own.append(_make_task(here, period, vote, summarize_approval(approval, t)))
 
 
 def _make_task(here: Situation, period: Period, action: Button, body: str) -> Task:

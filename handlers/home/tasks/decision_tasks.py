@@ -7,9 +7,18 @@ from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.setup_tasks import find_near_review
 from handlers.home.tasks.task import Task, make_task_from_button
+from handlers.scoring.score_table.pending_vote import (
+    PendingVote,
+    find_pending_vote,
+)
 from handlers.voting.deciding.next_step import offer_next_step
 from models.scoring.rules.stages import Stage
-from models.voting.queries.due_decisions import list_review_meetings, pick_review_to_decide
+from models.scoring.tables import Period
+from models.voting.queries.due_decisions import (
+    list_review_meetings,
+    load_period_review,
+    pick_review_to_decide,
+)
 from models.voting.queries.motion import has_roll
 
 
@@ -17,7 +26,7 @@ class DecisionTasks(NamedTuple):
     """The review's next vote, or its publishing."""
 
     begun: Sequence[Task] = ()
-    """The units have approved the table without a meeting, so they go on that way."""
+    """The units have voted on the table, and the review goes on from that result."""
     possible: Sequence[Task] = ()
     """Never the main button: a conference may decide it instead, or the next review is near."""
     pressing: Sequence[Task] = ()
@@ -30,11 +39,18 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
     if glance is None or not here.leads(glance.period.year):
         return DecisionTasks()
     period = glance.period
+    pending = find_pending_vote(here.turn, period)
+    if pending and not pending.is_running:
+        return _follow_table_vote(here, period, pending)
+
     awaits_sheets = period.stage is Stage.SCORING and glance.submitted < glance.units
     has_other_task = here.survey.has.open_vote or here.survey.has.correction
     if awaits_sheets or has_other_task or period.stage is Stage.PUBLISHED:
         return DecisionTasks()
+    return _offer_next_decision(here, period)
 
+
+def _offer_next_decision(here: Situation, period: Period) -> DecisionTasks:
     session = here.turn.session
     review = pick_review_to_decide(session, here.survey.records, here.cluster_id, here.now)
     step = offer_next_step(here.turn, review) if review and review.period is period else None
@@ -49,5 +65,17 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
         map(has_roll, list_review_meetings(session, review))
     )
     if not is_remote or (here.is_head and find_near_review(here)):
+        return DecisionTasks(possible=[task])
+    return DecisionTasks(begun=[task])
+
+
+def _follow_table_vote(here: Situation, period: Period, pending: PendingVote) -> DecisionTasks:
+    """Lead to a new vote on the table, or to the objections that a passed one waits for."""
+    if load_period_review(here.turn.session, period, here.now).meeting:
+        return DecisionTasks()  # the chair's screen leads on
+
+    context = period_name(period.code, period.year, here.t)
+    task = make_task_from_button(pending.step, context=context, body=pending.reason)
+    if here.is_head and find_near_review(here):
         return DecisionTasks(possible=[task])
     return DecisionTasks(begun=[task])

@@ -10,6 +10,9 @@ from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.home.tasks.unit_tasks import make_board_task
 from handlers.layout import Entry, warn
 from handlers.route import pack
+from handlers.scoring.score_table.pending_vote import (
+    find_pending_vote,
+)
 from handlers.screen import button, join_lines
 from handlers.year.review_deadlines_view import (
     describe_conference_start,
@@ -21,7 +24,7 @@ from models.reminders.duties.head_duties import Begin
 from models.reminders.duties.rights import list_running_rights
 from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import PeriodCode
+from models.scoring.tables import Period, PeriodCode
 from models.shared.duties import Duty
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
@@ -49,7 +52,7 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
         duty
         for duty in here.duties
         if here.is_for_cluster(duty) and (here.is_soon(duty) or duty.about.get("begin") in _STAGES)
-        if not _awaits_explanations(here, duty)
+        if not (_awaits_explanations(here, duty) or _awaits_vote(here, duty))
     ]
     if review := find_upcoming_review(here):
         yield from _list_review_tasks(here, *review, ready)
@@ -66,6 +69,14 @@ def _awaits_explanations(here: Situation, duty: Duty) -> bool:
     return any(
         right.thing == f"explain:{duty.ref}" and right.due_at < duty.due_at for right in rights
     )
+
+
+def _awaits_vote(here: Situation, duty: Duty) -> bool:
+    """Say whether the table that is to be agreed has been left to the units' vote."""
+    if duty.about.get("begin") != Begin.AGREE:
+        return False
+    period = here.turn.session.get_one(Period, int(duty.ref))
+    return find_pending_vote(here.turn, period) is not None
 
 
 def warn_of_contradicted_rules(here: Situation) -> tuple[Entry, ...]:

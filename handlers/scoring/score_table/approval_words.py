@@ -25,6 +25,8 @@ def summarize_approval(approval: TableApproval, t: Translator) -> Markup:
         return t("The units approved the score table by vote.")
     if approval is TableApproval.OUTDATED:
         return t("The score table was changed after the vote and is not approved.")
+    if approval is TableApproval.CONFIRMED:
+        return t("No vote has approved these points. They stand by a second unit's confirmation.")
     if approval is TableApproval.NONE:
         return Markup()
     return t("The units voted on the score table, and did not approve it.")

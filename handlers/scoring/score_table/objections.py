@@ -9,14 +9,15 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
-from handlers.scoring.layouts import join_with_dots
+from handlers.layout import Entry
+from handlers.scoring.layouts import add_entries, join_with_dots, list_warnings
 from handlers.scoring.score_table import objections_view as view
 from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
-from handlers.scoring.score_table.ranking import get_numbered_item, leads_period
+from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.ranking_view import label_score_layer
 from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
@@ -37,6 +38,8 @@ from models.shared.refusals import Refusal
 from models.shared.text import checked_reason
 from models.shared.topic_names import cluster_topic
 from models.voting.actions.conferences.scoring_session import propose_change
+from models.voting.actions.score_table_votes import apply_approval
+from models.voting.queries.score_table_votes import count_objections_to_approved_table
 
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:
@@ -194,7 +197,17 @@ def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling)
     if ruling.value and ruling.reason:
         opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
         change = weigh_change(turn, opened, item.code, ruling, turn.me)
-    return view.confirm_answer(objection, item, ruling.value, ruling.reason, turn.t, change)
+    screen = view.confirm_answer(objection, item, ruling.value, ruling.reason, turn.t, change)
+    return screen if ruling.value else add_entries(screen, _warn_of_lock(turn, objection))
+
+
+def _warn_of_lock(turn: Turn, objection: Objection) -> tuple[Entry, ...]:
+    """Say that declining an objection locks the table, if a passed vote waits only for that."""
+    period = access.period_for(turn.session, turn.me, objection.period_id)
+    is_last = objection.waits and count_objections_to_approved_table(turn.session, period) == 1
+    return list_warnings(
+        is_last and turn.t("The units have approved the table, so this answer locks it.")
+    )
 
 
 @on.act("objections.send")
@@ -209,8 +222,13 @@ def decide_objection(turn: Turn, exchange_id: int) -> Screen:
         )
     else:
         act.reject_objection(turn.session, turn.me, exchange_id, ruling.reason, turn.now)
-    objection, _ = _load_objection(turn, exchange_id)
+    objection, opened = _load_objection(turn, exchange_id)
+    apply_approval(turn.session, turn.me, opened.period, turn.now)
+
     notice = turn.t("📨 The answer has been recorded, and the unit is being notified.")
+    if opened.period.stage.is_fixed:
+        notice = join_lines(notice, turn.t("🔒 The table is agreed and locked."))
+        return show_table(turn, objection.period_id).with_notice(notice)
     return _render_list(turn, objection.period_id).with_notice(notice)
 
 

@@ -24,6 +24,9 @@ from handlers.scoring.period_changes.common import find_own_unit
 from handlers.scoring.score_table import ranking_view as view
 from handlers.scoring.score_table import unit_result_view
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
+from handlers.scoring.score_table.pending_vote import (
+    find_pending_vote,
+)
 from handlers.scoring.score_table.session_view import render_items
 from handlers.scoring.score_table.stage_changes_view import list_next_steps
 from handlers.scoring.score_table.tie_breaks import apply_run_offs
@@ -159,11 +162,12 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     period = access.period_for(turn.session, turn.me, period_id)
     state = read_table(turn, period)
     t = turn.t
-    steps = list_next_steps(state, turn.me, t, is_early=_is_early(turn, period))
+    is_head = leads_period(turn, period)
+    pending = find_pending_vote(turn, period) if is_head else None
+    steps = list_next_steps(state, turn.me, t, is_early=_is_early(turn, period), pending=pending)
     unit_id = find_own_unit(turn, period.cluster_id)
     own = _find_own_row(turn, state)
-    is_head = leads_period(turn, period)
-    if is_head and (vote := _offer_due_vote(turn, period, state)):
+    if is_head and not pending and (vote := _offer_due_vote(turn, period, state)):
         steps = (*steps[:1], (vote,), *steps[1:])
     if own and not is_head:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))

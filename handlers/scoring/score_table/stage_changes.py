@@ -15,6 +15,9 @@ from handlers.scoring.period_changes.common import warn_of_date
 from handlers.scoring.score_table import reopening_view
 from handlers.scoring.score_table import stage_changes_view as view
 from handlers.scoring.score_table.approval_words import summarize_approval
+from handlers.scoring.score_table.pending_vote import (
+    find_pending_vote,
+)
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
 from handlers.screen import Screen
@@ -40,7 +43,7 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day, parse_moment
-from models.voting.actions.score_table_votes import publish_table
+from models.voting.actions.score_table_votes import publish_table, refuse_during_vote
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.score_table_votes import find_approval
 from models.year.queries.review_deadlines import load_schedule
@@ -117,16 +120,22 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
     period = access.period_to_finish(turn.session, turn.me, period_id)
     if period.stage is Stage.APPRAISAL:
         return offer_proxy_sheet_entry(turn, period, _confirm_opening(turn, period, None))
+    pending = find_pending_vote(turn, period)
+    if pending and pending.is_under_way:
+        return view.render_awaited_vote(load_period_state(turn, period), pending, turn.t)
+
     state = replace(load_scores(turn, period), approval=find_approval(turn.session, period))
     if period.stage is Stage.REVIEW:
         objections = objections_in(turn.session, period.id, turn.today)
         waiting = sum(objection.waits for objection in objections)
-        return offer_proxy_sheet_entry(
+        question = offer_proxy_sheet_entry(
             turn, period, view.confirm_locking(state, waiting, turn.now, turn.t)
         )
-    if period.stage is Stage.LOCKED and not state.approval.needs_vote:
-        return view.confirm_publishing(state, turn.t)
-    return show_table(turn, period_id)
+    elif period.stage is Stage.LOCKED and not state.approval.needs_vote:
+        question = view.confirm_publishing(state, turn.t)
+    else:
+        return show_table(turn, period_id)
+    return view.put_vote_first(question, pending, turn.t) if pending else question
 
 
 def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Screen:
@@ -181,6 +190,8 @@ def open_scores_for_objections(turn: Turn, period_id: int, until: datetime) -> S
 @on.act("agreeing.agreed")
 def lock_score_table(turn: Turn, period_id: int) -> Screen:
     """Lock the score table as agreed."""
+    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    refuse_during_vote(turn.session, period)
     stage_changes.lock_agreed_table(turn.session, turn.me, period_id, turn.now)
     return show_table(turn, period_id).with_notice(turn.t("🔒 The table is agreed and locked."))
 
@@ -188,6 +199,8 @@ def lock_score_table(turn: Turn, period_id: int) -> Screen:
 @on.act("agreeing.published")
 def publish_result(turn: Turn, period_id: int) -> Screen:
     """Publish the locked table as the period's result."""
+    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    refuse_during_vote(turn.session, period)
     publish_table(turn.session, turn.me, period_id, turn.now)
     return show_table(turn, period_id).with_notice(turn.t("📣 The result has been published."))
 
@@ -221,10 +234,9 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     if reached_stage is Stage.PUBLISHED and len(own) == 1:
         total = load_agreed_totals(turn.session, period.id).get(min(own))
         letter = view.render_published_letter(state, turn.t, total)
-    if reached_stage.is_fixed and find_approval(turn.session, period) is TableApproval.OVERRULED:
-        return add_entries(
-            letter, list_warnings(summarize_approval(TableApproval.OVERRULED, turn.t))
-        )
+    approval = find_approval(turn.session, period) if reached_stage.is_fixed else TableApproval.NONE
+    if approval.is_by_second_office:
+        return add_entries(letter, list_warnings(summarize_approval(approval, turn.t)))
     if reached_stage is not Stage.APPRAISAL:
         return letter
     for duty in own_duties(turn.session, turn.me, turn.now):

@@ -11,12 +11,15 @@ from handlers.i18n import Translator
 from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
-from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.layouts import add_entries, lay_out_news, lay_out_period, list_warnings
 from handlers.scoring.objection_time import announce_objection_time
 from handlers.scoring.period_changes.time_limits_view import (
     format_deadline_day,
     list_time_left,
     offer_timer,
+)
+from handlers.scoring.score_table.pending_vote import (
+    PendingVote,
 )
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from models.criteria.rules.settings import Layer
@@ -26,13 +29,21 @@ from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.duties import Duty
-from models.shared.topic_names import board_topic
+from models.shared.topic_names import board_topic, cluster_topic
 
 
-def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bool = False) -> Rows:
+def list_next_steps(
+    state: ScoreTable,
+    me: Actor,
+    t: Translator,
+    *,
+    is_early: bool = False,
+    pending: PendingVote | None = None,
+) -> Rows:
     """Offer the head's next step with the table, and the objections once it is open.
 
     `is_early`: the next step is possible but would cut something short, so it is not the main one.
+    `pending` is the vote that the table waits for, if the reader is its head.
     """
     period_id = state.period.period_id
     rows: list[tuple[Button, ...]] = []
@@ -42,7 +53,10 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
     needs_vote = is_held or state.approval is TableApproval.REJECTED
     if needs_vote and may(me, cluster_id, Right.PREPARE, state.period.year):
         rows.append((button(t("🗳 Vote again"), "agreeing.revote", period_id, style="primary"),))
-    if finishes and not is_held and state.stage is not Stage.PUBLISHED:
+    elif pending:
+        rows.append((replace(pending.step, style="primary"),))
+    awaits_vote = pending is not None and pending.is_under_way
+    if finishes and not (is_held or awaits_vote) and state.stage is not Stage.PUBLISHED:
         label = {
             Stage.APPRAISAL: t("➡️ Open the table to all units"),
             Stage.REVIEW: t("➡️ Agree and lock"),
@@ -52,9 +66,9 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
         if unfinished:
             to_appraisal = button(t("⚖️ Appraisal"), "appraisal.show", period_id, style="primary")
             rows.append((to_appraisal,))
-        style = "" if unfinished or is_early or needs_vote else "primary"
+        style = "" if unfinished or is_early or needs_vote or pending else "primary"
         rows.append((button(label, "agreeing.next", period_id, style=style),))
-    if state.stage.is_open:
+    if state.stage.is_open and not (pending and pending.has_passed):
         rows.append((button(t("💬 Objections"), "objections.objections", period_id),))
     if state.stage.is_fixed and finishes:
         rows.append((button(t("🔓 Ask to reopen"), "agreeing.reopen", period_id),))
@@ -180,23 +194,19 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
         "%(count)s objections have not been answered.",
         waiting,
     )
-    rejection = state.approval is TableApproval.REJECTED and t(
-        "The units rejected this table. To lock it without a new vote, another office holder must "
-        "confirm."
-    )
     layout = lay_out_period(
         t("Agree and lock the table"),
         period,
         t,
         due=t("Objections close at %(when)s.", when=t.moment(until)) if until else "",
         body=t("To agree sooner, close objections first.") if until else "",
-        entries=list_warnings(unanswered, rejection),
+        entries=list_warnings(unanswered),
         footnote=t(
             "After this, no score can change. Only the head and another office holder together "
             "can reopen the table."
         ),
     )
-    style = "" if waiting or rejection else "primary"
+    style = "" if waiting else "primary"
     lock = button(t("🔒 Agree and lock"), "agreeing.agreed", period_id, style=style)
     if until:
         lock = offer_timer(period_id, Timer.OBJECTIONS, t, style)
@@ -219,6 +229,27 @@ def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
     )
     layout = lay_out_period(t("Publish the result"), period, t, body=body)
     return compose(layout, rows, route=pack("agreeing.next", period.period_id), is_dialog=True)
+
+
+def put_vote_first(question: Screen, pending: PendingVote, t: Translator) -> Screen:
+    """Lead from the question about locking or publishing to a new vote, and say why."""
+    warning = join_lines(
+        pending.reason, t("To go on without a new vote, another office holder must confirm.")
+    )
+    others = (tuple(replace(link, style="") for link in row) for row in question.rows)
+    rows = ((replace(pending.step, style="primary"),), *others)
+    return add_entries(replace(question, rows=rows), list_warnings(warning))
+
+
+def render_awaited_vote(period: PeriodState, pending: PendingVote, t: Translator) -> Screen:
+    """Say that the table's next step is its vote's to take, and lead to what that waits for."""
+    layout = lay_out_period(t("Approval of the scores"), period, t, body=pending.reason)
+    rows = (
+        (replace(pending.step, style="primary"),),
+        make_back_row(t, "ranking.show", period.period_id, 0),
+    )
+    route = pack("agreeing.next", period.period_id)
+    return compose(layout, rows, route=route, topic=cluster_topic(period.cluster_id))
 
 
 def render_letter_with_table_link(

@@ -9,12 +9,14 @@ from handlers.layout import Layout
 from handlers.scoring.score_table.approval_words import describe_approval
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
+from handlers.voting.deciding.read_back import show_decision
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing import agenda, motion
 from models.people.access import Right, may, seat_in
 from models.scoring import access
 from models.scoring.rules.stages import TableApproval
 from models.shared.refusals import StaleCard
+from models.voting.queries.due_decisions import Decision
 from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.score_table_votes import (
     find_approval,
@@ -31,7 +33,11 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
     approval = find_approval(turn.session, period)
     if not approval.needs_vote:
         raise StaleCard
-    last = list_table_motions(turn.session, period)[-1]
+    motions = list_table_motions(turn.session, period)
+    if not motions:  # all were void
+        return show_decision(turn, period.cluster_id, period.year, period.code, Decision.TABLE)
+
+    last = motions[-1]
     is_pending = last.state is MotionState.DRAFT or (
         last.state is MotionState.OPEN and find_voted_version(turn.session, last) == period.version
     )

@@ -3,6 +3,10 @@
 from dataclasses import replace
 
 from handlers.elections.record_term_button import make_record_term_button
+from handlers.scoring.score_table.pending_vote import (
+    describe_table_after_vote,
+    find_pending_vote,
+)
 from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
 from handlers.voting.deciding.words import offer_decision
@@ -62,19 +66,24 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
 
 
 def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
-    """Add to a result that it has locked the table, and outside a meeting the head's next step."""
+    """Add to a result whether the table is locked, and outside a meeting the head's next step."""
     motion = turn.session.get_one(Motion, motion_id)
     review = find_review_of_vote(turn.session, motion, turn.now) if motion.closed_at else None
     if review is None:
         return screen
 
-    has_locked = review.period is not None and review.period.locked_at == motion.closed_at
-    if has_locked and motion.kind is MotionKind.SCORE_TABLE:
+    period = review.period if motion.kind is MotionKind.SCORE_TABLE else None
+    pending = find_pending_vote(turn, period) if period else None
+    if period and pending:
+        screen = extend_letter(screen, footnote=describe_table_after_vote(turn, period, pending))
+    elif period and period.locked_at == motion.closed_at:
         screen = extend_letter(screen, footnote=turn.t("🔒 The table is agreed and locked."))
 
     is_at_meeting = turn.session.get_one(ReviewSession, motion.session_id).meeting_id is not None
     step = None if is_at_meeting else offer_next_step(turn, review)
-    return lead_with_step(screen, step) if step else screen
+    if step is None:
+        return screen
+    return lead_with_step(screen, pending.step if pending else step)
 
 
 def lead_with_step(screen: Screen, step: Button) -> Screen:

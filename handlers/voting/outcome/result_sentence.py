@@ -6,6 +6,9 @@ from handlers.formatting import bold
 from handlers.i18n import Translator
 from handlers.screen import join_lines, shorten_names, to_plain_text
 from handlers.voting.outcome import results_words
+from handlers.voting.outcome.missed_quorum_words import (
+    state_missed_quorum,
+)
 from handlers.voting.words import name_empty_vote
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
@@ -20,6 +23,8 @@ _POLL_NAMES_LENGTH = 800
 
 def state_result(result: Result, t: Translator) -> Markup:
     """Say what was decided and by how many votes; of a few secret ballots, only the turnout."""
+    if result.missed_quorum:
+        return state_missed_quorum(result, result.missed_quorum, t)
     count = result.count
     if count is None or result.method is Method.COMMENT:
         return results_words.describe_outcome(result, t)

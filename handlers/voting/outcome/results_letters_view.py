@@ -22,6 +22,10 @@ from handlers.voting.outcome.hands_words import (
     describe_who_counted_ballots,
     describe_who_witnessed,
 )
+from handlers.voting.outcome.missed_quorum_words import (
+    name_silent_units,
+    name_units_by_answer,
+)
 from handlers.voting.outcome.result_sentence import describe_sequel, state_result
 from handlers.voting.outcome.results_view import (
     SENTENCE,
@@ -35,7 +39,7 @@ from handlers.voting.outcome.tie_break_lots_view import format_drawn_number, mak
 from handlers.voting.words import format_vote_number, label_motion_kind
 from models.elections.queries.election import OFFICE_OF
 from models.voting.queries.results import Result, SessionResults
-from models.voting.tables import MotionState
+from models.voting.tables import BY_HEAD, MotionState
 
 # -- results letters ------------------------------------------------------------------------------
 
@@ -75,7 +79,13 @@ def _announce_results(
     if len(results) == 1:
         (result,) = results
         outcome, _, counts = state_result(result, t).partition("\n")
-        body = join_lines(_describe_question(result, t), counts, _describe_entered_votes(result, t))
+        body = join_lines(
+            _describe_question(result, t),
+            counts,
+            name_silent_units(result, t),
+            name_units_by_answer(result, t),
+            _describe_entered_votes(result, t),
+        )
         return replace(layout, title=outcome.striptags(), body=body)
     if len(results) <= AT_ONCE // 2:
         return replace(layout, body=_describe_in_full(results, t))
@@ -94,8 +104,11 @@ def _announce_results(
 
 
 def _describe_in_full(results: Sequence[Result], t: Translator) -> Markup:
-    """Give each result a paragraph. What holds for the entered votes of all is said once."""
-    notes = [_describe_entered_votes(result, t) for result in results]
+    """Give each result a paragraph. A note that holds for all of them is said once."""
+    notes = [
+        _describe_entered_votes(result, t) or to_plain_text(name_silent_units(result, t), SENTENCE)
+        for result in results
+    ]
     shared = notes[0] if len(set(notes)) == 1 else ""
     paragraphs = (
         join_lines(state_result(result, t), _describe_question(result, t), not shared and note)
@@ -116,7 +129,7 @@ def _describe_entered_votes(result: Result, t: Translator) -> str:
 def _describe_briefly(result: Result, t: Translator) -> Entry:
     """Return a result's row. If the head declared it void, everybody also gets the reason."""
     entry = describe_result(result, t)
-    by_head = result.state is MotionState.VOID and result.void_why.startswith(results_words.BY_HEAD)
+    by_head = result.state is MotionState.VOID and result.void_why.startswith(BY_HEAD)
     reason = by_head and to_plain_text(results_words.describe_outcome(result, t), REASON)
     return replace(entry, note=join_lines(entry.note, reason))
 

@@ -31,6 +31,10 @@ from handlers.voting.outcome.hands_words import (
     describe_hands,
     describe_who_counted_ballots,
 )
+from handlers.voting.outcome.missed_quorum_words import (
+    name_silent_units,
+    name_units_by_answer,
+)
 from handlers.voting.outcome.result_sentence import state_result_and_sequel
 from handlers.voting.words import as_links, format_vote_number, name_empty_vote
 from handlers.year.layout_parts import make_rows
@@ -219,7 +223,8 @@ def summarize_result(result: Result, t: Translator) -> Layout:
     )
     entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
     is_plain = result.kind is MotionKind.QUICK and not result.standing_correction
-    if is_plain and not result.terms.is_poll:  # a poll's figures would only repeat its bars
+    # A poll's figures would only repeat its bars.
+    if result.missed_quorum or (is_plain and not result.terms.is_poll):
         outcome = state_result_and_sequel(result, t)
     else:
         outcome = results_words.describe_outcome(result, t)
@@ -230,6 +235,7 @@ def summarize_result(result: Result, t: Translator) -> Layout:
         due=results_words.name_voting_form(result.form, t),
         body=join_paragraphs(
             _shorten_outcome(outcome),
+            join_lines(name_silent_units(result, t), name_units_by_answer(result, t)),
             *map(_shorten_outcome, describe_corrections(result, t)[-_CORRECTIONS_SHOWN:]),
             withheld,
             entered,
@@ -343,7 +349,7 @@ def _list_buttons(result: Result, reader: ResultsReader, t: Translator) -> Rows:
 
 
 def _list_detail_buttons(result: Result, reader: ResultsReader, t: Translator) -> Iterator[Button]:
-    if result.count and result.form is VotingForm.OPEN:
+    if result.shows_named_votes:
         comment = result.method is Method.COMMENT
         label = t("💬 Opinions by unit") if comment else t("👥 How each unit voted")
         yield button(label, "results.votes", result.motion_id, 0)

@@ -27,7 +27,15 @@ from models.voting.rules.motion import (
     VotingForm,
 )
 from models.voting.rules.tally import Count, Need, count_votes_needed, quorum_needed
-from models.voting.tables import DENIED, DEPENDED, NO_WITNESS, RESTORED, MotionState
+from models.voting.tables import (
+    BY_HEAD,
+    DENIED,
+    DEPENDED,
+    NO_QUORUM,
+    NO_WITNESS,
+    RESTORED,
+    MotionState,
+)
 
 # -- results numbers ------------------------------------------------------------------------------
 # The basis of a result: turnout, thresholds and tie-breaks.
@@ -167,7 +175,6 @@ def describe_quorum(result: Result, t: Translator) -> Markup:
 # The outcome of a vote in words, on screens and papers alike.
 
 
-BY_HEAD = "by_head:"
 PROPOSING = ("đề nghị tặng ", "đề nghị ", "propose ")
 _RESOLVING = ("thông qua ", "đề nghị ", "bầu ", "suy tôn ")
 """Verbs with which a motion's title can follow the cluster's name as it is."""
@@ -244,8 +251,13 @@ def explain_void(result: Result, t: Translator) -> Markup:
             "The vote is void, because it depended on a show of hands that was annulled. It must "
             "be held again."
         )
+    if result.shows_named_votes:
+        return t(
+            "The vote is void, because fewer than %(share)s of the units took part.",
+            share=format_share(*result.terms.quorum),
+        )
     explanations = {
-        "no_quorum": t(
+        NO_QUORUM: t(
             "The vote is void, because fewer than %(share)s of the units took part. No ballots "
             "were opened.",
             share=format_share(*result.terms.quorum),

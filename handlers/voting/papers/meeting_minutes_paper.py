@@ -259,7 +259,7 @@ def _add_agreed_points(
         title = t("THE UNITS' SELF-SCORES")
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
-    if table.approval in (TableApproval.REJECTED, TableApproval.OVERRULED):
+    if table.approval is TableApproval.REJECTED or table.approval.is_by_second_office:
         title = t("POINTS THAT THE VOTE DID NOT APPROVE")
     paper.heading(f"{part}. {to_paper_text(title)}")
     if explanation:

@@ -233,6 +233,13 @@ class TableApproval(Enum):
     """The last vote has failed, on whichever version."""
     OVERRULED = auto()
     """It was locked in spite of that, which takes a second office."""
+    CONFIRMED = auto()
+    """The last vote was void or about other points, and a second office has answered instead."""
+
+    @property
+    def is_by_second_office(self) -> bool:
+        """Whether the table stands by a second office's consent, in place of a passed vote."""
+        return self in (TableApproval.OVERRULED, TableApproval.CONFIRMED)
 
     @property
     def needs_vote(self) -> bool:

@@ -7,6 +7,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, may
+from models.people.actions.audit_log import log_action
 from models.people.actions.consent import drop_requests_to_cancel
 from models.people.outbox import (
     enqueue_daytime_letters,
@@ -43,6 +44,7 @@ from models.voting.queries.full_turnout import FullTurnout
 from models.voting.queries.motion import (
     check_open,
     find_last_agenda_position,
+    find_units_that_voted,
     list_opened_together,
     list_units_present_now,
     lock_open_motion,
@@ -69,6 +71,7 @@ from models.voting.refusals import (
 from models.voting.rules.motion import TieStep, VotingForm
 from models.voting.rules.tally import read_count
 from models.voting.tables import (
+    BY_HEAD,
     IS_ENTERED,
     RESTORED,
     Envelope,
@@ -218,7 +221,7 @@ def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: dateti
         raise NotOpenYet
     reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
     motion.unheard_units = []  # nobody's ballot counts
-    declare_void(session, motion, f"by_head:{reason}", now, me)
+    declare_void(session, motion, BY_HEAD + reason, now, me)
     # Send the reason now, without waiting for the other votes of its opening.
     if _others_open(session, motion):  # else all of them are being told
         queue_results(session, motion, now, alone=True)
@@ -281,6 +284,10 @@ def declare_void(
     `why` is a reason as docs/record.md lists them under `void`. `me` is None for the scheduler.
     Deletes the envelopes unopened, writes the record and tells everybody.
     """
+    # Without its envelopes, nothing else would say who has taken part in a secret vote.
+    voted = sorted(find_units_that_voted(session, [motion.id])[motion.id])
+    thing = f"motion:{motion.id}"
+    log_action(session, me, motion.cluster_id, thing, audit_verbs.MOTION_VOIDED, now, new=voted)
     session.execute(delete(Envelope).where(col(Envelope.motion_id) == motion.id))
     readers = result_readers(session, motion, now)
     for kind in ("hands-entered", "witness-asked"):

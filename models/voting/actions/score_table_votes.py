@@ -1,6 +1,6 @@
 """Present a score table for the vote, lock it once approved, and hold back an outdated result."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from datetime import datetime
 
@@ -13,15 +13,21 @@ from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.score_table.reopening import was_published
 from models.scoring.queries.score_table.unfinished_work import count_unanswered
 from models.scoring.queries.time_limits import Timer
-from models.scoring.refusals import ApprovalOutdated, PointsMissing
+from models.scoring.refusals import ApprovalOutdated, PointsMissing, TableBeingVoted
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import ExchangeKind, Period
+from models.scoring.tables import ExchangeKind, Period, Sheet
 from models.shared.dates import end_of_day, local_date
 from models.voting.actions.vote_messages import make_table_params
 from models.voting.queries.motion import result_readers
 from models.voting.queries.provisional_results import list_provisional, require_final_year
-from models.voting.queries.score_table_votes import find_approval, find_voted_period
-from models.voting.tables import Motion, ReviewSession
+from models.voting.queries.score_table_votes import (
+    find_approval,
+    find_unsettled_vote,
+    find_voted_period,
+    list_table_motions,
+)
+from models.voting.rules.score_motion import read_score_motion
+from models.voting.tables import Motion, MotionState, ReviewSession
 
 
 def refuse_outdated(session: Session, period: Period | None) -> None:
@@ -31,6 +37,16 @@ def refuse_outdated(session: Session, period: Period | None) -> None:
     """
     if period is not None and find_approval(session, period).needs_vote:
         raise ApprovalOutdated
+
+
+def refuse_during_vote(session: Session, period: Period) -> None:
+    """Raise TableBeingVoted while the units vote on a table that they have not approved yet.
+
+    Screens call it before they lock or publish, so that no second office is asked to cut in.
+    """
+    vote = find_unsettled_vote(session, period)
+    if vote and vote.state is MotionState.OPEN:
+        raise TableBeingVoted
 
 
 def publish_table(
@@ -100,22 +116,41 @@ def lock_voted_period(session: Session, motion: Motion) -> None:
 
 
 def apply_table_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
-    """Lock the table that a counted motion has approved, and publish a corrected one again.
+    """Lock the table that a counted motion has approved, or whose last objection it has declined.
 
-    Who: the count, by the head or by the clock (`me` is none). While an objection waits or points
-    are missing, the table stays open.
+    Who: the count, by the head or by the clock (`me` is none). Does: as `apply_approval`.
     """
-    period = find_voted_period(session, motion)
-    if period is None or find_approval(session, period) is not TableApproval.APPROVED:
+    change = read_score_motion(motion.subject)
+    if change and change.exchange_id:
+        period_id = session.get_one(Sheet, change.sheet_id).period_id
+        apply_approval(session, me, session.get_one(Period, period_id), now)
+    elif period := find_voted_period(session, motion):
+        apply_approval(session, me, period, now, result_readers(session, motion, now))
+
+
+def apply_approval(
+    session: Session,
+    me: Actor | None,
+    period: Period,
+    now: datetime,
+    informed: Collection[int] = (),
+) -> None:
+    """Lock a table that a vote has approved, and publish a corrected one again.
+
+    Who: whatever counts a vote or answers an objection, holding the period's lock. While an
+    objection waits or points are missing, the table stays open. The `informed` get no letter.
+    """
+    if find_approval(session, period) is not TableApproval.APPROVED:
         return
 
     is_disputed = count_unanswered(session, period.id, ExchangeKind.OBJECTION)
     if period.stage is Stage.REVIEW and not is_disputed:
+        motions = reversed(list_table_motions(session, period))
+        vote = next(motion for motion in motions if motion.state is MotionState.CLOSED)
         delivery = make_table_params(is_closing=False)
-        readers = result_readers(session, motion, now)
         with suppress(PointsMissing):
             stage_changes.lock_voted_table(
-                session, me, period, motion.made_by, now, delivery, informed=readers
+                session, me, period, vote.made_by, now, delivery, informed
             )
 
     is_corrected = period.stage is Stage.LOCKED and was_published(session, period.id)

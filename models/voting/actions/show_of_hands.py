@@ -22,6 +22,7 @@ from models.people.outbox import (
 from models.people.queries.members import list_reachable_people
 from models.people.tables import Unit
 from models.shared.audit import note_all
+from models.shared.audit_verbs import HAND_ENTERED
 from models.shared.dates import local_date
 from models.shared.topic_names import (
     ballot_topic,
@@ -37,7 +38,6 @@ from models.voting.actions.vote_messages import (
     make_hands_params,
 )
 from models.voting.actions.witnessing import withdraw_request
-from models.voting.queries.corrections import HAND_ENTERED
 from models.voting.queries.motion import (
     check_open,
     find_rights_year,

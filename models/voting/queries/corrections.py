@@ -10,6 +10,7 @@ from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import GONE, list_proposals, read_votes, votes_of_year
 from models.honours.tables import HonourProposal, HonourState
 from models.shared.audit import Audit
+from models.shared.audit_verbs import HAND_ENTERED, PAPER_COUNTED
 from models.voting.queries.motion import (
     find_repetition,
     find_units_that_voted,
@@ -29,8 +30,6 @@ from models.voting.tables import (
     is_set_aside,
 )
 
-HAND_ENTERED, PAPER_COUNTED = "hand-entered", "paper-counted"
-"""The audit log's verbs for any change of a hand, and for a teller's count."""
 _REMINDED_FOR = timedelta(days=14)
 """How long a new vote that came to nothing stays the head's task."""
 

@@ -34,7 +34,7 @@ from models.shared.dates import local_date
 from models.shared.years import YearKind
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.decisions import list_rejected_candidates
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
 from models.voting.queries.voted_criteria import (
     contradicts_votes,
     describe_lowering,
@@ -74,6 +74,8 @@ class Scores(NamedTuple):
     version: int
     approval: TableApproval
     table: ScoreTable | None
+    is_unsettled: bool = False
+    """The units were asked, and neither a passed vote nor a second office has answered."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,13 +194,15 @@ def _read_scores(
     session: Session, me: Actor | None, period: Period, now: datetime, *, has_votes: bool
 ) -> Scores:
     approval = TableApproval.NONE
+    is_unsettled = False
     table = None
     today = local_date(now)
-    if has_votes and period.stage.is_open:
+    if (has_votes or period.voted_version is not None) and period.stage.is_open:
         approval = find_approval(session, period)
+        is_unsettled = find_unsettled_vote(session, period) is not None
     if period.stage is Stage.REVIEW:
         table = score_table(session, period, build_reader(session, me, period, today), now, today)
-    return Scores(period.stage, period.version, approval, table)
+    return Scores(period.stage, period.version, approval, table, is_unsettled)
 
 
 def list_differences(
@@ -316,14 +320,27 @@ def _compare_scores(
                 yield {"kind": "period", **about}
         elif old.stage.is_fixed and (new.version != old.version or not new.stage.is_fixed):
             yield {"kind": "table", "is_rejected": False, **about}
-        elif new.approval is TableApproval.OVERRULED and old.approval is not new.approval:
-            yield {"kind": "table", "is_rejected": True, **about}
+        elif _passes_over_vote(old, new):
+            yield {
+                "kind": "table",
+                "is_rejected": old.approval is TableApproval.REJECTED,
+                "is_undecided": old.approval is not TableApproval.REJECTED,
+                "is_publishing": new.stage is Stage.PUBLISHED,
+                **about,
+            }
         elif old.table and new.table and old.table.rows != new.table.rows:
             is_head = me and may(me, before.cluster_id, Right.RUN, old.table.period.year)
             change = _compare_rows(session, old.table, new.table, own if is_head else ())
             is_unapproved = old.approval is TableApproval.APPROVED and new.version != old.version
             if is_unapproved or change["voted"] or change["is_favoured"]:
                 yield {"kind": "ranking", "is_approved": is_unapproved, **about, **change}
+
+
+def _passes_over_vote(old: Scores, new: Scores) -> bool:
+    """Say whether a table was locked or published although a vote on it is unsettled."""
+    has_advanced = new.stage.is_fixed and new.stage is not old.stage
+    has_new_vote = new.is_unsettled and not new.approval.needs_vote  # opened between the readings
+    return has_advanced and (old.is_unsettled or has_new_vote)
 
 
 def _list_answering_units(session: Session, period_id: int) -> set[int]:

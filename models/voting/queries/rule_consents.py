@@ -8,12 +8,9 @@ from sqlmodel import Session, col, select
 
 from models.people.queries.members import unit_names
 from models.shared.audit import Audit
-from models.shared.audit_verbs import ABSENCE
+from models.shared.audit_verbs import ABSENCE, SECONDED
 from models.shared.dates import local_date
 from models.voting.queries.results import Result
-
-SECONDED = "second-office"
-"""The audit log's verb for a change that a second office has confirmed."""
 
 
 def add_rule_consents(session: Session, results: Sequence[Result]) -> tuple[Result, ...]:

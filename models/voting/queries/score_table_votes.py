@@ -5,13 +5,24 @@ from sqlmodel import Session, col, select
 
 from models.criteria.rules.settings import BallotRules
 from models.meetings.tables import Meeting, MeetingKind
+from models.people.tables import ConsentRequest
 from models.scoring.queries.period import find_period
+from models.scoring.queries.score_table.unfinished_work import count_unanswered
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import Period, PeriodCode, Reopening, ScoreChange, Sheet
+from models.scoring.tables import (
+    ExchangeKind,
+    Period,
+    PeriodCode,
+    Reopening,
+    ScoreChange,
+    Sheet,
+    TableVersion,
+)
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
 from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.queries.void_votes import has_asked_units
 from models.voting.rules.motion import YES, MotionKind, VotingForm, usual_terms
 from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.rules.tally import read_count
@@ -94,13 +105,17 @@ def is_table_changed(session: Session, motion: Motion) -> bool:
 
 def list_table_motions(session: Session, period: Period) -> list[Motion]:
     """List the motions on a period's table that are not void, as they were opened; drafts last."""
+    motions = _list_all_table_motions(session, period)
+    return [motion for motion in motions if motion.state is not MotionState.VOID]
+
+
+def _list_all_table_motions(session: Session, period: Period) -> list[Motion]:
     query = (
         select(Motion)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
         .where(
             Motion.cluster_id == period.cluster_id,
             Motion.kind == MotionKind.SCORE_TABLE,
-            Motion.state != MotionState.VOID,
             ReviewSession.year == period.year,
             col(ReviewSession.dropped_at).is_(None),
         )
@@ -135,10 +150,11 @@ def find_open_vote_on_scores(session: Session, period: Period) -> Motion | None:
 
 def find_approval(session: Session, period: Period) -> TableApproval:
     """Return what the units have said about a period's table; the last count decides."""
+    motions = _list_all_table_motions(session, period)
     votes = [
         (find_voted_version(session, motion), motion)
-        for motion in list_table_motions(session, period)
-        if motion.state is not MotionState.DRAFT
+        for motion in motions
+        if motion.state in (MotionState.OPEN, MotionState.CLOSED)
     ]
     last = next((x for _, x in reversed(votes) if x.state is MotionState.CLOSED), None)
     if last and not read_count(last.result).passed:
@@ -151,10 +167,63 @@ def find_approval(session: Session, period: Period) -> TableApproval:
     }
     if period.version and passed.get(period.version):
         return TableApproval.APPROVED
+
+    confirmed = _list_confirmed_versions(session, period) if motions else []
+    if confirmed:
+        return TableApproval.CONFIRMED if period.version in confirmed else TableApproval.OUTDATED
     # A vote on an earlier version that is still open may yet pass.
     if any(version < period.version and passed.get(version, True) for version, _ in votes):
         return TableApproval.OUTDATED
     return TableApproval.NONE
+
+
+def _list_confirmed_versions(session: Session, period: Period) -> list[int]:
+    """List the versions that a second office has let stand although no vote decided on them."""
+    logged = select(Audit).filter_by(thing=f"period:{period.id}", verb=audit_verbs.SECONDED)
+    requests = [
+        session.get_one(ConsentRequest, entry.new["request"])
+        for entry in session.exec(logged).all()
+    ]
+    return [
+        difference["version"]
+        for request in requests
+        for difference in request.details.get("differences", ())
+        if difference.get("is_undecided")
+    ]
+
+
+def find_unsettled_vote(session: Session, period: Period) -> Motion | None:
+    """Find the vote because of which the head cannot lock or publish a table alone.
+
+    Once the units have been asked, only a passed vote or a second office takes the table further.
+    """
+    if period.stage not in (Stage.REVIEW, Stage.LOCKED):
+        return None
+    motions = reversed(_list_all_table_motions(session, period))
+    last = next((motion for motion in motions if has_asked_units(session, motion)), None)
+    if last is None:
+        return None
+
+    approval = find_approval(session, period)
+    if approval is TableApproval.APPROVED:
+        return None
+    if last.closed_at is None:
+        return last
+    if period.locked_at:
+        # A table that was locked after its vote had ended stays as it is.
+        is_settled = approval.is_by_second_office or period.locked_at > last.closed_at
+        return None if is_settled else last
+    return None if _was_reopened_after_passing(session, period, last) else last
+
+
+def _was_reopened_after_passing(session: Session, period: Period, vote: Motion) -> bool:
+    """Say whether a table under review was locked as a vote passed it.
+
+    A second office has then confirmed its correction, whose result still needs a new vote.
+    """
+    if vote.state is not MotionState.CLOSED or not read_count(vote.result).passed:
+        return False
+    return session.get(TableVersion, (period.id, find_voted_version(session, vote))) is not None
 
 
 def _was_locked_after(session: Session, period: Period, vote: Motion) -> bool:
@@ -163,6 +232,12 @@ def _was_locked_after(session: Session, period: Period, vote: Motion) -> bool:
         return False
     corrections = select(Reopening.id).filter_by(period_id=period.id, confirmed_at=period.locked_at)
     return session.exec(corrections.where(col(Reopening.sheet_id).is_not(None))).first() is None
+
+
+def count_objections_to_approved_table(session: Session, period: Period) -> int:
+    """Count the unanswered objections that keep a passed vote from locking its table."""
+    waiting = count_unanswered(session, period.id, ExchangeKind.OBJECTION)
+    return waiting if waiting and find_approval(session, period) is TableApproval.APPROVED else 0
 
 
 def find_supporters(session: Session, period: Period) -> frozenset[int]:

@@ -22,7 +22,7 @@ _EFFECT_KEYS = {
         "entitled",
     ),
     "period": ("period", "version"),
-    "table": ("period", "version", "is_rejected"),
+    "table": ("period", "version", "is_rejected", "is_undecided", "is_publishing"),
     "ranking": (
         "period",
         "version",

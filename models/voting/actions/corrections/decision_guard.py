@@ -25,6 +25,7 @@ from models.people.queries.members import member_units
 from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState
 from models.people.tables import Cluster, ConsentRequest
 from models.shared.audit import write_audit_entry
+from models.shared.audit_verbs import SECONDED
 from models.shared.dates import local_date
 from models.voting.queries.corrections import is_award_decided
 from models.voting.queries.decisions import (
@@ -34,7 +35,6 @@ from models.voting.queries.decisions import (
 )
 from models.voting.queries.motion import list_session_motions, session_for
 from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.rule_consents import SECONDED
 from models.voting.queries.score_table_votes import quotes_old_points
 from models.voting.queries.voted_criteria import (
     describe_lowering,

@@ -42,6 +42,7 @@ from models.voting.queries.due_decisions import (
 )
 from models.voting.queries.motion import find_repetition, map_meeting_voters
 from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.score_table_votes import find_unsettled_vote
 from models.voting.queries.secret_ballot_access import excludes_any_voter
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress, order_steps
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
@@ -253,6 +254,13 @@ def find_other_winners(session: Session, cluster_id: int, year: int, kind: Motio
 def was_locked(session: Session, period: Period) -> bool:
     """Return whether some version of a period's table has been agreed."""
     return bool(session.exec(select(TableVersion.version).filter_by(period_id=period.id)).first())
+
+
+def must_lock_before_vote(session: Session, period: Period) -> bool:
+    """Say whether a table was reopened and the head may lock it, which comes before its vote."""
+    if period.stage.is_fixed or not was_locked(session, period):
+        return False
+    return find_unsettled_vote(session, period) is None
 
 
 def _list_steps(session: Session, conference: Conference) -> list[Step]:

@@ -16,7 +16,6 @@ from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import compute_meeting_end
-from models.voting.queries.rule_consents import SECONDED
 
 _OF_GROUNDS = (verbs.GROUND_RECORDED, verbs.GROUND_LIFTED)
 _OF_SHEETS = (verbs.PROXY_ENTERED, verbs.PROXY_RETIRED, verbs.SHEET_UNRANKED, verbs.SHEET_RANKED)
@@ -77,7 +76,7 @@ def _read_log(session: Session, period: Period) -> list[Audit]:
     things = [f"period:{period.id}", *(f"sheet:{sheet_id}" for sheet_id in sheet_ids)]
     query = select(Audit).where(
         col(Audit.thing).in_(things),
-        col(Audit.verb).in_((*_OF_GROUNDS, *_OF_SHEETS, verbs.TABLE_OPENED, SECONDED)),
+        col(Audit.verb).in_((*_OF_GROUNDS, *_OF_SHEETS, verbs.TABLE_OPENED, verbs.SECONDED)),
     )
     return list(session.exec(query.order_by(col(Audit.id))))
 
@@ -96,6 +95,6 @@ def _is_entered_anew(entry: Audit, log: list[Audit]) -> bool:
 
 def _name_confirmer(session: Session, entry: Audit, log: list[Audit]) -> str:
     for later in _list_same_press(entry, log):
-        if later.verb == SECONDED and later.person_id:
+        if later.verb == verbs.SECONDED and later.person_id:
             return session.get_one(Person, later.person_id).name
     return ""
