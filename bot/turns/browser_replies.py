@@ -11,7 +11,7 @@ from sqlmodel import Session, col
 from bot.browser_key import encrypt_for
 from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
-from handlers.home.home import looks_like_invitation_code
+from handlers.home.typed_codes import is_meant_as_code
 from handlers.route import get_route_name
 from handlers.routing_tables import ACTS, NEEDS
 from handlers.screen import Screen, to_plain_text
@@ -66,11 +66,8 @@ def describe_answer(event: Event, card: Card) -> str:
         return to_plain_text(f"📎 {event.file.name}\n{event.file.caption}".strip(), BUBBLE_LIMIT)
     if event.kind == "text":
         may_be_pin = not card.asks and event.text.replace(" ", "").isdecimal()
-        return (
-            ""
-            if may_be_pin or looks_like_invitation_code(event.text)
-            else to_plain_text(event.text, BUBBLE_LIMIT)
-        )
+        has_code = any(map(is_meant_as_code, (event.text, *event.text.split())))
+        return "" if may_be_pin or has_code else to_plain_text(event.text, BUBBLE_LIMIT)
     if event.kind == "filled":
         return _describe_amounts(event, card)
     name = get_route_name(event.text)

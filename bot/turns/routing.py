@@ -19,6 +19,7 @@ from handlers.arguments import with_args
 from handlers.home import home
 from handlers.home.concerned_seat import name_concerned_seat, select_seat_of_sheet
 from handlers.home.groups import telegram_group
+from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -226,7 +227,7 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> HandlerResult
         undone = turn.t("Nothing was done, because messages are not kept during a secret ballot.")
         screen = render_card_route(turn, card).with_notice(sentence + " " + undone)
         return HandlerResult(screen, below=False, taken=True)
-    if not card.asks and home.looks_like_invitation_code(event.text):
+    if not card.asks and is_meant_as_code(event.text):
         return None
     place = quotes.move_to_quote(turn, event, card, _describe_place(turn, event, card))
     if quotes.quotes_other_message(event, card):
@@ -269,7 +270,7 @@ def _handle_command_as_request(turn: Turn, event: Event, card: Card) -> HandlerR
     """Serve a member's private command as a typed request; None if it has a handler or a code."""
     if not (event.private and turn.is_seated) or _has_handler(event):
         return None
-    if home.looks_like_invitation_code(event.text):
+    if is_meant_as_code(event.text):
         return None
     text = "" if is_encrypted(_get_screen(event, card)) else event.text  # it may be the choice
     place = _describe_place(turn, event, card)
