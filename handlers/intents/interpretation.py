@@ -6,7 +6,7 @@ from handlers.intents.answering.guides import link_guide
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command
-from handlers.intents.commands.free_text import find_meeting_kind
+from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.slot_filling import read_command
 from handlers.intents.definitions import ITEM, UNIT, IntentTarget, load_intents
 from handlers.intents.disambiguation import takes_objection_back
@@ -23,6 +23,7 @@ from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM
+from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.period_requests import link_named_period
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, link_rules
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -34,6 +35,12 @@ from models.year.queries.review_deadlines import REVIEW_OF
 
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
+_OF_MEMBERS = _OF_UNITS | {"deadline", "extensions", "appraise"}
+"""Questions that cannot be about a body outside the cluster."""
+_TO_UNITS = frozenset(
+    {"more_time", "return_sheet", "remind", "remind_voters", "remind_invited", "announce"}
+)
+"""Orders that would go to all units, or to those last spoken of, if they named none."""
 _OF_APPRAISED_ITEMS = frozenset({"item", "correct", "why_changed", "rule_item", "what_if"})
 _OF_JUDGED_UNIT = _OF_APPRAISED_ITEMS | {"missing", "appraise", "points"}
 """Requests that are about the unit whose points are being decided on the screen."""
@@ -138,6 +145,8 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
             plain, remark=remark, is_refusal=intent == "refusal", is_skip=intent == "skip"
         )
     plain = replace(plain, intents=(intent,), is_question=is_question)
+    if intent in _OF_MEMBERS | _TO_UNITS and not sentence.find(EVERYBODY):
+        sentence = mark_unknown_name(sentence)
     command, leftovers = read_command(facts, sentence, last, intent)
     guide = link_guide(facts, intent) if grammar.asks_how(sentence) else None
     asks_of_stand_in = (is_question or guide) and not command and sentence.find(_STAND_IN)
@@ -250,8 +259,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
 def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str, ...]:
     """List the bodies outside the cluster, if the request can only be about members."""
     strangers = sentence.list_values(names.STRANGER)
-    is_of_members = intent in (*_OF_UNITS, "deadline", "extensions", "appraise")
-    return tuple(strangers) if is_of_members and not facts.votes else ()
+    return tuple(strangers) if intent in _OF_MEMBERS and not facts.votes else ()
 
 
 def _add_named_review(sentence: Sentence, key: str) -> str:

@@ -7,8 +7,12 @@ from handlers.intents.current_screen import Reply, TypingPlace, handle_control_w
 from handlers.intents.definitions import load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
+from handlers.intents.interpretation import read_as_intent
 from handlers.intents.parsing import grammar
+from handlers.intents.parsing.names import STRANGER
+from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
+from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.reminder_requests import serve_reminder_request
 from handlers.intents.replies import serve_requests
 from handlers.turn import Turn
@@ -21,7 +25,7 @@ def serve_command_as_request(turn: Turn, name: str, place: TypingPlace) -> Reply
     if command and not turn.text:
         return on.COMMANDS[command.vi](turn)
     if command is advertised.REMIND:
-        return _schedule_reminder(turn, place) or _serve_words(turn, _word_reminding(Facts(turn)))
+        return _schedule_reminder(turn, place) or _remind_now(turn)
     if command and command.request:
         return _serve_words(turn, command.request)
 
@@ -52,6 +56,18 @@ def _schedule_reminder(turn: Turn, place: TypingPlace) -> Reply | None:
         if reply := serve_reminder_request(replace(turn, text=worded), place, is_command=True):
             return reply
     return None
+
+
+def _remind_now(turn: Turn) -> Reply:
+    """Serve `/remind` without a time; an unknown name after it does not stand for all units."""
+    facts = Facts(turn)
+    order = mark_unknown_name(mark_slots(facts, f"nhắc {turn.text}"))
+    if not (order.find(STRANGER) and facts.look_up("remind")):
+        return _serve_words(turn, _word_reminding(facts))
+
+    intent = "remind_voters" if facts.votes else "remind"
+    request = read_as_intent(facts, order, LastQuestion(), intent)
+    return serve_requests(replace(turn, text=order.text, kept={}), [request])
 
 
 def _word_reminding(facts: Facts) -> str:

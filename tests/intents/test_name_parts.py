@@ -71,3 +71,33 @@ def test_a_whole_short_name_is_its_unit_although_another_begins_with_it():
     units = [MemberUnit(number, f"UBND xã {name}", name, frozenset()) for number, name in names]
 
     assert mark_units(Sentence.read("Mỹ An Hưng với Mỹ An"), units).list_values(UNIT) == [2, 1]
+
+
+COMMUNES = ("Riverside Commune", "Hilltop Commune", "Green Valley Commune", "Bay Commune")
+MIXED = ("Riverside Commune", "Hilltop Ward", "Department of Finance", "Report Office")
+HOSPITALS = ("Bệnh viện Mắt tỉnh Hà Nam", "Bệnh viện Phổi tỉnh Hà Nam", "Sở Y tế tỉnh Hà Nam")
+
+
+@pytest.mark.parametrize(
+    ("names", "text", "numbers"),
+    [
+        (COMMUNES, "has Riverside submitted?", [1]),
+        (COMMUNES, "Hilltop", [2]),
+        (COMMUNES, "remind riverside and green valley", [1, 3]),
+        (COMMUNES, "remind Bay", [4]),
+        (COMMUNES, "bay gio nop duoc chua", []),
+        (COMMUNES, "which commune is late?", []),
+        (MIXED, "remind hilltop and Finance", [2, 3]),
+        (MIXED, "remind Oakwood Ward", []),
+        (MIXED, "which department is late?", []),
+        (MIXED, "send the report", []),
+        (HOSPITALS, "nhắc bên Phổi", [2]),
+        (("Xã Đông Sơn", "Xã Nam Sơn", "Xã Tân Phú"), "nhắc anh Nam", []),
+    ],
+)
+def test_the_distinctive_words_may_stand_anywhere_in_a_name(names, text, numbers):
+    units = [MemberUnit(number, name, name, frozenset()) for number, name in enumerate(names, 1)]
+    sentence = mark_units(Sentence.read(text), units)
+
+    assert sentence.list_values(UNIT) == numbers
+    assert sentence.list_values(STRANGER) == []

@@ -87,6 +87,11 @@ def classify(sentence: Sentence, context: str = "") -> list[Guess]:
     return network.rank(describe_sentence(sentence, context))
 
 
+def is_familiar(words: str) -> bool:
+    """Say whether several training examples have a word, or two in a row, without diacritics."""
+    return _load_network("intents").knows(words)
+
+
 def find_parts(sentence: Sentence, intent: str) -> dict[FreeTextKind, list[range]]:
     """Return the runs of tokens of each kind of free text in a command."""
     tagger = _load_tagger("parts")

@@ -77,6 +77,8 @@ class Command:
     """A second request of the same message, which is served afterwards."""
     intent: str = ""
     """The intent as which the sentence was read."""
+    names_stranger: bool = False
+    """It is addressed to somebody unknown, so that no units does not mean all of them."""
 
     @classmethod
     def from_stored(cls, stored: Mapping[str, Any]) -> Self:

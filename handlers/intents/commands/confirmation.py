@@ -82,7 +82,9 @@ def store_command(command: Command) -> dict[str, object]:
 
 def hash_command(command: Command) -> str:
     """Return a short name that ties the confirming button to what was shown."""
-    return f"{zlib.crc32(json.dumps(asdict(replace(command, remarks=()))).encode()):08x}"
+    shown = asdict(replace(command, remarks=()))
+    del shown["names_stranger"]  # the buttons of earlier versions were made without it
+    return f"{zlib.crc32(json.dumps(shown).encode()):08x}"
 
 
 def render_command(facts: Facts, command: Command, slot: CommandSlot | None = None) -> Screen:
@@ -130,6 +132,9 @@ def list_slots(command: Command) -> tuple[CommandSlot, ...]:
 
 
 def _find_missing(kind: CommandKind, command: Command) -> CommandSlot | None:
+    is_for_all = not command.units and command.verb in (Verb.ANNOUNCE, Verb.CALL_MEETING)
+    if is_for_all and command.names_stranger:
+        return CommandSlot.UNITS
     missing = (slot for slot in kind.list_required(command) if not getattr(command, slot))
     is_too_short = 0 < len(command.text) < REASON_AT_LEAST and command.verb is not Verb.ANNOUNCE
     return next(missing, CommandSlot.TEXT if is_too_short else None)

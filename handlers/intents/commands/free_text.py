@@ -8,6 +8,7 @@ from handlers.intents.classifier.models import FreeTextKind, find_parts
 from handlers.intents.definitions import UNIT
 from handlers.intents.follow_ups import FILLERS
 from handlers.intents.parsing.dates_and_times import TIMES
+from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.sentence import Sentence
 from models.meetings.tables import MeetingKind
 
@@ -67,7 +68,9 @@ class Wording:
     @classmethod
     def read(cls, sentence: Sentence, intent: str) -> Self:
         """Find the free texts; what follows “vì” is a reason even if the model misses it."""
-        parts = find_parts(sentence, intent)
+        # The tagger has seen few unknown addressees, and would take one for a reason.
+        addressed = sentence.mark(f"(?<=cho |for ){STRANGER}", UNIT, str)
+        parts = find_parts(addressed, intent)
         if not parts and (because := sentence.find(_BECAUSE)):
             parts = {FreeTextKind.TEXT: [range(*sentence.locate(because, "reason"))]}
         if intent == "return_sheet" and (texts := parts.get(FreeTextKind.TEXT)):

@@ -173,7 +173,10 @@ def fill_units(facts: Facts, command: Command, sentence: Sentence, last: LastQue
     units = _list_wanted_units(wanted)
     if not units and wanted.list_values(THEM):
         units = last.list_units(facts)
-    if not units and (excepted or wanted.find("(?:chưa|chậm|trễ) nộp|còn (?:nợ|thiếu)")):
+    if wanted.find(f"{STRANGER}|{EVERYBODY}"):
+        command = replace(command, names_stranger=not wanted.find(EVERYBODY))
+    is_for_late = excepted or wanted.find("(?:chưa|chậm|trễ) nộp|còn (?:nợ|thiếu)")
+    if is_for_late and not (units or command.names_stranger):
         units = facts.owing if command.verb in (Verb.REMIND, Verb.EXTEND) else []
     spared = {unit for part in excepted for unit in part.list_values(UNIT)}
     for name in sentence.list_values(STRANGER):
@@ -241,7 +244,8 @@ def _find_start_to_move(facts: Facts, command: Command) -> datetime | None:
 def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: LastQuestion) -> Command:
     frame = wording.frame
     # “Hải quan đang bận, cho họ thêm 3 ngày” names the unit in the reason.
-    is_named = frame.find(rf"{UNIT}|{STRANGER}|{EVERYBODY}") or not wording.sentence.find(UNIT)
+    has_name = wording.sentence.find(f"{UNIT}|(?:cho|for) {STRANGER}")
+    is_named = frame.find(rf"{UNIT}|{STRANGER}|{EVERYBODY}") or not has_name
     command = Command(verb, text=wording.quote(FreeTextKind.TEXT))
     command = fill_units(facts, command, frame if is_named else wording.sentence, last)
     return fill_time(facts, command, frame)
@@ -256,7 +260,7 @@ def _read_more_time(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
         others = set(frame.list_values(UNIT)) - {facts.unit}
         is_for_others = others or frame.find(f"cho (?:{EVERYBODY})")
         return command if is_for_others else replace(command, verb=Verb.ASK_TIME, units=())
-    if command.units or frame.find(_WHO):
+    if command.units or command.names_stranger or frame.find(_WHO):
         return command
     if frame.find(EVERYBODY) or not (last.units or frame.find("gia hạn|thêm|xin")):
         return replace(command, verb=Verb.MOVE_DEADLINE)

@@ -84,7 +84,7 @@ class Matcher:
         cuts: dict[int, Words] = {0: ()}
         for end in range(1, min(len(joined), LONGEST_JOINED) + 1):
             longer = ((*words, joined[start:end]) for start, words in cuts.items())
-            known = [x for x in longer if x[-1] in self._counts and self.has_phrase(x)]
+            known = [x for x in longer if self.has_phrase(x)]
             if known:
                 cuts[end] = min(known, key=len)
         return cuts.get(len(joined), (joined,))
@@ -94,8 +94,9 @@ class Matcher:
         return self._intents[self._exact[words]] if words in self._exact else ""
 
     def has_phrase(self, words: Words) -> bool:
-        """Say whether each word follows the one before it in some example or term."""
-        return all(pair in self._pairs for pair in pairwise(words))
+        """Say whether some example or term has each word, and has it after the one before it."""
+        are_known = all(word in self._counts for word in words)
+        return are_known and all(pair in self._pairs for pair in pairwise(words))
 
     def correct(self, words: Words) -> Words:
         """Replace an unknown word by a known one that is one slip away and fits its neighbours."""

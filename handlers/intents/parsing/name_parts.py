@@ -1,4 +1,4 @@
-"""Derive from a cluster's names the parts by which people call a unit: “Tân Phú”, “Sản Nhi”."""
+"""Derive from a cluster's names the parts by which people call a unit: “Tân Phú”, “Hilltop”."""
 
 import re
 from collections import Counter, defaultdict
@@ -9,7 +9,7 @@ from unicodedata import normalize
 
 from handlers.intents.definitions import load_matcher
 from handlers.intents.parsing.normalization import Words, split_words
-from models.shared.text import fold_text
+from models.shared.text import fold_text, is_syllable
 
 Names = tuple[tuple[int, str, str], ...]
 """Each unit's id, name and short name."""
@@ -27,8 +27,8 @@ class NamePart(NamedTuple):
     def is_meant_by(self, typed: str, *, begins_text: bool) -> bool:
         """Say whether words that are the same without diacritics are this name.
 
-        Diacritics must agree where they were typed. A single word, or an everyday phrase such as
-        “Thống Nhất”, is a name only with its capitals.
+        Diacritics must agree where they were typed. A single syllable, or an everyday phrase such
+        as “Thống Nhất”, is a name only with its capitals.
         """
         typed_words = _split_name(typed)
         if len(typed_words) != len(self.words):
@@ -36,7 +36,8 @@ class NamePart(NamedTuple):
         pairs = list(zip(typed_words, self.words, strict=True))
         if any(not x.isascii() and _list_marks(x) != _list_marks(y) for x, y in pairs):
             return False
-        if self.words[1:] and not load_matcher().has_phrase(split_words(typed)):
+        is_distinct = self.words[1:] or _is_english_name(self.words[0])
+        if is_distinct and not load_matcher().has_phrase(split_words(typed)):
             return True
         capitals = [x[0].isupper() for x, y in pairs[begins_text:] if y[0].isupper()]
         return bool(capitals) and all(capitals)
@@ -46,6 +47,7 @@ class NamePart(NamedTuple):
 def map_name_parts(units: Names) -> dict[str, NamePart]:
     """Map each distinctive part of a name, without diacritics, to its spelling and its units."""
     names = {(unit_id, _split_name(name)) for unit_id, *both in units for name in both}
+    stems = _drop_common_endings(names)
     beginnings = Counter(
         beginning
         for _, beginning in {
@@ -56,13 +58,17 @@ def map_name_parts(units: Names) -> dict[str, NamePart]:
     )
     owners: dict[str, set[int]] = defaultdict(set)
     spellings: dict[str, Words] = {}
-    for unit_id, words in sorted(names):
-        for part in _list_parts(words, beginnings):
-            owners[_fold(part)].add(unit_id)
-            spellings.setdefault(_fold(part), part)
+    parts = [
+        (unit_id, part)
+        for unit_id, words in sorted(names | stems)
+        for part in (*_list_parts(words, beginnings), *_list_english_parts(words))
+    ]
+    for unit_id, part in (*parts, *sorted(stems)):
+        owners[_fold(part)].add(unit_id)
+        spellings.setdefault(_fold(part), part)
 
     # “Mỹ An” is all that one unit is called, so no answer to “which one?” could say more.
-    whole = [(unit_id, _fold(words)) for unit_id, words in names]
+    whole = [(unit_id, _fold(words)) for unit_id, words in names | stems]
     for key, unit_ids in owners.items():
         owners[key] = {unit_id for unit_id, name in whole if name == key} or unit_ids
 
@@ -72,6 +78,37 @@ def map_name_parts(units: Names) -> dict[str, NamePart]:
         for key, unit_ids in owners.items()
         if len(unit_ids) <= most and not key.isdecimal()
     }
+
+
+def _drop_common_endings(names: set[tuple[int, Words]]) -> set[tuple[int, Words]]:
+    """Return the names without an ending that most units share: “Commune”, “tỉnh Thanh Hóa”."""
+    owners: dict[Words, set[int]] = defaultdict(set)
+    for unit_id, words in names:
+        for start in range(1, len(words)):
+            # The last syllable of “Đông Sơn” and “Nam Sơn” is no word of its own.
+            if words[start + 1 :] or not is_syllable(_fold(words[start:])):
+                owners[words[start:]].add(unit_id)
+
+    half = len({unit_id for unit_id, _ in names}) / 2
+    common = {ending for ending, unit_ids in owners.items() if len(unit_ids) > half}
+    return {
+        (unit_id, words[:stop])
+        for unit_id, words in names
+        for stop in range(1, len(words))
+        if words[stop:] in common
+    }
+
+
+def _list_english_parts(words: Words) -> Iterator[Words]:
+    """Yield the beginnings of an English name's own words, which come first or after “of”."""
+    starts = [index for index, word in enumerate(words, 1) if word.lower() in ("of", "the")]
+    own = words[max(starts, default=0) :]
+    if own and _is_english_name(own[0]):
+        yield from (own[:length] for length in range(1, len(own) + 1))
+
+
+def _is_english_name(word: str) -> bool:
+    return word.isascii() and word.istitle() and not is_syllable(word.lower())
 
 
 def _list_parts(words: Words, beginnings: Counter[str]) -> Iterator[Words]:
