@@ -57,12 +57,22 @@ def format_majority(threshold: Threshold, t: Translator) -> Markup:
     return Markup("{} {}").format(format_bare_share(threshold), format_of_base(threshold.base, t))
 
 
+def _count_needed_votes(terms: MotionTerms, units: int) -> int:
+    """Count the votes that the majority comes to if every unit votes."""
+    return max(1, terms.min_yes, *(threshold.needed(units) for threshold in terms.thresholds))
+
+
+def _is_fixed_majority(terms: MotionTerms) -> bool:
+    """Say whether the votes needed are the same at any turnout."""
+    return all(threshold.base is Base.ENTITLED for threshold in terms.thresholds)
+
+
 def describe_needed_votes(terms: MotionTerms, units: int, t: Translator) -> Markup:
     """Say how many votes the majority comes to, as far as that is known beforehand."""
     if not terms.thresholds or not units:
         return Markup("")
-    votes = max(1, terms.min_yes, *(threshold.needed(units) for threshold in terms.thresholds))
-    if all(threshold.base is Base.ENTITLED for threshold in terms.thresholds):
+    votes = _count_needed_votes(terms, units)
+    if _is_fixed_majority(terms):
         return t("at least %(votes)s of %(units)s votes are needed", votes=votes, units=units)
     return t(
         "at least %(votes)s of %(units)s votes are needed if all units vote",
@@ -103,6 +113,64 @@ def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
 
 
 # -- what is needed -------------------------------------------------------------------------------
+
+
+def describe_passing(method: Method, terms: MotionTerms, units: int, t: Translator) -> Markup:
+    """Say what a yes-or-no vote or a choice takes: its majority, and a quorum that asks more."""
+    if terms.is_poll:
+        return describe_poll_rule(t)
+
+    votes = _count_needed_votes(terms, units)
+    quorum = quorum_needed(terms.quorum, units)
+    is_fixed = _is_fixed_majority(terms)
+    majority = _describe_majority(method, terms, units, t)
+    if is_fixed and quorum <= votes:
+        return majority
+
+    if terms.quorum_on is QuorumOn.PRESENCE:
+        turnout = t(
+            "At least %(quorum)s of %(units)s units must be present.", quorum=quorum, units=units
+        )
+    elif is_fixed and method is Method.APPROVE:
+        return t(
+            "It passes if at least %(quorum)s of %(units)s units vote and %(votes)s agree.",
+            quorum=quorum,
+            units=units,
+            votes=votes,
+        )
+    else:
+        turnout = t("At least %(quorum)s of %(units)s units must vote.", quorum=quorum, units=units)
+    return majority + " " + turnout
+
+
+def _describe_majority(method: Method, terms: MotionTerms, units: int, t: Translator) -> Markup:
+    if not _is_fixed_majority(terms):
+        shares = describe_required_majority(method, terms, units, t)
+        if method is Method.CHOOSE:
+            return shares.capitalize() + "."
+        return t("It needs %(majority)s.", majority=shares)
+
+    votes = _count_needed_votes(terms, units)
+    if method is Method.APPROVE:
+        return t("It passes if %(votes)s of %(units)s units agree.", votes=votes, units=units)
+    return _describe_choice(terms, votes, units, t)
+
+
+def _describe_choice(terms: MotionTerms, votes: int, units: int, t: Translator) -> Markup:
+    if terms.is_plurality and terms.seats > 1:
+        return t("The %(seats)s options with the most votes win.", seats=terms.seats)
+    if terms.is_plurality:
+        return t("Each unit chooses one option; the most votes win.")
+    if terms.seats > 1:
+        return t(
+            "%(seats)s options are chosen; each needs %(votes)s/%(units)s votes.",
+            seats=terms.seats,
+            votes=votes,
+            units=units,
+        )
+    return t(
+        "One option is chosen; it needs %(votes)s of %(units)s votes.", votes=votes, units=units
+    )
 
 
 def describe_poll_rule(t: Translator) -> Markup:

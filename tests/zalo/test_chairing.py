@@ -15,7 +15,8 @@ async def test_a_quick_vote_goes_from_its_question_to_the_count_by_two_verbs(sta
     assert await head.send("lấy ý kiến việc góp quỹ cụm 2 triệu, hạn 17h thứ sáu") == (
         "Góp quỹ cụm 2 triệu\n\n"
         "Đồng ý · Không đồng ý · Không có ý kiến\n"
-        "Hạn 17:00 thứ Sáu 13/11. Thông qua khi có 5/8 đơn vị đồng ý.\n\n"
+        "Hạn 17:00 thứ Sáu 13/11. "
+        "Thông qua khi có ít nhất 6/8 đơn vị bỏ phiếu và 5 đơn vị đồng ý.\n\n"
         "A. Sửa câu hỏi\nB. Đổi hạn\nC. Thêm\n\n"
         "Nhắn MỞ để mở biểu quyết công khai."
     )

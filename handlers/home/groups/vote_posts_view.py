@@ -18,7 +18,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.casting.vote_list_and_receipt_view import shorten_label
-from handlers.voting.majority_words import describe_required_majority
+from handlers.voting.majority_words import describe_passing
 from handlers.voting.outcome import hands_words, results_words
 from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.words import format_title, format_turnout, name_empty_vote
@@ -101,7 +101,7 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
         VotingForm.PAPER: t("The vote is on paper."),
     }
     majorities = [
-        _describe_majority(vote, t)
+        describe_passing(vote.method, vote.terms, len(vote.roll), t)
         for vote in votes
         if vote.method in (Method.APPROVE, Method.CHOOSE)
     ]
@@ -118,13 +118,6 @@ def describe_call(votes: Sequence[VoteProgress], size: PostSize, t: Translator) 
         _join_notes(majorities),
         t("Voting closes at %(when)s.", when=t.moment(min(ends))) if ends else "",
     )
-
-
-def _describe_majority(vote: VoteProgress, t: Translator) -> Markup:
-    if vote.method is Method.CHOOSE and vote.terms.seats > 1:
-        return describe_required_majority(vote.method, vote.terms, len(vote.roll), t).capitalize()
-    majority = describe_required_majority(Method.APPROVE, vote.terms, len(vote.roll), t)
-    return majority and t("Passes with %(majority)s", majority=majority)
 
 
 def _list_options(vote: VoteProgress, t: Translator) -> Markup:

@@ -6,6 +6,7 @@ from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
+from handlers.voting.majority_words import describe_passing
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.open_votes.progress_view import list_hand_steps, warn_of_doubts
 from handlers.voting.words import as_links, format_title, join_unit_names
@@ -14,7 +15,7 @@ from models.shared.dates import local_date
 from models.shared.topic_names import turnout_topic
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.open_votes import VoteBoard, load_vote_board
-from models.voting.rules.motion import VotingForm
+from models.voting.rules.motion import Method, VotingForm
 
 
 @on.show("voting.waiting")
@@ -44,6 +45,8 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
                 "has voted.",
                 when=when,
             ),
+            vote.method in (Method.APPROVE, Method.CHOOSE)
+            and describe_passing(vote.method, vote.terms, len(vote.roll), t),
         ),
         entries=warn_of_doubts(board.doubted, t),
         ends_at=vote.closes_at,

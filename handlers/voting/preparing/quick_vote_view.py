@@ -23,7 +23,7 @@ from handlers.screen import (
     split_into_rows,
 )
 from handlers.voting.majority_words import (
-    describe_poll_rule,
+    describe_passing,
     describe_threshold,
     format_share,
     name_plurality,
@@ -31,7 +31,7 @@ from handlers.voting.majority_words import (
 )
 from handlers.voting.preparing.motion_rules_view import QUORUMS
 from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
-from models.voting.rules.motion import Base, Op, Threshold
+from models.voting.rules.motion import Base, Op, Threshold, choose_method
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.quick_vote import asks_which
 from models.voting.rules.stated_terms import (
@@ -178,13 +178,14 @@ def render_question_preview(
     )
     lacks_options = not labels and asks_which(content.title) and not question.is_proposal
     warnings = (*_warn_of_unmet_wishes(question, content, t), *warnings)
+    method = choose_method(content.kind, content.options)
     answers = [f"{number}. {label}" for number, label in enumerate(labels, 1)]
     layout = Layout(
         content.title,
         context=meeting,
         body=join_lines(
             *(answers or [" · ".join([t("Agree"), t("Disagree"), t("No opinion")])]),
-            deadline + " " + _describe_majority(content, units, t) if units else deadline,
+            deadline + " " + describe_passing(method, terms, units, t) if units else deadline,
             is_in_review and t("This vote changes no score, honour or office."),
         ),
         entries=tuple(warnings),
@@ -261,29 +262,6 @@ def _make_main_button(rows: Rows, route: str) -> Rows:
         tuple(replace(link, style="primary" if link.to == route else "") for link in row)
         for row in rows
     )
-
-
-def _describe_majority(content: MotionContent, units: int, t: Translator) -> Markup:
-    if content.terms.is_poll:
-        return describe_poll_rule(t)
-    if content.terms.is_plurality and content.terms.seats > 1:
-        return t("The %(seats)s options with the most votes win.", seats=content.terms.seats)
-    if content.terms.is_plurality:
-        return t("Each unit chooses one option; the most votes win.")
-
-    votes = content.terms.thresholds[0].needed(units)
-    if content.options and content.terms.seats > 1:
-        return t(
-            "%(seats)s options are chosen; each needs %(votes)s/%(units)s votes.",
-            seats=content.terms.seats,
-            votes=votes,
-            units=units,
-        )
-    if content.options:
-        return t(
-            "One option is chosen; it needs %(votes)s of %(units)s votes.", votes=votes, units=units
-        )
-    return t("It passes if %(votes)s of %(units)s units agree.", votes=votes, units=units)
 
 
 def _warn_of_unmet_wishes(

@@ -282,7 +282,7 @@ async def test_the_pointer_to_the_preview_gives_way_to_the_call(either_stage):
 
     assert len(group.posts) == 2
     assert "3. Cửa Lò" in group.last
-    assert "Thông qua khi đạt số phiếu cao nhất" in group.last
+    assert "nhiều phiếu nhất được chọn. Phải có ít nhất 6/8 đơn vị bỏ phiếu." in group.last
 
     await group.says(head, f"{BOT} Sầm Sơn")
 

@@ -314,7 +314,10 @@ async def test_a_time_sets_the_deadline_and_is_no_part_of_the_question(stage, te
     for text in texts:
         await head.send(text)
 
-    assert "Hạn 17:00 thứ Sáu 13/11. Thông qua khi có 5/8 đơn vị đồng ý." in head.card
+    assert (
+        "Hạn 17:00 thứ Sáu 13/11. "
+        "Thông qua khi có ít nhất 6/8 đơn vị bỏ phiếu và 5 đơn vị đồng ý." in head.card
+    )
 
     await stage.later(minutes=7)
     await head.tap("công khai")
