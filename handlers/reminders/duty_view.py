@@ -298,11 +298,17 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
         return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:
         return ""
+    return _describe_sheet_cutoff(duty, duty.until, t)
+
+
+def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup:
     if "items" in duty.about:
         return t("⚠️ They cannot be scored after that.")
+    if "returned" in duty.about:
+        return t("After %(when)s, the sheet counts as last submitted.", when=t.moment(until))
     cutoff = t(
         "⚠️ After %(when)s, the sheet will not be accepted and your unit will not be ranked.",
-        when=t.moment(duty.until),
+        when=t.moment(until),
     )
     per_day, cap = duty.about.get("late_cost", (None, None))
     return join_lines(per_day and describe_late_cost(per_day, cap, t), cutoff)

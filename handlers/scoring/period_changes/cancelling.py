@@ -80,4 +80,4 @@ def write_undone_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     status = read_own_status(turn, params["sheet"])
     if status.state != SheetState.SUBMITTED:
         return None
-    return view.render_return_undone_letter(status, turn.t)
+    return view.render_return_undone_letter(status, turn.t, is_lapsed=params.get("lapsed", False))

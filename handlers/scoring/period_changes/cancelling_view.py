@@ -114,12 +114,17 @@ def render_restored_letter(period: PeriodState, t: Translator) -> Screen:
     return compose(layout, ((home_button(t),),), duty=f"sheet:{period.period_id}")
 
 
-def render_return_undone_letter(status: SheetStatus, t: Translator) -> Screen:
-    """Tell a unit that the return of its sheet was taken back."""
-    layout = lay_out_sheet_news(
-        t("The head has taken back the return of the sheet"),
-        status,
-        t,
-        body=t("It stays submitted; nothing has to be done."),
-    )
+def render_return_undone_letter(
+    status: SheetStatus, t: Translator, *, is_lapsed: bool = False
+) -> Screen:
+    """Tell a unit that the return of its sheet was taken back, or that its time has run out."""
+    if is_lapsed:
+        title = t("Your sheet counts as you last submitted it")
+        body = t(
+            "The time for correcting it is over. Changes that were not submitted do not count."
+        )
+    else:
+        title = t("The head has taken back the return of the sheet")
+        body = t("It stays submitted; nothing has to be done.")
+    layout = lay_out_sheet_news(title, status, t, body=body)
     return compose(layout, ((button(t("📋 Open the sheet"), "sheet.show", status.sheet_id),),))

@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.field_kinds import ForOthers
+from handlers.scoring.missing_sheets import split_missing_sheets
 from handlers.scoring.period_changes import time_limits_view as view
 from handlers.scoring.period_changes.common import read_period_state, show_board, warn_of_date
 from handlers.scoring.score_table.ranking import show_table
@@ -15,6 +16,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring import access
 from models.scoring.actions.time_limits import end_timer, set_timer
+from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.score_table.self_scores import can_skip_appraisal
 from models.scoring.queries.time_limits import STAGES_OF, Timer, get_chosen_deadline, list_limits
 from models.scoring.rules.stages import Stage
@@ -102,6 +104,11 @@ def write_timer_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     # The letter about the locked table says that objections have ended.
     if cut_short or period.stage.is_fixed or get_chosen_deadline(period, timer) != until:
         return None
+
+    returned: list[str] = []
+    if timer is Timer.SHEETS:
+        board = load_board(turn.session, period, turn.me, turn.now, turn.today)
+        _, returned = split_missing_sheets(board)
     return view.render_time_limit_letter(
-        read_period_state(turn, period), timer, until, turn.now, turn.t
+        read_period_state(turn, period), timer, until, turn.now, turn.t, returned
     )

@@ -11,6 +11,7 @@ from handlers.layout import Entry, Layout
 from handlers.navigation import home_button, make_back_row
 from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.missing_sheets import describe_returned_sheets
 from handlers.scoring.objection_time import announce_objection_time
 from handlers.screen import (
     Button,
@@ -67,18 +68,14 @@ def _lay_out_ending(
     period: PeriodState, timer: Timer, limits: Sequence[UnitLimit], t: Translator
 ) -> Layout:
     returned = [limit.short_name for limit in limits if limit.is_returned and timer is Timer.SHEETS]
-    warning = returned and t(
-        "⚠️ A returned sheet counts only if it is submitted again, or the return is taken "
-        "back: %(units)s.",
-        units=t.joined(returned),
-    )
     body = join_lines(
         not limits and t("No unit has time left at present."),
         t("Units that do not submit a sheet are not ranked.")
         if timer is Timer.SHEETS
         else t("What units have already sent still needs an answer."),
+        describe_returned_sheets(returned, t),
     )
-    entries = (*list_warnings(warning), *list_time_left(timer, limits, t))
+    entries = list_time_left(timer, limits, t)
     title = _name_timer(timer, t).removeprefix("⏱ ")
     return lay_out_period(title, period, t, body=body, entries=entries)
 
@@ -151,12 +148,18 @@ def describe_time_limit(timer: Timer, until: datetime, now: datetime, t: Transla
 
 
 def render_time_limit_letter(
-    period: PeriodState, timer: Timer, until: datetime, now: datetime, t: Translator
+    period: PeriodState,
+    timer: Timer,
+    until: datetime,
+    now: datetime,
+    t: Translator,
+    returned: Sequence[str] = (),
 ) -> Screen:
-    """Tell a unit that its time limit has changed."""
+    """Tell a unit that a time limit has changed. `returned` names the units that may correct."""
     body = join_lines(
         describe_time_limit(timer, until, now, t),
         timer is Timer.SHEETS and t("Units that do not submit a sheet are not ranked."),
+        describe_returned_sheets(returned, t),
     )
     layout = lay_out_news(t("A time limit has changed"), period, t, body=body)
     return compose(layout, ((home_button(t),),))

@@ -28,7 +28,7 @@ from models.scoring.queries.progress_board import (
     Board,
     load_board,
 )
-from models.scoring.queries.returned_sheets import find_undoable_return
+from models.scoring.queries.returned_sheets import can_undo_return
 from models.scoring.queries.sheets.sheet import SheetView, sheet_status, sheet_view
 from models.scoring.tables import SheetState
 from models.scoring.visibility import build_reader
@@ -63,7 +63,7 @@ def show_unit(turn: Turn, sheet_id: int) -> Screen:
     people = list_representatives(
         turn.session, period.cluster_id, turn.today, unit_id=sheet.unit_id
     )
-    undoable = find_undoable_return(turn.session, sheet) is not None
+    undoable = can_undo_return(turn.session, sheet, period, turn.now)
     warnings = _warn_of_missing_papers(turn, opened)
     return view.render_unit(state, row, people, turn.t, undoable=undoable, warnings=warnings)
 

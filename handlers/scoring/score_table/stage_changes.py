@@ -10,6 +10,7 @@ from handlers.field_kinds import ForOthers
 from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring.layouts import add_entries, list_warnings
+from handlers.scoring.missing_sheets import split_missing_sheets
 from handlers.scoring.period_changes import time_limits_view
 from handlers.scoring.period_changes.common import warn_of_date
 from handlers.scoring.score_table import reopening_view
@@ -88,13 +89,14 @@ def confirm_closing(turn: Turn, period_id: int) -> Screen:
         limits = list_limits(turn.session, period, Timer.SHEETS, turn.now)
         screen = time_limits_view.ask_new_time_limit(progress.period, Timer.SHEETS, limits, turn.t)
     else:
-        missing = tuple(row.short_name for row in progress.owing)
+        missing, returned = split_missing_sheets(progress)
         screen = view.confirm_closing(
             load_period_state(turn, period),
             missing,
             turn.t,
             can_skip=can_skip_appraisal(turn.session, period, turn.now),
             usually_appraises=was_appraised_last_year(turn.session, period),
+            returned=returned,
         )
     return offer_proxy_sheet_entry(turn, period, screen)
 

@@ -12,6 +12,7 @@ from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import add_entries, lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.missing_sheets import describe_returned_sheets, warn_of_unranked
 from handlers.scoring.objection_time import announce_objection_time
 from handlers.scoring.period_changes.time_limits_view import (
     format_deadline_day,
@@ -82,22 +83,20 @@ def _has_unappraised_sheet(state: ScoreTable) -> bool:
 
 def confirm_closing(
     period: PeriodState,
-    missing: tuple[str, ...],
+    missing: Sequence[str],
     t: Translator,
     *,
     can_skip: bool = False,
     usually_appraises: bool = False,
+    returned: Sequence[str] = (),
 ) -> Screen:
     """Ask before self-scoring is closed; with `can_skip`, also whether an appraisal follows."""
-    unranked = missing and t(
-        "These units have no sheet and will not be ranked: %(units)s.", units=t.joined(missing)
-    )
     layout = lay_out_period(
         t("Close self-scoring"),
         period,
         t,
         body=t("After this, sheets cannot be withdrawn, and appraisal begins."),
-        entries=list_warnings(unranked),
+        entries=list_warnings(warn_of_unranked(missing, t), describe_returned_sheets(returned, t)),
     )
     ways = [button(t("✅ Close self-scoring"), "agreeing.closed", period.period_id)]
     if can_skip:

@@ -5,7 +5,7 @@ A cancelled period keeps its row, so the ids in old buttons are never reused.
 
 from datetime import datetime
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from models.people.access import Actor, Right, yearly_row_for
 from models.people.outbox import enqueue_group_news, enqueue_letters
@@ -13,18 +13,18 @@ from models.people.queries.members import list_other_people
 from models.scoring import access
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.period_helpers import (
-    list_recipients,
     lock_sheets,
     log_change,
     refresh_period,
     require_running,
 )
+from models.scoring.actions.sheets.reinstating import reinstate_sheet
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.period import find_period
-from models.scoring.queries.returned_sheets import find_undoable_return
+from models.scoring.queries.returned_sheets import can_undo_return, find_undoable_return
 from models.scoring.refusals import PeriodExists, ReturnStands
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Evidence, Period, Sheet, SheetState, Submission
+from models.scoring.tables import Period, SheetState
 from models.shared.dates import local_date
 
 
@@ -76,9 +76,10 @@ def restore_period(session: Session, me: Actor, period_id: int, now: datetime) -
 def undo_return(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
     """Take back the return of a sheet: it counts again as it was handed in.
 
-    Who: the cluster's head. When: the table is not open, and the sheet is unchanged since. Does:
-    restores its receipt, lateness and deadline, and tells the unit. Repeating it changes nothing.
-    Refuses: NotForYou, NotYourCluster, WrongStage, ReturnStands.
+    Who: the cluster's head. When: the table is not open, and the sheet is unchanged since or out of
+    time. Does: restores its answers, receipt and lateness, and an unchanged sheet's deadline; tells
+    the unit. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, WrongStage,
+    ReturnStands.
     """
     access.hold_period(session, sheet_id, alone=True)
     open_sheet = access.load_sheet_for_head(session, me, sheet_id, local_date(now), lock=True)
@@ -87,29 +88,15 @@ def undo_return(session: Session, me: Actor, sheet_id: int, now: datetime) -> No
     require_running(period)
     if sheet.state == SheetState.SUBMITTED:
         return
-    returned = find_undoable_return(session, sheet)
-    if returned is None:
+    if not can_undo_return(session, sheet, period, now):
         raise ReturnStands
-    due_at = datetime.fromisoformat(returned.old["due_at"])
-    due_at = min(due_at, sheet.due_at or due_at)
-    sheet.due_at = due_at if due_at > period.due_at else None
-    _reinstate_submission(session, sheet)
+
+    returned = find_undoable_return(session, sheet)
+    reinstate_sheet(session, me, period, sheet, now)
+    if returned:
+        due_at = datetime.fromisoformat(returned.old["due_at"])
+        due_at = min(due_at, sheet.due_at or due_at)
+        sheet.due_at = due_at if due_at > period.due_at else None
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
-    log_change(session, me, period, "undid-return", now, sheet)
-    people = list_recipients(session, me, period, [sheet.unit_id], now)
-    enqueue_letters(session, now, "return-undone", str(returned.id), people, sheet=sheet_id)
     refresh_period(session, me, period, now)
-
-
-def _reinstate_submission(session: Session, sheet: Sheet) -> None:
-    query = select(Submission).where(Submission.sheet_id == sheet.id)
-    submission = session.exec(query.order_by(col(Submission.number).desc()).limit(1)).one()
-    sheet.state = SheetState.SUBMITTED
-    sheet.points = submission.points
-    sheet.returned_why = sheet.time_asked_why = sheet.handed_back_why = ""
-    sheet.handed_up_at = None
-    # The return made later evidence a part of the sheet; the receipt does not cover it.
-    later = select(Evidence).where(Evidence.sheet_id == sheet.id, Evidence.at > submission.at)
-    for piece in session.exec(later):
-        piece.later = True

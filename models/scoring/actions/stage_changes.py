@@ -27,6 +27,7 @@ from models.scoring import access
 from models.scoring.actions.outside_bodies import notify_outside_bodies
 from models.scoring.actions.period_helpers import list_period_heads, list_period_topics, log_change
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
+from models.scoring.actions.sheets.reinstating import reinstate_returned_sheets
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.score_table.reopening import (
@@ -175,6 +176,16 @@ def close_scoring(session: Session, me: Actor, period_id: int, now: datetime) ->
     notify_outside_bodies(session, period, now)
 
 
+def settle_sheets(session: Session, me: Actor, period: Period, now: datetime) -> None:
+    """Fix the sheets and targets that a table is made of. The caller has checked the right.
+
+    A returned sheet that has not come back counts as last submitted.
+    """
+    reinstate_returned_sheets(session, me, period, now)
+    freeze_targets(session, period)
+    compute_leaders(session, period, now)
+
+
 def open_table(session: Session, me: Actor, period_id: int, until: datetime, now: datetime) -> None:
     """Open the score table to the members; objections are taken until `until`.
 
@@ -192,12 +203,26 @@ def open_table(session: Session, me: Actor, period_id: int, until: datetime, now
         raise NotAppraised(untold)
     if waiting := count_unanswered(session, period_id, ExchangeKind.EXPLANATION):
         raise ExplanationsWaiting(waiting)
-    freeze_targets(session, period)
-    compute_leaders(session, period, now)  # without what was returned and never came back
+    settle_sheets(session, me, period, now)
     period.stage = Stage.REVIEW
     period.review_due_at = until
     begin_version(session, period, now)
     _moved(session, me, period, audit_verbs.TABLE_OPENED, now, until=until.isoformat())
+
+
+def close_and_open_table(
+    session: Session, me: Actor, period_id: int, until: datetime, now: datetime
+) -> None:
+    """Close self-scoring and open the score table, as far as that is not done yet.
+
+    Who: the cluster's head. When: no unit has time left for its sheet. Refuses: what
+    `close_scoring` and `open_table` refuse.
+    """
+    period = access.period_to_finish(session, me, period_id, lock=True)
+    if period.stage is Stage.SCORING:
+        close_scoring(session, me, period_id, now)
+    if not period.stage.is_open:
+        open_table(session, me, period_id, until, now)
 
 
 def lock_agreed_table(

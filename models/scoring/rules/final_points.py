@@ -192,6 +192,15 @@ def final_points(
     return points, tuple(code for code in needed if code not in points)
 
 
+def requires_appraisal(rule: FinalScore) -> bool:
+    """Say whether the final points need appraised ones, for which no self-score can stand in."""
+    if rule.method == "weighted":
+        return bool(rule.weights.get(Layer.STANDING))
+    if rule.method == "standing":
+        return True
+    return Layer.STANDING in rule.fallback_order and Layer.SELF not in rule.fallback_order
+
+
 def layer_total(table: CriteriaTable, scores: UnitScores, layer: Layer) -> Decimal | None:
     """Return a layer's total on the table's scale, or None if it is empty or lacks an item.
 

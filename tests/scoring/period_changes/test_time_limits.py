@@ -152,7 +152,7 @@ async def test_a_returned_sheet_and_cross_scoring_each_offer_their_end(stage):
     stage.do(lambda session: way._open_round(session, 2))
     await stage.settle()
     await from_board(head, "Bảng tổng hợp điểm", "Mở bảng điểm", "Kết thúc nhận bảng")
-    assert f"hủy việc trả lại: {UNIT}" in head.card
+    assert f"lần nộp gần nhất: {UNIT}" in head.card
 
     await head.tap("Kết thúc ngay")
     await head.tap("Kết thúc chấm chéo")

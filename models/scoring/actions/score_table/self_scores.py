@@ -7,7 +7,7 @@ from sqlmodel import Session
 from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions import stage_changes
-from models.scoring.actions.score_table.versions import begin_version, freeze_targets
+from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.score_table.self_scores import can_skip_appraisal
 from models.scoring.refusals import AppraisalNeeded
 from models.scoring.rules.stages import Stage
@@ -26,7 +26,7 @@ def publish_self_scores(session: Session, me: Actor, period_id: int, now: dateti
         raise AppraisalNeeded
     if period.stage is Stage.SCORING:
         stage_changes.close_scoring(session, me, period_id, now)
-    freeze_targets(session, period)
+    stage_changes.settle_sheets(session, me, period, now)
     begin_version(session, period, now)
     stage_changes.lock_present_points(session, me, period, now)
     stage_changes.mark_published(session, me, period, now)

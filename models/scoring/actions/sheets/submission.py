@@ -7,9 +7,7 @@ from typing import Any
 
 from sqlmodel import Session, col, func, select
 
-from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.points import Totals, late_points
-from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
@@ -25,7 +23,8 @@ from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
 from models.scoring.actions.sheets.superseding import Entries, retire_entry
-from models.scoring.queries.progress_board import PeriodSheets, period_sheets
+from models.scoring.queries.progress_board import period_sheets
+from models.scoring.queries.score_table.compared_points import map_compared_points
 from models.scoring.queries.sheet_deadlines import sheet_due
 from models.scoring.queries.sheets.evidence import Piece, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import has_lateness_deduction
@@ -53,26 +52,12 @@ def compute_leaders(session: Session, period: Period, now: datetime) -> None:
     points that change; the same answers give the same points.
     """
     sheets = period_sheets(session, period)
-    computed: dict[int, dict[str, str]] = {sheet.unit_id: {} for sheet in sheets.handed_in}
-    for item in sheets.loaded.items.values():
-        if isinstance(item.rule, Compared):
-            for unit_id, points in _compare_units(sheets, item, item.rule).items():
-                computed[unit_id][item.code] = str(points)
-
+    computed = map_compared_points(sheets)
     for sheet in sheets.handed_in:
         _log_computed_points(session, period, sheet, computed[sheet.unit_id], now)
         sheet.computed = computed[sheet.unit_id]
         final = sheets.totals(sheet).final - sheets.fine(sheet)
         sheet.points = max(final, Decimal(0))
-
-
-def _compare_units(sheets: PeriodSheets, item: Item, rule: Compared) -> dict[int, Decimal]:
-    answers = {
-        sheet.unit_id: sheets.answers_of(sheet)[item.code]
-        for sheet in sheets.handed_in
-        if item.code in sheets.answers_of(sheet) and item.code not in sheets.unproven_of(sheet)
-    }
-    return dict(rule.compare(item, answers, sheets.map_targets(item.code)))
 
 
 def _log_computed_points(

@@ -164,7 +164,8 @@ def _unit(
         layers[Layer.AGREED] = {**layers.get(Layer.AGREED, {}), **imagined}
     table = declared.loaded_for(sheet).table
     asked = scores.asked
-    if sheet_id in declared.entries:  # it may have been entered after the peers had their turn
+    # Such a sheet may have come in after the peers had their turn.
+    if sheet_id in declared.entries or sheet_id in scores.unrated:
         asked = asked.intersection(own.get(Layer.CROSS, ()), table.codes)
     return UnitScores(
         sheet.unit_id,

@@ -69,6 +69,8 @@ class PeriodScores:
     """Items that peers were asked for; none without a round."""
     layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]] = field(default_factory=dict)
     """(Sheet id, item code) -> the appraisal's reason and the agreed one, where there are any."""
+    unrated: frozenset[int] = frozenset()
+    """The sheets that no peer was asked to score, such as one that was returned at the time."""
 
     def left_out(self, sheet: Sheet) -> frozenset[str]:
         """Return the items that do not count: unassigned, or in a blank optional part."""
@@ -101,6 +103,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
             Layer.AGREED: {code: row.points for code, row in agreed.get(sheet_id, {}).items()},
         }
     layer_reasons = _map_layer_reasons(recognised, agreed)
+    rated = _list_rated_sheets(session, period)
     return PeriodScores(
         declared,
         layers,
@@ -113,8 +116,9 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         _pick_last_reasons([*recognised, *agreed], layer_reasons),
         _grounds(session, period),
         peers,
-        asked_of_peers(declared.loaded.table) if _has_round(session, period) else frozenset(),
+        asked_of_peers(declared.loaded.table) if rated else frozenset(),
         layer_reasons,
+        frozenset(totals.keys() - rated),
     )
 
 
@@ -210,9 +214,9 @@ def _cross(declared: PeriodSheets, given: Mapping[str, Mapping[int, Decimal]]) -
     return {code: score.points for code, score in scored.items() if score is not None}
 
 
-def _has_round(session: Session, period: Period) -> bool:
-    query = select_columns(CrossTask.id).where(col(CrossTask.period_id) == period.id).limit(1)
-    return session.execute(query).first() is not None
+def _list_rated_sheets(session: Session, period: Period) -> set[int]:
+    query = select_columns(CrossTask.sheet_id).where(col(CrossTask.period_id) == period.id)
+    return set(session.scalars(query.distinct()))
 
 
 def _agreed(session: Session, period: Period) -> dict[int, dict[str, Agreed]]:

@@ -2,7 +2,17 @@
 
 from sqlmodel import Session, col, select
 
-from models.scoring.tables import Appraisal, CrossRound, Exchange, ExchangeKind, Sheet, SheetState
+from models.scoring.queries.progress_board import sheets_in, table_for
+from models.scoring.rules.final_points import requires_appraisal
+from models.scoring.tables import (
+    Appraisal,
+    CrossRound,
+    Exchange,
+    ExchangeKind,
+    Period,
+    Sheet,
+    SheetState,
+)
 
 
 def is_cross_scoring_open(session: Session, period_id: int) -> bool:
@@ -18,6 +28,14 @@ def count_unsent_appraisals(session: Session, period_id: int) -> int:
         period_id=period_id, state=SheetState.SUBMITTED, appraised_at=None
     )
     return len(session.exec(unsent.where(is_begun)).all())
+
+
+def list_required_appraisals(session: Session, period: Period) -> list[Sheet]:
+    """List the sheets that will count, but have no total until they are appraised."""
+    if not requires_appraisal(table_for(session, period).table.final_score):
+        return []
+    counting = (sheet for sheet in sheets_in(session, period) if sheet.state != SheetState.DRAFT)
+    return [sheet for sheet in counting if sheet.appraised_at is None]
 
 
 def count_unanswered(session: Session, period_id: int, kind: ExchangeKind) -> int:
