@@ -33,6 +33,7 @@ from models.reminders.actions import absence
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions import open_votes as open_vote_actions
+from models.voting.actions import score_table_votes
 from models.voting.queries import motion as motion_queries
 from models.voting.queries.open_votes import load_vote_board
 from models.voting.queries.tellers import load_written_opinions
@@ -42,6 +43,8 @@ from models.voting.tables import Motion, MotionState
 from tests.home.walking import list_buttons
 from tests.honours.honours_helpers import FLAG, PROVINCE, TWO, Honours
 from tests.pledges.agreement_helpers import put_up
+from tests.scoring.period_changes.steps import november
+from tests.scoring.way import PeriodDriver
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL, SessionDriver
 
@@ -396,3 +399,12 @@ async def test_a_script_tells_the_upkeep_whether_telegram_answers(stage):
 
     upkeep.heard()
     assert not upkeep.is_telegram_silent()
+
+
+def test_a_script_presents_a_table_although_a_sheet_is_still_in_time(flat):
+    way = PeriodDriver(flat)
+    way.submit_all(but=(1,))
+    args = (way.period_id, november(12, 16), flat.clock())
+    flat.do(lambda session: score_table_votes.present_table(session, way.head(session), *args))
+
+    assert flat.period().stage.is_open

@@ -89,8 +89,10 @@ CI = {
         "criteria": "csv_import english_tables own_table_import",
         "criteria/rules": "scoring summing totals typed_answers",
         "scoring": "one_moment",
+        "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",
         "scoring/sheets": "both_ways sheet",
+        "voting/deciding": "awaited_sheets",
         "zalo": "zalo_sheet",
     },
     "a reminder does not come": {

@@ -13,7 +13,7 @@ from markupsafe import Markup
 from handlers.intents.conversation_keys import ASIDE, CONVERSATION_KEYS
 from handlers.route import get_route_name
 from handlers.screen import Button, Screen
-from handlers.voting.conference.back_to_chair import RETURN_KEY
+from handlers.voting.conference.back_to_chair import RETURN_KEYS
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
@@ -28,7 +28,7 @@ def is_dialog(screen: Screen) -> bool:
     layout = screen.layout
     if layout is None or layout.question or layout.kind != "card":
         return True
-    holds_input = bool(screen.kept.keys() - {RETURN_KEY, ASIDE})
+    holds_input = bool(screen.kept.keys() - {*RETURN_KEYS, ASIDE})
     has_no_address = screen.route in ("", "home.show")  # home itself has its cluster's topic
     return screen.is_dialog or holds_input or has_no_address or bool(screen.asks or screen.fills)
 

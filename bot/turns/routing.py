@@ -51,6 +51,7 @@ from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.back_to_vote import return_to_vote
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from handlers.voting.conference.chair import return_to_chair_screen
 from models.people.queries.members import has_any_cluster
@@ -122,9 +123,8 @@ def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
     request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
-    return replace(
-        result, screen=return_to_chair_screen(turn, request, drafts.save_changes(result.screen))
-    )
+    screen = return_to_vote(turn, request, drafts.save_changes(result.screen))
+    return replace(result, screen=return_to_chair_screen(turn, request, screen))
 
 
 def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> HandlerResult:

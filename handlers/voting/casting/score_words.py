@@ -48,7 +48,7 @@ def describe_ranking(state: BallotState, own_unit_id: int, t: Translator) -> Mar
     entries = [
         Entry(
             t("Rank %(rank)s · %(unit)s", rank=unit.rank, unit=name) if unit.rank else name,
-            t.points(Decimal(unit.total)),
+            t.points(Decimal(unit.total)) if unit.total else t("no score, not ranked"),
             mine=unit.unit_id == own_unit_id,
         )
         for unit, name in zip(state.ranking, names, strict=True)

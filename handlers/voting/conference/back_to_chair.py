@@ -8,9 +8,12 @@ from dataclasses import replace
 
 from handlers.screen import Role, Screen, button
 from handlers.turn import Turn
+from handlers.voting.back_to_vote import VOTE_KEY, keep_way_to_vote
 from models.meetings.tables import Meeting
 
 RETURN_KEY = "chair"
+RETURN_KEYS = frozenset({RETURN_KEY, VOTE_KEY})
+"""What a card keeps only to find its way back."""
 
 
 def set_meeting_to_return_to(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
@@ -26,13 +29,16 @@ def get_meeting_to_return_to(turn: Turn) -> int | None:
 
 def strip_return_route(turn: Turn) -> Turn:
     """Return the turn as a handler sees it, with only what handlers have kept."""
-    if RETURN_KEY not in turn.kept:
+    if RETURN_KEYS.isdisjoint(turn.kept):
         return turn
-    return replace(turn, kept={key: value for key, value in turn.kept.items() if key != RETURN_KEY})
+    return replace(
+        turn, kept={key: value for key, value in turn.kept.items() if key not in RETURN_KEYS}
+    )
 
 
 def keep_way_back(turn: Turn, screen: Screen) -> Screen:
-    """Add the button to the chair's screen, if the card came from there and the meeting goes on."""
+    """Lead back to the waiting vote or the running meeting from which the card came."""
+    screen = keep_way_to_vote(turn, screen)
     meeting_id = get_meeting_to_return_to(turn)
     if not meeting_id or RETURN_KEY in screen.kept or screen.route.startswith("home."):
         return screen

@@ -126,12 +126,6 @@ class PlannedVote:
         return self.chosen_manner or find_offered_manner(form, usual, self.manners)
 
     @property
-    def presents_table(self) -> bool:
-        """Whether opening it closes self-scoring, and shows every unit all the scores."""
-        period = self.review.period
-        return self.decision is Decision.TABLE and period is not None and not period.stage.is_open
-
-    @property
     def takes_nominees(self) -> bool:
         """Whether it is an election's first round. A repeated or further round has its own."""
         return self.decision is Decision.ELECTION and _is_first_round(self.votes)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from handlers import on
 from handlers.field_kinds import OwnDraft
@@ -13,6 +13,7 @@ from handlers.reply_words import Word
 from handlers.route import encode_moment, pack
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.back_to_vote import set_vote_to_return_to
 from handlers.voting.conference.words import name_table_change
 from handlers.voting.deciding import read_back_view as view
 from handlers.voting.deciding.decision_list import list_decisions
@@ -28,19 +29,20 @@ from handlers.voting.deciding.words import (
     say_changed_meanwhile,
 )
 from handlers.voting.next_screen import follow_opened_votes, follow_session
-from handlers.voting.open_votes.opening import open_or_warn
+from handlers.voting.open_votes.opening import MEETING_MINUTES, open_or_warn
 from handlers.voting.open_votes.paper_ballots import send_ballots
 from handlers.voting.outcome.results import show_result
 from handlers.voting.words import make_cluster_wording
 from models.honours.queries.honour_plan import load_plan
 from models.people.access import Right, require
 from models.people.refusals import ConsentNeeded
+from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import PeriodCode
-from models.shared.dates import parse_moment
+from models.shared.dates import end_of_day, parse_moment
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.corrections.cancelling import cancel_votes
-from models.voting.actions.opening import check_closing_time
+from models.voting.actions.opening import check_closing_time, open_motions_under_rule
 from models.voting.actions.review_votes import draft_review_votes, set_nominees
 from models.voting.queries.decision_obstacles import find_running_vote
 from models.voting.queries.due_decisions import (
@@ -97,7 +99,8 @@ def _show_waiting(turn: Turn, review: ReviewState, decision: Decision, waiting: 
         return follow_session(turn, running.session_id)
     name = name_decision(turn, review, decision)
     route = pack("decide.show", *review.key, decision)
-    return view.render_waiting(review, name, waiting, route, turn.t)
+    screen = view.render_waiting(review, name, waiting, route, turn.t)
+    return set_vote_to_return_to(keep_planned_vote(turn, screen))
 
 
 def _complete_honours(turn: Turn, review: ReviewState) -> Screen:
@@ -245,8 +248,11 @@ def open_decision(
     def open_if_unchanged(plan: PlannedVote) -> Screen:
         if plan.stamp != stamp:
             return _read_back(plan).with_notice(say_changed_meanwhile(turn.t))
-        warning = _warn_of_shortage(plan) if plan.presents_table and not is_warned else None
-        return warning or open_planned_vote(plan)
+        period = plan.review.period
+        if decision is Decision.TABLE and period and not period.stage.is_open:
+            warning = None if is_warned else _warn_of_shortage(plan)
+            return warning or _open_with_table(plan, period.id)
+        return open_planned_vote(plan)
 
     return _with_plan(turn, Half(cluster_id, year, code), decision, open_if_unchanged)
 
@@ -265,6 +271,35 @@ def _warn_of_shortage(plan: PlannedVote) -> Screen | None:
         draft = next(draft for draft in state.drafts if draft.motion_id == motion.id)
         trial.undo()
     return view.render_shortage(plan, state, draft) if state.is_short(draft) else None
+
+
+def _open_with_table(plan: PlannedVote, period_id: int) -> Screen:
+    """Open a table and the vote on it together. If the vote needs consent, open neither."""
+    turn = plan.turn
+    session = turn.session
+    closes_at = plan.until or turn.now + timedelta(minutes=MEETING_MINUTES)
+    # A meeting takes objections for the rest of its day.
+    objections_end = max(closes_at, end_of_day(turn.today)) if plan.review.meeting else closes_at
+
+    try:
+        with session.begin_nested():
+            [motion] = _draft_motions(plan)
+            close_and_open_table(session, turn.me, period_id, objections_end, turn.now)
+            open_motions_under_rule(
+                session,
+                turn.keys,
+                turn.me,
+                motion.session_id,
+                {motion.id: motion.version},
+                closes_at,
+                turn.now,
+                turn.rng,
+                by_hands=plan.manner is Manner.HANDS,
+                has_page=bool(turn.page),
+            )
+    except ConsentNeeded as needed:
+        return request_consent(turn, needed)
+    return _follow_opening(turn, plan.manner, motion.session_id)
 
 
 def open_planned_vote(plan: PlannedVote) -> Screen:
@@ -287,10 +322,11 @@ def open_planned_vote(plan: PlannedVote) -> Screen:
         [draft.id for draft in drafts],
         by_hands=manner is Manner.HANDS,
         until=plan.until,
-        presents_table=plan.presents_table,
     )
-    if warning:
-        return warning
+    return warning or _follow_opening(turn, manner, session_id)
+
+
+def _follow_opening(turn: Turn, manner: Manner, session_id: int) -> Screen:
     if manner is Manner.PAPER and not turn.by_zalo:
         return send_ballots(turn, session_id)
     return follow_opened_votes(turn, session_id)

@@ -35,7 +35,7 @@ from handlers.voting.deciding.table_view import (
     offer_appraising_first,
 )
 from handlers.voting.deciding.words import Waiting
-from handlers.voting.majority_words import describe_needed_votes
+from handlers.voting.majority_words import describe_passing
 from handlers.voting.open_votes.opening import MEETING_MINUTES
 from handlers.voting.open_votes.opening_view import lay_out_shortage
 from handlers.voting.outcome.result_sentence import describe_sequel
@@ -43,7 +43,6 @@ from handlers.voting.words import describe_voting_duration, join_short_names, wa
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan
-from models.scoring.queries.progress_board import sheets_in
 from models.scoring.tables import Period
 from models.voting.queries.due_decisions import Decision, ReviewState, list_vacant_offices
 from models.voting.queries.motion import map_voting_leaders
@@ -51,7 +50,7 @@ from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.queries.results import result_for
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.rules.closing_time import choose_closing_time
-from models.voting.rules.motion import MotionTerms, VotingForm, read_terms
+from models.voting.rules.motion import Method, MotionTerms, VotingForm, read_terms
 from models.voting.rules.voting_method import Manner, choose_form
 from models.voting.tables import MotionState
 
@@ -71,6 +70,7 @@ def render_waiting(
     )
     rows = (
         (replace(waiting.remedy, style="primary"),),
+        *split_into_rows(waiting.alternatives, 1),
         make_back_row(t, "decide.list", review.cluster.id),
     )
     return compose(layout, rows, route=route)
@@ -136,11 +136,11 @@ def _lay_out_table(plan: PlannedVote, period: Period) -> tuple[Layout, list[Butt
     effects = join_lines(
         bool(find_open_vote_on_scores(turn.session, period))
         and t("The table has changed, so the open vote on it will be cancelled."),
-        explain_presenting(table, t),
+        explain_presenting(turn, period, table),
         not period.stage.is_fixed and t("Once approved, the scores are locked."),
     )
     appraise = offer_appraising_first(table, t)
-    totals = list_totals(table, sheets_in(turn.session, period), t)
+    totals = list_totals(turn, period, table)
     layout = Layout(plan.titles[0], body=join_paragraphs(totals, effects))
     return layout, [appraise] if appraise else []
 
@@ -201,15 +201,23 @@ def _say_head_comes_first(plan: PlannedVote) -> Markup:
 
 def _describe_terms(plan: PlannedVote) -> Markup:
     t = plan.turn.t
-    stored = plan.votes.planned[0].terms
-    terms = stored if isinstance(stored, MotionTerms) else read_terms(stored)
-    needed = describe_needed_votes(terms, len(plan.units), t)
     return join_lines(
         t("Voting method: %(form)s.", form=_name_method(plan, plan.manner)),
         _describe_deadline(plan),
-        needed and t("To pass, %(needed)s.", needed=needed),
+        _describe_passing(plan),
         warn_of_unmet_terms(plan.unmet_terms, t),
     )
+
+
+def _describe_passing(plan: PlannedVote) -> Markup:
+    """Say what the votes take to pass; nothing if that is not the same for all of them."""
+    sentences = set()
+    for motion in plan.votes.planned:
+        terms = motion.terms if isinstance(motion.terms, MotionTerms) else read_terms(motion.terms)
+        options = plan.nominees if plan.takes_nominees else motion.options
+        method = Method.CHOOSE if len(options) > 1 else Method.APPROVE
+        sentences.add(describe_passing(method, terms, len(plan.units), plan.turn.t))
+    return sentences.pop() if len(sentences) == 1 else NO_WORDS
 
 
 def _name_method(plan: PlannedVote, manner: Manner) -> Markup:

@@ -1,12 +1,10 @@
 """What the head reads about a score table before she puts it before the units."""
 
-from collections.abc import Sequence
-from operator import itemgetter
-
 from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.missing_sheets import describe_missing_sheets
 from handlers.scoring.score_table.stage_changes import list_unappraised
 from handlers.screen import (
     NO_WORDS,
@@ -15,45 +13,38 @@ from handlers.screen import (
     join_lines,
     shorten_names,
 )
+from handlers.turn import Turn
 from handlers.voting.words import join_short_names
+from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.score_table.scores import ScoreTable
+from models.scoring.queries.score_table.settled_totals import map_settled_totals
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Sheet
+from models.scoring.tables import Period
 
 _ROOM_FOR_NAMES = 900
 """Characters with which the totals of thirty units are still one message in Zalo."""
 
 
-def list_totals(table: ScoreTable, sheets: Sequence[Sheet], t: Translator) -> Markup:
-    """List the units' totals, the best first.
+def list_totals(turn: Turn, period: Period, table: ScoreTable) -> Markup:
+    """List the totals that the ballot will have, the best first, or say that they come later."""
+    t = turn.t
+    totals = map_settled_totals(turn.session, period)
+    if not totals:
+        return t("The totals are worked out when the vote opens.")
 
-    They are provisional until the table is open: the reader may not see every score of her own
-    unit, and the items that compare units are computed only then. Its self-score then stands in.
-    """
-    declared = {sheet.id: sheet.points for sheet in sheets}
-    totals = []
-    for row in table.rows:
-        total = declared[row.sheet_id] if row.final is None else row.final
-        if row.submitted and total is not None:
-            totals.append((row.listed_name, total))
-    totals.sort(key=itemgetter(1), reverse=True)
-
-    names = shorten_names([name for name, _ in totals], _ROOM_FOR_NAMES)
-    listed = join_with_dots(
-        *(f"{name}: {t.points(total)}" for name, (_, total) in zip(names, totals, strict=True))
-    )
-    return listed if table.stage.is_open else join_lines(t("Provisional totals:"), listed)
+    name_of = {row.unit_id: row.listed_name for row in table.rows}
+    names = shorten_names([name_of[unit_id] for unit_id in totals], _ROOM_FOR_NAMES)
+    pairs = zip(names, totals.values(), strict=True)
+    return join_with_dots(*(f"{name}: {t.points(total)}" for name, total in pairs))
 
 
-def explain_presenting(table: ScoreTable, t: Translator) -> Markup:
+def explain_presenting(turn: Turn, period: Period, table: ScoreTable) -> Markup:
     """Say what opening the table ends, whose self-scores stand, and who has no sheet."""
-    unscored = [row.short_name for row in table.rows if not row.submitted]
-    missing = unscored and t(
-        "These units have no sheet and will not be ranked: %(units)s.",
-        units=join_short_names(unscored, t),
-    )
+    t = turn.t
+    board = load_board(turn.session, period, turn.me, turn.now, turn.today)
+    missing = describe_missing_sheets(board, t)
     if table.stage.is_open:
-        return join_lines(missing)
+        return missing
 
     if table.stage is Stage.SCORING:
         effect = t("This closes self-scoring, and every unit will see all the scores.")

@@ -19,10 +19,10 @@ from handlers.voting.deciding.table_view import explain_presenting, offer_apprai
 from handlers.voting.deciding.words import say_changed_meanwhile
 from handlers.year.layout_parts import make_rows
 from models.scoring import access
+from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day
 from models.shared.refusals import UnknownButton
-from models.voting.actions.score_table_votes import present_table
 from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
@@ -43,7 +43,7 @@ def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
     if not period.stage.is_open:
         layout = Layout(
             t("The units must see the table before they vote on points"),
-            body=explain_presenting(table, t),
+            body=explain_presenting(turn, period, table),
             section=t("Open a vote"),
         )
         stamp = hash_table_state(turn.session, period)
@@ -75,7 +75,7 @@ def present_scores(turn: Turn, period_id: int, stamp: str) -> Screen:
         return ask_unit(turn, review, period).with_notice(say_changed_meanwhile(turn.t))
 
     until = end_of_day(turn.today) if review.meeting else list_review_deadlines(turn, period)[0]
-    present_table(turn.session, turn.me, period_id, until, turn.now)
+    close_and_open_table(turn.session, turn.me, period_id, until, turn.now)
     return ask_unit(turn, review, period).with_notice(turn.t("✅ The scores have been presented."))
 
 

@@ -1,5 +1,6 @@
 """A review's decisions in words: their names, and what they wait for."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from markupsafe import Markup
@@ -8,6 +9,11 @@ from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import Button, button
 from handlers.turn import Turn
+from handlers.voting.deciding.awaited_sheets import (
+    list_ways_to_sheets,
+    name_awaited_sheets,
+    offer_required_appraisal,
+)
 from handlers.voting.words import name_table_motion
 from models.elections.queries.election import OFFICE_OF
 from models.scoring.tables import PeriodCode
@@ -25,6 +31,7 @@ class Waiting(NamedTuple):
 
     reason: Markup
     remedy: Button
+    alternatives: Sequence[Button] = ()
 
 
 def name_decision(turn: Turn, review: ReviewState, decision: Decision) -> Markup:
@@ -47,7 +54,7 @@ def name_decision(turn: Turn, review: ReviewState, decision: Decision) -> Markup
 def explain_waiting(turn: Turn, review: ReviewState, decision: Decision) -> Waiting | None:
     """Say what a decision waits for; None if it can be put to the vote."""
     t = turn.t
-    obstacle = find_obstacle(turn.session, review, decision)
+    obstacle = find_obstacle(turn.session, review, decision, turn.now)
     if obstacle is None:
         return None
 
@@ -57,6 +64,13 @@ def explain_waiting(turn: Turn, review: ReviewState, decision: Decision) -> Wait
         is_other = decision is not classify_decision(vote)
         reason = t("another vote is still open") if is_other else t("being voted on")
         return Waiting(reason, button(t("See the vote"), "voting.follow", vote.id))
+
+    if obstacle is Obstacle.AWAITED_SHEETS and review.period:
+        remedy, *alternatives = list_ways_to_sheets(turn, review.period)
+        return Waiting(name_awaited_sheets(turn, review.period), remedy, alternatives)
+    if obstacle is Obstacle.REQUIRED_APPRAISAL and review.period:
+        reason = t("the cluster's rules require every sheet to be appraised")
+        return Waiting(reason, offer_required_appraisal(turn, review.period))
 
     period_id = review.period.id if review.period else 0
     return {

@@ -36,7 +36,7 @@ from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.actions import counting
 from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
-from models.voting.actions.opening import open_under_rule
+from models.voting.actions.opening import open_motions_under_rule
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.motion import motion_for, session_for
@@ -219,12 +219,8 @@ def open_or_warn(
     *,
     by_hands: bool = False,
     until: datetime | None = None,
-    presents_table: bool = False,
 ) -> Screen | None:
-    """Open those of these motions that are drafts; or return the warning, and open none.
-
-    `presents_table`: opening closes self-scoring. Its read-back has given the warnings itself.
-    """
+    """Open those of these motions that are drafts; or return the warning, and open none."""
     state = _load_opening(turn, session_id)
     versions = {
         draft.motion_id: draft.version for draft in state.drafts if draft.motion_id in motion_ids
@@ -232,10 +228,6 @@ def open_or_warn(
     plan = OpeningPlan(session_id, versions, minutes)
     if until and versions:
         plan = _close_plan_at(plan, until, turn.now)
-    if presents_table:
-        return open_selected_motions(
-            turn, state, plan, is_warned=True, by_hands=by_hands, presents_table=True
-        )
     if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
         return _render_preview(turn, state, plan)
     return open_selected_motions(turn, state, plan, by_hands=by_hands) if versions else None
@@ -248,7 +240,6 @@ def open_selected_motions(
     *,
     is_warned: bool = False,
     by_hands: bool = False,
-    presents_table: bool = False,
 ) -> Screen | None:
     """Open the planned motions, or return the warning. Every screen opens votes through here."""
     chosen = plan.list_chosen(state)
@@ -256,7 +247,7 @@ def open_selected_motions(
         return _render_preview(turn, state, plan)
     args = state.session_id, dict(plan.versions), plan.closes_at(turn.now)
     try:
-        open_under_rule(
+        open_motions_under_rule(
             turn.session,
             turn.keys,
             turn.me,
@@ -265,7 +256,6 @@ def open_selected_motions(
             turn.rng,
             by_hands=by_hands,
             has_page=bool(turn.page),
-            presents_table=presents_table,
         )
     except AlreadyDecided as decided:
         return render_reason_question(turn, decided.motion_id)

@@ -1,6 +1,6 @@
-"""Present a score table for the vote, lock it once approved, and hold back an outdated result."""
+"""Lock a score table once it is approved, and hold back an outdated result."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from contextlib import suppress
 from datetime import datetime
 
@@ -16,7 +16,6 @@ from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import ApprovalOutdated, PointsMissing, TableBeingVoted
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period, Sheet
-from models.shared.dates import end_of_day, local_date
 from models.voting.actions.vote_messages import make_table_params
 from models.voting.queries.motion import result_readers
 from models.voting.queries.provisional_results import list_provisional, require_final_year
@@ -27,7 +26,7 @@ from models.voting.queries.score_table_votes import (
     list_table_motions,
 )
 from models.voting.rules.score_motion import read_score_motion
-from models.voting.tables import Motion, MotionState, ReviewSession
+from models.voting.tables import Motion, MotionState
 
 
 def refuse_outdated(session: Session, period: Period | None) -> None:
@@ -74,36 +73,6 @@ def lock_table(
     end_timer(session, me, period_id, Timer.OBJECTIONS, now)
     delivery = make_table_params(is_closing=False) if after_vote else None
     stage_changes.lock_agreed_table(session, me, period_id, now, delivery)
-
-
-def present_table(
-    session: Session, me: Actor, period_id: int, until: datetime, now: datetime
-) -> None:
-    """Close self-scoring, and open the table to the units, which may object until `until`.
-
-    Who: the head. A table that is open stays as it is. Refuses: what `open_table` refuses.
-    """
-    period = access.period_to_finish(session, me, period_id, lock=True)
-    if period.stage.is_open:
-        return
-
-    end_timer(session, me, period_id, Timer.SHEETS, now)
-    stage_changes.open_table(session, me, period_id, until, now)
-
-
-def present_voted_tables(
-    session: Session, me: Actor, motion_ids: Iterable[int], closes_at: datetime, now: datetime
-) -> None:
-    """Present the tables that these motions approve, for objections until their vote closes.
-
-    A meeting takes them for the rest of its day. Who and refusals: as `present_table`.
-    """
-    for motion_id in motion_ids:
-        motion = session.get_one(Motion, motion_id)
-        is_at_meeting = session.get_one(ReviewSession, motion.session_id).meeting_id is not None
-        until = max(closes_at, end_of_day(local_date(now))) if is_at_meeting else closes_at
-        if period := find_voted_period(session, motion):
-            present_table(session, me, period.id, until, now)
 
 
 def lock_voted_period(session: Session, motion: Motion) -> None:

@@ -1,5 +1,6 @@
 """What keeps a due decision from being put to the vote now."""
 
+from datetime import datetime
 from enum import Enum, auto
 
 from sqlmodel import Session
@@ -10,10 +11,12 @@ from models.scoring.queries.score_table.unfinished_work import (
     count_unanswered,
     count_unsent_appraisals,
     is_cross_scoring_open,
+    list_required_appraisals,
 )
+from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import ExchangeKind, Period, SheetState
-from models.voting.queries.conferences.conference import was_locked
+from models.voting.queries.conferences.conference import must_lock_before_vote
 from models.voting.queries.conferences.programme import list_motions
 from models.voting.queries.due_decisions import Decision, ReviewState, is_motion_on
 from models.voting.queries.score_table_votes import find_approval, is_table_changed
@@ -37,10 +40,19 @@ class Obstacle(Enum):
     """The table is approved or was reopened, and has to be locked."""
     TABLE = auto()
     """Honours follow from a table that is locked, and not rejected or changed since."""
+    AWAITED_SHEETS = auto()
+    """A sheet is missing or returned, and its unit still has time, if only for a late one."""
+    REQUIRED_APPRAISAL = auto()
+    """A sheet is not appraised, and by the cluster's method its self-scores give no total."""
 
 
-def find_obstacle(session: Session, review: ReviewState, decision: Decision) -> Obstacle | None:
-    """Find the first thing that a due decision waits for; None if its vote can be opened."""
+def find_obstacle(
+    session: Session, review: ReviewState, decision: Decision, now: datetime | None = None
+) -> Obstacle | None:
+    """Find the first thing that a due decision waits for; None if its vote can be opened.
+
+    Without `now`, the time that units have left for their sheets is disregarded.
+    """
     running = find_running_vote(session, review, decision)
     if running and not (decision is Decision.TABLE and is_table_changed(session, running)):
         return Obstacle.OPEN_VOTE
@@ -51,7 +63,7 @@ def find_obstacle(session: Session, review: ReviewState, decision: Decision) -> 
     if decision is Decision.HONOURS and not _is_agreed(session, period):
         return Obstacle.TABLE
     if not period.stage.is_open:
-        return _find_obstacle_to_presenting(session, period)
+        return _find_obstacle_to_presenting(session, period, now)
     if waiting_reopening(session, period.id):
         return Obstacle.REQUEST
     return _find_obstacle_to_approval(session, period) if decision is Decision.TABLE else None
@@ -68,15 +80,25 @@ def _is_agreed(session: Session, period: Period) -> bool:
     return period.stage.is_fixed and not find_approval(session, period).needs_vote
 
 
-def _find_obstacle_to_presenting(session: Session, period: Period) -> Obstacle | None:
-    if all(sheet.state != SheetState.SUBMITTED for sheet in sheets_in(session, period)):
+def _find_obstacle_to_presenting(
+    session: Session, period: Period, now: datetime | None
+) -> Obstacle | None:
+    if all(sheet.state == SheetState.DRAFT for sheet in sheets_in(session, period)):
         return Obstacle.SHEETS
+    if now and list_limits(session, period, Timer.SHEETS, now):
+        return Obstacle.AWAITED_SHEETS
+    return _find_unfinished_scoring(session, period)
+
+
+def _find_unfinished_scoring(session: Session, period: Period) -> Obstacle | None:
     if is_cross_scoring_open(session, period.id):
         return Obstacle.CROSS_SCORING
     if count_unsent_appraisals(session, period.id):
         return Obstacle.APPRAISAL
     if count_unanswered(session, period.id, ExchangeKind.EXPLANATION):
         return Obstacle.EXPLANATIONS
+    if list_required_appraisals(session, period):
+        return Obstacle.REQUIRED_APPRAISAL
     return None
 
 
@@ -86,4 +108,4 @@ def _find_obstacle_to_approval(session: Session, period: Period) -> Obstacle | N
     if count_unanswered(session, period.id, ExchangeKind.OBJECTION):
         return Obstacle.OBJECTIONS
     is_approved = find_approval(session, period) is TableApproval.APPROVED
-    return Obstacle.LOCK if is_approved or was_locked(session, period) else None
+    return Obstacle.LOCK if is_approved or must_lock_before_vote(session, period) else None

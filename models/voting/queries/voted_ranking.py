@@ -27,17 +27,22 @@ class RankedUnit:
     name: str
     rank: int | None
     total: str
+    """Empty for a unit without a sheet, or without all its points."""
 
 
-def list_voted_ranking(session: Session, motion: Motion, now: datetime) -> list[RankedUnit]:
-    """List the scored units, best first; none unless the motion is on a table that all may see."""
+def list_ballot_ranking(session: Session, motion: Motion, now: datetime) -> list[RankedUnit]:
+    """List all units, best first; none unless the motion is on a table that all may see."""
     table = load_members_table(session, find_voted_period(session, motion), now)
     if table is None:
         return []
     return [
-        RankedUnit(row.unit_id, row.listed_name, row.rank if table.ranked else None, str(row.final))
+        RankedUnit(
+            row.unit_id,
+            row.listed_name,
+            row.rank if table.ranked else None,
+            str(row.final) if row.submitted and row.final is not None else "",
+        )
         for row in table.rows
-        if row.submitted and row.final is not None
     ]
 
 

@@ -25,7 +25,9 @@ class RemoteReview(SessionDriver):
         def read(session):
             review = find_review_to_decide(session, 1, self.stage.clock())
             due = list_due_decisions(session, review) if review else []
-            obstacles = {matter: find_obstacle(session, review, matter) for matter in due}
+            obstacles = {
+                matter: find_obstacle(session, review, matter, self.stage.clock()) for matter in due
+            }
             return {matter: obstacle and obstacle.name for matter, obstacle in obstacles.items()}
 
         return self.stage.do(read)

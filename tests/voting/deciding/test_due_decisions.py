@@ -45,8 +45,12 @@ def test_the_scores_wait_for_a_first_sheet(stage):
     assert review.list_due() == ALL_DUE | {"table": "SHEETS", "points": "SHEETS"}
 
 
-def test_the_scores_do_not_wait_for_the_last_sheet(stage):
-    assert RemoteReview(stage, but=tuple(range(1, 8))).list_due() == ALL_DUE
+def test_the_scores_wait_for_a_sheet_only_while_it_is_accepted(stage):
+    review = RemoteReview(stage, but=tuple(range(1, 8)))
+    assert review.list_due() == ALL_DUE | {"table": "AWAITED_SHEETS", "points": "AWAITED_SHEETS"}
+
+    stage.clock.advance(timedelta(days=25))
+    assert review.list_due() == ALL_DUE
 
 
 def test_the_scores_wait_for_an_appraisal_that_is_begun(stage):

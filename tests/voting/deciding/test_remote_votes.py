@@ -5,11 +5,14 @@ from datetime import date, datetime
 import pytest
 
 from models.people.tables import Office, OfficeTerm
+from models.scoring.actions.sheets.sheet import record_answer
+from models.scoring.actions.sheets.submission import submit_sheet, withdraw_sheet
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Exchange, PeriodCode, ScoreChange, Sheet
+from models.scoring.tables import Exchange, PeriodCode, ScoreChange
 from models.shared.dates import ZONE
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.tables import Motion, MotionState
+from tests.scoring.period_changes.steps import UNIT, as_unit
 from tests.scoring.way import PeriodDriver
 from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, order_vote
 from tests.voting.preparing.agenda_helpers import in_order
@@ -21,13 +24,12 @@ async def test_the_read_back_says_what_opening_does_and_a_second_press_adds_noth
     stage = either_stage
     head = await stage.head()
     review = RemoteReview(stage, but=(7,))
-    await stage.settle()
+    await stage.later(days=25)
     await head.send("/vote")
     await head.tap("Thông qua")
     assert "Đợt tự chấm sẽ đóng" in head.card
     assert "chưa thẩm định nên giữ điểm tự chấm" in head.card
     assert "xếp hạng" in head.card
-    assert f"Cục Thuế: {stage.rows(Sheet, unit_id=1)[0].points:.0f}" in head.card
     assert (stage.period().stage, stage.rows(Motion)) == (Stage.SCORING, [])
 
     press = head.data(OPEN)
@@ -35,7 +37,7 @@ async def test_the_read_back_says_what_opening_does_and_a_second_press_adds_noth
     await head.tap_data(press)
     [motion] = stage.rows(Motion)
     assert review.running == [motion]
-    assert len(motion.ranking) == 7
+    assert [bool(unit["total"]) for unit in motion.ranking] == [True] * 7 + [False]
     assert stage.period().review_due_at == motion.closes_at
 
 
@@ -64,9 +66,11 @@ async def test_the_warning_leads_to_a_new_code_if_every_unit_has_had_one(stage):
 @pytest.mark.parametrize(("matter", "act"), [("Thông qua", OPEN), ("một đơn vị", "Trình bảng")])
 async def test_a_sheet_that_comes_after_the_read_back_has_it_read_again(stage, matter, act):
     head = await stage.head()
-    review = RemoteReview(stage, but=(7,))
+    review = RemoteReview(stage)
     await order_vote(head, matter)
-    review.way.submit_all(but=tuple(range(7)))
+    as_unit(review.way, withdraw_sheet, review.way.sheet_of(UNIT))
+    as_unit(review.way, record_answer, review.way.sheet_of(UNIT), "1", "87", None)
+    as_unit(review.way, submit_sheet, review.way.sheet_of(UNIT))
     await head.tap(act)
     assert any("nội dung vừa thay đổi" in text for text in head.texts)
     assert stage.period().stage is Stage.SCORING
