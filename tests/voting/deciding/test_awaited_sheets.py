@@ -37,7 +37,7 @@ async def test_the_table_waits_until_the_head_ends_the_time_and_all_are_told(sta
 
     await head.tap("Kết thúc nhận bảng")
     await head.tap("Kết thúc ngay")
-    assert f"xếp hạng: {UNIT}" in head.card
+    assert was_told(head, f"xếp hạng: {UNIT}")
     assert was_told(other, "đã kết thúc nhận bảng")
 
     await head.tap(OPEN)
