@@ -96,7 +96,7 @@ CI = {
         "zalo": "zalo_sheet",
     },
     "a reminder does not come": {
-        "autopilot": "conferences ending opening several_years without_meeting",
+        "autopilot": "conference_status conferences ending opening several_years without_meeting",
         "bot": "scheduler",
         "bot/sending": "delivery outbox",
         "reminders": "reminding_edges",

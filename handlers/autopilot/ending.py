@@ -7,7 +7,7 @@ from handlers.turn import Turn
 from handlers.year.calendar import load_visible_calendar, show_calendar_step
 from handlers.year.review_deadlines import parse_review_code
 from models.autopilot.queries.ended_reviews import lacks_successor
-from models.year.actions.paper_conference import mark_conference_held
+from models.meetings.actions.paper_conference import mark_conference_held
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
 

@@ -17,6 +17,7 @@ from handlers.navigation import home_button
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.year.layout_parts import make_rows
 from models.autopilot.queries.reviews import Opening, Review
+from models.meetings.rules import MeetingField
 from models.people.access import Seat
 from models.people.tables import Office, ScoringScope
 from models.scoring.tables import PeriodCode
@@ -145,7 +146,7 @@ def ask_for_consent(review: Review, t: Translator, *, is_head: bool, was_unused:
 
 
 def ask_whether_held(review: Review, t: Translator) -> Screen:
-    """Ask whether a conference that was not called in the bot took place."""
+    """Ask whether a conference without a roll call in the bot took place."""
     cluster_id = review.calendar.cluster_id
     year = review.calendar.year
     step = review.conference.step
@@ -154,9 +155,13 @@ def ask_whether_held(review: Review, t: Translator) -> Screen:
         "The calendar had it on %(day)s. Its reminders have stopped, unless you choose a new date.",
         day=t.day(review.conference.at, review.now),
     )
+    label = t("Not yet: choose a new date")
+    move = button(label, "calendar.move", cluster_id, year, step.value)
+    if called := review.conference.link:
+        move = button(label, "meeting.part", called.ref, MeetingField.STARTS)
     choices = [
         button(t("It has been held"), "autopilot.held", cluster_id, year, review.code.value, 1),
-        button(t("Not yet: choose a new date"), "calendar.move", cluster_id, year, step.value),
+        move,
     ]
     return _render_letter(review, title, body, choices)
 

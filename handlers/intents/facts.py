@@ -38,7 +38,11 @@ from models.shared.years import YearKind
 from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
 from models.voting.queries.motion import has_roll
 from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
-from models.year.queries.current_review import find_closing_year, find_current_review
+from models.year.queries.current_review import (
+    WAITS_FOR_HEAD,
+    find_closing_year,
+    find_current_review,
+)
 from models.year.queries.half_years import Half
 
 RIGHTS = {right.name.lower(): right for right in Right} | {"in_office": Right.RUN}
@@ -367,6 +371,17 @@ class Facts:
             and kind in ("", MeetingKind.THEMATIC, meeting.kind)
         )
         return min(ahead, key=lambda meeting: meeting.starts_at, default=None)
+
+    def find_meeting_to_move(self, kind: str) -> ListedMeeting | None:
+        """Return the coming meeting of a kind, or else a recent conference that was not held."""
+        coming = self.find_coming(kind)
+        if coming or kind == MeetingKind.THEMATIC:
+            return coming
+
+        since = self.turn.now - WAITS_FOR_HEAD
+        recent = (x for x in self._meetings if x.kind == kind and x.starts_at >= since)
+        last = max(recent, key=lambda meeting: meeting.starts_at, default=None)
+        return last if last and not last.is_held else None
 
     @property
     def meeting(self) -> int | None:

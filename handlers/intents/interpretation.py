@@ -238,7 +238,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     kind = find_meeting_kind(sentence) if intent == "minutes" else ""
     facts.named_meeting = "" if kind == MeetingKind.THEMATIC else kind
     if intent == "change_meeting":
-        facts.coming = facts.find_coming(find_meeting_kind(sentence))
+        facts.coming = facts.find_meeting_to_move(find_meeting_kind(sentence))
     facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""

@@ -20,10 +20,15 @@ from handlers.turn import Turn
 from handlers.year.review_deadlines_view import (
     make_dating_button,
 )
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.tables import MeetingKind
 from models.shared.dates import local_date
 from models.shared.leftovers import refuse_leftovers
-from models.year.queries.named_reviews import find_coming_review, find_meeting_step
+from models.year.queries.named_reviews import (
+    find_coming_review,
+    find_meeting_step,
+    find_review_to_move,
+)
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.rules.steps import YearStep
 
@@ -123,12 +128,10 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
 
 def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | None:
     """Take “hoãn hội nghị sang 28/12” for the planned day while no invitation has gone out."""
-    if command.verb is not Verb.MOVE_MEETING or facts.find_coming(command.title):
+    if command.verb is not Verb.MOVE_MEETING or facts.find_meeting_to_move(command.title):
         return None
     if step := find_meeting_step(command.title):
         return _propose_named_day(facts, command, step)
-    if command.title == MeetingKind.SIGNING:
-        return None
 
     label = facts.turn.t("Change the conference date")
     if not command.at:
@@ -139,13 +142,19 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
 def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> ScreenOpening | None:
     """Lead to the calendar's new day for the meeting that she has named, whatever its month."""
     label = facts.turn.t("Change the conference date")
-    planned = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)
+    planned = find_review_to_move(facts.session, facts.cluster, step, facts.turn.now)
     if not (command.at or command.days):
         question = button(label, "calendar.move", facts.cluster, planned.year, step)
         return None if command.place else ScreenOpening(question)
 
     at = command.moment if command.at else planned.at + timedelta(days=command.days)
-    # A conference whose day has gone by may still be open, and is then the one that she moves.
-    fitting = list_open_conferences(facts.session, facts.cluster, local_date(at), facts.turn.now)
-    year = min([planned.year, *(other.year for other in fitting if other.step is step)])
+    conferences = list_open_conferences(
+        facts.session, facts.cluster, local_date(at), facts.turn.now
+    )
+    if fitting := [other.year for other in conferences if other.step is step]:
+        coming = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)
+        year = min(coming.year, *fitting)
+    else:  # the conference that she means then says why not, and no later one takes the day
+        kind = MeetingKind(command.title)
+        year = min(planned.year, choose_meeting_year(facts.session, facts.cluster, kind, at))
     return ScreenOpening(make_dating_button(label, facts.cluster, YearConference(year, step), at))

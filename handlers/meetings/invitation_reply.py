@@ -357,10 +357,10 @@ def attach_authorisation(
 def _find_upcoming_invitation(
     turn: Turn, params: Mapping[str, Any], *, cancelled: bool = False
 ) -> tuple[MeetingState, InvitedUnit] | None:
-    """Find a letter's invitation if the meeting lies ahead and is, or is not, `cancelled`."""
+    """Find a letter's invitation if the meeting is still news and is, or is not, `cancelled`."""
     meeting = meeting_for(turn.session, turn.me, int(params["meeting"]))
     state = meeting_state(turn.session, meeting)
-    if state.is_cancelled is not cancelled or state.started(turn.now):
+    if state.is_cancelled is not cancelled or not state.is_news(turn.now):
         return None
     return _find_invitation(turn, meeting, params)
 
@@ -435,7 +435,7 @@ def write_cancellation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
 def write_observer_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Invite an observer to the meeting as it is now, or say that it is cancelled."""
     state = meeting_state(turn.session, meeting_for(turn.session, turn.me, int(params["meeting"])))
-    return None if state.started(turn.now) else letters.render_observer_letter(state, turn.t)
+    return letters.render_observer_letter(state, turn.t) if state.is_news(turn.now) else None
 
 
 def _find_delegation(

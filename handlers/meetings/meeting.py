@@ -23,7 +23,7 @@ from models.meetings.queries.meeting import (
     find_next_repeatable_meeting,
     list_cluster_meetings,
     list_invited_units,
-    lock_editable_meeting,
+    lock_movable_meeting,
     meeting_for,
     meeting_state,
     own_invitation,
@@ -114,7 +114,7 @@ def _find_powers(turn: Turn, meeting: Meeting) -> view.Powers:
 
 def load_editable_meeting(turn: Turn, meeting_id: int) -> tuple[Meeting, MeetingState]:
     """Load a meeting that the person runs and that can still be changed."""
-    meeting = lock_editable_meeting(turn.session, turn.me, meeting_id, turn.now)
+    meeting = lock_movable_meeting(turn.session, turn.me, meeting_id, turn.now)
     return meeting, meeting_state(turn.session, meeting)
 
 

@@ -128,7 +128,7 @@ def _find_status(meeting: ListedMeeting, now: datetime, t: Translator, *, counts
     if meeting.is_draft:
         return Status(t("being prepared"), "waiting")
     if meeting.starts_at <= now:
-        return Status(t("held"))
+        return Status(t("held") if meeting.is_held else t("no roll call"))
     if not counts:
         return Status(t("called"), "good")
     label = t(
@@ -326,7 +326,8 @@ def render_called_meeting(
     rows = make_rows(
         replace(main, style="primary", role=""),
         (other, button(t("Roll call"), "rollcall.show", meeting_id, role="link")),
-        may_change
+        powers.runs
+        and state.is_movable(now)
         and (
             button(t("Change the meeting"), "meeting.more", meeting_id, role="link"),
             button(t("Cancel the meeting"), "meeting.cancel", meeting_id, role="link"),

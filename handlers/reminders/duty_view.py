@@ -27,7 +27,8 @@ from models.reminders.duties.head_duties import Begin
 from models.scoring.tables import PeriodCode
 from models.shared.dates import days_between
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar_state import MEETING_OF, PERIOD_OF
+from models.year.queries.calendar_state import PERIOD_OF
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.rules.steps import YearStep
 
 QUESTION_SHOWN = 120
@@ -241,12 +242,12 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     elif duty.is_overdue(now):
         status = Status(t("Not finished"), "bad")
         when = t("Overdue since %(when)s", when=t.moment(duty.due_at))
-    is_past_suggestion = duty.is_suggested and now > duty.due_at
+    has_lapsed = now > duty.due_at and not duty.is_overdue(now)
     layout = Layout(
         name_duty(duty, names, t),
         context=names.name_owner(duty),
         status=status,
-        due="" if is_past_suggestion else describe_time_left(duty.due_at, now, t),
+        due="" if has_lapsed else describe_time_left(duty.due_at, now, t),
         body=join_lines(when, describe_cutoff(duty, now, t)),
     )
     if duty.kind is DutyKind.INVITATION and duty.is_overdue(now):  # now the meeting's day binds
@@ -324,6 +325,8 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
     if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:
         return t("Send the invitation by %(day)s if you can", day=t.day(duty.due_at, now))
+    if now > duty.due_at and not (duty.is_overdue(now) or duty.is_suggested):
+        return t("Due: %(when)s", when=t.moment(duty.due_at))
     return format_deadline(duty.due_at, now, t, is_suggested=duty.is_suggested)
 
 
@@ -415,7 +418,7 @@ def _find_beginning_route(duty: Duty, begin: str) -> tuple[str, ...]:
     if begin == Begin.PERIOD:
         return ("period.due", cluster, str(duty.about["year"]), _find_period_to_open(duty).value)
     if begin == Begin.MEETING:
-        return ("meeting.new", cluster, MEETING_OF[YearStep(duty.about["code"])].value)
+        return ("meeting.new", cluster, CONFERENCE_OF[YearStep(duty.about["code"])].value)
     return ("agreeing.close" if begin == Begin.CLOSE else "agreeing.next", duty.ref)
 
 

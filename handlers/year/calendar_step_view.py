@@ -154,13 +154,13 @@ def _offer_held_mark(
 ) -> Button | None:
     """Offer to note that a past conference was held on paper, or to take that back."""
     code = next((code for code in REVIEW_OF if REVIEW_OF[code].conference is state.step), None)
-    if code is None or state.link is not None:
+    if code is None:
         return None
 
     review = (*get_calendar_key(calendar), code.value)
-    if state.done:
+    if state.is_on_paper:
         return button(t("Not done after all"), "autopilot.held", *review, 0, role="link")
-    if state.starts_at > now:
+    if state.done or state.starts_at > now or state.is_held(now):
         return None
     return button(t("It has been held"), "autopilot.held", *review, 1)
 

@@ -124,4 +124,6 @@ def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         return None
     if schedule.preparatory_at:  # without an hour, unless the head gave one
         schedule = replace(schedule, preparatory_at=calendar.plan[YearStep.PREPARATORY])
-    return view.render_adopted_deadlines_letter(seat.cluster_name, year, code, schedule, turn.t)
+    return view.render_adopted_deadlines_letter(
+        seat.cluster_name, year, code, schedule, turn.t, is_moved=params.get("moved", False)
+    )

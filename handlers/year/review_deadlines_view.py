@@ -185,10 +185,22 @@ def render_conference_today(
 
 
 def render_adopted_deadlines_letter(
-    cluster_name: str, year: int, code: PeriodCode, schedule: Schedule, t: Translator
+    cluster_name: str,
+    year: int,
+    code: PeriodCode,
+    schedule: Schedule,
+    t: Translator,
+    *,
+    is_moved: bool = False,
 ) -> Screen:
-    """Tell a member of the deadlines that the head has adopted."""
+    """Tell a member of the deadlines that the head has adopted, and if the conference has moved."""
     layout = replace(_lay_out_deadlines(year, code, schedule, t), context=cluster_name)
+    if is_moved and schedule.conference_at:
+        news = t(
+            "The conference has been moved to %(when)s.",
+            when=format_step_date(schedule.conference_at, t),
+        )
+        layout = replace(layout, body=news)
     return compose(layout, ((home_button(t),),))
 
 

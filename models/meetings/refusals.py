@@ -31,6 +31,11 @@ class MeetingStarted(Refusal):
 
 
 @dataclass(eq=False)
+class MeetingTimePassed(MeetingStarted):
+    words = "The meeting was planned for %(at)s, which has passed. Please give it a new time first."
+
+
+@dataclass(eq=False)
 class AnswerAfterMeeting(Refusal):
     at: datetime
     words = (

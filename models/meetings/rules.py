@@ -217,7 +217,8 @@ def check_times(starts_at: datetime, ends_at: Value, answer_by: Value, now: date
 
 def is_soon(moments: Iterable[Value], now: datetime) -> bool:
     """Return whether one of these starts is so near that news must ignore quiet hours."""
-    return any(isinstance(moment, datetime) and moment - now < SOON for moment in moments)
+    starts = (moment for moment in moments if isinstance(moment, datetime))
+    return any(local_date(start) >= local_date(now) and start - now < SOON for start in starts)
 
 
 def split_guest_names(names: str) -> tuple[str, ...]:

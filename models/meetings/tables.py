@@ -2,10 +2,12 @@
 
 from datetime import datetime
 from enum import StrEnum
+from typing import Any
 
-from sqlalchemy import JSON, Column, Text, UniqueConstraint, text
+from sqlalchemy import JSON, Column, Row, Text, UniqueConstraint, text
 from sqlmodel import Field
 
+from models.meetings.rules import is_roll_current
 from models.shared.tables import Table, make_enum_column
 
 
@@ -69,6 +71,18 @@ class Meeting(Table, table=True):
         default_factory=dict, sa_column=Column(JSON, nullable=False, server_default="{}")
     )
     """When each step without a vote, such as the report, ended; in ISO format."""
+    is_held_on_paper: bool = Field(
+        default=False, sa_column_kwargs={"server_default": text("false")}
+    )
+    """The head has said that it was held, although nobody called roll here."""
+
+
+def is_meeting_held(meeting: Meeting | Row[Any]) -> bool:
+    """Say whether roll was called for a meeting's date, or the head has ended or confirmed it."""
+    if meeting.closed_at is not None or meeting.is_held_on_paper:
+        return True
+    opened_at = meeting.roll_opened_at
+    return opened_at is not None and is_roll_current(opened_at, meeting.starts_at)
 
 
 class HallCode(Table, table=True):

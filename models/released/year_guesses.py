@@ -5,8 +5,11 @@ from datetime import date, datetime, timedelta
 from sqlmodel import Session
 
 from models.meetings.tables import MeetingKind
+from models.people.rules.beginning import FirstStep, propose_beginning
 from models.people.rules.year_head import MONTHS_TO_FINISH, is_successors_term, list_years_headed
+from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
+from models.shared.years import YearKind
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.current_review import pick_current_review
 
@@ -64,3 +67,11 @@ def find_year_to_finish(
     if year is None or year == handed_over or months > MONTHS_TO_FINISH:
         return None
     return year if is_successors_term(to_on + timedelta(days=1), next_to_on, year) else None
+
+
+def find_untold_year(kind: YearKind, code: PeriodCode, at: datetime) -> int:
+    """Return the year of a review by the season of its conference."""
+    day = local_date(at)
+    if code is PeriodCode.YEAR_END:
+        return propose_beginning(kind, FirstStep.REVIEW, day).year
+    return kind.year_of(day)

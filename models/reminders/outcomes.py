@@ -137,7 +137,7 @@ def _has_begun(duty: _Ended) -> bool:
         return duty.has(Period, col(Period.stage).not_in(stages), NOT_CANCELLED, id=duty.subject)
     if duty.detail in {*YearStep}:
         calendar = year_calendar(session, duty.cluster_id, duty.subject, duty.now)
-        return calendar.state(YearStep(duty.detail)).link is not None
+        return calendar.get_conference(YearStep(duty.detail)).link is not None
     return find_period(session, duty.cluster_id, duty.subject, PeriodCode(duty.detail)) is not None
 
 

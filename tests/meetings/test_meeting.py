@@ -6,6 +6,7 @@ import pytest
 
 from models.meetings.actions import meeting as act
 from models.meetings.actions.copy_last_meeting import COPIED_FIELDS, prepare_like
+from models.meetings.actions.rollcall import open_roll
 from models.meetings.queries.meeting import list_cluster_meetings, meeting_for
 from models.meetings.refusals import (
     AnswerByTooLate,
@@ -716,6 +717,7 @@ def test_cancelled_twice_it_is_cancelled_once_and_not_changed_any_more(flat):
 def test_a_started_meeting_is_neither_changed_nor_cancelled(flat):
     meeting = Gathering(flat)
     flat.clock.advance(STARTS - flat.clock())
+    meeting.by(open_roll, meeting.id, None)
     with pytest.raises(MeetingStarted):
         meeting.change({MeetingField.PLACE: "B"})
     with pytest.raises(MeetingStarted):

@@ -8,7 +8,7 @@ from sqlmodel import update
 
 from bot.database import alembic_config
 from models.admin.queries.cluster_overview import list_years
-from models.meetings.actions.meeting import change_meeting, create_draft
+from models.meetings.actions.meeting import call_meeting, change_meeting, create_draft
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.refusals import NotForYou
@@ -21,9 +21,11 @@ from models.voting.tables import Motion, ReviewSession
 from models.year.queries.current_review import (
     find_closing_year,
     find_current_review,
+    find_year_to_close,
     find_year_to_plan,
 )
 from models.year.tables import StepDone
+from tests.autopilot.calendar_helpers import set_conference
 from tests.elections.outgoing_head_helpers import hand_over
 from tests.honours.honours_helpers import FLAG
 from tests.voting.corrections.table_votes_helpers import Review
@@ -60,6 +62,28 @@ def test_a_cluster_has_no_review_of_a_year_before_its_first(either_stage):
     assert read_years(either_stage, 2027, 1, 4) == (2026, END, 2026, 2027)
     assert read_years(either_stage, 2027, 4, 1) == (2027, MID, 2027, 2027)
     assert either_stage.do(lambda s: list_years(s, date(2026, 1, 4))) == ([2026], 2026)
+
+
+def test_a_closing_conference_never_closes_a_year_that_has_just_begun(flat):
+    set_all(flat, EmulationYear, year=2027)
+    jump_to(flat, 2027, 1, 4)
+    sitting = SessionDriver(flat)
+    starts_at = datetime(2027, 1, 22, 1, tzinfo=UTC)
+
+    meeting_id = sitting.by(create_draft, 1, MeetingKind.YEAR_END, "Hội nghị", starts_at)
+    sitting.by(call_meeting, meeting_id)
+    set_conference(flat, starts_at.date())
+
+    assert [meeting.year for meeting in flat.rows(Meeting)] == [2026]
+    assert read_years(flat, 2027, 1, 4)[:2] == (2026, END)
+
+
+def test_opening_the_year_end_scoring_names_the_year_to_close(flat):
+    assert flat.do(lambda session: find_year_to_close(session, 1, date(2026, 1, 22))) == 2025
+
+    flat.open_period()
+
+    assert flat.do(lambda session: find_year_to_close(session, 1, date(2026, 1, 22))) == 2026
 
 
 def test_a_school_year_goes_on_through_january(flat):

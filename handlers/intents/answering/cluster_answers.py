@@ -20,7 +20,6 @@ from models.people.tables import Office, Role
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.voting.queries.conferences.conference import find_unrecorded_election
 from models.year.queries.calendar import year_calendar
-from models.year.queries.calendar_state import MEETING_OF
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.named_reviews import find_coming_review
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -116,8 +115,8 @@ def _tell_plans(facts: Facts) -> Answer:
             what=name_calendar_step(state.step, t),
             when=format_short_date(state.at, t, turn.now),
         )
-        for state in calendar.steps
-        if state.step in MEETING_OF and state.source is not DateSource.USUAL
+        for state in calendar.conferences
+        if state.source is not DateSource.USUAL
         if calendar.is_ahead(state.step, turn.now)
     ]
     sentence = join_lines(

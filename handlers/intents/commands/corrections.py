@@ -133,7 +133,7 @@ def names_other_meeting(facts: Facts, command: Command, kind: str) -> bool:
     """Say whether a kind of meeting was named which is not the one that a command moves."""
     if command.verb is not Verb.MOVE_MEETING or kind == MeetingKind.THEMATIC:
         return False
-    return facts.find_coming(kind) != facts.find_coming(command.title)
+    return facts.find_meeting_to_move(kind) != facts.find_meeting_to_move(command.title)
 
 
 def _change_hours(command: Command, sentence: Sentence) -> Command | None:

@@ -149,10 +149,11 @@ class MoveMeeting(_OfMeeting):
     def find_lack(self, facts: Facts, command: Command) -> str:
         if lack := super().find_lack(facts, command):
             return lack
-        named = facts.find_coming(command.title)
+        named = facts.find_meeting_to_move(command.title)
         if named is None and facts.coming:
             return "named_meeting"
-        return "" if named and named.starts_at > facts.turn.now else "ahead"
+        is_movable = named and (named.starts_at > facts.turn.now or not named.is_held)
+        return "" if is_movable else "ahead"
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Change it and notify the units")

@@ -42,7 +42,7 @@ from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
-from models.year.queries.named_reviews import find_coming_review, find_meeting_step
+from models.year.queries.named_reviews import find_meeting_step, find_review_to_move
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
@@ -127,10 +127,12 @@ def _list_other_subjects(facts: Facts, command: Command, sentence: Sentence) -> 
 
 
 def _fill_named_meeting(facts: Facts, command: Command, frame: Sentence) -> Command:
-    """Tie a command to the called meeting that it names, if another one comes before that."""
-    is_move = command.verb is Verb.MOVE_MEETING
-    named = facts.find_coming(command.title if is_move else free_text.find_meeting_kind(frame))
-    if named is None or named == facts.coming:
+    """Tie a command to the called meeting that it names, unless that is the coming one."""
+    if command.verb is Verb.MOVE_MEETING:
+        named = facts.find_meeting_to_move(command.title)
+    else:
+        named = facts.find_coming(free_text.find_meeting_kind(frame))
+    if named is None or named == facts.find_coming(""):
         return command
     meeting = meeting_for(facts.session, facts.turn.me, named.meeting_id)
     return replace(command, subject=meeting.id, version=meeting.version)
@@ -234,10 +236,10 @@ def _find_start_to_move(facts: Facts, command: Command) -> datetime | None:
     """Return when the meeting that a command moves begins, by its invitation or the calendar."""
     if command.verb is not Verb.MOVE_MEETING:
         return None
-    if called := facts.find_coming(command.title):
+    if called := facts.find_meeting_to_move(command.title):
         return called.starts_at
     if step := find_meeting_step(command.title):
-        return find_coming_review(facts.session, facts.cluster, step, facts.turn.now).at
+        return find_review_to_move(facts.session, facts.cluster, step, facts.turn.now).at
     return None
 
 
@@ -393,7 +395,9 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
         start, end = to_local_time(command.moment), hours[1].to_time()
         minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
         command = replace(command, minutes=minutes % (_DAY_MINUTES // 2))  # “từ 7h tối đến 9h”
-    is_only_planned = find_meeting_step(command.title) and not facts.find_coming(command.title)
+    is_only_planned = find_meeting_step(command.title) and not facts.find_meeting_to_move(
+        command.title
+    )
     if verb is Verb.MOVE_MEETING and is_only_planned:
         return command  # it has no invitation to open instead
     return None if command.is_blank and not command.remarks else command

@@ -19,13 +19,14 @@ from models.criteria.actions import add_version, adopt_version
 from models.criteria.tables import SetState
 from models.meetings.actions.review_deadlines import (
     adopt_schedule,
-    find_untold_year,
     propose_schedule,
 )
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.queries.members import joined_people, office_people
 from models.people.queries.year_kind import load_year_kind
+from models.people.rules.beginning import FirstStep, propose_beginning
 from models.scoring.tables import PeriodCode
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
@@ -129,7 +130,8 @@ def _suggest_date(
 def offer_untold_date(session: Session, cluster_id: int, at: datetime, now: datetime) -> Result:
     """Offer the review that an earlier version's form has shown, though it sends only the date."""
     kind = load_year_kind(session, cluster_id)
-    closes_from, _ = kind.closing_season(find_untold_year(kind, PeriodCode.YEAR_END, at))
+    by_season = propose_beginning(kind, FirstStep.REVIEW, local_date(at))
+    closes_from, _ = kind.closing_season(by_season.year)
     code = PeriodCode.YEAR_END if local_date(at) >= closes_from else PeriodCode.MID_YEAR
     return offer_conference(session, cluster_id, code, at, now)
 
@@ -139,7 +141,7 @@ def offer_conference(
 ) -> Result:
     """Do `offer_date` for a script or an earlier version's form, which names no year."""
     me = make_stand_in_head(session, cluster_id)
-    year = find_untold_year(load_year_kind(session, cluster_id), code, at)
+    year = choose_meeting_year(session, cluster_id, REVIEW_OF[code].kind, at)
     if not has_head_joined(session, cluster_id, local_date(now)):
         begin_with_review(session, me, cluster_id, year, now)
     conference = YearConference(year, REVIEW_OF[code].conference)

@@ -96,7 +96,7 @@ class Review:
     @property
     def is_ahead(self) -> bool:
         """Whether the calendar still has to lead to it."""
-        if not self.calendar.reminds_of_reviews or self.conference.done:
+        if not self.calendar.reminds_of_reviews or self.calendar.is_behind(self.code, self.now):
             return False
         if self.code is PeriodCode.MID_YEAR and self.calendar.state(YearStep.YEAR_REPORT).link:
             return False

@@ -10,6 +10,7 @@ from models.meetings.queries.meeting import (
     find_start_time,
     invited_ids,
     lock_editable_meeting,
+    lock_movable_meeting,
     meeting_for,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
@@ -214,7 +215,7 @@ def _remind(
 def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: datetime) -> bool:
     """Cancel a called meeting; return False if it was cancelled already.
 
-    Who: the cluster's head. When: it has not begun. Does: tells everybody invited the reason, and
+    Who: the cluster's head. When: it is not held. Does: tells everybody invited the reason, and
     ends their duties for it. Refuses: NotForYou, NotYourCluster, MeetingNotCalled, MeetingStarted,
     WhyNeeded, TextTooLong.
     """
@@ -223,7 +224,7 @@ def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: 
         raise MeetingNotCalled
     if meeting.cancelled_at is not None:
         return False
-    lock_editable_meeting(session, me, meeting_id, now)
+    lock_movable_meeting(session, me, meeting_id, now)
     meeting.cancelled_at = now
     meeting.cancelled_why = clean_reason(why)
     meeting.version += 1
@@ -305,7 +306,7 @@ def create_draft(
     # Locked, so that two simultaneous presses create one draft.
     session.get(Cluster, cluster_id, with_for_update={"key_share": True})
     drafts = select(Meeting.id).filter_by(cluster_id=cluster_id, called_at=None, cancelled_at=None)
-    same = session.exec(drafts.filter_by(kind=kind, starts_at=starts_at)).first()
+    same = session.exec(drafts.filter_by(kind=kind, year=year, starts_at=starts_at)).first()
     if same is not None:
         return same
     meeting = Meeting(
@@ -345,13 +346,15 @@ def change_meeting(
 ) -> bool:
     """Change fields of a meeting, and return whether anything changed.
 
-    Who: the cluster's head. When: it is not cancelled and not begun; `version` is the one that was
-    on screen. Does: a new start also moves the end and the answer deadline. Once it is called,
-    everybody invited is told of the change, and must answer again for a new start. Refuses:
-    NotForYou, NotYourCluster, MeetingCancelled, MeetingStarted, MeetingChanged, DateInPast,
-    MeetingEndsFirst, AnswerByTooLate, and what `checked_text` raises.
+    Who: the cluster's head. When: it is not cancelled and not held; once its time has passed, only
+    with a new start; `version` is the one that was on screen. Does: a new start also moves the end
+    and the answer deadline, but never changes a conference's year. Once it is called, everybody
+    invited is told of the change, and must answer again for a new start. Refuses: NotForYou,
+    NotYourCluster, MeetingCancelled, MeetingStarted, MeetingChanged, DateInPast, MeetingEndsFirst,
+    AnswerByTooLate, and what `checked_text` raises.
     """
-    meeting = lock_editable_meeting(session, me, meeting_id, now)
+    lock = lock_movable_meeting if MeetingField.STARTS in changes else lock_editable_meeting
+    meeting = lock(session, me, meeting_id, now)
     wanted = add_implied_changes(_checked(changes), meeting.starts_at, meeting.ends_at, now)
     fresh = {part: to for part, to in wanted.items() if getattr(meeting, part.value) != to}
     if not fresh:
@@ -363,7 +366,7 @@ def change_meeting(
         _check_order(meeting, fresh, now)
     for part, to in fresh.items():
         setattr(meeting, part.value, to)
-    if MeetingField.STARTS in fresh and meeting.kind not in (MeetingKind.MID_YEAR, *_REVIEWS):
+    if MeetingField.STARTS in fresh and meeting.kind is MeetingKind.THEMATIC:
         meeting.year = choose_meeting_year(
             session, meeting.cluster_id, meeting.kind, meeting.starts_at
         )

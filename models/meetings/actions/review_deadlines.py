@@ -6,16 +6,13 @@ from functools import partial
 from sqlmodel import Session
 
 from models.meetings.actions import meeting
-from models.meetings.queries.meeting import lock_editable_meeting
+from models.meetings.queries.meeting import lock_movable_meeting
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.rules import MeetingField, is_soon
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
 from models.people.queries.members import list_other_people, member_units
-from models.people.rules.beginning import (
-    FirstStep,
-    propose_beginning,
-)
 from models.scoring.access import lock_period_with_right
 from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
@@ -26,7 +23,6 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import end_of_day, end_of_working_day, local_date
 from models.shared.refusals import DateInPast, UnknownButton
-from models.shared.years import YearKind
 from models.year.actions.beginning import begin_with_review
 from models.year.actions.calendar import (
     invalidate_year_screens,
@@ -38,6 +34,7 @@ from models.year.actions.conference_kind import drop_conference_dates, find_repl
 from models.year.queries.beginning import load_beginning
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import YearCalendar
+from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.review_deadlines import FIRST_OPEN, REVIEW_OF
 from models.year.refusals import (
     ConferenceTooFar,
@@ -75,13 +72,14 @@ def propose_schedule(
     ReviewUnderWay.
     """
     review = REVIEW_OF[code]
-    year = year or find_untold_year(access.get_year_kind(me, cluster_id), code, conference_at)
+    access.seat_in(me, cluster_id)
+    year = year or choose_meeting_year(session, cluster_id, review.kind, conference_at)
     access.require(me, cluster_id, Right.RUN, year)
     _check_day(session, cluster_id, year, conference_at, now)
 
     calendar = year_calendar(session, cluster_id, year, now)
     link = calendar.state(review.conference).link
-    called = lock_editable_meeting(session, me, link.ref, now) if link else None
+    called = lock_movable_meeting(session, me, link.ref, now) if link else None
     if calendar.state(review.conference).done:
         raise StepIsDone
     replaced = find_replaced_conference(calendar, review.conference, conference_at, now, instead_of)
@@ -105,14 +103,6 @@ def propose_schedule(
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
         replaces=replaced,
     )
-
-
-def find_untold_year(kind: YearKind, code: PeriodCode, at: datetime) -> int:
-    """Return the year that a script or an earlier version's button means, which names none."""
-    day = local_date(at)
-    if code is PeriodCode.YEAR_END:
-        return propose_beginning(kind, FirstStep.REVIEW, day).year
-    return kind.year_of(day)
 
 
 def _check_day(session: Session, cluster_id: int, year: int, at: datetime, now: datetime) -> None:
@@ -193,7 +183,7 @@ def adopt_schedule(
     if period and proposal.deadlines:
         _move_limits(session, me, period, proposal.deadlines, now)
     if link := calendar.state(review.conference).link:
-        version = lock_editable_meeting(session, me, link.ref, now).version
+        version = lock_movable_meeting(session, me, link.ref, now).version
         meeting.change_meeting(
             session, me, link.ref, {MeetingField.STARTS: conference_at}, version, now
         )
@@ -204,7 +194,7 @@ def adopt_schedule(
         session.get_one(CalendarStep, (cluster_id, year, review.conference.value)).is_chosen = True
     start_calendar(session, cluster_id, year, now)
 
-    _tell_members(session, me, cluster_id, code, proposal, now)
+    _tell_members(session, me, calendar, code, proposal, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
 
@@ -212,18 +202,25 @@ def adopt_schedule(
 def _tell_members(
     session: Session,
     me: Actor,
-    cluster_id: int,
+    before: YearCalendar,
     code: PeriodCode,
     proposal: ScheduleProposal,
     now: datetime,
 ) -> None:
+    cluster_id = before.cluster_id
     year = proposal.year
     conference_at = proposal.conference_at
     people = list_other_people(session, me, cluster_id, local_date(now))
     key = f"{cluster_id}:{proposal.fingerprint}:{now.isoformat()}"
     facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
+
+    step = REVIEW_OF[code].conference
+    old = before.state(step)
+    was_known = before.is_dated(old) or before.find_status(step, now) is ConferenceStatus.PAST
+    facts["moved"] = was_known and old.starts_at != conference_at
+
     if not proposal.deadlines:
-        steps = [[REVIEW_OF[code].conference.value, conference_at.isoformat()]]
+        steps = [[step.value, conference_at.isoformat()]]
         enqueue_daytime_letters(session, now, "plan-moved", key, people, **facts, steps=steps)
     elif is_soon([conference_at], now):
         enqueue_letters(session, now, "schedule", key, people, **facts)

@@ -239,6 +239,7 @@ def open_roll(
     if (meeting.roll_opened_at, meeting.roll_until) == (since, until):
         return
     old = meeting.roll_until
+    meeting.is_held_on_paper = False
     meeting.roll_opened_at = since
     meeting.roll_until = until
     _note_window(session, me, meeting, audit_verbs.ROLL_OPENED, old, now)

@@ -7,9 +7,16 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import ColumnElement, case, func
 from sqlmodel import Session, col, select
 
-from models.meetings.refusals import MeetingCancelled, MeetingStarted, NotInvited
+from models.meetings.refusals import MeetingCancelled, MeetingStarted, MeetingTimePassed, NotInvited
 from models.meetings.rules import suggest_start_times
-from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper, Reply
+from models.meetings.tables import (
+    Invitee,
+    Meeting,
+    MeetingKind,
+    MeetingPaper,
+    Reply,
+    is_meeting_held,
+)
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.queries.members import Speaker, list_representatives, unit_names
@@ -18,15 +25,10 @@ from models.people.tables import Cluster, ClusterKind, Membership, Person, valid
 from models.shared.dates import local_date, to_local_time
 from models.shared.tables import same_fields, select_columns
 from models.shared.text import fold_text
-from models.year.rules.steps import YearStep
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.tables import CalendarStep
 
-STEP_OF = {
-    MeetingKind.SIGNING: YearStep.SIGNING,
-    MeetingKind.MID_YEAR: YearStep.MID_REVIEW,
-    MeetingKind.PREPARATORY: YearStep.PREPARATORY,
-    MeetingKind.YEAR_END: YearStep.YEAR_REVIEW,
-}
+STEP_OF = {kind: step for step, kind in CONFERENCE_OF.items()}
 """The step of the year's calendar on whose day such a meeting is held."""
 
 
@@ -66,6 +68,7 @@ class MeetingState:
     roll_opened_at: datetime | None
     closed_at: datetime | None
     papers: tuple[MeetingFile, ...]
+    is_held: bool = False
 
     @property
     def is_draft(self) -> bool:
@@ -85,6 +88,15 @@ class MeetingState:
         """Return whether it is called, not cancelled and still ahead, so open to answers."""
         return not (self.is_draft or self.is_cancelled or self.started(now))
 
+    def is_movable(self, now: datetime) -> bool:
+        """Return whether it can be moved or cancelled: also after its time, until it is held."""
+        return not (self.is_cancelled or (self.is_held and self.started(now)))
+
+    def is_news(self, now: datetime) -> bool:
+        """Return whether a letter about it matters: it is ahead, or was called off afterwards."""
+        is_cancelled_late = self.cancelled_at is not None and self.started(self.cancelled_at)
+        return is_cancelled_late or not self.started(now)
+
 
 @dataclass(frozen=True, slots=True)
 class ListedMeeting:
@@ -98,6 +110,7 @@ class ListedMeeting:
     is_cancelled: bool
     answered: int
     invited: int
+    is_held: bool = False
 
 
 # -- loading with a check of rights ----------------------------------------------------------------
@@ -121,16 +134,27 @@ def meeting_for(
     return access.yearly_row_for(session, me, Meeting, meeting_id, right, lock=lock)
 
 
-def lock_editable_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> Meeting:
-    """Load and lock a meeting that the actor runs and that can still be changed.
+def lock_movable_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> Meeting:
+    """Load and lock a meeting that the actor runs and that can still be moved or cancelled.
 
-    Raises MeetingCancelled; MeetingStarted once a meeting that was called has begun.
+    Raises MeetingCancelled; MeetingStarted once it has begun and is held.
     """
     meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
-    if meeting.called_at is not None and find_start_time(meeting) <= now:
+    if is_meeting_held(meeting) and find_start_time(meeting) <= now:
         raise MeetingStarted(find_start_time(meeting))
+    return meeting
+
+
+def lock_editable_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> Meeting:
+    """Load and lock a meeting that the actor runs and that is a draft, or lies ahead.
+
+    Raises MeetingTimePassed, and what `lock_movable_meeting` raises.
+    """
+    meeting = lock_movable_meeting(session, me, meeting_id, now)
+    if meeting.called_at is not None and meeting.starts_at <= now:
+        raise MeetingTimePassed(meeting.starts_at)
     return meeting
 
 
@@ -151,6 +175,7 @@ def meeting_state(session: Session, meeting: Meeting) -> MeetingState:
         cluster_name=cluster.name,
         cluster_kind=cluster.kind,
         papers=_papers(session, meeting.id),
+        is_held=is_meeting_held(meeting),
     )
 
 
@@ -205,6 +230,7 @@ def _listed(meeting: Meeting, answered: int, invited: int) -> ListedMeeting:
         is_cancelled=meeting.cancelled_at is not None,
         answered=answered,
         invited=invited,
+        is_held=is_meeting_held(meeting),
     )
 
 

@@ -7,7 +7,7 @@ from sqlmodel import Session
 from models.meetings.tables import MeetingKind
 from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import local_date
-from models.year.queries.current_review import find_closing_year, find_year_to_plan
+from models.year.queries.current_review import find_year_to_close, find_year_to_plan
 
 
 def choose_meeting_year(
@@ -16,7 +16,7 @@ def choose_meeting_year(
     """Return the year that a meeting would close or launch; for any other, the year of its day."""
     day = local_date(starts_at)
     if kind in (MeetingKind.PREPARATORY, MeetingKind.YEAR_END):
-        return find_closing_year(session, cluster_id, day)
+        return find_year_to_close(session, cluster_id, day)
     if kind is MeetingKind.SIGNING:
         return find_year_to_plan(session, cluster_id, day)
     return load_year_kind(session, cluster_id).year_of(day)

@@ -12,8 +12,8 @@ from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
-from models.year.queries.calendar_state import MEETING_OF
 from models.year.queries.coming_meetings import list_meetings_to_call, list_running_years
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.current_review import list_nearby_years
 from models.year.rules.steps import YearStep, usual_moment
 
@@ -41,7 +41,7 @@ def _has_near_date(records: YearRecords, year: int, now: datetime) -> bool:
     """Tell from the rows alone whether the year's calendar is worth building."""
     year_kind = records.clusters[0].year_kind
     dates = {step.value: usual_moment(step, year, year_kind) for step in _CONFERENCES}
-    dates |= {x.code: x.at for x in records.dates if x.year == year and x.code in MEETING_OF}
+    dates |= {x.code: x.at for x in records.dates if x.year == year and x.code in CONFERENCE_OF}
     return any(now < at <= now + LOOKED_AHEAD for at in dates.values())
 
 

@@ -12,7 +12,7 @@ from models.people.rules.features import Feature, read_features
 from models.people.tables import Office, ScoringScope
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.tables import PeriodCode, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import end_of_working_day, local_date
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.calendar_state import (
     MEETING_OF,
@@ -21,7 +21,8 @@ from models.year.queries.calendar_state import (
     StepState,
     YearCalendar,
 )
-from models.year.queries.calendar_steps import Key, read_steps
+from models.year.queries.calendar_steps import Key, read_conference, read_steps
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.inherited_dates import map_inherited_dates
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
@@ -32,6 +33,7 @@ from models.year.queries.scored_periods import is_in_scope
 from models.year.rules.expected_dates import GivenDates, derive_dates
 from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import (
+    DAYS_FOR_DOSSIER,
     LATER,
     DateSource,
     YearStep,
@@ -63,6 +65,9 @@ def build_calendar(
     """
     is_stored = any((row.cluster_id, row.year) == (cluster_id, year) for row in records.planned)
     inherited = {} if is_stored else map_inherited_dates(records, cluster_id, year)
+    had_agreement = any(
+        (x.cluster_id, x.year) == (cluster_id, year - 1) for x in records.agreements
+    )
 
     records = records.narrow(cluster_id, year)
     schedules = build_schedules(records.dates, records.meetings, records.planned)
@@ -73,6 +78,7 @@ def build_calendar(
     void = _list_void_meetings(steps, records)
     steps = [replace(state, is_void=True) if state.step in void else state for state in steps]
     steps = _waive_conferences(steps, records)
+    steps = _follow_late_vote(steps, records)
 
     own = {sheet.period_id: sheet for sheet in sheets}
     for period in (row for row in records.periods if row.period in reviews):
@@ -107,7 +113,28 @@ def build_calendar(
         opening_mode=cluster.opening_mode,
         reminds_of_reviews=cluster.reminds_of_reviews,
         year_kind=cluster.year_kind,
+        launch=_find_launch(steps, records, now, had_agreement=had_agreement),
     )
+
+
+def _find_launch(
+    steps: Iterable[StepState], records: YearRecords, now: datetime, *, had_agreement: bool
+) -> StepState | None:
+    """Return the launch if it was called, or its day was typed for this year or an earlier one.
+
+    The deadline of an agreement, this year's or the last's, is no day of a conference.
+    """
+    signing = next(state for state in steps if state.step is YearStep.SIGNING)
+    launch = read_conference(records, signing, now)
+    if launch.link is not None:
+        return launch
+
+    typed_at = next((x.at for x in records.dates if x.code == signing.step and x.is_chosen), None)
+    if typed_at and local_date(typed_at) == local_date(signing.at):
+        launch = replace(launch, at=typed_at)
+    elif had_agreement or signing.source is not DateSource.LAST_YEAR:
+        return None
+    return replace(launch, is_void=_is_called_off(launch, records))
 
 
 def _replace_expected(
@@ -170,26 +197,28 @@ def _list_void_meetings(steps: Iterable[StepState], records: YearRecords) -> set
 
     A default lapses once the dossier is sent, or if the cluster was set up after that day.
     """
-    dated_at = {row.code: row.set_at for row in records.dates}
     set_up_on = next((row.closing_chosen_on for row in records.years), None)
-
-    def is_called_off(state: StepState) -> bool:
-        return any(
-            state.is_suggested or row.at >= dated_at.get(state.step, row.at)
-            for row in records.cancelled
-            if row.kind is MEETING_OF[state.step]
-        )
 
     def has_lapsed(state: StepState) -> bool:
         is_missed = set_up_on is not None and local_date(state.at) <= set_up_on
         return state.source is DateSource.USUAL and (is_missed or bool(records.dossiers))
 
     uncalled = (state for state in steps if state.step in MEETING_OF and state.link is None)
-    return {state.step for state in uncalled if is_called_off(state) or has_lapsed(state)}
+    return {state.step for state in uncalled if _is_called_off(state, records) or has_lapsed(state)}
+
+
+def _is_called_off(state: StepState, records: YearRecords) -> bool:
+    """Say whether a step's meeting was cancelled, and has not been dated again."""
+    dated_at = {row.code: row.set_at for row in records.dates}
+    return any(
+        state.is_suggested or row.at >= dated_at.get(state.step, row.at)
+        for row in records.cancelled
+        if row.kind is CONFERENCE_OF[state.step]
+    )
 
 
 def _waive_conferences(steps: Iterable[StepState], records: YearRecords) -> list[StepState]:
-    """Mark the default conference of each review whose table was approved without a meeting."""
+    """Mark the default or cancelled conference of each review that was decided without one."""
     approved = {row.period for row in records.periods if row.is_voted and row.stage.is_fixed}
     if any(row.kind is MeetingKind.PREPARATORY for row in records.meetings):
         approved.discard(PeriodCode.YEAR_END)
@@ -197,10 +226,25 @@ def _waive_conferences(steps: Iterable[StepState], records: YearRecords) -> list
     conferences = {review.conference for code, review in REVIEW_OF.items() if code in approved}
     return [
         replace(state, is_waived=True)
-        if state.step in conferences and state.source is DateSource.USUAL
+        if state.step in conferences and (state.source is DateSource.USUAL or state.is_void)
         else state
         for state in steps
     ]
+
+
+def _follow_late_vote(steps: list[StepState], records: YearRecords) -> list[StepState]:
+    """Expect the dossier and the handover no sooner after a vote than after a conference."""
+    period = next((row for row in records.periods if row.period is PeriodCode.YEAR_END), None)
+    if not (period and period.is_voted and period.locked_at):
+        return steps
+    states = {state.step: state for state in steps}
+    conference = states[YearStep.YEAR_REVIEW]
+    if not (conference.is_waived or conference.is_past(period.locked_at)):
+        return steps
+
+    earliest = end_of_working_day(period.locked_at, DAYS_FOR_DOSSIER)
+    early = (step for step in (YearStep.DOSSIER, YearStep.HANDOVER) if states[step].at < earliest)
+    return _replace_expected(steps, dict.fromkeys(early, earliest), DateSource.DERIVED)
 
 
 def _list_hidden_steps(

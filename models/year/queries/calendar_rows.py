@@ -154,6 +154,8 @@ CALLED = _select_yearly(
     Meeting.closed_at,
     Meeting.roll_until,
     Meeting.called_at,
+    Meeting.roll_opened_at,
+    Meeting.is_held_on_paper,
 ).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None))
 _PARTS = {
     "clusters": select_columns(
@@ -198,6 +200,7 @@ _PARTS = {
         Period.grace_days,
         Period.late_until,
         Period.closed_at,
+        Period.locked_at,
         Period.explain_until,
         _EXPLAINED_BY.scalar_subquery().label("explained_by"),
         Period.review_due_at,

@@ -12,6 +12,7 @@ from models.people.tables import ClusterKind, OpeningMode, ScoringScope
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.years import YearKind
+from models.year.queries.conferences import CONFERENCE_OF, ConferenceStatus
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
 )
@@ -33,19 +34,16 @@ from models.year.rules.steps import (
 )
 
 MEETING_OF: Mapping[YearStep, MeetingKind] = MappingProxyType(
-    {
-        YearStep.MID_REVIEW: MeetingKind.MID_YEAR,
-        YearStep.PREPARATORY: MeetingKind.PREPARATORY,
-        YearStep.YEAR_REVIEW: MeetingKind.YEAR_END,
-    }
+    {step: kind for step, kind in CONFERENCE_OF.items() if step is not YearStep.SIGNING}
 )
+"""The steps that are nothing but a meeting. The launch shares its step with the agreement."""
 PERIOD_OF: Mapping[YearStep, PeriodCode] = MappingProxyType(
     {YearStep.MID_REPORT: PeriodCode.MID_YEAR, YearStep.YEAR_REPORT: PeriodCode.YEAR_END}
 )
 STEP_OF: Mapping[PeriodCode, YearStep] = MappingProxyType(
     {code: step for step, code in PERIOD_OF.items()}
 )
-SHEETS_OF = {review.conference: STEP_OF[code] for code, review in REVIEW_OF.items()}
+_SHEETS_OF = {review.conference: STEP_OF[code] for code, review in REVIEW_OF.items()}
 _ENDS_WITH = {
     step: code
     for code, review in REVIEW_OF.items()
@@ -92,9 +90,11 @@ class StepState:
     """Whether its date is that of an agreement which the units were sent."""
     source: DateSource = DateSource.CALENDAR
     is_void: bool = False
-    """Whether it is a meeting whose day does not count: see `_list_void_meetings`."""
+    """Whether it is a meeting whose day does not count, as it was called off or has lapsed."""
     is_waived: bool = False
-    """Whether it is a conference that nobody dated, of a review decided without a meeting."""
+    """Whether it is a conference without a day, of a review decided without a meeting."""
+    is_on_paper: bool = False
+    """Whether it is a conference that is held by the head's word, which she can take back."""
 
     @property
     def starts_at(self) -> datetime:
@@ -121,10 +121,14 @@ class StepState:
         """Whether each unit does the step, rather than the head."""
         return self.usual.who is Who.UNITS
 
+    def is_past(self, now: datetime) -> bool:
+        """Say whether the step's day has gone by."""
+        return local_date(self.at) < local_date(now)
+
     def is_held(self, now: datetime) -> bool:
-        """Return whether the step is a meeting that has begun and is not over."""
+        """Return whether the step is a meeting that has begun today and is not over."""
         is_meeting = self.link is not None and self.link.kind is LinkKind.MEETING
-        return is_meeting and self.at <= now and not self.done
+        return is_meeting and self.at <= now and not (self.done or self.is_past(now))
 
     @property
     def movable(self) -> bool:
@@ -151,20 +155,47 @@ class YearCalendar:
     """The conferences from which deadlines were counted backwards."""
     features: frozenset[Feature] = frozenset(Feature)
     hidden: tuple[StepState, ...] = ()
-    """Steps that do not apply: see `_list_hidden_steps`."""
+    """The steps of what the cluster does without, and of meetings that it never held."""
     reviews: Mapping[PeriodCode, Schedule] = field(default_factory=dict)
     """Each review's meetings, and the dates that bind in its unfinished stages."""
     scoring_scope: ScoringScope = ScoringScope.ALL
     opening_mode: OpeningMode = OpeningMode.AUTOMATIC
     reminds_of_reviews: bool = True
     year_kind: YearKind = YearKind.CALENDAR
+    launch: StepState | None = None
+    """The launch as a conference, if the cluster has given it a day."""
 
     def has_begun(self, now: datetime) -> bool:
         """Say whether the year's first day has come."""
         return self.year_kind.first_day(self.year) <= local_date(now)
 
+    @property
+    def conferences(self) -> list[StepState]:
+        """The steps at which the units meet, with the launch if it has a day."""
+        reviews = [state for state in self.steps if state.step in MEETING_OF]
+        return [self.launch, *reviews] if self.launch else reviews
+
+    def get_conference(self, step: YearStep) -> StepState:
+        """Return the state of a step as a meeting. Only the launch's differs from its step's."""
+        return self.launch if self.launch and step is YearStep.SIGNING else self.state(step)
+
+    def find_status(self, step: YearStep, now: datetime) -> ConferenceStatus:
+        """Say whether a conference is ahead, past without word, held, or not needed."""
+        if step is YearStep.SIGNING and self.launch is None:
+            return ConferenceStatus.NOT_NEEDED
+
+        state = self.get_conference(step)
+        if state.done:
+            return ConferenceStatus.HELD
+        if state.is_waived or not self.is_planned(step):
+            return ConferenceStatus.NOT_NEEDED
+        return ConferenceStatus.PAST if state.is_past(now) else ConferenceStatus.AHEAD
+
     def is_planned(self, step: YearStep) -> bool:
         """Say whether the cluster has such a meeting, and nothing has overtaken its date."""
+        if step is YearStep.SIGNING:
+            return self.launch is not None and not self.launch.is_void
+
         state = self.state(step)
         if state.link is not None:
             return True
@@ -174,23 +205,34 @@ class YearCalendar:
             is_own = state.source is not DateSource.USUAL
             return state.is_chosen or (is_own and self.has_preparatory)
 
-        sheets = self.state(SHEETS_OF[step])
+        sheets = self.state(_SHEETS_OF[step])
         is_overtaken = local_date(sheets.at) > local_date(state.at)
         return not (state.is_suggested and is_overtaken)
 
     def is_ahead(self, step: YearStep, now: datetime) -> bool:
         """Say whether a meeting is still to come, whether or not it was called in the bot."""
-        state = self.state(step)
         closing = self.state(YearStep.YEAR_REVIEW)
-        if state.is_settled or state.starts_at <= now or (closing.link and closing.at <= now):
+        if self.get_conference(step).starts_at <= now or (closing.link and closing.at <= now):
             return False
-        return self.is_planned(step)
+        return self.find_status(step, now) is ConferenceStatus.AHEAD
 
     def has_ended(self, code: PeriodCode, now: datetime) -> bool:
-        """Say whether a review's conference was held, or its day has gone by in silence."""
+        """Say whether a review's conference was held, or its day has gone by without it."""
         state = self.state(REVIEW_OF[code].conference)
-        is_past = local_date(state.at) < local_date(now)
-        return state.done or (is_past and self.is_planned(state.step))
+        status = self.find_status(state.step, now)
+        if status is ConferenceStatus.NOT_NEEDED:
+            return state.is_waived and state.is_past(now) and self.is_planned(state.step)
+        return status is not ConferenceStatus.AHEAD
+
+    def is_behind(self, code: PeriodCode, now: datetime) -> bool:
+        """Say whether a review needs no conference any more. A default day's passing is no sign."""
+        state = self.state(REVIEW_OF[code].conference)
+        has_own_day = state.source is not DateSource.USUAL
+        return state.is_settled or (has_own_day and self.has_ended(code, now))
+
+    def is_launch_day(self, state: StepState) -> bool:
+        """Say whether a step's date is only the day of the launch, and no agreement's deadline."""
+        return state.step is YearStep.SIGNING and self.launch is not None and not state.is_sent
 
     def scores(self, code: PeriodCode) -> bool:
         """Say whether the cluster has not chosen to do without scoring in that period."""
@@ -226,8 +268,8 @@ class YearCalendar:
 
     def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
         """Return the start of a coming meeting that the head has dated but not called yet."""
-        for state in self.steps:
-            if MEETING_OF.get(state.step) is kind and self.is_dated(state) and not state.link:
+        for state in self.conferences:
+            if CONFERENCE_OF[state.step] is kind and self.is_dated(state) and not state.link:
                 return state.starts_at if state.starts_at > now else None
         return None
 
@@ -269,8 +311,8 @@ class YearCalendar:
         moved = {change.step for change in changes}
         ahead = (x for x in self.steps if x.at > now or x.is_held(now))
         coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
-        if moved & SHEETS_OF.keys():  # expected dates will follow the conference
-            coming -= {x.step for x in self.steps if x.is_suggested and x.step not in SHEETS_OF}
+        if moved & _SHEETS_OF.keys():  # expected dates will follow the conference
+            coming -= {x.step for x in self.steps if x.is_suggested and x.step not in _SHEETS_OF}
         ignored = {*YearStep} - coming - moved | find_unordered(plan)
         return find_disorder(plan, moved or coming, ignored)
 
@@ -278,12 +320,13 @@ class YearCalendar:
         """Return whether a step that is not done has lapsed, so that nobody is asked for it.
 
         Its date came before the calendar was in force, or the date is past and the step is optional
-        or its review has ended or a following step took place without it.
+        or the launch, or its review has ended, or a following step took place without it.
         """
         if state.done:
             return False
         review_code = _ENDS_WITH.get(state.step)
-        if self.is_optional(state) or (review_code and self.has_ended(review_code, now)):
+        has_ended = review_code is not None and self.has_ended(review_code, now)
+        if has_ended or self.is_optional(state) or self.is_launch_day(state):
             return state.at <= now
         followed = not state.asked and any(
             after in self.done for after in FOLLOWERS.get(state.step, ())

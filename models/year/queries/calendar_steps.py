@@ -7,20 +7,20 @@ from typing import Any
 
 from sqlalchemy import Row
 
-from models.meetings.tables import MeetingKind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
+from models.shared.dates import local_date
 from models.shared.years import YearKind
 from models.year.queries.calendar_rows import Rows, YearRecords
 from models.year.queries.calendar_state import (
     MEETING_OF,
     PERIOD_OF,
-    SHEETS_OF,
     STEP_OF,
     Link,
     LinkKind,
     StepState,
 )
+from models.year.queries.conferences import find_called_meeting, is_conference_held
 from models.year.queries.progress import list_done_steps
 from models.year.queries.review_deadlines import (
     find_deadline,
@@ -45,7 +45,7 @@ _SCORED = (Stage.SCORING, Stage.APPRAISAL)
 _WHILE_SCORED = (YearStep.APPRAISAL, YearStep.CROSS)
 _SKIPPABLE = (YearStep.GUIDANCE, YearStep.CROSS)
 _A_MEETING_LASTS = timedelta(hours=12)
-"""A meeting that nobody has closed counts as over this long after its start."""
+"""A meeting that is held, and that nobody has closed, counts as over this long after its start."""
 
 
 def group_dates(rows: Rows) -> dict[Key, dict[YearStep, datetime]]:
@@ -77,7 +77,6 @@ def read_steps(
     chosen = group_dates(records.dates).get(key, {})
     told = group_done(records.done).get(key, {})
     periods = {row.period: row for row in records.periods}
-    meetings = {row.kind: row for row in records.meetings}
     for row in records.reports:
         told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
     finished = list_done_steps(records, year)
@@ -86,13 +85,11 @@ def read_steps(
     typed = records.chosen
     states = []
     for step in YearStep:
-        link, at, over = _linked(step, periods, meetings, now)
+        link, at, over = _linked(step, periods)
         scored = link is not None and step in PERIOD_OF  # then the sheets say who has done it
         done_units = set() if scored else told.get(step, set())
         by_units = USUAL[step].who is Who.UNITS
         done = over or (bool(done_units) and units <= done_units if by_units else step in finished)
-        if step in SHEETS_OF and link is None:  # the head may have said that it was held on paper
-            done = step in told
         usual_at = usual_working_moment(step, year, year_kind)
         # A calendar that an earlier version put in force keeps its days off.
         at = (
@@ -129,8 +126,31 @@ def read_steps(
                 is_suggested=False,
                 source=DateSource.CALENDAR,
             )
-        states.append(state)
+        states.append(read_conference(records, state, now) if step in MEETING_OF else state)
     return _date_dossier(states, chosen, year, year_kind, planned=planned)
+
+
+def read_conference(records: YearRecords, planned: StepState, now: datetime) -> StepState:
+    """Give a planned conference the date of its invitation, if any, and say whether it is over."""
+    is_held = is_conference_held(records, planned.step)
+    meeting = find_called_meeting(records, planned.step)
+    if meeting is None:
+        return replace(planned, done=is_held, is_on_paper=is_held)
+
+    starts_at = meeting.starts_at
+    is_on_paper = meeting.is_held_on_paper and starts_at <= now
+    is_time_up = now > starts_at + _A_MEETING_LASTS or local_date(now) > local_date(starts_at)
+    # Nobody is asked about a preparatory meeting, and the steps after it must not wait for it.
+    ends_by_clock = is_held or planned.step is YearStep.PREPARATORY
+    return replace(
+        planned,
+        at=starts_at,
+        done=meeting.closed_at is not None or is_on_paper or (ends_by_clock and is_time_up),
+        link=Link(LinkKind.MEETING, meeting.id, movable=False),
+        is_suggested=False,
+        source=DateSource.CALENDAR,
+        is_on_paper=is_on_paper,
+    )
 
 
 def _date_dossier(
@@ -157,18 +177,12 @@ def _date_dossier(
 
 
 def _linked(
-    step: YearStep,
-    periods: Mapping[PeriodCode, Row[Any]],
-    meetings: Mapping[MeetingKind, Row[Any]],
-    now: datetime,
+    step: YearStep, periods: Mapping[PeriodCode, Row[Any]]
 ) -> tuple[Link | None, datetime | None, bool]:
-    """Return the step's link, the linked object's date, and whether the step is over."""
+    """Return the link to the step's period or round, its date, and whether the step is over."""
     if step in PERIOD_OF and (period := periods.get(PERIOD_OF[step])):
         scoring = period.stage is Stage.SCORING
         return Link(LinkKind.PERIOD, period.id, scoring), period.due_at, not scoring
-    if step in MEETING_OF and (held := meetings.get(MEETING_OF[step])):
-        over = held.closed_at is not None or now > held.starts_at + _A_MEETING_LASTS
-        return Link(LinkKind.MEETING, held.id, movable=False), held.starts_at, over
     period = periods.get(PeriodCode.YEAR_END)
     if period is None:
         return None, None, False

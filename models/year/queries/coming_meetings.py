@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from models.year.queries.calendar_rows import YearRecords
-from models.year.queries.calendar_state import MEETING_OF, StepState, YearCalendar
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.rules.steps import first_and_last_day
 
 
@@ -24,6 +24,6 @@ def list_meetings_to_call(calendar: YearCalendar, now: datetime) -> list[StepSta
         return []
     return [
         state
-        for state in calendar.steps
-        if state.step in MEETING_OF and state.link is None and calendar.is_ahead(state.step, now)
+        for state in calendar.conferences
+        if state.link is None and calendar.is_ahead(state.step, now)
     ]

@@ -5,21 +5,19 @@ from datetime import date, timedelta
 from sqlmodel import Session
 
 from models.meetings.tables import MeetingKind
+from models.people.rules.beginning import FirstStep, propose_beginning
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.shared.dates import local_date
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.conferences import find_called_meeting, is_conference_held
 from models.year.queries.half_years import Half
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource, YearStep
 
 WAITS_FOR_HEAD = timedelta(days=75)
 """How long after its last date an unfinished review stays the current one."""
 PLANNED_AHEAD = timedelta(days=30)
 """How long before a year's last sheets are due the cluster turns to the next year's documents."""
-
-_CONFERENCES = {
-    PeriodCode.MID_YEAR: (YearStep.MID_REVIEW, MeetingKind.MID_YEAR),
-    PeriodCode.YEAR_END: (YearStep.YEAR_REVIEW, MeetingKind.YEAR_END),
-}
 
 
 def list_nearby_years(today: date) -> list[int]:
@@ -60,7 +58,7 @@ def find_closing_year(session: Session, cluster_id: int, day: date) -> int:
 
 
 def pick_closing_year(records: YearRecords, cluster_id: int, day: date) -> int:
-    """Return the year that “the year-end review” means, with its conference and dossier.
+    """Return the year that “the year-end review” means, with its votes and dossier.
 
     That is the current review's year, or the one before while its review is recent or unfinished.
     """
@@ -72,11 +70,24 @@ def pick_closing_year(records: YearRecords, cluster_id: int, day: date) -> int:
 
     is_recent = day <= records.get_year_kind(cluster_id).closing_season(year - 1)[1]
     is_overtaken = any(row.period in REVIEWS for row in records.narrow(cluster_id, year).periods)
-    is_held = any(row.code == YearStep.YEAR_REVIEW for row in last.done) or any(
-        row.kind is MeetingKind.YEAR_END and row.closed_at for row in last.meetings
-    )
+    is_held = is_conference_held(last, YearStep.YEAR_REVIEW)
     is_left_over = _has_begun_closing(last) and not (is_held or last.dossiers or is_overtaken)
     return year - 1 if is_recent or is_left_over else year
+
+
+def find_year_to_close(session: Session, cluster_id: int, day: date) -> int:
+    """Return the year that a closing conference on a day is for, where nobody names it.
+
+    It never closes a year that has just begun, unless the head has named that year by opening
+    its year-end scoring, and no other.
+    """
+    records = load_records(session, [cluster_id], list_nearby_years(day), day)
+    year = pick_closing_year(records, cluster_id, day)
+    scored = [row.year for row in records.periods if row.period is PeriodCode.YEAR_END]
+    if scored == [year]:
+        return year
+    by_season = propose_beginning(records.get_year_kind(cluster_id), FirstStep.REVIEW, day)
+    return min(year, by_season.year)
 
 
 def find_year_to_plan(session: Session, cluster_id: int, day: date) -> int:
@@ -98,8 +109,11 @@ def _is_still_closing(last: YearRecords, this: YearRecords, review: Half, today:
     if any(row.period in REVIEWS for row in this.periods):
         return False
 
+    # A roster stores its year without dates.
+    has_new_roster = bool(this.years) and not (this.planned or last.planned)
     has_moved_on = (
-        bool(last.dossiers)
+        has_new_roster
+        or bool(last.dossiers)
         or any(not row.is_tentative for row in this.planned)
         or any(row.source is DateSource.CALENDAR for row in this.dates)
     )
@@ -121,11 +135,11 @@ def _has_begun_closing(own: YearRecords) -> bool:
 
 def _is_unfinished(own: YearRecords, review: Half, today: date) -> bool:
     """Say whether a review's conference is ahead, or its work has lately been left undone."""
-    step, kind = _CONFERENCES[review.code]
-    if any(row.code == step for row in own.done):  # the head says that it was held on paper
+    step = REVIEW_OF[review.code].conference
+    meeting = find_called_meeting(own, step)
+    if meeting is None and is_conference_held(own, step):  # the whole review was done on paper
         return False
 
-    meeting = next((row for row in reversed(own.meetings) if row.kind is kind), None)
     day = local_date(meeting.starts_at) if meeting else _find_day(own, review, step)
     period = next((row for row in own.periods if row.period is review.code), None)
     if period and not period.stage.is_fixed:

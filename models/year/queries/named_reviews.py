@@ -8,7 +8,8 @@ from sqlmodel import Session
 from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import local_date
 from models.year.queries.calendar import year_calendar
-from models.year.queries.calendar_state import MEETING_OF
+from models.year.queries.conferences import CONFERENCE_OF
+from models.year.queries.current_review import WAITS_FOR_HEAD
 from models.year.queries.working_years import find_working_year
 from models.year.rules.steps import YearStep
 
@@ -25,7 +26,7 @@ class ReviewDate:
 
 def find_meeting_step(kind: str) -> YearStep | None:
     """Return the step of the calendar that a kind of meeting is; None if it is none."""
-    return next((step for step, other in MEETING_OF.items() if other == kind), None)
+    return next((step for step, other in CONFERENCE_OF.items() if other == kind), None)
 
 
 def load_review_date(
@@ -33,8 +34,8 @@ def load_review_date(
 ) -> ReviewDate:
     """Load a step's date from the year's calendar."""
     calendar = year_calendar(session, cluster_id, year, now)
-    state = calendar.state(step)
-    at = state.starts_at if step in MEETING_OF else state.at
+    state = calendar.get_conference(step)
+    at = state.starts_at if step in CONFERENCE_OF else state.at
     return ReviewDate(year, at, is_expected=not calendar.is_dated(state))
 
 
@@ -52,3 +53,10 @@ def find_coming_review(
         if is_real and local_date(review.at) >= today - timedelta(days=days_back):
             return review
     return load_review_date(session, cluster_id, this_year + 1, step, now)
+
+
+def find_review_to_move(
+    session: Session, cluster_id: int, step: YearStep, now: datetime
+) -> ReviewDate:
+    """Return the date that an order to move means: one that has lately passed, or else the next."""
+    return find_coming_review(session, cluster_id, step, now, WAITS_FOR_HEAD.days)

@@ -4,6 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
+from models.meetings.tables import Meeting, is_meeting_held
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import recheck_reminders
@@ -26,21 +27,40 @@ def mark_conference_held(
 
     Who: that year's head. Does: ends the review, and leaves its sheets as they are. A second time
     changes nothing. Refuses: NotForYou, NotYourCluster; StaleCard if the conference has since been
-    called in the bot, or put off.
+    put off.
     """
     cluster_id, year, code = review
     step = REVIEW_OF[code].conference
     seat = access.require(me, cluster_id, Right.RUN, year)
     lock_year(session, cluster_id, year)
     conference = year_calendar(session, cluster_id, year, now).state(step)
-    if is_held and (conference.link is not None or conference.starts_at > now):
+    meeting = None
+    if conference.link is not None:
+        meeting = session.get_one(
+            Meeting, conference.link.ref, with_for_update=True, populate_existing=True
+        )
+    if is_held and (meeting or conference).starts_at > now:
         raise StaleCard
 
-    mark = (cluster_id, year, step, seat.unit_id or 0)
-    if not store_step_mark(session, me, mark, done=is_held, now=now):
+    if meeting is not None:
+        is_changed = _mark_meeting(meeting, is_held=is_held)
+    else:
+        mark = (cluster_id, year, step, seat.unit_id or 0)
+        is_changed = store_step_mark(session, me, mark, done=is_held, now=now)
+    if not is_changed:
         return
+
+    session.flush()  # calendars are read by plain statements
     verb = "step-done" if is_held else "step-undone"
     log_year_change(session, me, (cluster_id, year), verb, now, part=step.value)
 
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
+
+
+def _mark_meeting(meeting: Meeting, *, is_held: bool) -> bool:
+    """Store the head's word, unless a roll call speaks for itself; say whether anything changed."""
+    if meeting.is_held_on_paper == is_held or (is_held and is_meeting_held(meeting)):
+        return False
+    meeting.is_held_on_paper = is_held
+    return True
