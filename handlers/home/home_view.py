@@ -33,6 +33,7 @@ from handlers.home.tasks.unit_tasks import (
     find_announcement_task,
     list_coming_meetings,
     list_consent_requests,
+    list_left_over_tasks,
     list_results,
     list_unit_tasks,
     make_board_task,
@@ -80,7 +81,8 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     for task in _list_tasks(here, news, decisions.begun):
         unique.setdefault(task.action.to, task)
     first, *others = [*unique.values()] or [_make_idle_task(here)]
-    others = [*decisions.pressing, *others, *decisions.possible]
+    left_over = [task for task in list_left_over_tasks(here) if task.action.to not in unique]
+    others = [*decisions.pressing, *others, *decisions.possible, *left_over]
     others.sort(key=lambda task: task is not news)
     others = _name_like_tasks(first, others)
     links = [restyle_button(link, "link") for link in _list_links(here, first)]
@@ -212,7 +214,7 @@ def _list_tasks(
     yield from list_agreement_tasks(situation)
     yield from list_review_wrap_up_tasks(situation)
     yield from list_handover_tasks(situation)
-    glance = situation.glance
+    glance = None if situation.is_period_left_over else situation.glance
     if situation.is_head and glance and glance.period.stage is Stage.SCORING:
         yield make_board_task(situation, glance)
     if glance and glance.period.stage is Stage.REVIEW:

@@ -87,6 +87,8 @@ class Situation:
 
     def _is_task(self, duty: Duty) -> bool:
         """Leave out the head's steps that other tasks lead to in their time, and lapsed ones."""
+        if duty.is_left_over:
+            return False
         is_lapsed = duty.quiet_after is not None and self.now > duty.quiet_after
         if "report" in duty.about:  # once its review has ended, only the to-do list keeps it
             return not is_lapsed
@@ -95,10 +97,10 @@ class Situation:
         return duty.about["code"] not in _LED_TO and not is_lapsed
 
     @cached_property
-    def is_scoring_left_open(self) -> bool:
-        """Whether the latest period was never closed, and its review has ended."""
+    def is_period_left_over(self) -> bool:
+        """Whether the latest period was never agreed, and its review has ended."""
         period = self.period
-        if period is None or period.code not in REVIEWS or period.stage is not Stage.SCORING:
+        if period is None or period.code not in REVIEWS or period.stage.is_fixed:
             return False
         return find_review_end(self.survey, self.cluster_id, period.year, period.code) is not None
 
@@ -107,7 +109,7 @@ class Situation:
         """Whether the latest period is of a review or year that the reader has left behind."""
         if self.period is None:
             return False
-        if self.is_scoring_left_open:
+        if self.is_period_left_over:
             return True
         if self.period.year < self.this_year and self.is_head:
             return self.period.year < self.calendar.year or self.period.stage.is_fixed
@@ -116,7 +118,7 @@ class Situation:
 
     @cached_property
     def _unit_names(self) -> dict[int, tuple[str, str]]:
-        named = (self.seat.unit_id, *(duty.about.get("unit") for duty in self.duties))
+        named = (self.seat.unit_id, *(duty.about.get("unit") for duty in self.open_duties))
         ids: set[int] = set(filter(None, named))
         members = {row.unit_id: (row.name, row.short_name) for row in self.survey.records.members}
         names = {unit_id: members[unit_id] for unit_id in ids & members.keys()}

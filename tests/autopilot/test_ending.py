@@ -5,14 +5,16 @@ from datetime import date
 import pytest
 
 from models.autopilot.tables import CalendarNotice
+from models.meetings.actions.paper_conference import mark_conference_held
+from models.meetings.actions.rollcall import open_roll
 from models.people.tables import Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.refusals import StaleCard
-from models.year.actions.paper_conference import mark_conference_held
 from models.year.queries.half_years import Half
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.home.walking import draw
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, jump_to
@@ -84,9 +86,11 @@ async def test_a_conference_that_was_put_off_is_reminded_and_asked_about_again(s
     assert count_texts(head, "ngày họp là thứ Năm 24/12") == 1
 
 
-async def test_after_an_invitation_in_the_bot_only_the_successor_is_asked_for(stage):
+async def test_after_a_roll_call_only_the_successor_is_asked_for(stage):
     head = await stage.head()
     call_conference(stage, FRIDAY)
+    jump_to(stage, 2026, 12, 4)
+    Year(stage).does(lambda session, me: open_roll(session, me, 1, None, stage.clock()))
     await run_on(stage, 2026, 12, 7)
 
     assert count_texts(head, QUESTION) == 0
@@ -120,3 +124,20 @@ async def test_nobody_is_asked_about_a_conference_before_their_time(stage):
     await run_on(stage, 2027, 7, 14)
 
     assert [row.key for row in stage.rows(CalendarNotice) if "outcome" in row.key] == []
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_an_ended_review_is_not_overdue_and_leads_nobodys_home(stage, is_closed):
+    people = [await stage.head(), await stage.joins("Bảo hiểm")]
+    set_conference(stage, FRIDAY)
+    period = PeriodDriver(stage)
+    period.submit_all(but=range(2, 8))
+    jump_to(stage, 2026, 12, 4)
+    if is_closed:
+        period.close()
+    jump_to(stage, 2026, 12, 22)
+
+    assert [find_main(stage, x) for x in people] == ["handover.show:1:2026", "calendar.show:1"]
+    for person in people:
+        for route in ("home.show", "reminders.mine"):
+            assert "quá hạn" not in draw(stage, person, route).text.lower()

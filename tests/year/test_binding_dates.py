@@ -13,6 +13,7 @@ from tests.documents.minutes.minutes_helpers import words
 from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year, opens
+from tests.year.following import find_main
 from tests.year.rules.schedule_helpers import at
 from tests.year.schedule_talk_helpers import move_clock
 
@@ -60,7 +61,7 @@ async def test_an_early_appraisal_leaves_the_published_time_to_explain(either_st
     assert "Mở bảng điểm" not in "".join(head.buttons), "the unit may still explain"
     move_clock(stage, "14/01 08:00")
     await head.send("/start")
-    assert "Mở bảng điểm" in head.buttons[0]
+    assert find_main(stage, head) == f"agreeing.next:{way.period_id}"
     await member.send("tôi muốn giải trình mục I.1.1")
     assert "đã kết thúc lúc 17:00 ngày 13/01/2027" in member.card
 

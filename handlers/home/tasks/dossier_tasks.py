@@ -14,7 +14,6 @@ from models.dossier.rules.paper_details import PaperDetail
 from models.meetings.tables import MeetingKind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.voting.queries.minutes import REVIEWS
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource, YearStep
@@ -43,8 +42,7 @@ def list_report_tasks(here: Situation) -> Iterator[Task]:
 def list_agreement_tasks(here: Situation) -> Iterator[Task]:
     """Between the preparatory meeting and the conference, lead to the text that is signed there."""
     year = here.review.year
-    meetings = here.get_records(year).meetings if here.chairs else ()
-    is_prepared = any(row.kind is MeetingKind.PREPARATORY and row.closed_at for row in meetings)
+    is_prepared = here.chairs and _is_prepared(here, year)
     is_due = is_prepared and is_conference_ahead(here, year, PeriodCode.YEAR_END)
     if is_due and not here.get_records(year + 1).agreements:
         label = here.t("Write the agreement")
@@ -81,20 +79,25 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
 
 
 def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
-    """Lead to the conference, unless it is known to be held, or she has enclosed its minutes."""
+    """Lead to the conference, unless the review is past it, or the dossier has other minutes."""
     cluster_id = situation.cluster_id
-    kind = MeetingKind.YEAR_END
-    records = situation.get_records(year)
-    meetings = [row for row in records.meetings if row.kind in REVIEWS]
-    is_on_paper = any(row.code == YearStep.YEAR_REVIEW for row in records.done)
-    is_held = is_on_paper or any(row.closed_at for row in meetings)
-    if is_held or has_own_minutes(situation.turn.session, cluster_id, year):
+    calendar = situation.get_calendar(year)
+    if calendar.is_behind(PeriodCode.YEAR_END, situation.now):
         return
+    if _is_prepared(situation, year) or has_own_minutes(situation.turn.session, cluster_id, year):
+        return
+
     label = situation.t("🤝 Hold the year-end conference")
-    called = [button(label, "chair.show", row.id) for row in meetings if row.kind is kind]
-    yield make_task_from_button(
-        called[-1] if called else button(label, "chair.new", cluster_id, kind.value)
-    )
+    action = button(label, "chair.new", cluster_id, MeetingKind.YEAR_END.value)
+    if called := calendar.state(YearStep.YEAR_REVIEW).link:
+        action = button(label, "chair.show", called.ref)
+    yield make_task_from_button(action)
+
+
+def _is_prepared(situation: Situation, year: int) -> bool:
+    """Say whether the year's preparatory meeting has been closed."""
+    meetings = situation.get_records(year).meetings
+    return any(row.kind is MeetingKind.PREPARATORY and row.closed_at for row in meetings)
 
 
 def _list_mid_year_report(situation: Situation) -> Iterator[Task]:

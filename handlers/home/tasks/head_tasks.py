@@ -39,7 +39,7 @@ def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedul
     calendar = here.calendar
     for code, review in REVIEW_OF.items():
         state = calendar.state(review.conference)
-        coming = not state.done and (state.link is not None or state.at > here.now)
+        coming = not calendar.has_ended(code, here.now) and (state.link or state.at > here.now)
         is_scored = calendar.scores(code) or calendar.reviews[code].deadlines
         if coming and is_scored and state.step in calendar.scheduled:
             return code, state.at, calendar.reviews[code]
@@ -152,7 +152,7 @@ def _make_head_task(situation: Situation, duty: Duty) -> Task:
 def _list_reminding(situation: Situation) -> Iterator[Task]:
     """Near the deadline, lead to reminding who has joined, then to entering the others' sheets."""
     glance = situation.glance
-    if glance is None or glance.period.stage is not Stage.SCORING or situation.is_scoring_left_open:
+    if glance is None or glance.period.stage is not Stage.SCORING or situation.is_period_left_over:
         return
     if not is_time_to_remind(glance.period.opened_at, glance.period.due_at, situation.now):
         return

@@ -76,7 +76,8 @@ def find_near_review(situation: Situation) -> PeriodCode | None:
         sheets = calendar.state(STEP_OF[code])
         conference = calendar.state(review.conference)
         is_missed = code is PeriodCode.MID_YEAR and conference.at < situation.now
-        if sheets.link or conference.done or is_missed or situation.now < sheets.at - REVIEW_NEAR:
+        is_over = is_missed or calendar.is_behind(code, situation.now)
+        if sheets.link or is_over or situation.now < sheets.at - REVIEW_NEAR:
             continue
         own = situation.survey.records_by_cluster[situation.cluster_id]
         if code in list_scored_periods(situation.turn.session, own, calendar.year):

@@ -55,8 +55,8 @@ def list_consent_requests(here: Situation) -> Iterator[Task]:
         )
 
 
-def list_unit_tasks(here: Situation) -> Iterator[Task]:
-    """List the unit's pressing work, the most pressing first."""
+def _list_sheet_follow_ups(here: Situation) -> Iterator[Task]:
+    """List what the unit may do about a sheet that was appraised, entered for it, or missed."""
     appraisal = here.appraisal
     period = here.period
     sheet = here.sheet
@@ -70,6 +70,29 @@ def list_unit_tasks(here: Situation) -> Iterator[Task]:
         missed = sheet.state != SheetState.SUBMITTED and is_sheet_closed(sheet, period, here.now)
         if unconfirmed or missed:
             yield make_sheet_task(here, period, sheet)
+
+
+def list_left_over_tasks(here: Situation) -> Iterator[Task]:
+    """List what can still be done in a review that has ended. None of it is the main task."""
+    period = here.period
+    if period is None or not here.is_period_left_over:
+        return
+    for duty in here.open_duties:
+        if duty.is_left_over and "report" not in duty.about:
+            yield make_duty_task(here, duty)
+    yield from _list_sheet_follow_ups(here)
+    if period.stage is not Stage.SCORING:
+        yield next(list_results(here))
+
+
+def list_unit_tasks(here: Situation) -> Iterator[Task]:
+    """List the unit's pressing work, the most pressing first."""
+    appraisal = here.appraisal
+    period = here.period
+    sheet = here.sheet
+    may_explain = appraisal and appraisal.explain_until and here.now <= appraisal.explain_until
+    if may_explain or (appraisal and appraisal.questions) or not here.is_period_left_over:
+        yield from _list_sheet_follow_ups(here)
     for duty in here.duties:
         if period and sheet and (duty.thing, duty.ref) == (f"sheet:{period.id}", str(sheet.id)):
             yield replace(make_sheet_task(here, period, sheet), duty=duty)
@@ -174,6 +197,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
         )
         return Task(layout, button(t("📋 See the submitted sheet"), "sheet.show", sheet.id))
     due_at = sheet_due(sheet, period)
+    has_lapsed = here.now > due_at and here.is_period_left_over
     returned = sheet.state == SheetState.RETURNED
     state = t("Returned for correction") if returned else t("Not submitted")
     caption = t(
@@ -182,7 +206,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
     layout = Layout(
         title,
         status=Status(state, "bad" if returned or here.now > due_at else "waiting"),
-        due=describe_time_left(due_at, here.now, t),
+        due="" if has_lapsed else describe_time_left(due_at, here.now, t),
         figure=Figure(str(sheet.answered), caption),
         progress=ProgressBar(sheet.answered, sheet.countable),
         body=join_lines(

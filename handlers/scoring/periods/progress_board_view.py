@@ -97,8 +97,11 @@ def format_progress(state: Board, now: datetime, t: Translator) -> Markup:
 def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
     period = state.period
     unit_count = len(state.rows)
+    deadline = format_deadline(period.due_at, now, t)
+    if now > period.due_at and not state.awaited:  # no sheet can come, so none is overdue
+        deadline = t("Due: %(when)s", when=t.moment(period.due_at))
     body = join_lines(
-        period.stage is Stage.SCORING and format_deadline(period.due_at, now, t),
+        period.stage is Stage.SCORING and deadline,
         period.stage is Stage.SCORING
         and period.due_at < now <= period.closes_at
         and t("Sheets will not be accepted after %(when)s.", when=t.moment(period.closes_at)),

@@ -9,6 +9,7 @@ from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_state import STEP_OF
+from models.year.queries.current_review import WAITS_FOR_HEAD
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import usual_moment
 
@@ -23,7 +24,7 @@ def silence_ended_reviews(survey: Survey, duties: list[Duty]) -> list[Duty]:
     reviews = [_find_review(duty) for duty in duties]
     ends = {review: find_review_end(survey, *review) for review in set(reviews) if review}
     return [
-        _silence(duty, ends[review]) if review else duty
+        _silence(duty, ends[review], survey.now) if review else duty
         for duty, review in zip(duties, reviews, strict=True)
     ]
 
@@ -33,20 +34,22 @@ def _find_review(duty: Duty) -> tuple[int, int, PeriodCode] | None:
     return (duty.cluster_id, duty.about["year"], code) if code else None
 
 
-def _silence(duty: Duty, ended_at: datetime | None) -> Duty:
+def _silence(duty: Duty, ended_at: datetime | None, now: datetime) -> Duty:
     """Keep the reminders only of what somebody has asked for beyond the review's end."""
     if ended_at is None:
         return duty
 
     is_new = duty.since is not None and duty.since > ended_at
     is_awaited = "returned" in duty.about and duty.due_at > ended_at
-    return duty if is_new or is_awaited else replace(duty, quiet_after=ended_at)
+    if is_new or is_awaited:
+        return duty
+    return replace(duty, quiet_after=ended_at, is_left_over=now > duty.due_at)
 
 
 def find_review_end(
     survey: Survey, cluster_id: int, year: int, code: PeriodCode
 ) -> datetime | None:
-    """Return when a review ended; None if it has not, or the head has gone on with it since."""
+    """Return when a review ended; None if it has not, or the head has lately gone on with it."""
     records = survey.records_by_cluster[cluster_id]
     step = REVIEW_OF[code].conference
     stored_at = survey.schedules[cluster_id, year, code].conference_at
@@ -57,8 +60,9 @@ def find_review_end(
 
     period = next((x for x in records.periods if (x.year, x.period) == (year, code)), None)
     moves = (period.due_at, period.closed_at, period.review_due_at) if period else ()
-    if any(moment and moment > ended_at for moment in moves):
-        return None
+    if later := [moment for moment in moves if moment and moment > ended_at]:
+        given_up_at: datetime = max(later) + WAITS_FOR_HEAD
+        return given_up_at if survey.now > given_up_at else None
 
     stored = survey.calendars.get((cluster_id, year))
     calendar = stored or build_calendar(records, cluster_id, year, survey.now)

@@ -261,6 +261,9 @@ def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
         due_at = max(due_at, end_of_working_day(schedule.preparatory_at, 1))
     if what is not Begin.OPEN and schedule.conference_at and row.due_at < schedule.conference_at:
         due_at = min(due_at, _find_latest(what, row, schedule.conference_at) or due_at)
+
+    # Opening the vote on a review's table closes the scoring and shows the table.
+    is_done_by_vote = row.code in REVIEWS and what in (Begin.CLOSE, Begin.OPEN)
     for unit_id, _ in survey.list_heads(row.cluster_id, row.year):
         yield Duty(
             kind=DutyKind.DOCUMENT,
@@ -271,6 +274,7 @@ def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
             due_at=due_at,
             until=due_at + ASKED_AFTER,
             about={"year": row.year, "code": row.code.value, "begin": what.value},
+            is_reminded=not is_done_by_vote,
         )
 
 

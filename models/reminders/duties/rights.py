@@ -17,6 +17,9 @@ from models.scoring.tables import Appraisal, Exchange, ExchangeKind, Period, She
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
+from models.voting.queries.full_turnout import HAS_VOTED
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Elector, Motion, MotionState
 
 _IS_EXPLAINED = (
     select_columns(Exchange.id)
@@ -34,7 +37,26 @@ _MAY_EXPLAIN = (
     .where(col(Appraisal.sheet_id) == Sheet.id, col(Appraisal.reason) != "", ~_IS_EXPLAINED)
     .exists()
 )
-_MAY_OBJECT = (col(Period.stage) == Stage.REVIEW) & (col(Period.review_due_at) >= bindparam("now"))
+# Whatever its choice: a reminder that depended on it would give a secret ballot away.
+_HAS_VOTED_ON_TABLE = (
+    select_columns(Motion.id)
+    .join(Elector, col(Elector.motion_id) == Motion.id)
+    .where(
+        col(Motion.cluster_id) == Period.cluster_id,
+        col(Motion.kind) == MotionKind.SCORE_TABLE,
+        col(Motion.state).in_((MotionState.OPEN, MotionState.CLOSED)),
+        col(Motion.subject)["period"].as_integer() == Period.id,
+        col(Motion.subject)["version"].as_integer() == Period.version,
+        col(Elector.unit_id) == Sheet.unit_id,
+        HAS_VOTED,
+    )
+    .exists()
+)
+_MAY_OBJECT = (
+    (col(Period.stage) == Stage.REVIEW)
+    & (col(Period.review_due_at) >= bindparam("now"))
+    & ~_HAS_VOTED_ON_TABLE
+)
 _RUNNING = (
     select_columns(
         Period.id,
@@ -58,7 +80,7 @@ _RUNNING = (
 
 
 def list_running_rights(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
-    """List the units' rights to object, and to explain changes that they have not accepted."""
+    """List the units' rights to object until they vote, and to explain unaccepted changes."""
     rows = fetch_prepared(session, _RUNNING, clusters=cluster_ids, now=now)
     changed = [row.sheet_id for row in rows if row.stage is Stage.APPRAISAL]
     accepted = accepted_by_units(session, changed) if changed else ()

@@ -99,6 +99,9 @@ class ReminderSnapshot:
         return tuple(slot for slot in duty_slots if (duty.thing, slot.at) not in self.held)
 
     def _steps(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
+        return self._list_scheduled_times(duty, zone) if duty.is_reminded else ()
+
+    def _list_scheduled_times(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
         schedule = self.schedules.get(duty.kind, USUAL[duty.kind])
         duty_slots = list_reminder_times(schedule, duty.due_at, zone)
         if duty.is_optional:
