@@ -202,6 +202,8 @@ def _needs_new_vote(snapshot: DossierSnapshot) -> bool:
 
 
 def _check_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState) -> PaperCheck:
+    if snapshot.dossier.can_omit(paper.kind):
+        return PaperCheck(paper, is_final=True, gaps=0)
     if paper.kind in (PaperKind.MINUTES, PaperKind.COUNT):
         is_final = paper.drafted and not paper.missing
     else:  # it states the points
@@ -332,6 +334,8 @@ def draft_all_dossier_papers(turn: Turn, snapshot: DossierSnapshot) -> tuple[Fil
         names = [file.name for file in files]
         if paper.kind is PaperKind.COUNT and dossier.unnumbered and not dossier.as_sent:
             names.append(to_paper_text(state_unnumbered_minutes(dossier, t)))
+        if dossier.can_omit(paper.kind):
+            names.append(to_paper_text(t("Replaced by the count minutes")))
         contents.append((to_plain_text(name_paper(paper.kind, t)), "\n".join(names)))
     corrects = dossier.editions[-1] if dossier.editions else None
     contents_paper = dossier_papers.build_contents_paper(

@@ -7,6 +7,7 @@ from models.dossier.queries.dossier import DossierState
 from models.dossier.rules.dossier import PaperKind
 from models.meetings.tables import MeetingKind
 from models.scoring.rules.stages import Stage
+from models.year.queries.conferences import ConferenceStatus
 
 WORK_ORDER = (
     PaperKind.SCORES,
@@ -107,7 +108,7 @@ def _offer_meeting(progress: DossierProgress, t: Translator) -> Button:
     held = dossier.paper(PaperKind.MINUTES).refs
     if held:
         return button(t("🤝 Go on with the conference"), "chair.show", held[0])
-    if progress.is_closing_year:
+    if progress.is_closing_year and dossier.conference is not ConferenceStatus.HELD:
         label = t("🤝 Hold the year-end conference")
         return button(label, "chair.new", dossier.cluster_id, MeetingKind.YEAR_END.value)
     return _offer_upload(progress, PaperKind.MINUTES, t("📎 Enclose the meeting's minutes"))

@@ -36,6 +36,7 @@ from models.dossier.rules.dossier import PaperKind
 from models.scoring.tables import PeriodCode
 from models.shared.issued_papers import Edition
 from models.shared.topic_names import cluster_topic
+from models.year.queries.conferences import ConferenceStatus
 
 YEAR_END = PeriodCode.YEAR_END.value
 EDITIONS = 20
@@ -153,8 +154,8 @@ def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Bu
 
 
 def _count_ready(progress: DossierProgress, t: Translator) -> Markup:
-    ready = len(progress.checks) - len(progress.unfinished)
-    papers = len(progress.checks)
+    papers = sum(not progress.dossier.can_omit(check.paper.kind) for check in progress.checks)
+    ready = papers - len(progress.unfinished)
     return t("%(ready)s/%(all)s papers ready to sign", ready=ready, all=papers)
 
 
@@ -203,6 +204,10 @@ def describe_paper(progress: DossierProgress, check: PaperCheck, t: Translator) 
     name = name_paper(kind, t)
     if check.paper.sha256:
         return Entry(name, status=Status(t("Own file"), "good"), note=check.paper.file_name)
+    if progress.dossier.can_omit(kind):
+        return Entry(
+            name, status=Status(t("No longer needed")), note=t("Replaced by the count minutes")
+        )
     status = Status(t("Ready"), "good")
     notes = [_remark_on_paper(progress, kind, t)]
     if not check.is_final:
@@ -225,8 +230,11 @@ def _name_gaps(lacking: Sequence[str], t: Translator) -> Markup:
 
 def _describe_waiting(progress: DossierProgress, check: PaperCheck, t: Translator) -> Markup:
     match check.paper.kind:
+        case PaperKind.MINUTES if check.paper.drafted:
+            return t("Meeting not closed")
         case PaperKind.MINUTES:
-            return t("Meeting not closed") if check.paper.drafted else t("No meeting yet")
+            is_held = progress.dossier.conference is ConferenceStatus.HELD
+            return t("Not enclosed") if is_held else t("No meeting yet")
         case PaperKind.COUNT:
             return t("No number yet") if check.paper.missing else t("No vote yet")
         case PaperKind.SUBMISSION | PaperKind.PROPOSALS if not check.paper.drafted:

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from models.reminders.duties.rights import list_running_rights
 from models.scoring.actions.score_table.versions import bind_version
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
@@ -18,6 +19,7 @@ from tests.journeys.school_year_helpers import invite_schools
 from tests.journeys.vote_command_helpers import SIZE, decide_review
 from tests.journeys.year_helpers import join, wait_for_news
 from tests.scoring.way import PeriodDriver
+from tests.voting.corrections.table_votes_helpers import Review
 from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, jump_to
 
@@ -125,3 +127,43 @@ async def test_home_turns_to_a_year_end_that_has_no_date_yet(stage):
     jump_to(stage, 2027, 4, 20)
 
     assert find_main(stage, head) == "schedule.day:1"
+
+
+@pytest.mark.parametrize("is_voted", [True, False])
+async def test_count_minutes_replace_those_of_a_conference_that_a_vote_made_needless(
+    stage, is_voted
+):
+    head = await stage.head()
+    lock_table(stage, is_voted=is_voted)
+    stage.do(lambda session: session.get_one(Period, 1).sqlmodel_update({"stage": Stage.PUBLISHED}))
+    await run_on(stage, 2027, 1, 5)
+    await head.tap_data("dossier.show:1:2026")
+
+    assert find_main(stage, head) == ("dossier.show:1:2026" if is_voted else "chair.new:1:year_end")
+    assert ("Thay bằng biên bản kiểm phiếu" in head.card) is is_voted
+    assert ("Chưa họp" not in head.card) is is_voted
+    assert len(Year(stage, 2026).rung_for("dossier")) == is_voted
+
+
+async def test_the_dossier_is_expected_after_a_vote_that_came_late(stage):
+    lock_table(stage)
+    jump_to(stage, 2027, 3, 1)
+    stage.do(lambda s: s.get_one(Period, 1).sqlmodel_update({"locked_at": stage.clock()}))
+    await run_on(stage, 2027, 3, 2)
+
+    [duty] = Year(stage, 2026).rung_for("dossier")
+    assert local_date(duty.due_at) == date(2027, 3, 10)
+
+
+def test_a_unit_that_has_voted_on_the_table_is_not_reminded_to_comment(either_stage):
+    stage = either_stage
+    review = Review(stage)
+    motion = review.open_vote()
+
+    def list_reminded():
+        return {x.unit_id for x in stage.do(lambda s: list_running_rights(s, [1], stage.clock()))}
+
+    before = list_reminded()
+    review.cast(motion, "Kho bạc", "yes")
+
+    assert before - list_reminded() == {review.unit("Kho bạc")}

@@ -38,7 +38,7 @@ from models.year.rules.steps import DateSource, YearStep
 def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
     """Do what a cluster's dates call for. Any number of processes may repeat this."""
     for calendar in list_running_calendars(session, cluster_id, now):
-        _inherit_dates(session, calendar, now)
+        _store_expected_dates(session, calendar, now)
         for code in REVIEWS:
             review = Review(session, calendar, code, now)
             if is_outcome_unknown(session, calendar, code, now):
@@ -60,10 +60,15 @@ def _is_closing_late(calendar: YearCalendar, now: datetime) -> bool:
     return is_past_year and is_recent and calendar.is_planned(conference.step)
 
 
-def _inherit_dates(session: Session, calendar: YearCalendar, now: datetime) -> None:
-    """Store last year's dates as this year's, from which the next year inherits in turn."""
+def _store_expected_dates(session: Session, calendar: YearCalendar, now: datetime) -> None:
+    """Store the dates of a year that nobody has dated, so that its steps are owed.
+
+    These are last year's, which the next year inherits in turn. A year that was decided without a
+    conference gets the usual ones, for its dossier and handover.
+    """
     inherits = any(state.source is DateSource.LAST_YEAR for state in calendar.steps)
-    if inherits and calendar.planned_at is None:
+    is_decided = calendar.state(YearStep.YEAR_REVIEW).is_waived
+    if (inherits or is_decided) and calendar.planned_at is None:
         start_calendar(session, calendar.cluster_id, calendar.year, now)
         invalidate_screens(session, cluster_topic(calendar.cluster_id))
         recheck_reminders(session, calendar.cluster_id, now)

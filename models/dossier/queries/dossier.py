@@ -38,8 +38,11 @@ from models.voting.queries.minutes import (
 from models.voting.queries.motion import list_session_motions
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.tables import Motion, MotionState, ReviewSession, is_revote_of
+from models.year.queries.calendar import year_calendar
+from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.steps import YearStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +95,15 @@ class DossierState:
     """The drafts that were incomplete when the last edition was stored."""
     returned_why: str = ""
     """Why the standing body has returned it, until a correction is sent."""
+    conference: ConferenceStatus = ConferenceStatus.AHEAD
+    is_table_voted: bool = False
+    """Whether the score table is locked as the units approved it."""
+
+    def can_omit(self, kind: PaperKind) -> bool:
+        """Say whether a paper is the minutes of a review that was decided without a meeting."""
+        is_unheld = self.conference in (ConferenceStatus.PAST, ConferenceStatus.NOT_NEEDED)
+        is_absent = kind is PaperKind.MINUTES and not self.paper(kind).there
+        return is_absent and is_unheld and self.is_table_voted
 
     @property
     def sent_editions(self) -> tuple[Edition, ...]:
@@ -130,6 +142,9 @@ def dossier_state(
     access.seat_in(me, cluster_id)
     row = session.get(Dossier, (cluster_id, year))
     editions = list_editions(session, f"dossier:{cluster_id}:{year}")
+    period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
+    is_voted = period and period.stage.is_fixed and period.voted_version == period.version
+    calendar = year_calendar(session, cluster_id, year, now)
     return DossierState(
         cluster_id,
         session.get_one(Cluster, cluster_id).name,
@@ -144,6 +159,8 @@ def dossier_state(
         editions=editions,
         sent_files=tuple(x.name for x in list_files(session, editions[-1])) if editions else (),
         sent_unfinished=_list_unfinished(session, editions[-1]) if editions else (),
+        conference=calendar.find_status(YearStep.YEAR_REVIEW, now),
+        is_table_voted=bool(is_voted),
     )
 
 
