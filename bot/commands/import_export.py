@@ -37,6 +37,12 @@ clusters = typer.Typer(
 criteria = typer.Typer(no_args_is_help=True, help="Check, import, adopt or export criteria tables.")
 Cluster = Annotated[str, typer.Option("--cluster", help="The cluster's code.")]
 Year = Annotated[int | None, typer.Option(help="The year; this year if left out.")]
+TableYear = Annotated[
+    int | None, typer.Option(help="The year; the one that the cluster works on if left out.")
+]
+FileYear = Annotated[
+    int | None, typer.Option(min=2000, max=2100, help="The table's year, whichever the file names.")
+]
 Form = Annotated[
     Format | None, typer.Option("--format", help="YAML, or an Excel workbook; by FILE if left out.")
 ]
@@ -159,7 +165,7 @@ def cluster_template(path: Template) -> None:
 
 
 @criteria.command("check")
-def criteria_check(path: Document) -> None:
+def criteria_check(path: Document, year: FileYear = None) -> None:
     """Check a criteria table: every fault at once, each with its line or cell and what to do.
 
     Of a table of the cluster's own shape it says what is still to be settled.
@@ -170,9 +176,12 @@ def criteria_check(path: Document) -> None:
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import read_criteria
         from handlers.i18n import translator
+        from models.criteria.rules.editing.settings import move_to_year
 
         t = translator(config.language)
-        data = read_criteria(path, t, today)
+        data = read_criteria(path, t, today, year=year)
+        if year:
+            data = move_to_year(data, year)
     for line in report_import(data, t):
         print_line(line)
     print_line(f"{path}: no fault; {data['title_vi']}")
@@ -186,6 +195,7 @@ def criteria_import(
     adopt: Annotated[
         bool, typer.Option(help="The members have adopted it: periods opened from now on use it.")
     ] = False,
+    year: FileYear = None,
 ) -> None:
     """Add a criteria table as the next version of a cluster's year.
 
@@ -196,22 +206,25 @@ def criteria_import(
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import (
-            choose_year,
-            find_cluster_year,
+            choose_criteria_year,
             import_criteria,
             load_latest_criteria,
             read_criteria,
         )
         from handlers.i18n import translator
+        from models.criteria.rules.editing.settings import move_to_year
 
         t = translator(config.language)
         today = local_date(now)
         ask = _choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
-            present = database.do(lambda session: choose_year(session, cluster, None, today))
-            before = database.do(lambda session: load_latest_criteria(session, cluster, present))
-            year = database.do(lambda session: find_cluster_year(session, cluster, today))
-            data = read_criteria(path, t, today, before, ask, year)
+            chosen = database.do(
+                lambda session: choose_criteria_year(session, cluster, year, today)
+            )
+            before = database.do(lambda session: load_latest_criteria(session, cluster, chosen))
+            data = read_criteria(path, t, today, before, ask, chosen)
+            if year:
+                data = move_to_year(data, year)
             row = database.do(
                 lambda session: import_criteria(session, cluster, data, now, adopted=adopt)
             )
@@ -232,41 +245,43 @@ def _choice(question: str, answers: Sequence[str]) -> int:
 
 
 @criteria.command("adopt")
-def criteria_adopt(cluster: Cluster, year: Year = None) -> None:
+def criteria_adopt(cluster: Cluster, year: TableYear = None) -> None:
     """Mark the year's newest table as adopted: periods opened from now on use it."""
     now = system_clock()
     with exit_on_error(), open_migrated_database(load_config_or_exit()) as database:
-        from bot.files.import_export import adopt_newest, choose_year
+        from bot.files.import_export import adopt_newest, choose_criteria_year
 
-        chosen = database.do(lambda session: choose_year(session, cluster, year, local_date(now)))
+        chosen = database.do(
+            lambda session: choose_criteria_year(session, cluster, year, local_date(now))
+        )
         row = database.do(lambda session: adopt_newest(session, cluster, chosen, now))
     _say_version(cluster, row)
 
 
 @criteria.command("export")
 def criteria_export(
-    cluster: Cluster, year: Year = None, form: Form = None, output: Output = None
+    cluster: Cluster, year: TableYear = None, form: Form = None, output: Output = None
 ) -> None:
     """Print the year's adopted table as YAML, or write it into a file."""
     today = local_date(system_clock())
     with exit_on_error(), open_database_for_reading() as database:
-        from bot.files.import_export import choose_year, export_criteria_data
+        from bot.files.import_export import choose_criteria_year, export_criteria_data
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 
-        chosen = database.do(lambda session: choose_year(session, cluster, year, today))
+        chosen = database.do(lambda session: choose_criteria_year(session, cluster, year, today))
         data = database.do(lambda session: export_criteria_data(session, cluster, chosen))
         _give(data, form, output, write_criteria_workbook)
 
 
 @criteria.command("template")
-def criteria_template(path: Template) -> None:
+def criteria_template(path: Template, year: FileYear = None) -> None:
     """Make a file to start a criteria table from: a sample, with instructions."""
     language = load_config_or_exit(storage_only=True).language
     with exit_on_error():
         from bot.files.import_export import is_workbook
         from bot.files.templates import make_criteria_template
 
-        year = local_date(system_clock()).year
+        year = year or local_date(system_clock()).year
         _write(path, make_criteria_template(language, year, as_workbook=is_workbook(path)))
 
 

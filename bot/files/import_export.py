@@ -268,9 +268,17 @@ def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str,
     return latest_content(session, cluster_by_code(session, code).id, year)
 
 
-def find_cluster_year(session: Session, code: str, today: date) -> int:
-    """Return the year on which the cluster is working."""
-    return find_year(session, cluster_by_code(session, code).id, today)
+def choose_criteria_year(session: Session, code: str, given: int | None, today: date) -> int:
+    """Return the year that a `criteria` command was given, or else the one the cluster works on.
+
+    A cluster that is still closing last year means the new one as soon as that has a table.
+    """
+    if given:
+        return given
+    cluster_id = cluster_by_code(session, code).id
+    present = find_present_year(session, cluster_id, today)
+    table = select(CriteriaSet.id).filter_by(cluster_id=cluster_id, year=present)
+    return present if session.exec(table).first() else find_year(session, cluster_id, today)
 
 
 def choose_year(session: Session, code: str, given: int | None, today: date) -> int:
