@@ -18,17 +18,18 @@ from bot.zalo.meeting_questions import ask_next_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
 from bot.zalo.stored_prompt import Prompt
 from handlers.route import pack
-from handlers.screen import Screen, join_lines, join_paragraphs
+from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import resume_ballot, show_ballot
 from handlers.voting.casting.coded_ballot import Choices, CodedBallot
+from handlers.voting.casting.dissent import keep_reason
 from models.people.refusals import LateReply, NoSuchChoice
 from models.shared.messaging_tables import Card
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.rules import typed_choice
 from models.voting.rules.coded_choice import find_named_title, only_states_codes, read_named_choices
-from models.voting.rules.motion import Method, VotingForm
+from models.voting.rules.motion import NO, Method, VotingForm
 
 _LONGEST = 120
 """A longer text is not about a vote merely because it has a code in it."""
@@ -246,7 +247,20 @@ class BallotReply:
         else:
             place = render_card_route(turn, self._card)
         screen = replace(place.with_notice(receipts), is_redrawn=True)
-        return ask_next_question(turn, pack("ballot.show", *vote), screen, self._prompt.waiting)
+        screen = ask_next_question(turn, pack("ballot.show", *vote), screen, self._prompt.waiting)
+        return self._offer_hearing(screen, chosen)
+
+    def _offer_hearing(
+        self, reply: Screen, chosen: Sequence[tuple[CodedBallot, Choices]]
+    ) -> Screen:
+        """Add the ways to be heard about one of these votes: its last no, or else its last."""
+        noes = [(ballot, choices) for ballot, choices in chosen if NO in choices]
+        ballot, choices = (noes or chosen)[-1]
+        reason = ballot.read_reason()
+        if self._is_beside_secret:  # her words may tell of a secret choice, and are not stored
+            reason = reason._replace(text="")
+        offers = ballot.list_offers(choices, reason.text)
+        return keep_reason(_add_to_notice(reply, offers), reason) if offers else reply
 
     def _ask_again(self, ballot: CodedBallot, mentioned: Choices = ()) -> Screen:
         if self._is_beside_secret:  # the reply must not depend on what may be a secret choice
@@ -261,3 +275,11 @@ class BallotReply:
         return resume_ballot(
             replace(self._turn, kept={}), ballot.state.motion_id, ballot.line.unit_id
         ).with_notice(notice)
+
+
+def _add_to_notice(reply: Screen, offers: Rows) -> Screen:
+    """Give buttons to a reply's notice, so that they are sent even if its screen is not."""
+    added = tuple((replace(offer, role="notice", style=""),) for row in offers for offer in row)
+    routes = {offer.to for (offer,) in added}
+    others = (row for row in reply.rows if routes.isdisjoint(button.to for button in row))
+    return replace(reply, rows=(*added, *others))

@@ -56,9 +56,14 @@ def select_seat_of_sheet(turn: Turn, route: str, topic: str = "") -> Turn:
     if len(seats) <= 1 or not route.startswith("sheet."):
         return turn
 
-    subject = _find_subject(turn, route, topic)
-    owners = [seat for seat in seats if (seat.cluster_id, seat.unit_id) == subject]
-    if not owners or turn.me.seat in owners:
+    return select_seat(turn, *_find_subject(turn, route, topic))
+
+
+def select_seat(turn: Turn, cluster_id: int | None, unit_id: int | None) -> Turn:
+    """Select the person's seat for a unit, if she has one; return the turn as she is now stored."""
+    subject = (cluster_id, unit_id)
+    owners = [seat for seat in turn.me.seats if (seat.cluster_id, seat.unit_id) == subject]
+    if not (owners and turn.user_id) or turn.me.seat in owners:
         return turn
 
     switch_active_seat(turn.session, turn.me, owners[0].mandate_id)

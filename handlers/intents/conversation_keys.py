@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers.turn import Turn
+from handlers.voting.casting.dissent import VOTE_REASON
 
 TYPED = "typed-request"
 """The key under which a screen stores a typed text until its writer says what it is."""
@@ -23,14 +24,15 @@ REMINDER = "typed-reminder"
 DISPUTED = "disputed-proposal"
 """The key of the routes that would confirm a proposal which its writer has failed to correct."""
 CONVERSATION_KEYS = frozenset(
-    {TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE, REMINDER, DISPUTED}
+    {TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE, REMINDER, DISPUTED, VOTE_REASON}
 )
-"""What a card keeps of the conversation. Only the `ask.` routes see it."""
+"""What a card keeps of the conversation. Only the `ask.` routes see all of it."""
 
 
 def hide_conversation(turn: Turn, route: str) -> Turn:
     """Return the turn as a route's handler may see it: with only the input that it stored."""
     if route.startswith("ask.") or CONVERSATION_KEYS.isdisjoint(turn.kept):
         return turn
-    kept = {key: value for key, value in turn.kept.items() if key not in CONVERSATION_KEYS}
+    hidden = CONVERSATION_KEYS - {VOTE_REASON} if route.startswith("ballot.") else CONVERSATION_KEYS
+    kept = {key: value for key, value in turn.kept.items() if key not in hidden}
     return replace(turn, kept=kept)

@@ -191,7 +191,7 @@ def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     inquiry = load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
     if inquiry.reply:
         return None
-    layout = Layout(t("💬 %(who)s asks:", who=_name_asker(inquiry, t)), body=quote(inquiry.text))
+    layout = Layout(t("💬 %(who)s writes:", who=_name_asker(inquiry, t)), body=quote(inquiry.text))
     return compose(layout, ((button(t("Write a reply"), "ask.inquiry", inquiry.inquiry_id),),))
 
 

@@ -13,11 +13,15 @@ from handlers.intents.parsing.names import STRANGER, mark_units
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import get_route_name, pack, unpack
+from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.casting.ballot import pick_option
 from handlers.voting.casting.choice import BallotPaper, map_choice_labels
+from handlers.voting.casting.dissent import UnsentReason, keep_reason
 from models.voting.queries.asked_votes import CALLS, find_unanswered_letter_kind, list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
-from models.voting.rules.motion import Method
+from models.voting.rules.coded_choice import read_named_choices, split_off_reason
+from models.voting.rules.motion import ANSWERS, NO, Method
 from models.voting.rules.typed_choice import (
     find_mentioned_opinion,
     find_mentioned_option,
@@ -32,9 +36,10 @@ _LONGEST = 120
 _VOTE_SCREENS = ("ballot.show", "ballot.vote", "ballot.sure", "voting.show")
 
 
-def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
-    """Return the press that a typed choice stands for; None for any other text."""
-    if turn.by_zalo or len(turn.text) > _LONGEST or (place.holds_input and not place.is_ballot):
+def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | Screen | None:
+    """Return the press that a typed choice stands for, or its read-back; None for other texts."""
+    is_too_long = len(turn.text) > _LONGEST and not _is_no_with_reason(turn.text)
+    if turn.by_zalo or is_too_long or (place.holds_input and not place.is_ballot):
         return None
     opinion = read_opinion(turn.text)
     if place.asks and not (opinion or (place.is_at_sheet and find_mentioned_opinion(turn.text))):
@@ -53,9 +58,10 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | None:
 
 def _answer_ballot(
     turn: Turn, place: TypingPlace, state: BallotState, letter: str, *, is_only_vote: bool
-) -> TypedPress | None:
+) -> TypedPress | Screen | None:
     """Cast, propose or withdraw a choice. `letter` is the kind of the chat's unanswered letter."""
-    named = find_named_choice(turn.text, map_choice_labels(state, turn.t))
+    labels = map_choice_labels(state, turn.t)
+    named = find_named_choice(turn.text, labels)
     choice = _guess_choice(turn, state) if named is None else named
     line = state.mine[0]
     is_called = letter in CALLS and not line.voted
@@ -77,7 +83,18 @@ def _answer_ballot(
     is_certain = is_last and named is not None and is_only_vote
     route = "ballot.tap" if is_certain and not is_busy else "ballot.pick"
     token = BallotPaper(turn, state, line).words("pick", [choice])[choice]
+    _, reason = split_off_reason(turn.text, [*labels.values(), line.name])
+    if reason:  # which a press could not carry to the receipt
+        read_back = pick_option(turn, state.motion_id, line.unit_id, token)
+        return keep_reason(read_back, UnsentReason(state.motion_id, line.unit_id, reason))
     return TypedPress(pack(route, state.motion_id, line.unit_id, token))
+
+
+def _is_no_with_reason(text: str) -> bool:
+    """Say whether a text plainly disagrees and says why, in whatever words."""
+    statement, reason = split_off_reason(text)
+    labels = {answer: answer for answer in ANSWERS}
+    return bool(reason) and read_named_choices(statement, labels) == [NO]
 
 
 def _guess_choice(turn: Turn, state: BallotState) -> str | None:
@@ -94,6 +111,8 @@ def _find_mentioned_choice(turn: Turn, state: BallotState) -> str | None:
     """Return the choice that a longer text gives as the writer's own, without a condition."""
     if state.method is not Method.APPROVE:
         return find_mentioned_option(turn.text, map_choice_labels(state, turn.t))
+    if _is_no_with_reason(turn.text):
+        return NO
     if states_condition(turn.text) or _reports_other_unit(turn, state):
         return None
     return find_mentioned_opinion(turn.text)

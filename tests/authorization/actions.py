@@ -16,9 +16,10 @@ STRICTER_THAN_ACTION = {
     "chair.close",
     "absent.give",
     "absent.here",
+    "ask.send_reason",
 }
 """The head's buttons that also do what the secretary may: draft motions, keep the roll call,
-number count minutes."""
+number count minutes. And a voter's reason, which goes to the head as any member's question does."""
 
 
 @contextmanager

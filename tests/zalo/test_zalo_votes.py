@@ -49,6 +49,10 @@ async def test_a_code_casts_and_changes_a_vote_and_the_receipt_begins_with_the_c
         "✅ Không đồng ý: đã ghi phiếu của Kho bạc Nhà nước tỉnh.",
         PLAN,
         "Muốn đổi, nhắn mã khác.",
+        "",
+        "A. Nêu lý do với Cụm trưởng",
+        "",
+        "Nhắn chữ cái để chọn, hoặc MENU.",
     ]
     assert list_votes(either_stage) == {motion: ["no"]}
 

@@ -33,7 +33,7 @@ from handlers.intents.parsing.dates_and_times import (
 )
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER
 from handlers.intents.parsing.sentence import Sentence
-from handlers.intents.parsing.slots import THEM
+from handlers.intents.parsing.slots import THEM, mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.rules import choose_start
@@ -323,6 +323,15 @@ def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -
         unit=name_units(facts, (named[0],)),
     )
     return command.remark(remark)
+
+
+def draft_objection(facts: Facts, reason: str) -> Command:
+    """Make an objection of a reason alone, about the item and the unit that it names."""
+    sentence = mark_slots(facts, reason)
+    codes = sentence.list_values(ITEM)
+    item = facts.find_item(codes[0]) if codes else find_item_subject(facts, sentence)
+    command = Command(Verb.OBJECT, facts.cluster, text=reason, item=item)
+    return _fill_unit_from_reason(facts, command, sentence)
 
 
 def _read_objection(facts: Facts, wording: Wording, last: LastQuestion) -> Command | None:

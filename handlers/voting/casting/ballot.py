@@ -26,6 +26,12 @@ from handlers.voting.casting.choice import (
     list_rank_choices,
     list_toggle_choices,
 )
+from handlers.voting.casting.dissent import (
+    keep_reason,
+    list_dissent_offers,
+    load_reason,
+    say_reason_is_unsent,
+)
 from handlers.voting.casting.opening_letter_view import render_ended_letter, render_opening_letter
 from handlers.voting.next_screen import find_chair_screen, show_vote
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
@@ -178,10 +184,16 @@ def _render_receipt(
     """
     state = _get_ballot(states, motion_id)
     votes = votes_to_cast(states, turn.now)
-    screen = view.render_receipt(state, state.line(unit_id), votes, turn.now, turn.t)
+    line = state.line(unit_id)
+    reason = load_reason(turn, motion_id, unit_id)
+    remark = reason.text and say_reason_is_unsent(turn.t)
+    offers = list_dissent_offers(turn, state, line, reason.text)
+    screen = view.render_receipt(state, line, votes, turn.now, turn.t, offers, remark)
 
     cast_token = token or turn.kept.get("cast", "")
-    return replace(screen, kept={"cast": cast_token}) if cast_token else screen
+    if cast_token:
+        screen = replace(screen, kept={"cast": cast_token})
+    return keep_reason(screen, reason)
 
 
 def _get_ballot(states: Sequence[BallotState], motion_id: int) -> BallotState:
@@ -269,7 +281,8 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     is_head = may(turn.me, state.cluster_id, Right.RUN, year)
     if is_head and len(votes_to_cast(states, turn.now)) == 1:
         return _show_turnout(turn, state, _get_ballot(states, motion_id).line(unit_id))
-    return _render_receipt(turn, states, motion_id, unit_id)
+    # A reason that the screen holds was given for the vote that this one replaces.
+    return _render_receipt(replace(turn, kept={}), states, motion_id, unit_id)
 
 
 def _to_marks(choice: str) -> tuple[str, ...]:
@@ -369,7 +382,7 @@ def confirm_choice(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 
     if paper.state.method is Method.RANK and len(so_far.marks) < len(paper.state.keys):
         return paper.choosing(so_far)
-    return paper.confirming(so_far)
+    return keep_reason(paper.confirming(so_far), load_reason(turn, motion_id, unit_id))
 
 
 @on.act("ballot.cast")

@@ -1,21 +1,22 @@
 """A named vote in a chat without buttons, where each choice has a code such as `P2`."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers.screen import join_lines, shorten_names
+from handlers.screen import Rows, join_lines, shorten_names
 from handlers.turn import Turn
 from handlers.voting.casting.choice import map_choice_labels
 from handlers.voting.casting.choice_view import NONE
+from handlers.voting.casting.dissent import UnsentReason, list_dissent_offers, say_reason_is_unsent
 from handlers.voting.casting.vote_list_and_receipt_view import describe_motion, format_ballot_choice
 from models.people.queries.members import unit_names
 from models.people.refusals import NoSuchChoice
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
 from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.queries.motion import check_casting
-from models.voting.rules.coded_choice import adds_to_vote, replaces_vote
+from models.voting.rules.coded_choice import adds_to_vote, replaces_vote, split_off_reason
 from models.voting.rules.motion import Method, is_valid
 from models.voting.rules.typed_choice import is_acknowledgement, is_retraction, states_condition
 
@@ -84,6 +85,16 @@ class CodedBallot:
         limit = self.turn.t("At most %(most)s can be chosen.", most=state.seats)
         return join_lines(is_over and limit, self.ask_again())
 
+    def read_reason(self) -> UnsentReason:
+        """Return the reason that the voter's message gives for her choices."""
+        _, text = split_off_reason(self.turn.text, [*self.labels.values(), self.line.name])
+        return UnsentReason(self.state.motion_id, self.line.unit_id, text)
+
+    def list_offers(self, choices: Choices, reason: str) -> Rows:
+        """List the ways in which a voter who has cast these choices can be heard."""
+        line = replace(self.line, marks=_to_marks(choices))
+        return list_dissent_offers(self.turn, self.state, line, reason)
+
     def cast(self, choices: Choices) -> Markup:
         """Cast the vote, and return its receipt, which begins with the choice."""
         turn = self.turn
@@ -98,6 +109,8 @@ class CodedBallot:
             choice=self._name_marks(marks),
             unit=self.line.name,
         )
+        if self.read_reason().text:
+            recorded += " " + say_reason_is_unsent(t)
         hint = self._say_how_to_change()
         if state.method is Method.CHOOSE and 0 < len(marks) < state.seats:
             hint = self._say_how_to_add(len(marks)) + " " + hint

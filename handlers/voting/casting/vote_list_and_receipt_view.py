@@ -183,7 +183,13 @@ def _compose_motion(
 
 
 def render_receipt(
-    state: BallotState, line: RollLine, votes: Sequence[Vote], now: datetime, t: Translator
+    state: BallotState,
+    line: RollLine,
+    votes: Sequence[Vote],
+    now: datetime,
+    t: Translator,
+    offers: Rows = (),
+    remark: str = "",
 ) -> Screen:
     """Render the receipt of a vote. Nothing on it shows that a secret vote was cast again."""
     paper = [vote for vote in list_joint_votes(votes, state, line) if vote[1].voted]
@@ -194,6 +200,7 @@ def render_receipt(
         body=join_lines(
             bold(describe_recording(state, line, t)),
             len(paper) <= 1 and _describe_vote(state, line, t),
+            remark,
             len(votes) > 1 and summarize_own_votes(votes, t),
         ),
         footnote=_explain_voting_again(state, t),
@@ -219,6 +226,7 @@ def render_receipt(
                 ),
             )
         )
+    rows += offers
     if state.takes(now):
         label = t("↩️ Vote again")
         rows.append((button(label, "ballot.vote", state.motion_id, line.unit_id, role="link"),))

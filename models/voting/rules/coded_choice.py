@@ -6,6 +6,7 @@ words may stand in place of its code.
 """
 
 import re
+import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
@@ -54,13 +55,17 @@ _RANGE = re.compile(r"\s*(?:[-–—>]+|\.{2,})\s*")
 
 _REASON = re.compile(
     r"\b(?:(?:(?:bởi|boi|tại|tai|là|la) )?v[ìi]|bởi|l[ýyí] do|do(?= chưa| không| thiếu))\b"
-    r"(?! (?:sao|vậy|vay|thế|the|phạm|pham|du|tri)\b)(?=\W+\w)"
+    r"(?! (?:sao|vậy|vay|thế|the|phạm|pham|du|tri)\b)(?=\W+\w)|\bbecause\b(?=\W+\w)",
+    re.IGNORECASE,
 )
 _UNSURE_REASON = (
-    "nhầm|khoan|thôi|hủy|huỷ|rút|loại|trừ|bận|hoặc|hay là|tuy nhiên|phân vân|hỏi"
+    "nhầm|khoan|thôi|hủy|huỷ|rút|trừ khi|trừ phi|hoặc|hay là|tuy nhiên|phân vân|hỏi"
     "|(?:không|ko|k|chưa|đừng) (?:thể )?(?:chọn|bầu|quyết|chốt|tính|ghi|biểu quyết|bỏ phiếu)"
-    "|(?:không|ko|k) (?:đi |dự )?được|(?:không|ko|chưa|gì|nào|sao|nhỉ|hả)(?: ạ| em| vậy| thế)*$"
+    "|(?:không|ko|chưa|gì|nào|sao|nhỉ|hả)(?: ạ| em| vậy| thế)*$"
+    "|by mistake|wait|cancel|withdraw|unless|or|however|maybe|unsure|not sure|ask"
 )
+_ADVERSE_REASON = "loại|trừ|bận|(?:không|ko|k) (?:đi |dự )?được|except|busy|cannot|can.t"
+"""These explain a no. Beside any other choice they may be meant to rule it out."""
 _OPINION = re.compile(
     rf"\b(?:(?P<{NO}>(?:khong|ko|k|chua)(?: the)? (?:{AGREE}|ung ho)|phan doi|disagree)"
     rf"|(?P<{ABSTAIN}>(?:khong|ko|k)(?: co)? y kien|no opinion)"
@@ -105,7 +110,7 @@ def only_states_codes(
     parts = [lead_in, *joints, ending, *reasons]
     if any(_names_other_choice(part, labels, choices) for part in parts):
         return False
-    if any(map(_is_unsure, reasons)):
+    if any(_is_unsure(reason, choices) for reason in reasons):
         return False
 
     chosen = [phrase for key in choices for phrase in _list_name_phrases(labels[key])]
@@ -117,6 +122,19 @@ def only_states_codes(
         and all(_says_only(joint, _JOINING, chosen) for joint in joints)
         and _says_only(ending, _ENDING, names)
     )
+
+
+def split_off_reason(text: str, names: Iterable[str] = ()) -> tuple[str, str]:
+    """Split a vote's message into its statement and its reason, as typed; the latter may be empty.
+
+    No reason begins within one of the `names`, such as “Ba Vì”.
+    """
+    typed = " ".join(unicodedata.normalize("NFC", text).split())
+    phrases = [phrase for name in names for phrase in _list_name_phrases(name)]
+    because = _REASON.search(_mask_phrases(typed, phrases))
+    if because is None:
+        return typed, ""
+    return typed[: because.start()].rstrip(" ,.:;("), typed[because.end() :].lstrip(" ,:")
 
 
 def read_named_choices(
@@ -253,9 +271,10 @@ def _names_other_choice(words: str, labels: Mapping[str, str], choices: Sequence
     return _MASK in _mask_phrases(words, parts) + _mask_phrases(beside_chosen, others)
 
 
-def _is_unsure(reason: str) -> bool:
+def _is_unsure(reason: str, choices: Sequence[str]) -> bool:
     """Say whether a reason asks, hesitates, sets a condition or speaks against choosing."""
-    return states_condition(reason) or drop_words(_UNSURE_REASON, reason) != reason
+    doubts = _UNSURE_REASON if [*choices] == [NO] else f"{_UNSURE_REASON}|{_ADVERSE_REASON}"
+    return states_condition(reason) or drop_words(doubts, reason) != reason
 
 
 def _says_only(words: str, allowed: str, names: Sequence[str]) -> bool:

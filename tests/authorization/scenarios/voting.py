@@ -143,6 +143,8 @@ def play_vote(play):
     play.officer.press("ballot.cast:*", case="by-proxy")
     press_in_group(play)
     play.officer.press("ballot.vote:6:2", "ballot.tap:*")
+    play.officer.type("ask.reason_typed:6:2")
+    play.officer.press("ask.send_reason:*")
     decide_on_interrupted_vote(play)
 
 

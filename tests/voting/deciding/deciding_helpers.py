@@ -51,3 +51,11 @@ async def order_vote(head, *labels):
     await head.tap_data("decide.list:1")
     for label in labels:
         await head.tap(label)
+
+
+async def open_table_vote(stage):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    await order_vote(head, "Thông qua", "Mở biểu quyết")
+    await stage.later(minutes=2)
+    return review

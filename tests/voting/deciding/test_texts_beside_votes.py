@@ -4,19 +4,11 @@ from models.people.tables import AddressKind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange
 from models.shared.messaging_tables import Card
-from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, order_vote
+from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, open_table_vote
 from tests.zalo.platforms import Zalo
 
 UNTIL_COUNT = "Nhận ý kiến đến khi kiểm phiếu."
 OBJECT = "Nêu ý kiến về điểm"
-
-
-async def open_table_vote(stage):
-    head = await stage.head()
-    review = RemoteReview(stage)
-    await order_vote(head, "Thông qua", "Mở biểu quyết")
-    await stage.later(minutes=2)
-    return review
 
 
 async def test_objections_are_said_to_end_with_the_count(either_stage):
