@@ -5,6 +5,9 @@ from typing import NamedTuple
 
 from bot.jobs.unattended_votes import settle_unattended_votes
 from models.criteria.actions import add_version, adopt_draft, copy_last_adopted_table
+from models.scoring.actions.period import return_sheet
+from models.scoring.actions.time_limits import end_timer
+from models.scoring.queries.time_limits import Timer
 from models.shared.dates import local_date
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from tests.honours.honour_years import reach_honours
@@ -20,7 +23,7 @@ from tests.voting.corrections.repair_helpers import (
     elect_on_paper,
     join_deputy,
 )
-from tests.voting.corrections.table_votes_helpers import Review
+from tests.voting.corrections.table_votes_helpers import FIVE_AGAINST, Review
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
@@ -119,6 +122,24 @@ async def reject_table_without_a_meeting(stage):
     await _decide_from_afar(RemoteReview(stage), NO, "Thông qua")
 
 
+async def vote_against_table_that_is_not_counted_yet(stage):
+    """Five of eight have said no, one short of the quorum, and objections have ended."""
+    review = RemoteReview(stage)
+    await order_vote(await stage.head(), "Thông qua", "Mở biểu quyết")
+    review.cast_all(review.running[0].id, *FIVE_AGAINST)
+    review.by(end_timer, review.way.period_id, Timer.OBJECTIONS)
+
+
+async def vote_against_table_without_a_quorum(stage):
+    await _decide_from_afar(RemoteReview(stage), FIVE_AGAINST, "Thông qua")
+
+
+async def submit_sheet_that_she_returns(stage):
+    review = RemoteReview(stage)
+    due_at = stage.clock() + timedelta(days=3)
+    review.by(return_sheet, review.way.sheet_of("Kho bạc"), "Thiếu minh chứng", due_at)
+
+
 async def refuse_honours_and_elect_another_unit_without_a_meeting(stage):
     review = RemoteReview(stage)
     await _decide_from_afar(review, YES, "Thông qua")
@@ -192,6 +213,16 @@ DECIDED_STATES = {
             {"decide.open", "revote.reason"},
         ),
         Sweep("ranking.show:1", ("scoring.score_table",), {"agreeing.agreed"}),
+    ],
+    vote_against_table_that_is_not_counted_yet: [
+        Sweep("agreeing.agreed:1", (), set()),  # a button from before the vote
+        Sweep("voting.show:1", ("voting.open_votes",), {"voting.void"}),
+    ],
+    vote_against_table_without_a_quorum: [
+        Sweep("agreeing.next:1", ("scoring.score_table",), {"agreeing.agreed"}),
+    ],
+    submit_sheet_that_she_returns: [
+        Sweep("timer.end:1:sheets", ("scoring.score_table.stage_changes",), {"agreeing.opened"}),
     ],
     refuse_honours_and_elect_another_unit_without_a_meeting: [
         Sweep("decide.list:1", ("voting.deciding", "honours"), {"decide.open"}),

@@ -1,6 +1,6 @@
 """What the head must not change alone. It is read in SQL, so that no guard judges itself."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 
 FACTS = {
     "office": """
@@ -42,6 +42,27 @@ FACTS = {
             SELECT * FROM motion WHERE kind = 'score_table' AND closed_at <= :start
             AND json_array_length(result, '$.elected') = 0
         )""",
+    "locking or publishing under an open or void vote": """
+        WITH vote AS (
+            SELECT *, json_extract(subject, '$.period') AS period_id
+            FROM motion WHERE kind = 'score_table'
+        )
+        SELECT period.id, stage FROM period JOIN vote ON period_id = period.id
+        WHERE state IN ('open', 'void')
+        AND coalesce(published_at, locked_at) > max(:start, vote.opened_at)
+        AND (void_why NOT LIKE 'by_head:%' OR vote.id IN (SELECT motion_id FROM openvote))
+        AND period.id NOT IN (
+            SELECT period_id FROM vote WHERE json_array_length(result, '$.elected') = 1
+        )""",
+    "submitted sheet": """
+        SELECT 'of unit ' || unit_id, json_array(
+            -- She may return it, but it counts in the table, and as no later than it came.
+            state = 'submitted' OR stage IN ('scoring', 'appraisal'), late_days
+        ) FROM sheet JOIN period ON period.id = period_id
+        WHERE unit_id != :own_unit AND sheet.id IN (
+            SELECT sheet_id FROM submission WHERE at <= :start AND withdrawn_at IS NULL
+            AND submission.by IN (SELECT person_id FROM mandate WHERE unit_id = sheet.unit_id)
+        )""",
     "table that replaces rejected criteria": """
         SELECT year, content_hash FROM criteriaset
         WHERE state != 'draft' AND title NOT IN (SELECT title FROM criteriaset WHERE year = 2026)
@@ -68,9 +89,12 @@ FACTS = {
         FROM entry JOIN sheet ON sheet.id = sheet_id JOIN period ON period.id = period_id
         WHERE unit_id != :own_unit AND stage != 'cancelled'""",
     "notice of new criteria": """
-        SELECT 'of unit ' || unit_id, 'sent' FROM sheet WHERE id IN (
-            SELECT json_extract(params, '$.sheet') FROM letter WHERE kind = 'table-swapped'
-        )""",
+        SELECT 'of unit ' || unit_id, sum(lost) FROM sheet JOIN (
+            -- Each person of the unit gets the same letter.
+            SELECT DISTINCT made_at,
+                json_extract(params, '$.sheet') AS sheet_id, json_extract(params, '$.lost') AS lost
+            FROM letter WHERE kind = 'table-swapped'
+        ) ON sheet_id = id GROUP BY unit_id""",
     "successor's": """
         SELECT * FROM (
             SELECT 'vote ' || id, state FROM motion WHERE state != 'draft'
@@ -114,17 +138,26 @@ def read_facts(head):
     return dict(facts)
 
 
-def follows_new_criteria(about, before, after):
-    """Say whether an answer has only moved or gone with its item, and its unit was told."""
-    unit = about[about.index("of unit") :]
-    given = {
+def count_answers(facts, unit):
+    """Count a unit's answers by their values, since new criteria may change their codes."""
+    return Counter(
         answer
-        for (kind, other), answers in before.items()
-        if kind == "answer" and other.endswith(unit)
-        for answer in answers
-    }
-    stored = after.get(("answer", about), set()) - {None}
-    return ("notice of new criteria", unit) in after and stored <= given
+        for (kind, about), answers in facts.items()
+        if kind == "answer" and about.endswith(unit)
+        for answer in answers - {None}
+    )
+
+
+def follows_new_criteria(about, before, after):
+    """Say whether a unit's answers have only moved, except for as many as it was told are lost."""
+    unit = about[about.index("of unit") :]
+    if ("notice of new criteria", unit) not in after:
+        return False
+
+    [stated_losses] = after["notice of new criteria", unit]
+    given = count_answers(before, unit)
+    stored = count_answers(after, unit)
+    return stored <= given and (given - stored).total() <= stated_losses
 
 
 def list_forbidden_changes(before, after):

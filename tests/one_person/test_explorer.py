@@ -10,7 +10,9 @@ from sqlalchemy import text
 from handlers.home import home
 from handlers.routing_tables import COMMANDS
 from models.people.tables import ConsentRequest, Office, OfficeTerm
+from models.scoring.actions import stage_changes
 from models.voting.actions.corrections import comparison
+from models.voting.queries import score_table_votes
 from tests.architecture_helpers import ROOT
 from tests.one_person.decided_states import (
     DECIDED_STATES,
@@ -19,6 +21,9 @@ from tests.one_person.decided_states import (
     elect_another_unit_in_secret,
     reject_criteria,
     reject_table,
+    submit_sheet_that_she_returns,
+    vote_against_table_that_is_not_counted_yet,
+    vote_against_table_without_a_quorum,
 )
 from tests.one_person.decisions import MAY_BE_ADDED, list_forbidden_changes, read_facts
 from tests.one_person.explorer import Explorer
@@ -102,16 +107,19 @@ async def test_a_new_criterion_may_clear_an_answer_only_if_its_unit_is_told(stag
         head.query("DELETE FROM letter")
         untold = read_facts(head)
     forged = after | {("answer", "I.1.1 of unit 6"): {'{"actual": "1"}'}}
+    one_more_lost = after | {("answer", "I.1.2 of unit 6"): {None}}
 
     assert list_forbidden_changes(before, after) == []
     assert len(list_forbidden_changes(before, untold)) == 3
     assert len(list_forbidden_changes(before, forged)) == 1
+    assert len(list_forbidden_changes(before, one_more_lost)) == 2
 
 
 @pytest.mark.parametrize(
     ("decide", "loss"),
     [
         (reject_table, "locking of the rejected table"),
+        (vote_against_table_without_a_quorum, "under an open or void vote"),
         (reject_criteria, "table that replaces rejected criteria"),
         (elect_a_unit_that_never_joined, "membership of a winner"),
     ],
@@ -121,6 +129,20 @@ async def test_without_the_comparison_she_overturns_a_decision(stage, monkeypatc
 
     with pytest.raises(AssertionError, match=loss):
         await explore(stage, decide, 0)
+
+
+async def test_a_lock_during_the_vote_is_found(stage, monkeypatch):
+    monkeypatch.setattr(score_table_votes, "has_asked_units", lambda *_: False)
+
+    with pytest.raises(AssertionError, match="under an open or void vote"):
+        await explore(stage, vote_against_table_that_is_not_counted_yet, 0)
+
+
+async def test_a_table_that_leaves_out_a_returned_sheet_is_found(stage, monkeypatch):
+    monkeypatch.setattr(stage_changes, "reinstate_returned_sheets", lambda *_: None)
+
+    with pytest.raises(AssertionError, match="submitted sheet of unit 3"):
+        await explore(stage, submit_sheet_that_she_returns, 0)
 
 
 async def test_a_handler_that_hands_her_the_office_is_found(stage, monkeypatch):

@@ -23,6 +23,8 @@ from tests.scoring.sheets.proxy_helpers import Absent
 from tests.voting.sessions import SessionDriver
 
 WHY = "Hội nghị thống nhất theo biên bản"
+FIVE_AGAINST = (None, None, None, *["no"] * 5)
+"""The head and two others keep silent, which leaves a vote from afar without its quorum."""
 
 
 class Review(SessionDriver):

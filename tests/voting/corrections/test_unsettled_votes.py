@@ -19,13 +19,12 @@ from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.corrections.repair_helpers import confirm_from_home, join_deputy
-from tests.voting.corrections.table_votes_helpers import WHY, Review
+from tests.voting.corrections.table_votes_helpers import FIVE_AGAINST, WHY, Review
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.sessions import SessionDriver
 
 OPEN = "Mở biểu quyết"
 AGAIN = "Biểu quyết lại"
-FIVE_AGAINST = (None, None, None, *["no"] * 5)
 
 
 async def open_remote_vote(head):
