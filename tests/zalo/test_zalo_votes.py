@@ -1,13 +1,17 @@
 """Named votes in Zalo: codes, a choice's own words, and whatever else is written to a ballot."""
 
 import re
+from datetime import timedelta
+from functools import partial
 
 import pytest
 from sqlmodel import select
 
 from bot.zalo.question_codes import BALLOT_LETTERS, Question, choose_code_letter
-from models.people.tables import AddressKind
-from models.shared.messaging_tables import Card
+from models.people.tables import Account, AddressKind
+from models.reminders.actions.absence import make_up_for_gap
+from models.shared.hearing import PROGRAM, Gap
+from models.shared.messaging_tables import Card, Letter
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
@@ -363,6 +367,12 @@ async def test_own_words_cast_nothing_if_an_earlier_vote_could_be_meant(
 # -- messages of 0.6.0 ----------------------------------------------------------------------------
 
 
+def store_as_released(session):
+    card = next(x for x in session.exec(select(Card)) if "zalo" in x.screen)
+    options = dict(zip("ABCDE", card.screen["zalo"]["options"].values(), strict=False))
+    card.screen = {**card.screen, "zalo": {"options": options, "rivals": [], "chosen": ""}}
+
+
 @pytest.mark.parametrize(
     ("seats", "reply", "marks"), [(1, "b", ["o2"]), (2, "A và C", ["o1", "o3"])]
 )
@@ -371,13 +381,25 @@ async def test_the_letters_of_a_ballot_that_somebody_holds_keep_their_meaning(
 ):
     voter, sitting = await seat_voter(stage)
     motion = await call_vote(sitting, **choose_among(SCHOOLS, seats))
-
-    def store_as_released(session):
-        card = next(x for x in session.exec(select(Card)) if "zalo" in x.screen)
-        options = dict(zip("ABCDE", card.screen["zalo"]["options"].values(), strict=False))
-        card.screen = {**card.screen, "zalo": {"options": options, "rivals": [], "chosen": ""}}
-
     stage.do(store_as_released)
     await voter.send(reply)
 
     assert list_votes(stage) == {motion: marks}
+
+
+@pytest.mark.parametrize("is_old", [True, False])
+async def test_an_outage_sends_a_ballot_again_unless_that_would_end_its_letters(stage, is_old):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    if is_old:
+        stage.do(store_as_released)
+    since = stage.clock()
+    stage.clock.advance(timedelta(minutes=3))
+    stage.do(partial(make_up_for_gap, gap=Gap(PROGRAM, since, stage.clock())))
+    await notified(stage)
+    await voter.send("B")
+
+    assert list_votes(stage) == ({motion: ["no"]} if is_old else {})
+    [account] = stage.rows(Account, channel="zalo")
+    repeated = stage.rows(Letter, kind="ballot-again", person_id=account.person_id)
+    assert len(repeated) == (0 if is_old else 1)

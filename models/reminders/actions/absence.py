@@ -113,7 +113,7 @@ def _list_losing_channels(gap: Gap) -> list[str]:
 
 
 def _send_ballots_again(session: Session, gap: Gap) -> set[int]:
-    """See that each missing voter whose vote may be lost gets her ballot; return their ids."""
+    """See that each missing voter whose vote may be lost has her ballot; return their ids."""
     voters = set[int]()
     channels = _list_losing_channels(gap)
     if not channels:
@@ -121,10 +121,26 @@ def _send_ballots_again(session: Session, gap: Gap) -> set[int]:
 
     for motion in session.exec(select(Motion).where(ENDS_BY_CLOCK).order_by(col(Motion.id))).all():
         missing = list_voters(list_missing_units(session, motion, gap.until))
-        people = {account.person_id for account in list_chat_accounts(session, missing, channels)}
+        accounts = list_chat_accounts(session, missing, channels)
+        people = {
+            account.person_id
+            for account in accounts
+            if not _holds_lettered_ballot(session, account)
+        }
         _send_ballot_again(session, motion, gap, sorted(people))
-        voters |= people
+        voters |= {account.person_id for account in accounts}
     return voters
+
+
+def _holds_lettered_ballot(session: Session, account: Account) -> bool:
+    """Say whether a chat shows a Zalo ballot of 0.6.0 or older.
+
+    Unlike codes, its letters count only until the next message, so the chat must get none.
+    """
+    card = session.get(Card, account.user_id) if account.channel == "zalo" else None
+    if card is None or not card.route.startswith("ballot."):
+        return False
+    return not card.screen.get("zalo", {}).get("version")
 
 
 def _send_ballot_again(session: Session, motion: Motion, gap: Gap, people: Sequence[int]) -> None:
