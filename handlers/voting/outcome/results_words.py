@@ -434,7 +434,7 @@ def _describe_undecided_places(result: Result, count: Count, names: str, t: Tran
 def abbreviate_outcome(result: Result, t: Translator) -> Markup:
     """Describe the outcome in a few words, for lists."""
     if result.state is MotionState.VOID:
-        return t("void; the earlier result stands") if result.keeps_earlier_result else t("void")
+        return _abbreviate_void(result, t)
     if result.state is not MotionState.CLOSED or result.count is None:
         return t("still open")
     if set_aside := name_standing_correction(result, t):
@@ -489,6 +489,12 @@ def _name_verdict(result: Result, t: Translator) -> Markup:
     if result.is_unapplied:
         return t("passed, but not applied")
     return t("passed") if result.passed else t("not passed")
+
+
+def _abbreviate_void(result: Result, t: Translator) -> Markup:
+    if result.keeps_earlier_result:
+        return t("void; the earlier result stands")
+    return t("no result, too few units took part") if result.void_why == NO_QUORUM else t("void")
 
 
 def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:

@@ -80,6 +80,9 @@ async def test_secret_and_cancelled_votes_stay_unread(either_stage, form, is_can
     assert ("Không đồng ý" in living(member)) is bool(shown)
     await presses(member, f"results.votes:{motion}:0")
     assert living(member).count("Không đồng ý") == shown
+    await presses(member, f"results.list:{votes.id}:0")
+    listed = " ".join([living(member), *member.buttons])
+    assert ("chưa có kết quả" in listed) is not is_cancelled
 
 
 async def test_after_a_void_vote_the_lock_needs_a_second_office_and_says_so(either_stage):
