@@ -36,6 +36,7 @@ from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.dates import local_date
 from models.shared.years import YearKind
 from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
+from models.voting.queries.group_votes import find_last_ended_motion
 from models.voting.queries.motion import has_roll
 from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
 from models.year.queries.current_review import (
@@ -447,7 +448,9 @@ class Facts:
 
     @cached_property
     def voted(self) -> int | None:
-        """The id of the latest session in which a vote was opened."""
+        """The id of the session of the latest count; before any count, of the latest vote."""
+        if counted := find_last_ended_motion(self.session, self.cluster):
+            return counted.session_id
         return next(
             (
                 session.session_id

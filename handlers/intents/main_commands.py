@@ -59,7 +59,7 @@ def _choose_sheet(facts: Facts) -> int | None:
 
 @on.slash_command(*advertised.RESULTS.names)
 def show_latest_results(turn: Turn) -> Screen:
-    """Serve `/ketqua`: the results of the latest votes, or the ranking if there was no vote."""
+    """Serve `/ketqua`: the latest count, or the ranking if there was no vote."""
     if not _is_in_cluster(turn):
         return show_home(turn)
     facts = Facts(turn)

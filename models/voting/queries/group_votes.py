@@ -8,7 +8,7 @@ from models.people.access import Actor
 from models.people.tables import Cluster
 from models.voting.queries.open_votes import OnRoll, VoteProgress, load_vote_progress
 from models.voting.refusals import NotAnElector, NotJoined, OtherGroup, SeveralUnits
-from models.voting.tables import Motion, MotionState, OpenVote
+from models.voting.tables import Motion, MotionState, OpenVote, is_set_aside
 
 
 def load_group_vote(session: Session, chat_id: int, motion_id: int, now: datetime) -> VoteProgress:
@@ -61,3 +61,13 @@ def find_last_counted_motion(session: Session, cluster_id: int) -> int | None:
         .order_by(col(Motion.closed_at).desc(), col(Motion.id).desc())
         .limit(1)
     ).first()
+
+
+def find_last_ended_motion(session: Session, cluster_id: int) -> Motion | None:
+    """Find the cluster's vote that ended last, with a result or void, and was not cancelled."""
+    query = (
+        select(Motion)
+        .where(Motion.cluster_id == cluster_id, col(Motion.closed_at).is_not(None))
+        .order_by(col(Motion.closed_at).desc(), col(Motion.id).desc())
+    )
+    return next((motion for motion in session.exec(query).all() if not is_set_aside(motion)), None)
