@@ -14,12 +14,9 @@ from handlers.voting.conference.voting_method import offer_voting_methods
 from handlers.voting.words import make_choice_button
 from models.elections.queries.election import OFFICE_OF, Election, load_election
 from models.people.access import Right
-from models.shared.dates import local_date
+from models.people.queries.members import MemberUnit, member_units
 from models.voting.queries.conferences.conference import find_won_elections
-from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.queries.opening import list_members
 from models.voting.rules.motion import MotionKind
-from models.voting.rules.usual_motions import Member
 
 EVERYBODY = 0
 """In place of a unit's id: all units stand, except the present head."""
@@ -40,29 +37,22 @@ def render_election_panel(context: StepContext) -> Panel:
 
 def find_office_to_nominate(context: StepContext) -> MotionKind | None:
     """Return the office whose nominees the reader can choose now; a further round's are fixed."""
-    votes = context.next_votes
     if not context.may(Right.RUN) or context.step is not context.conference.current:
         return None
-    kinds = [new.kind for new in votes.new] + [x.kind for x in votes.drafts if x.round == 1]
-    is_due = kinds and not context.step.open_motions
-    return kinds[0] if is_due and kinds[0] in OFFICE_OF else None
+    return None if context.step.open_motions else context.next_votes.office_to_nominate
 
 
-def list_eligible(context: StepContext) -> list[Member]:
-    """List the units that can stand, in the roster's order with the present head last."""
+def list_eligible(context: StepContext) -> list[MemberUnit]:
+    """List the units that can stand in the step's next election."""
     turn = context.turn
-    members = list_members(turn.session, context.conference.cluster.id, local_date(turn.now))
-    eligible = (member for member in members if member.unit_id not in context.next_votes.elected)
-    return sorted(eligible, key=lambda member: member.head)
+    units = member_units(turn.session, context.conference.cluster.id, turn.today)
+    return context.next_votes.list_eligible(units)
 
 
 def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
     t = context.turn.t
-    votes = context.next_votes
     meeting = context.conference.meeting
-    nominees = {
-        unit for draft in votes.drafts for unit in list_unit_ids_on_ballot(draft)
-    } - votes.elected
+    nominees = context.next_votes.nominee_ids
     office = office_name(OFFICE_OF[kind], context.conference.cluster.kind, t)
     params = {"office": office, "year": meeting.year + 1}
     if not nominees:
@@ -100,16 +90,14 @@ def _render_nomination(context: StepContext, kind: MotionKind) -> Panel:
 
 def _list_units(context: StepContext, kind: MotionKind, nominees: set[int]) -> Rows:
     """Return a button for each unit; once somebody stands, only for those, unless all are asked."""
-    short_names = {unit.unit_id: unit.short_name for unit in context.conference.units}
     choices = []
     for member in list_eligible(context):
         stands = member.unit_id in nominees
         if stands or not nominees or context.lists_all_units:
-            label = short_names.get(member.unit_id, member.name)
             stays = int(context.lists_all_units)
             choices.append(
                 make_choice_button(
-                    label,
+                    member.short_name,
                     "chair.nominate",
                     context.conference.meeting_id,
                     kind,

@@ -15,9 +15,10 @@ from handlers.route import pack
 from handlers.screen import Button, button, join_lines
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.vote_panels import render_next_votes_panel
+from handlers.voting.conference.waiting_panel import render_waiting_panel
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, load_plan
 from models.people.access import Right
-from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.voting.queries.decision_obstacles import Obstacle
 from models.voting.rules.conference import StepKind, StepProgress
 
 
@@ -33,11 +34,11 @@ def render_honours_panel(context: StepContext) -> Panel:
         suggests=not is_over,
         asks_level=True,
     )
-    if plan is None:
-        layout = Layout(context.title, body=t("The scores have to be locked first."))
-        return Panel(
-            layout, button(t("Review the scores"), "chair.show", meeting.id, StepKind.TABLE)
-        )
+    is_pending = context.step.state is StepProgress.PENDING
+    if plan is None or (is_pending and context.obstacle is Obstacle.TABLE):
+        scores = button(t("Review the scores"), "chair.show", meeting.id, StepKind.TABLE)
+        return replace(render_waiting_panel(context, Layout(context.title)), action=scores)
+
     panel = render_next_votes_panel(context) or Panel(
         Layout(context.title), _offer_next(context, plan)
     )
@@ -84,7 +85,7 @@ def render_honours_panel(context: StepContext) -> Panel:
     )
     links = list_plan_links(plan, meeting_id, t) if may_edit else []
     period = context.conference.period
-    if votes.can_open and period and waiting_reopening(context.turn.session, period.id):
+    if votes.can_open and period and context.obstacle is Obstacle.REQUEST:
         # The suggested honours rest on ranks that are about to change.
         layout = replace(layout, body=t("The request is awaiting confirmation."))
         look = button(t("See the request"), "agreeing.second", period.id)

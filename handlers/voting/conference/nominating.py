@@ -18,6 +18,7 @@ from handlers.voting.conference.election_panel import (
 )
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right
+from models.people.tables import Office
 from models.shared.refusals import UnknownButton
 from models.voting.actions.motion import choose_unit
 from models.voting.rules.conference import StepKind
@@ -44,7 +45,7 @@ def nominate_unit(
     members = [
         member
         for member in list_eligible(context)
-        if member.unit_id == unit_id or (unit_id == EVERYBODY and not member.head)
+        if member.unit_id == unit_id or (unit_id == EVERYBODY and Office.HEAD not in member.offices)
     ]
     if not members:
         raise UnknownButton

@@ -16,6 +16,8 @@ from models.consultation.rules.consultation import ConsultedKind
 from models.people.access import Right, may
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
+from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
+from models.voting.queries.due_decisions import Decision
 from models.voting.queries.score_table_votes import is_table_changed
 from models.voting.rules.conference import StepKind
 from models.voting.rules.usual_motions import MotionDraft
@@ -83,6 +85,14 @@ class StepContext:
         cluster = self.conference.cluster
         _, source = make_cluster_wording(cluster, self.conference.meeting.year)
         return plan_votes(turn.session, self.conference, self.step, source, turn.now)
+
+    @cached_property
+    def obstacle(self) -> Obstacle | None:
+        """What the step's decision waits for; None also for a step that is no such decision."""
+        if self.step.kind.value not in list(Decision):
+            return None
+        decision = Decision(self.step.kind)
+        return find_obstacle(self.turn.session, self.conference.review, decision, self.turn.now)
 
     @property
     def outdated_vote(self) -> Motion | None:

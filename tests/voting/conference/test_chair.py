@@ -108,7 +108,7 @@ async def test_missing_sheets_come_before_the_table(stage, hall):
     assert "6/8 đơn vị có điểm" in hall.text
     await hall.follow("Nhập thay")
     await hall.tap("Bảo hiểm xã hội · ⏳ Chưa nộp", BACK, "Bỏ qua bước")
-    assert "Cần khóa bảng điểm trước" in hall.text
+    assert "chờ thông qua bảng điểm" in hall.text
 
 
 async def test_a_tie_leads_to_another_round_and_the_winner_does_not_stand_for_deputy(

@@ -1,5 +1,6 @@
 """What a step of a meeting, or a decision outside one, puts to the vote next."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -8,6 +9,7 @@ from sqlmodel import Session
 from models.criteria.rules.settings import BallotRules
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
 from models.honours.queries.honour_plan import list_honour_drafts
+from models.people.queries.members import MemberUnit
 from models.people.tables import Office
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period
@@ -21,6 +23,7 @@ from models.voting.queries.due_decisions import (
     map_next_holders,
     map_won_elections,
 )
+from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import draft_table_motion, find_approval
 from models.voting.rules.conference import StepKind, StepProgress
@@ -65,6 +68,25 @@ class NextVotes:
     def planned(self) -> tuple[Motion | MotionDraft, ...]:
         """The motions that would be opened or repeated."""
         return (*self.drafts, *self.again, *self.new)
+
+    @property
+    def office_to_nominate(self) -> MotionKind | None:
+        """The office whose first round is next. A repeated or further round has its nominees."""
+        if not self.planned or self.again or any(draft.round > 1 for draft in self.drafts):
+            return None
+        kind = self.planned[0].kind
+        return kind if kind in OFFICE_OF else None
+
+    @property
+    def nominee_ids(self) -> set[int]:
+        """The units that stand on the stored ballots, and have no office yet."""
+        ballots = map(list_unit_ids_on_ballot, (*self.drafts, *self.again))
+        return {unit_id for ballot in ballots for unit_id in ballot} - self.elected
+
+    def list_eligible(self, units: Iterable[MemberUnit]) -> list[MemberUnit]:
+        """List those of the units that can stand, in their order but with the present head last."""
+        eligible = (unit for unit in units if unit.unit_id not in self.elected)
+        return sorted(eligible, key=lambda unit: Office.HEAD in unit.offices)
 
 
 def plan_votes(

@@ -1,0 +1,22 @@
+"""The panel of a step whose decision waits, in the words of the list of decisions."""
+
+from dataclasses import replace
+
+from handlers.layout import Layout
+from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.deciding.words import explain_waiting
+from models.people.access import Right
+from models.voting.queries.due_decisions import Decision
+
+
+def render_waiting_panel(context: StepContext, layout: Layout) -> Panel:
+    """Put a step's obstacle into its layout, and lead the chair to what removes it."""
+    waiting = explain_waiting(context.turn, context.conference.review, Decision(context.step.kind))
+    if waiting is None:
+        return Panel(layout)
+
+    reason = context.turn.t("Not ready for a vote: %(reason)s.", reason=waiting.reason)
+    layout = replace(layout, body=reason)
+    if not context.may(Right.RUN):
+        return Panel(layout)
+    return Panel(layout, waiting.remedy, tuple(waiting.alternatives))
