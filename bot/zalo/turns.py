@@ -52,6 +52,7 @@ from bot.zalo.text_menu import compose_prompt
 from handlers.home import zalo_view as view
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
+from handlers.intents.vote_cancelling import find_cancelling_route
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
@@ -153,7 +154,9 @@ def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
 def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: timedelta) -> Screen:
     """Serve a text as a vote, an option, a fixed word, or else as an answer or a request."""
     was_read = not _is_late(event, card, reading)
-    vote = BallotReply(turn, event, card) if turn.is_seated else None
+    typed = replace(turn, text=event.text)
+    may_be_vote = turn.is_seated and not find_cancelling_route(typed, card.route)
+    vote = BallotReply(turn, event, card) if may_be_vote else None
     if screen := (
         verbs.repeat_receipt(turn, event.text, card, prompt)
         or _resume_question(turn, event, card, prompt, was_read=was_read)

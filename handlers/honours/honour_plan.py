@@ -138,11 +138,15 @@ def ask_honour(turn: Turn, cluster_id: int, year: int, unit_id: int, meeting_id:
     return keep_planned_vote(turn, view.ask_honour(plan, row, meeting_id, turn.t))
 
 
+@on.act("honours.plan", light=True)
 @on.act("honours.set")
 def set_honour(
     turn: Turn, cluster_id: int, year: int, unit_id: int, code: str, meeting_id: int
 ) -> Screen:
-    """Put one of the year's honours beside a unit, or none."""
+    """Put one of the year's honours beside a unit, or none.
+
+    That is only a draft, unless it gives a proposal its missing name, of which the unit is told.
+    """
     plan = _require_plan(turn, cluster_id, year, meeting_id)
     chosen = "" if code == view.NO_HONOUR else _find_honour(plan, code).code
     act.choose_honour(turn.session, turn.me, cluster_id, year, [unit_id], chosen, turn.now)

@@ -141,30 +141,32 @@ def warn_of_quotas(plan: HonourPlan, t: Translator, *, may_edit: bool) -> tuple[
         )
         for honour, count, quota in plan.list_excesses()
     )
-    shared = list_warnings(_describe_shared_places(plan, t))
+    shared = list_warnings(_describe_unusual_numbers(plan, t))
     if not may_edit:
         return (*list_warnings(warnings), *shared)
     route = pack("honours.quotas", plan.cluster_id, plan.year)
     return (*list_warnings(warnings, t("Quotas"), route), *shared)
 
 
-def _describe_shared_places(plan: HonourPlan, t: Translator) -> list[Markup]:
-    """Say where a tie has put more units on an honour than its usual number, which is no quota."""
+def _describe_unusual_numbers(plan: HonourPlan, t: Translator) -> list[Markup]:
+    """Say where an honour has more units than its usual number, which is no quota."""
     over_quota = [honour for honour, _, _ in plan.list_excesses()]
     ranks = {row.unit_id: row.rank for row in plan.rows}
     sentences = []
     for honour in plan.ground.table.honours:
         planned = [ranks[x.unit_id] for x in plan.select(Stand.PLANNED) if x.honour == honour]
         places = plan.ground.quota(honour)
-        is_shared = 0 < places < len(planned) and planned[places - 1] == planned[places]
-        if is_shared and honour not in over_quota:
+        if honour in over_quota or not 0 < places < len(planned):
+            continue
+
+        params = {"honour": format_honour_name(honour, t), "count": len(planned), "places": places}
+        if planned[places - 1] == planned[places]:
             sentence = t(
-                "⚠️ %(honour)s: %(count)s units instead of %(places)s, because of a tie.",
-                honour=format_honour_name(honour, t),
-                count=len(planned),
-                places=places,
+                "⚠️ %(honour)s: %(count)s units instead of %(places)s, because of a tie.", **params
             )
-            sentences.append(sentence)
+        else:
+            sentence = t("⚠️ %(honour)s: %(count)s units instead of the usual %(places)s.", **params)
+        sentences.append(sentence)
     return sentences
 
 
@@ -177,12 +179,18 @@ def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Bu
         links.append(
             button(label, "honours.share", *key, abbreviate_code(code), meeting_id, role="link")
         )
-    if plan.ground.source is HonourSource.USUAL and not plan.is_settled:
-        links.append(replace(offer_level(plan, meeting_id, t), role="link"))
+    links += list_level_links(plan, meeting_id, t)
     if hidden := len(plan.rows) - len(choose_top_rows(plan)):
         label = t.n("%(count)s other unit", "%(count)s other units", hidden)
         links.append(button(label, "honours.units", *key, meeting_id, role="link"))
     return links
+
+
+def list_level_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Button]:
+    """List the link that changes the level, as long as the suggestion follows from that."""
+    if plan.ground.source is not HonourSource.USUAL or plan.is_settled:
+        return []
+    return [replace(offer_level(plan, meeting_id, t), role="link")]
 
 
 def offer_level(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:
@@ -232,7 +240,10 @@ def render_units(plan: HonourPlan, meeting_id: int, page: int, t: Translator) ->
         current_page.rows, lambda row: pack("honours.row", *key, row.unit_id, meeting_id), t
     )
     layout = Layout(t("Which unit is proposed?"), entries=ranking.entries)
-    rows = (*current_page.turning, (_offer_back(plan, meeting_id, t),))
+    go_on = None
+    if meeting_id == BEFORE_VOTE and not plan.is_settled:
+        go_on = button(t("Go on with this list"), "decide.honours", *key, style="primary")
+    rows = make_rows(go_on, *current_page.turning, _offer_back(plan, meeting_id, t))
     return compose(layout, rows, route=current_page.route, table=ranking.table)
 
 
@@ -244,10 +255,12 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
         unit_honour.honour.code for unit_honour in row.honours if unit_honour.stand is Stand.PLANNED
     }
     hidden = {UNNAMED.code, *(unit_honour.honour.code for unit_honour in proposed)}
+    is_unnamed = any(unit_honour.honour.code == UNNAMED.code for unit_honour in proposed)
+    act = "honours.set" if is_unnamed else "honours.plan"
 
     def offer(name: str, code: str, *, chosen: bool = False) -> Button:
         label = f"✅ {name}" if chosen else name
-        return button(label, "honours.set", *args, code, meeting_id, role="option", selected=chosen)
+        return button(label, act, *args, code, meeting_id, role="option", selected=chosen)
 
     choices = [
         offer(
@@ -260,7 +273,6 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
     ]
     if planned or not proposed:
         choices.append(offer(t("Not proposed"), NO_HONOUR))
-    is_unnamed = any(unit_honour.honour.code == UNNAMED.code for unit_honour in proposed)
     layout = Layout(
         row.name,
         context=t("rank %(rank)s", rank=row.rank) if row.rank else t("not ranked"),

@@ -76,6 +76,8 @@ from handlers.intents.unchanged_screens import (
     lead_to_objection,
     warn_of_no_vote,
 )
+from handlers.intents.vote_cancelling import find_cancelling_route
+from handlers.intents.vote_command import serve_text_at_list
 from handlers.intents.vote_orders import (
     render_vote_order,
     serve_likely_vote_order,
@@ -97,6 +99,7 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         serve_reminder_request(turn, place)
         or serve_room_report(turn, place)
         or serve_chair_request(turn, place)
+        or (None if place.asks else find_cancelling_route(turn, place.route))
         or serve_typed_vote(turn, place)
         or serve_nominees(turn, place)
         or serve_vote_order(turn, place)
@@ -115,6 +118,7 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         return obeyed
     if (
         reply := _serve_label(turn, place, words)
+        or serve_text_at_list(turn, place)
         or serve_score_change(turn, place)
         or serve_screen_request(turn, place)
     ):

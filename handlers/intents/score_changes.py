@@ -2,39 +2,26 @@
 
 from dataclasses import replace
 
-from handlers.intents.commands.command import name_units
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.score_sentences import (
-    list_other_names,
-    read_ruling,
-    read_score_clauses,
-    split_off_units,
-)
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
+from handlers.intents.score_sentence import ScoreSentence, read_score_sentence
 from handlers.route import get_route_name, unpack
 from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.objections import confirm_objection
 from handlers.scoring.score_table.ranking import leads_period, show_unit
-from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.hall_scores import follow_chair
 from handlers.voting.deciding.unit_points import ask_item
-from models.criteria.rules.settings import Layer
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table.review import check_proposed_points
-from models.scoring.queries.progress_board import find_sheet_id
-from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.appraiser_replies import BECAUSE, names_points
-from models.scoring.rules.clauses import Clause
-from models.scoring.rules.typed_points import JudgedItem
 from models.scoring.tables import Period
-from models.shared.leftovers import refuse_leftovers
 from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
 from models.voting.queries.due_decisions import Decision
 
@@ -86,7 +73,9 @@ def _is_moving_points(place: TypingPlace) -> bool:
     route, args = unpack(place.route)
     if route == _EDITOR:
         return args[2:] == ("1",)
-    return route == "decide.unit" or (route == "decide.show" and args[-1] == Decision.POINTS)
+    if route == "decide.show":
+        return args[-1] == Decision.POINTS
+    return route in ("decide.list", "decide.unit")
 
 
 def _read_sentence(
@@ -102,53 +91,53 @@ def _read_sentence(
     is_head = leads_period(facts.turn, period)
     if not is_head and (is_editing or not may_object(turn.session, turn.me, period, turn.now)):
         return None
-    units, rest = split_off_units(turn.text, facts.units)
     implied = shown.sheet.unit_id if shown else None if is_head else facts.unit
-    sheet_id = find_sheet_id(turn.session, period.id, units[0] if units else implied or 0)
-    if sheet_id is None:
+    sentence = read_score_sentence(facts, turn.text, period.id, implied)
+    if sentence is None:
         return None
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
-    clause, *others = read_score_clauses(rest, load_sheet_table(turn.session, opened))
+
+    units = sentence.units
+    clause = sentence.clause
+    sheet_id = sentence.opened.sheet.id
     # Names are left out, since without diacritics “xã hội” ends like “hỏi”.
-    words = Sentence.read(", ".join(f"{x.lead} {x.value}" for x in (clause, *others)))
+    words = Sentence.read(
+        ", ".join(f"{x.lead} {x.value}" for x in (clause, *sentence.further_clauses))
+    )
     amends_shown = is_editing and not (units or clause.code)
     if amends_shown or words.find(_OTHER_REQUEST):
         return None
     if clause.item is None:
-        is_other_unit = units and not (is_editing and opened is shown)
+        is_other_unit = units and not (is_editing and sentence.opened is shown)
         if not (is_head and is_other_unit and is_explicit and names_points(clause.words)):
             return None
         items = ask_item(turn, sheet_id) if for_vote else show_unit(turn, sheet_id, 0)
         return items.with_notice(turn.t("Please choose the item to change."))
     screen = _preview(
         turn,
-        opened,
-        clause,
+        sentence,
         is_head=is_head,
         may_ask=is_explicit and not is_editing,
         for_vote=for_vote,
     )
     if screen:
-        names = list_other_names(clause, facts.units, has_unit=bool(units))
-        refuse_leftovers((), [name_units(facts, (*units[1:],)), *names, *(x.text for x in others)])
+        sentence.refuse_further_changes()
     return screen
 
 
 def _preview(
-    turn: Turn, opened: OpenSheet, clause: Clause, *, is_head: bool, may_ask: bool, for_vote: bool
+    turn: Turn, sentence: ScoreSentence, *, is_head: bool, may_ask: bool, for_vote: bool
 ) -> Screen | None:
-    """Show a clause's change. `may_ask`: the head is asked for points that it does not name."""
-    (item,) = clause.items
-    (state, row) = load_unit_scores(turn, opened)
-    table = state.table_for(row)
-    number = list(row.items).index(item.code) + 1
-    judged = JudgedItem(table, item, row.items[item.code].final)
-    declared = row.items[item.code].layers.get(Layer.SELF)
-    ruling = read_ruling(clause, judged, opened.targets.get(item.code), declared)
+    """Show a sentence's change. `may_ask`: the head is asked for points that it does not name."""
+    change = sentence.read_change()
+    if change is None:
+        return None
+
+    number, judged, ruling = change
+    opened = sentence.opened
     if is_head and (ruling.value or may_ask):
-        return preview_ruling(turn, row.sheet_id, number, ruling, for_vote=for_vote)
+        return preview_ruling(turn, opened.sheet.id, number, ruling, for_vote=for_vote)
     if not ruling.value or ruling.points == judged.points:  # it may be an objection in words alone
         return None
-    typed = check_proposed_points(turn.session, opened, item.code, ruling.value)
+    typed = check_proposed_points(turn.session, opened, judged.item.code, ruling.value)
     draft = {"said": turn.text, "typed": typed}
-    return confirm_objection(replace(turn, kept=draft), row.sheet_id, number)
+    return confirm_objection(replace(turn, kept=draft), opened.sheet.id, number)

@@ -3,8 +3,17 @@
 from dataclasses import replace
 
 from handlers import advertised, on
+from handlers.intents.commands.command import Verb
 from handlers.intents.commands.vote_terms import read_ordered_terms
+from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import LastQuestion
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.splitting import read_message
+from handlers.intents.repair_requests import find_repair
+from handlers.intents.request import LONGEST, extract_meaningful_words
+from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
@@ -18,6 +27,10 @@ from models.people.queries.members import name_head_unit
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
+
+_PROPOSING = "^(?:(?:có )?(?:đồng ý|nhất trí|tán thành|thông qua)|có nên|approve|shall we) "
+_LONGEST_NAME = 4
+"""Words in the name of a screen, or in a remark. A longer statement is a matter to vote on."""
 
 
 @on.slash_command(*advertised.VOTE.names)
@@ -46,3 +59,29 @@ def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
     states = [ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked]
     votes = sorted(votes_to_cast(states, turn.now), key=lambda vote: vote[1].voted)
     return next((state.motion_id for state, line in votes if also_cast or not line.voted), None)
+
+
+def serve_text_at_list(turn: Turn, place: TypingPlace) -> Screen | None:
+    """Take a text at the list of decisions as `/vote` with it; None if it is for something else."""
+    if get_route_name(place.route) != "decide.list" or not any(map(str.isalpha, turn.text)):
+        return None
+    return None if _is_other_request(turn) else serve_vote_command(turn)
+
+
+def _is_other_request(turn: Turn) -> bool:
+    """Say whether a text is clearly meant for the bot, and is no question for the units."""
+    if Sentence.read(turn.text[:LONGEST]).find(_PROPOSING):
+        return False
+
+    request = read_message(turn, turn.text, LastQuestion())[0]
+    words = extract_meaningful_words(turn.text)
+    # “Họp lúc 8 giờ” reads like a command, and is what people put to a vote.
+    if request.command and request.command.verb is not Verb.CALL_MEETING:
+        return True
+    if "\n" in turn.text:  # a question with its options
+        return False
+    if len(words) <= _LONGEST_NAME:
+        return request.is_settled or find_repair(turn, request) is not None
+
+    is_addressed = grammar.is_question_or_command(turn.text, words) or grammar.is_imperative(words)
+    return request.is_understood and is_addressed

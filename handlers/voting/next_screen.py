@@ -146,6 +146,7 @@ def show_session(turn: Turn, session_id: int, page: int) -> Screen:
         turn.t,
         may_vote=may_vote,
         to_end=to_end,
+        may_cancel=is_head,
     )
     if running or not votes or review.meeting_id:
         return screen

@@ -53,3 +53,17 @@ async def test_an_agenda_that_is_filled_without_a_level_says_what_it_lacks(stage
     assert count_honour_votes(stage) == 0
     assert "Đã đưa 3 nội dung" in head.card
     assert "chưa chọn cấp khen thưởng" in head.card
+
+
+async def test_the_vote_asks_for_the_level_and_lets_her_change_it(stage):
+    head = (await reach_honours(stage, level="")).phone
+    await presses(head, "decide.list:1")
+    await head.tap("Khen thưởng")
+    assert stage.rows(Cluster, id=1)[0].honour_level == ""
+
+    for label in ("của Chính phủ", "Chọn cấp", "của Bộ", "Sửa danh sách", "Hải quan"):
+        await head.tap(label)
+    await head.tap("Cờ thi đua của Bộ")
+
+    assert "Cờ thi đua của Bộ: 2 đơn vị, thường chỉ có 1." in head.card
+    assert "Chính phủ" not in head.card

@@ -21,7 +21,7 @@ LINES = {
     "election": "Bầu Cụm trưởng và",
     "other": "Việc khác",
 }
-LEVEL = "Khen thưởng của UBND tỉnh"
+LEVEL = "Chọn cấp khen thưởng"
 
 
 async def follow_order(stage, head, order):
@@ -32,9 +32,15 @@ async def follow_order(stage, head, order):
     if "Biểu quyết việc gì?" not in head.screen:
         return ""
 
-    takes_level = order["kind"] == "honours" and head.is_offered(LEVEL)
-    await head.choose(LEVEL if takes_level else LINES[order["kind"]])
-    return head.screen
+    await head.choose(LINES[order["kind"]])
+    if order["kind"] != "honours":
+        return head.screen
+
+    if head.screen.startswith(LEVEL):
+        await head.choose("UBND tỉnh")
+    editable_list = head.screen
+    await head.choose("Tiếp tục")
+    return editable_list + head.screen
 
 
 async def test_orders_lead_to_their_votes_and_open_none(empty_url, tmp_path, monkeypatch):

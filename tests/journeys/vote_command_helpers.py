@@ -72,7 +72,7 @@ async def decide_review(stage, people, *, is_year_end, has_meeting):
         return
 
     await head.send(VOTE)
-    await head.choose("Khen thưởng của UBND tỉnh")
+    await head.choose("Khen thưởng", "UBND tỉnh")
     await open_named_vote(head)
     await cast_votes(stage, people, *[YES] * SIZE, motions=3)
     await count_votes(stage, head, "Khen thưởng")

@@ -11,7 +11,7 @@ from handlers.scoring.score_table.pending_vote import (
     PendingVote,
     find_pending_vote,
 )
-from handlers.voting.deciding.next_step import offer_next_step
+from handlers.voting.deciding.next_step import offer_ending_without_deputy, offer_next_step
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.voting.queries.due_decisions import (
@@ -66,7 +66,9 @@ def _offer_next_decision(here: Situation, period: Period) -> DecisionTasks:
     )
     if not is_remote or (here.is_head and find_near_review(here)):
         return DecisionTasks(possible=[task])
-    return DecisionTasks(begun=[task])
+
+    ending = offer_ending_without_deputy(here.turn, review)
+    return DecisionTasks(begun=[task, make_task_from_button(ending)] if ending else [task])
 
 
 def _follow_table_vote(here: Situation, period: Period, pending: PendingVote) -> DecisionTasks:

@@ -1,4 +1,4 @@
-"""Read an order's secrecy, deadline and units, for a decision that the head has yet to pick.
+"""Read an order's secrecy, deadline, units and points, for a decision that is yet to be picked.
 
 A decision has its own title, so no word of the order has to be spared as part of a question.
 """
@@ -7,14 +7,15 @@ from datetime import datetime, timedelta
 
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import DEADLINE_HOURS, read_duration
-from handlers.intents.commands.vote_question import quote_secrecy
+from handlers.intents.commands.vote_question import cut_off_order, quote_secrecy
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.dates_and_times import TIMES, read_moment
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
+from handlers.intents.score_sentence import read_score_sentence
 from handlers.route import encode_moment
-from handlers.voting.deciding.ordered_terms import OrderedTerms
+from handlers.voting.deciding.ordered_terms import OrderedChange, OrderedTerms
 from models.shared.refusals import Refusal
 from models.voting.actions.opening import check_closing_time
 from models.voting.rules.motion import MotionKind
@@ -30,6 +31,8 @@ _OFFICES = {
     MotionKind.DEPUTY: "phó|deputy",
 }
 _PASSED_OVER = f"(?:thay(?: cho| thế)?|trừ|không phải) {UNIT}"
+_LONGEST_CHANGE = 400
+"""A longer order is not searched for a change of points."""
 
 
 def read_ordered_terms(facts: Facts) -> OrderedTerms:
@@ -45,7 +48,29 @@ def read_ordered_terms(facts: Facts) -> OrderedTerms:
         until=encode_moment(until) if until else "",
         units=sentence.drop(_PASSED_OVER).list_values(UNIT),
         elections=[kind.value for kind, office in _OFFICES.items() if sentence.find(office)],
+        change=_read_change(facts) or (),
     )
+
+
+def _read_change(facts: Facts) -> OrderedChange | None:
+    """Read an order's change of one unit's points. If it is unclear, she is asked step by step."""
+    matter = cut_off_order(Sentence.read(facts.turn.text))
+    if facts.latest is None or not matter.tokens or len(matter.text) > _LONGEST_CHANGE:
+        return None
+
+    try:
+        sentence = read_score_sentence(facts, matter.typed_with_rest, facts.latest.id)
+        if sentence is None:
+            return None
+        sentence.refuse_further_changes()
+        change = sentence.read_change()
+    except Refusal:
+        return None
+
+    sheet_id = sentence.opened.sheet.id
+    if change is None:
+        return OrderedChange(sheet_id)
+    return OrderedChange(sheet_id, change.number, change.ruling.value, change.ruling.reason)
 
 
 def _read_deadline(words: Sentence, now: datetime) -> tuple[int, datetime | None]:

@@ -44,8 +44,9 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day, parse_moment
-from models.voting.actions.score_table_votes import publish_table, refuse_during_vote
+from models.voting.actions.score_table_votes import refuse_during_vote
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
+from models.voting.queries.published_terms import list_elections_to_record
 from models.voting.queries.score_table_votes import find_approval
 from models.year.queries.review_deadlines import load_schedule
 from models.year.rules.review_deadlines import Milestone
@@ -134,7 +135,8 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
             turn, period, view.confirm_locking(state, waiting, turn.now, turn.t)
         )
     elif period.stage is Stage.LOCKED and not state.approval.needs_vote:
-        question = view.confirm_publishing(state, turn.t)
+        elections = list_elections_to_record(turn.session, turn.me, period, turn.now)
+        question = view.confirm_publishing(state, turn.t, records_terms=bool(elections))
     else:
         return show_table(turn, period_id)
     return view.put_vote_first(question, pending, turn.t) if pending else question
@@ -196,15 +198,6 @@ def lock_score_table(turn: Turn, period_id: int) -> Screen:
     refuse_during_vote(turn.session, period)
     stage_changes.lock_agreed_table(turn.session, turn.me, period_id, turn.now)
     return show_table(turn, period_id).with_notice(turn.t("🔒 The table is agreed and locked."))
-
-
-@on.act("agreeing.published")
-def publish_result(turn: Turn, period_id: int) -> Screen:
-    """Publish the locked table as the period's result."""
-    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
-    refuse_during_vote(turn.session, period)
-    publish_table(turn.session, turn.me, period_id, turn.now)
-    return show_table(turn, period_id).with_notice(turn.t("📣 The result has been published."))
 
 
 STEPS: dict[str, tuple[Stage, Callable[[PeriodState, Translator], Screen]]] = {

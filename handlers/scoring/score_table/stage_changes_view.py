@@ -218,10 +218,13 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
     return compose(layout, rows, route=pack("agreeing.next", period_id), is_dialog=True)
 
 
-def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
+def confirm_publishing(state: ScoreTable, t: Translator, *, records_terms: bool = False) -> Screen:
     """Ask before the result is published."""
     period = state.period
-    body = t("All units will be notified that the result is final.")
+    body = join_lines(
+        t("All units will be notified that the result is final."),
+        records_terms and t("The terms of the elected units are recorded with it."),
+    )
     rows = (
         (button(t("📣 Publish"), "agreeing.published", period.period_id, style="primary"),),
         make_back_row(t, "ranking.show", period.period_id, 0),

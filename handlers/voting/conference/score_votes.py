@@ -1,9 +1,12 @@
 """Put one change of points to the vote, or make it during the vote on the table."""
 
+from dataclasses import replace
+
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.i18n import Translator
 from handlers.reply_words import Word
+from handlers.route import pack
 from handlers.scoring.layouts import name_item
 from handlers.scoring.score_table.correcting import (
     load_editable_item,
@@ -18,13 +21,18 @@ from handlers.voting.conference.chair import open_step_votes, restart_table_vote
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.deciding.planned_vote import plan_vote
 from handlers.voting.deciding.read_back import open_planned_vote
+from handlers.voting.deciding.roll_first import render_roll_question
 from handlers.voting.deciding.words import name_review_session
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
-from models.voting.queries.due_decisions import Decision, load_period_review
+from models.voting.queries.due_decisions import (
+    Decision,
+    find_meeting_without_roll,
+    load_period_review,
+)
 from models.voting.queries.motion import motion_for
 from models.voting.queries.score_table_votes import find_open_vote_on_scores, is_table_changed
 from models.voting.rules.closing_time import choose_closing_time
@@ -41,10 +49,19 @@ def open_vote_on_change(
     exchange_id: int = 0,
     is_as_proposed: bool = False,
     stamp: str = "",
+    is_remote: bool = False,
 ) -> Screen:
     """Open the vote on the change on screen; at a meeting, in its manner of voting."""
     opened, _, judged = load_editable_item(turn, sheet_id, number)
     ruling = load_pressed_ruling(turn, exchange_id, stamp, is_as_proposed=is_as_proposed)
+    review = load_period_review(turn.session, opened.period, turn.now)
+
+    # Only an objection's change comes here without having passed the list of decisions.
+    meeting = find_meeting_without_roll(turn.session, review, turn.now)
+    if meeting and exchange_id and not is_remote:
+        remote = pack("scores.vote", sheet_id, number, exchange_id, int(is_as_proposed), stamp, 1)
+        return replace(render_roll_question(turn, meeting.id, remote), kept=turn.kept)
+
     item = judged.item
     t = in_cluster_language(turn, opened.period.cluster_id).t
     effect = weigh_change(turn, opened, item.code, ruling, turn.me)
@@ -65,7 +82,6 @@ def open_vote_on_change(
         answer_if_declined=t("The units did not pass this change.").unescape(),
         group_title=group_title.unescape(),
     )
-    review = load_period_review(turn.session, opened.period, turn.now)
     session_title = name_review_session(review)
     motion = draft_score_motion(turn.session, turn.me, change, title, turn.now, session_title)
     if review.meeting:

@@ -26,7 +26,6 @@ from handlers.voting.corrections.revote_plan import ALL_UNITS, SAME_UNIT, Earlie
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening import (
-    DEFAULT_DAYS,
     open_or_warn,
     preview_drafts,
 )
@@ -295,7 +294,7 @@ def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Scre
     vote = _load_vote(turn, motion_id)
     revote = _draft_new_vote(vote, _read_mistake(name), choice)
     is_in_hall = find_revote_meeting(turn.session, vote.motion, turn.now) is not None
-    until = None if is_in_hall else choose_closing_time(turn.now, DEFAULT_DAYS)
+    until = None if is_in_hall else choose_closing_time(turn.now)
     manner = vote.cluster.voting_manner
     by_hands = is_in_hall and (manner == Manner.HANDS if manner else vote.motion.is_by_hands)
     if warning := open_or_warn(

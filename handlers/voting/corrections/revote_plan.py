@@ -11,7 +11,6 @@ from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
 from handlers.i18n import Translator, load_cluster_translator
 from handlers.turn import Turn
-from handlers.voting.open_votes.opening import DEFAULT_DAYS
 from handlers.voting.words import make_motion_wording
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
@@ -28,6 +27,7 @@ from models.voting.queries.conferences.conference import find_other_winners
 from models.voting.queries.corrections import list_proposals_by, list_winners
 from models.voting.queries.opening import list_members
 from models.voting.queries.results import Result
+from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.rules.usual_motions import Member, MotionDraft, unit_option
 from models.voting.tables import Motion
@@ -219,7 +219,8 @@ def list_consequences(vote: EarlierVote, mistake: Mistake, choice: str) -> Itera
     if find_revote_meeting(turn.session, vote.motion, turn.now):
         yield t("The units vote now, in the meeting")
     else:
-        yield t("The units vote on their phones within %(days)s working days", days=DEFAULT_DAYS)
+        until = t.moment(choose_closing_time(turn.now))
+        yield t("The units vote on their phones until %(when)s", when=until)
     if vote.is_election:
         yield t("The unit that is elected replaces %(unit)s, which is told", unit=vote.winners)
         yield from _list_term_consequences(vote)

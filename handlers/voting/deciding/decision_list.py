@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 from handlers import on
-from handlers.honours.honour_plan_view import BEFORE_VOTE
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_home_row
@@ -13,16 +12,21 @@ from handlers.route import pack
 from handlers.screen import Screen, compose, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.deciding.next_step import list_own_decisions
-from handlers.voting.deciding.ordered_terms import OrderedTerms, get_ordered_terms
+from handlers.voting.deciding.ordered_terms import (
+    OrderedTerms,
+    amend_ordered_terms,
+    get_ordered_terms,
+)
+from handlers.voting.deciding.programme_entries import list_programme_entries
 from handlers.voting.deciding.words import explain_waiting, name_decision
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
-from models.honours.queries.honour_plan import load_plan
-from models.honours.rules.honour_plan import LEVELS
 from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
     find_review_to_decide,
+    has_ended_without_sheets,
+    is_decision_due,
 )
 
 _OTHER = "other_question"
@@ -38,17 +42,31 @@ def put_decisions_first(
         return list_decisions(replace(turn, kept=terms.kept), cluster_id)
 
     quick_vote = preview()
+    if not (terms.elections or terms.units) and _has_only_election_left(turn, cluster_id):
+        return quick_vote
+
     stored = quick_vote.kept.get("quick")
     words = QuickQuestion(*stored).text if stored else ""
     kept = {**quick_vote.kept, **terms.kept, _OTHER: [quick_vote.route, words]}
     return _render_list(turn, cluster_id, kept) or quick_vote
 
 
+def _has_only_election_left(turn: Turn, cluster_id: int) -> bool:
+    """Say whether the last review was done on paper, so that at most its offices can be voted on.
+
+    Its list stays until the next review, and would stand before every question for months.
+    """
+    review = find_review_to_decide(turn.session, cluster_id, turn.now)
+    if review is None or not has_ended_without_sheets(turn.session, review, turn.now):
+        return False
+    return not list_programme_entries(turn, cluster_id, review)
+
+
 @on.show("decide.list")
 def list_decisions(turn: Turn, cluster_id: int) -> Screen:
     """List the due decisions; without any, ask for a question."""
-    terms = get_ordered_terms(turn)._replace(is_remote=False)
-    kept = turn.kept if _OTHER in turn.kept else terms.kept
+    turn = amend_ordered_terms(turn, is_remote=False)  # each decision asks for itself
+    kept = turn.kept if _OTHER in turn.kept else get_ordered_terms(turn).kept
     return _render_list(turn, cluster_id, kept) or ask_question(
         replace(turn, kept=kept), cluster_id
     )
@@ -57,11 +75,14 @@ def list_decisions(turn: Turn, cluster_id: int) -> Screen:
 def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen | None:
     t = turn.t
     review = find_review_to_decide(turn.session, cluster_id, turn.now)
-    due = list_own_decisions(turn, review) if review else []
-    if review is None or not due:
+    entries = []
+    if review:
+        decisions = list_own_decisions(turn, review)
+        entries = [_describe_decision(turn, review, decision) for decision in decisions]
+    entries += list_programme_entries(turn, cluster_id, review)
+    if not entries:
         return None
 
-    entries = [entry for decision in due for entry in _describe_decision(turn, review, decision)]
     if may_ask_question(turn, cluster_id):
         route, words = kept.get(_OTHER, (pack("quick.new", cluster_id), ""))
         entries.append(_describe_other_question(route, words, t))
@@ -74,30 +95,15 @@ def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen
     return compose(layout, (make_home_row(t),), route=pack("decide.list", cluster_id), kept=kept)
 
 
-def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> list[Entry]:
-    waiting = explain_waiting(turn, review, decision)
-    if decision is Decision.HONOURS and not waiting:
-        honours = load_plan(turn.session, review.cluster.id, review.year, asks_level=True)
-        if honours and honours.lacks_level:
-            return _describe_levels(review, turn.t)
+def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> Entry:
+    note = ""
+    if waiting := explain_waiting(turn, review, decision):
+        note = waiting.reason
+    elif not is_decision_due(turn.session, review, decision):
+        note = turn.t("decided; more can be proposed")
 
-    entry = Entry(
-        name_decision(turn, review, decision),
-        note=waiting.reason if waiting else "",
-        to=pack("decide.show", *review.key, decision),
-    )
-    return [entry]
-
-
-def _describe_levels(review: ReviewState, t: Translator) -> list[Entry]:
-    """Offer the honours of each authority, which spares the head the question of their level."""
-    names = {
-        "province": t("Honours from the province"),
-        "ministry": t("Honours from the ministry"),
-        "central": t("Honours from the Government"),
-    }
-    route = ("honours.level", review.cluster.id, review.year)
-    return [Entry(names[level], to=pack(*route, level, BEFORE_VOTE)) for level in LEVELS]
+    route = pack("decide.show", *review.key, decision)
+    return Entry(name_decision(turn, review, decision), note=note, to=route)
 
 
 def _describe_other_question(route: str, words: str, t: Translator) -> Entry:

@@ -3,15 +3,18 @@
 from dataclasses import replace
 
 from handlers.elections.record_term_button import make_record_term_button
+from handlers.formatting import office_name
 from handlers.scoring.score_table.pending_vote import (
     describe_table_after_vote,
     find_pending_vote,
 )
 from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
+from handlers.voting.deciding.programme_entries import list_programme_entries
 from handlers.voting.deciding.words import offer_decision
 from handlers.voting.words import extend_letter
 from models.people.access import Right, get_year_to_finish, may
+from models.people.tables import Office
 from models.scoring.rules.stages import Stage
 from models.voting.queries.decision_obstacles import find_running_vote
 from models.voting.queries.due_decisions import (
@@ -20,18 +23,22 @@ from models.voting.queries.due_decisions import (
     find_next_decision,
     find_review_of_vote,
     find_review_to_decide,
-    list_due_decisions,
+    list_open_decisions,
+    list_vacant_offices,
 )
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, ReviewSession
 
 
 def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
-    """List the due decisions that the reader may open; an outgoing head holds no election."""
+    """List the decisions that the reader may open; an outgoing head holds no election."""
     if not may(turn.me, review.cluster.id, Right.RUN, review.year):
         return []
-    due = list_due_decisions(turn.session, review)
-    return [decision for decision in due if _may_open(turn, review, decision)]
+    return [
+        decision
+        for decision in list_open_decisions(turn.session, review)
+        if _may_open(turn, review, decision)
+    ]
 
 
 def _may_open(turn: Turn, review: ReviewState, decision: Decision) -> bool:
@@ -40,11 +47,13 @@ def _may_open(turn: Turn, review: ReviewState, decision: Decision) -> bool:
 
 
 def has_own_decisions(turn: Turn, cluster_id: int) -> bool:
-    """Say whether the cluster's review has a due decision that the reader may open."""
+    """Say whether the list of decisions has a line that the reader may open."""
     if not may(turn.me, cluster_id, Right.RUN, get_year_to_finish(turn.me, cluster_id)):
         return False
     review = find_review_to_decide(turn.session, cluster_id, turn.now)
-    return review is not None and bool(list_own_decisions(turn, review))
+    if review and list_own_decisions(turn, review):
+        return True
+    return bool(list_programme_entries(turn, cluster_id, review))
 
 
 def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
@@ -65,6 +74,22 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
     return make_record_term_button(turn, review.cluster.id, review.year)
 
 
+def offer_ending_without_deputy(turn: Turn, review: ReviewState) -> Button | None:
+    """Return the button to publishing, if only the deputy is still to be elected from afar."""
+    period = review.period
+    if review.meeting or period is None or period.stage is not Stage.LOCKED:
+        return None
+    if list_vacant_offices(turn.session, review) != [MotionKind.DEPUTY]:
+        return None
+    is_next = find_next_decision(turn.session, review) is Decision.ELECTION
+    if not (is_next and _may_open(turn, review, Decision.ELECTION)):
+        return None
+
+    deputy = office_name(Office.DEPUTY, review.cluster.kind, turn.t)
+    label = turn.t("Publish without electing a %(office)s", office=deputy)
+    return button(label, "decide.publishing", period.id)
+
+
 def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     """Add to a result whether the table is locked, and outside a meeting the head's next step."""
     motion = turn.session.get_one(Motion, motion_id)
@@ -83,6 +108,8 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     step = None if is_at_meeting else offer_next_step(turn, review)
     if step is None:
         return screen
+    if ending := offer_ending_without_deputy(turn, review):
+        screen = replace(screen, rows=((ending,), *screen.rows))
     return lead_with_step(screen, pending.step if pending else step)
 
 

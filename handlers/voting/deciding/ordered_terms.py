@@ -1,6 +1,7 @@
 """What a typed order has said about its vote. The card keeps it until the vote is opened."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from markupsafe import Markup
@@ -9,6 +10,16 @@ from handlers.i18n import Translator
 from handlers.turn import Turn
 
 _KEY = "ordered_terms"
+
+
+class OrderedChange(NamedTuple):
+    """A change of one unit's points, as far as the order has stated it."""
+
+    sheet_id: int
+    number: int = 0
+    """The item's number on the sheet; 0 if the order names none."""
+    value: str = ""
+    reason: str = ""
 
 
 class OrderedTerms(NamedTuple):
@@ -26,6 +37,8 @@ class OrderedTerms(NamedTuple):
     """The kinds of election whose offices she has named."""
     is_remote: bool = False
     """She has chosen to vote from afar, although a meeting is called for today."""
+    change: Sequence[Any] = ()
+    """The fields of an `OrderedChange`."""
 
     @property
     def kept(self) -> dict[str, Any]:
@@ -40,6 +53,13 @@ class OrderedTerms(NamedTuple):
 def get_ordered_terms(turn: Turn) -> OrderedTerms:
     """Return the terms that the card keeps."""
     return OrderedTerms(*turn.kept.get(_KEY, ()))
+
+
+def amend_ordered_terms(turn: Turn, **changes: Any) -> Turn:
+    """Return the turn with some of the card's terms changed."""
+    terms = get_ordered_terms(turn)._replace(**changes)
+    others = {key: value for key, value in turn.kept.items() if key != _KEY}
+    return replace(turn, kept=others | terms.kept)
 
 
 def warn_of_unmet_terms(words: Sequence[str], t: Translator) -> Markup:

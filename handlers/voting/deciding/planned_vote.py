@@ -26,7 +26,6 @@ from models.voting.queries.due_decisions import (
     ReviewState,
     classify_decision,
 )
-from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.secret_ballot_access import must_use_paper
 from models.voting.rules.closing_time import choose_closing_time
@@ -128,20 +127,17 @@ class PlannedVote:
     @property
     def takes_nominees(self) -> bool:
         """Whether it is an election's first round. A repeated or further round has its own."""
-        return self.decision is Decision.ELECTION and _is_first_round(self.votes)
+        return self.votes.office_to_nominate is not None
 
     @property
     def eligible(self) -> list[MemberUnit]:
-        """The units that can stand, in the roster's order."""
-        return [unit for unit in self.units if unit.unit_id not in self.votes.elected]
+        """The units that can stand, as the chair's screen lists them."""
+        return self.votes.list_eligible(self.units)
 
     @property
     def nominees(self) -> list[MemberUnit]:
         """The units that stand: those that the head has chosen, or else those of the motion."""
-        unit_ids = set(self.choices.nominees)
-        if not unit_ids:
-            for motion in (*self.votes.drafts, *self.votes.again):
-                unit_ids |= list_unit_ids_on_ballot(motion)
+        unit_ids = self.choices.nominees or self.votes.nominee_ids
         return [unit for unit in self.eligible if unit.unit_id in unit_ids]
 
     @property
@@ -237,8 +233,8 @@ def plan_vote(turn: Turn, review: ReviewState, decision: Decision) -> PlannedVot
     name, stored = turn.kept.get(_KEY, ("", ()))
     if name == _name_votes(review, votes):
         choices = Choices(*stored)
-    elif decision is Decision.ELECTION and votes.planned and _is_first_round(votes):
-        choices = Choices(nominees=ordered.list_nominees(votes.planned[0].kind))
+    elif votes.office_to_nominate:
+        choices = Choices(nominees=ordered.list_nominees(votes.office_to_nominate))
     else:
         choices = Choices()
     return PlannedVote(turn, review, decision, votes, conference, is_paper_only, choices, ordered)
@@ -248,10 +244,6 @@ def keep_planned_vote(turn: Turn, screen: Screen) -> Screen:
     """Carry the head's order and choices over a screen that leads back to the read-back."""
     choices = {_KEY: turn.kept[_KEY]} if _KEY in turn.kept else {}
     return replace(screen, kept={**screen.kept, **get_ordered_terms(turn).kept, **choices})
-
-
-def _is_first_round(votes: NextVotes) -> bool:
-    return not votes.again and all(draft.round == 1 for draft in votes.drafts)
 
 
 def _name_votes(review: ReviewState, votes: NextVotes) -> str:

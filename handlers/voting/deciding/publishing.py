@@ -1,4 +1,4 @@
-"""End a review that was decided without a meeting: publish it, and record whom it has elected."""
+"""Publish a period's result, and record whom its review has elected."""
 
 from handlers import on
 from handlers.formatting import period_name
@@ -11,15 +11,12 @@ from handlers.turn import Turn
 from handlers.voting.conference.election_panel import describe_term
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import Election, load_election
-from models.people.access import Right, may
 from models.scoring import access
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode
+from models.scoring.tables import Period
 from models.voting.actions.conferences.conference import record_won_terms
-from models.voting.actions.score_table_votes import publish_table
-from models.voting.queries.due_decisions import (
-    map_won_elections,
-)
+from models.voting.actions.score_table_votes import publish_table, refuse_during_vote
+from models.voting.queries.published_terms import list_elections_to_record
 
 
 @on.show("decide.publishing")
@@ -48,18 +45,16 @@ def confirm_publishing(turn: Turn, period_id: int) -> Screen:
 
 
 def _list_unrecorded_winners(turn: Turn, period: Period) -> list[Election]:
-    if period.code is not PeriodCode.YEAR_END or not may(turn.me, period.cluster_id, Right.RUN):
-        return []
-    won = map_won_elections(turn.session, period.cluster_id, period.year)
-    winners = (load_election(turn.session, turn.me, vote.id, turn.now) for vote in won.values())
-    return [winner for winner in winners if winner.recorded is None]
+    votes = list_elections_to_record(turn.session, turn.me, period, turn.now)
+    return [load_election(turn.session, turn.me, vote.id, turn.now) for vote in votes]
 
 
-@on.act("decide.publish")
+@on.act("decide.publish", "agreeing.published")
 def publish_result(turn: Turn, period_id: int) -> Screen:
     """Publish the result, and record the elected terms. A second press changes nothing."""
     period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
     if period.stage is not Stage.PUBLISHED:
+        refuse_during_vote(turn.session, period)
         publish_table(turn.session, turn.me, period_id, turn.now)
     if _list_unrecorded_winners(turn, period):
         record_won_terms(turn.session, turn.me, period.cluster_id, period.year, turn.now)

@@ -17,7 +17,11 @@ from handlers.voting.back_to_vote import set_vote_to_return_to
 from handlers.voting.conference.words import name_table_change
 from handlers.voting.deciding import read_back_view as view
 from handlers.voting.deciding.decision_list import list_decisions
-from handlers.voting.deciding.ordered_terms import get_ordered_terms, warn_of_unmet_terms
+from handlers.voting.deciding.ordered_terms import (
+    amend_ordered_terms,
+    get_ordered_terms,
+    warn_of_unmet_terms,
+)
 from handlers.voting.deciding.planned_vote import PlannedVote, keep_planned_vote, plan_vote
 from handlers.voting.deciding.roll_first import ask_roll
 from handlers.voting.deciding.unit_points import ask_unit
@@ -50,7 +54,7 @@ from models.voting.queries.due_decisions import (
     ReviewState,
     classify_decision,
     find_meeting_without_roll,
-    is_decision_due,
+    list_open_decisions,
     load_review,
 )
 from models.voting.queries.opening import load_opening
@@ -66,7 +70,7 @@ def _with_plan(
     """Serve a decision's plan; if it cannot be voted on now, show what comes first instead."""
     require(turn.me, key.cluster_id, Right.RUN, None if decision is Decision.ELECTION else key.year)
     review = load_review(turn.session, key, turn.now)
-    if not is_decision_due(turn.session, review, decision):
+    if decision not in list_open_decisions(turn.session, review):
         notice = turn.t("That needs no vote any more.")
         return list_decisions(turn, key.cluster_id).with_notice(notice)
     if waiting := explain_waiting(turn, review, decision):
@@ -86,7 +90,7 @@ def _with_plan(
 
 
 def _complete_plan(plan: PlannedVote) -> Screen:
-    """Lead to what a plan without any vote lacks: the lot that breaks a tie, or honours."""
+    """Lead to what a plan lacks: the lot that breaks a tie, or honours."""
     turn = plan.turn
     if plan.votes.lot:
         return show_result(turn, plan.votes.lot.id)
@@ -110,7 +114,7 @@ def _complete_honours(turn: Turn, review: ReviewState) -> Screen:
         raise NoAgreedTable
     if honours.lacks_level:
         return honour_plan_view.ask_level(honours, honour_plan_view.BEFORE_VOTE, turn.t)
-    if honours.list_without_vote():
+    if honours.list_without_vote() and not get_ordered_terms(turn).units:
         return honour_plan_view.confirm_proposing_without_vote(honours, turn.t)
     return honour_plan_view.render_units(honours, honour_plan_view.BEFORE_VOTE, 0, turn.t)
 
@@ -127,7 +131,21 @@ def show_decision(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
 ) -> Screen:
     """Read a decision back, or first ask for what it lacks."""
-    return _with_plan(turn, Half(cluster_id, year, code), decision, _read_back)
+
+    def show(plan: PlannedVote) -> Screen:
+        # The suggested honours follow the ranking, which an order that names units may not.
+        if decision is Decision.HONOURS and plan.ordered.units and not plan.votes.again:
+            return _complete_plan(plan)
+        return _read_back(plan)
+
+    return _with_plan(turn, Half(cluster_id, year, code), decision, show)
+
+
+@on.show("decide.honours")
+def read_honours_back(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Leave the editable list of honours for the read-back of their vote."""
+    turn = amend_ordered_terms(turn, units=())
+    return show_decision(turn, cluster_id, year, PeriodCode.YEAR_END, Decision.HONOURS)
 
 
 # -- the head's choices ---------------------------------------------------------------------------
@@ -138,8 +156,7 @@ def choose_remote_vote(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
 ) -> Screen:
     """Read a decision back as a vote from afar, on the day of the review's meeting."""
-    ordered = get_ordered_terms(turn)._replace(is_remote=True)
-    turn = replace(turn, kept={**turn.kept, **ordered.kept})
+    turn = amend_ordered_terms(turn, is_remote=True)
     return show_decision(turn, cluster_id, year, code, decision)
 
 

@@ -27,6 +27,7 @@ from handlers.screen import (
 )
 from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.conference.voting_method import name_manner
+from handlers.voting.deciding.next_step import offer_ending_without_deputy
 from handlers.voting.deciding.ordered_terms import warn_of_unmet_terms
 from handlers.voting.deciding.planned_vote import PlannedVote
 from handlers.voting.deciding.table_view import (
@@ -158,21 +159,8 @@ def _lay_out_honours(plan: PlannedVote) -> tuple[Layout, list[Button]]:
     change = button(
         t("Change the proposals"), "honours.units", cluster_id, year, honour_plan_view.BEFORE_VOTE
     )
-    return replace(layout, entries=(*_warn_of_unproposed(plan), *warnings)), [change]
-
-
-def _warn_of_unproposed(plan: PlannedVote) -> list[Entry]:
-    """Name the units of the head's order for which the plan proposes no honour."""
-    t = plan.turn.t
-    proposed = {motion.subject.get("unit") for motion in plan.votes.planned}
-    left_out = set(plan.ordered.units) - proposed
-    names = [unit.short_name for unit in plan.units if unit.unit_id in left_out]
-    if not names:
-        return []
-    warning = t(
-        "In your message, but not proposed here: %(units)s", units=join_short_names(names, t)
-    )
-    return [Entry(warning, warns=True)]
+    levels = honour_plan_view.list_level_links(honours, honour_plan_view.BEFORE_VOTE, t)
+    return replace(layout, entries=warnings), [change, *levels]
 
 
 def _lay_out_election(plan: PlannedVote) -> tuple[Layout, list[Button]]:
@@ -278,7 +266,8 @@ def ask_nominees(plan: PlannedVote) -> Screen:
     else:
         back = make_back_row(t, "decide.list", plan.review.cluster.id)
     layout = Layout(title, body=_say_head_comes_first(plan), entries=entries)
-    return _compose(plan, layout, (back,), "decide.nominees")
+    rows = make_rows(offer_ending_without_deputy(plan.turn, plan.review), back)
+    return _compose(plan, layout, rows, "decide.nominees")
 
 
 def ask_method(plan: PlannedVote) -> Screen:

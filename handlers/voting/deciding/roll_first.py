@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.screen import Screen, button, compose
+from handlers.screen import Button, Screen, compose
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
 from handlers.voting.conference.step_panels import render_roll_call_panel
@@ -20,19 +20,27 @@ _KEY = "decision_after_roll"
 
 
 def ask_roll(turn: Turn, review: ReviewState, decision: Decision, meeting_id: int) -> Screen:
+    """Ask for the roll, after which the decision is read back."""
+    remote = pack("decide.remote", *review.key, decision)
+    screen = render_roll_question(turn, meeting_id, remote)
+    screen = replace(screen, route=pack("decide.show", *review.key, decision))
+    return keep_waiting_decision(turn, screen, meeting_id, decision)
+
+
+def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Screen:
     """Ask who is absent, as the chair's screen does, and offer to vote from afar instead."""
     t = turn.t
-    panel = render_roll_call_panel(load_meeting_step(turn, meeting_id, StepKind.ROLL))
+    context = load_meeting_step(turn, meeting_id, StepKind.ROLL)
+    panel = render_roll_call_panel(context)
     layout = replace(
         panel.layout, title=t("The cluster meets today: roll call first"), section=t("Open a vote")
     )
     rows = make_rows(
         *panel.list_rows(),
-        button(t("No meeting, vote from afar"), "decide.remote", *review.key, decision),
-        make_back_row(t, "decide.list", review.cluster.id),
+        Button(t("No meeting, vote from afar").unescape(), remote_route),
+        make_back_row(t, "decide.list", context.conference.cluster.id),
     )
-    screen = compose(layout, rows, route=pack("decide.show", *review.key, decision))
-    return keep_waiting_decision(turn, screen, meeting_id, decision)
+    return compose(layout, rows, route=pack("chair.show", meeting_id))
 
 
 def get_waiting_decision(turn: Turn, meeting_id: int) -> Decision | None:

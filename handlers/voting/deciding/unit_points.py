@@ -1,11 +1,14 @@
 """Lead from the list of decisions to the item whose points are to be put to the vote."""
 
+from dataclasses import replace
+
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.reply_words import Word
 from handlers.route import pack
+from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.session_view import render_items
 from handlers.scoring.score_table.stage_changes import (
     list_review_deadlines,
@@ -14,15 +17,17 @@ from handlers.scoring.score_table.stage_changes import (
 )
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
+from handlers.voting.deciding.ordered_terms import OrderedChange, get_ordered_terms
 from handlers.voting.deciding.planned_vote import hash_table_state
 from handlers.voting.deciding.table_view import explain_presenting, offer_appraising_first
 from handlers.voting.deciding.words import say_changed_meanwhile
 from handlers.year.layout_parts import make_rows
 from models.scoring import access
 from models.scoring.actions.stage_changes import close_and_open_table
+from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day
-from models.shared.refusals import UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
@@ -31,12 +36,13 @@ from models.voting.queries.due_decisions import (
 
 
 def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
-    """Ask whose points are to change; before that, offer to present a table that is not open.
+    """Ask whose points are to change, unless her order says; first have the table presented.
 
     Presenting cannot wait for the opening of the vote: it settles and reveals the very points and
     ranks that the vote's read-back states.
     """
     t = turn.t
+    ordered = get_ordered_terms(turn)
     table = load_scores(turn, period)
     back = make_back_row(t, "decide.list", period.cluster_id)
     route = pack("decide.show", *review.key, Decision.POINTS)
@@ -51,7 +57,11 @@ def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
             t("Present the scores"), "decide.present", period.id, stamp, style="primary"
         )
         rows = make_rows(present, offer_appraising_first(table, t), back)
-        return compose(layout, rows, route=route, unasked=True)
+        return compose(layout, rows, route=route, kept=ordered.kept, unasked=True)
+
+    change = OrderedChange(*ordered.change) if ordered.change else None
+    if change and any(row.submitted and row.sheet_id == change.sheet_id for row in table.rows):
+        return _read_change_back(turn, change)
 
     entries = tuple(
         Entry(
@@ -64,6 +74,19 @@ def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
     )
     layout = Layout(t("Whose points is the vote on?"), entries=entries, section=t("Open a vote"))
     return compose(layout, (back,), route=route)
+
+
+def _read_change_back(turn: Turn, change: OrderedChange) -> Screen:
+    """Read back the vote on an ordered change, or ask for what the order lacks."""
+    if not change.number:
+        return ask_item(turn, change.sheet_id)
+
+    ruling = Ruling(change.value, change.reason)
+    try:
+        screen = preview_ruling(turn, change.sheet_id, change.number, ruling, for_vote=True)
+    except Refusal as refusal:  # which must not undo the presenting of the table
+        return ask_item(turn, change.sheet_id).with_notice(refusal.said(turn.t))
+    return replace(screen, unasked=True)
 
 
 @on.act("decide.present", word=Word.PRESENT)

@@ -66,8 +66,8 @@ from models.voting.tables import ReviewSession
 # -- opening ---------------------------------------------------------------------------------------
 
 
-DEFAULT_DAYS = 3
-"""Working days that a vote without a meeting is open, unless the head chooses otherwise."""
+OFFERED_DAYS = 3
+"""Working days of the longer deadline that the head can choose with one press."""
 MEETING_MINUTES = 30
 """Minutes that a vote at a meeting is open, unless something else is chosen."""
 
@@ -92,14 +92,14 @@ def _load_plan(turn: Turn, state: Opening) -> OpeningPlan:
 
 
 def _make_usual_plan(turn: Turn, state: Opening) -> OpeningPlan:
-    """Plan all complete drafts, for half an hour at a meeting or for some days without one."""
+    """Plan all complete drafts, for half an hour at a meeting, else until the usual deadline."""
     versions = {draft.motion_id: draft.version for draft in state.drafts if draft.missing is None}
     durations = {draft.minutes for draft in state.drafts}
     if len(durations) == 1 and (minutes := durations.pop()):  # a quick vote keeps its own
         return OpeningPlan(state.session_id, versions, minutes=minutes, usual=True)
     if state.roll_called:
         return OpeningPlan(state.session_id, versions, minutes=MEETING_MINUTES, usual=True)
-    until = choose_closing_time(turn.now, DEFAULT_DAYS)
+    until = choose_closing_time(turn.now)
     return OpeningPlan(state.session_id, versions, until=until, usual=True)
 
 
@@ -115,7 +115,7 @@ def preview_drafts(turn: Turn, session_id: int, only: int | None = None) -> Scre
     state = _load_opening(turn, session_id)
     plan = _make_usual_plan(turn, state)
     if only and not state.at_meeting:  # those who were at its meeting have gone home
-        until = choose_closing_time(turn.now, DEFAULT_DAYS)
+        until = choose_closing_time(turn.now)
         plan = _close_plan_at(plan, until, turn.now)
     versions = {key: version for key, version in plan.versions.items() if only in (None, key)}
     return _render_preview(turn, state, replace(plan, versions=versions))
@@ -125,8 +125,8 @@ def _render_preview(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen:
     offers = [
         (str(turn.t("until tonight")), end_of_day(turn.today)),
         (
-            str(turn.t.n("%(count)s working day", "%(count)s working days", DEFAULT_DAYS)),
-            choose_closing_time(turn.now, DEFAULT_DAYS),
+            str(turn.t.n("%(count)s working day", "%(count)s working days", OFFERED_DAYS)),
+            choose_closing_time(turn.now, OFFERED_DAYS),
         ),
     ]
     screen = view.render_preview(state, plan, offers, turn.now, turn.t)

@@ -441,6 +441,7 @@ def render_open_votes(
     *,
     may_vote: bool,
     to_end: int = 0,
+    may_cancel: bool = False,
 ) -> Screen:
     """List a session's open votes with their turnout.
 
@@ -465,6 +466,10 @@ def render_open_votes(
     )
     on_paper = [vote for vote in open_now if vote.form is VotingForm.PAPER and may_vote]
     style = "" if to_end or casting else "primary"
+    cancel = None
+    if may_cancel and open_now:
+        newest = max(open_now, key=lambda vote: vote.opening)
+        cancel = button(t("Cancel the vote"), "voting.voiding", newest.motion_id)
     rows = make_rows(
         offer_finished_votes(session_id, to_end, t) if to_end else None,
         *(
@@ -474,6 +479,7 @@ def render_open_votes(
         cast if casting else None,
         *current_page.turning,
         *as_links(results if ended_count else None),
+        cancel,
         list_agenda_and_home_links(session_id, t),
     )
     screen_topic = group_topic(votes[0].cluster_id) if votes else ""

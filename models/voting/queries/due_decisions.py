@@ -17,8 +17,9 @@ from models.meetings.rules import compute_roll_call_end
 from models.meetings.tables import Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.queries.period import find_period
+from models.scoring.queries.progress_board import sheets_in
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
+from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.programme import REVIEWED, find_review, list_motions
@@ -34,8 +35,10 @@ from models.voting.rules.motion import MotionKind
 from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.conferences import is_conference_held
 from models.year.queries.current_review import list_nearby_years
 from models.year.queries.half_years import Half, find_dossier_sent_day
+from models.year.queries.review_deadlines import REVIEW_OF
 
 
 class Decision(StrEnum):
@@ -147,18 +150,43 @@ def find_meeting_without_roll(
     return None
 
 
+def has_ended_without_sheets(session: Session, review: ReviewState, now: datetime) -> bool:
+    """Say whether a review's conference has been held, and no unit has submitted a sheet here."""
+    sheets = sheets_in(session, review.period) if review.period else ()
+    if review.meeting or any(sheet.state != SheetState.DRAFT for sheet in sheets):
+        return False
+
+    records = load_records(session, [review.cluster.id], [review.year], local_date(now))
+    own = records.narrow(review.cluster.id, review.year)
+    return is_conference_held(own, REVIEW_OF[review.code].conference)
+
+
 # -- what is due ----------------------------------------------------------------------------------
 
 
 def has_due_decisions(session: Session, cluster_id: int, now: datetime) -> bool:
     """Say whether the cluster is in a review that has something to decide."""
     review = find_review_to_decide(session, cluster_id, now)
-    return review is not None and find_next_decision(session, review) is not None
+    return review is not None and bool(list_open_decisions(session, review))
 
 
 def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
     """List what is undecided, whether it can be voted on now or waits for something."""
     return [decision for decision in Decision if is_decision_due(session, review, decision)]
+
+
+def list_open_decisions(session: Session, review: ReviewState) -> list[Decision]:
+    """List what can still be put to the vote: whatever is due, and further honours."""
+    due = list_due_decisions(session, review)
+    if _takes_further_honours(session, review):
+        due.append(Decision.HONOURS)
+    return [decision for decision in Decision if decision in due]
+
+
+def _takes_further_honours(session: Session, review: ReviewState) -> bool:
+    if review.code is not PeriodCode.YEAR_END or review.period is None:
+        return False
+    return review.period.stage is not Stage.PUBLISHED and not _is_dossier_sent(session, review)
 
 
 def find_next_decision(session: Session, review: ReviewState) -> Decision | None:
@@ -197,7 +225,7 @@ def _is_table_due(session: Session, review: ReviewState) -> bool:
         return False
 
     # A meeting also approves a table that has become final without a vote.
-    is_final = period.stage is Stage.PUBLISHED or approval is TableApproval.OVERRULED
+    is_final = period.stage is Stage.PUBLISHED or approval.is_by_second_office
     return review.meeting is not None or not (is_final or _is_dossier_sent(session, review))
 
 

@@ -295,7 +295,7 @@ def play_honours(play):
     head.type("honours.sourced:1:2026:CTD_TINH:3")
     head.press("honours.units:1:2026:0", "honours.row:1:2026:3:0", "honours.quotas:1:2026")
     head.press("honours.levels:1:2026:0", "honours.level:1:2026:central:0")
-    head.press("honours.set:1:2026:3:CTD_CP:0")
+    head.press("honours.plan:1:2026:3:none:0", "honours.set:1:2026:3:CTD_CP:0")
     head.press("honours.vote:1:2026", keep=False)
     head.type("honours.named:1:2026:3:0", "Giấy khen")
     head.press(f"honours.pick:1:2026:{make_honour('Giấy khen').code}:3", keep=False)

@@ -6,10 +6,11 @@ import pytest
 
 from models.meetings.tables import Meeting
 from models.scoring.rules.stages import Stage
+from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.tables import ReviewSession
 from tests.meetings.meetings import Gathering
-from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
+from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, order_vote
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 OPEN = "Mở biểu quyết"
@@ -68,3 +69,19 @@ async def test_a_held_button_asks_for_the_roll_only_on_the_day(stage, hours, is_
     assert any(ROLL_FIRST in text for text in head.texts) == is_asked
     assert len(review.running) == (0 if is_asked else 1)
     assert stage.rows(Meeting)[0].roll_opened_at is None
+
+
+async def test_an_objection_is_put_to_the_vote_only_after_the_question(stage):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    review.way.close()
+    review.way.open()
+    review.by(propose_change, review.way.sheet_of("Kho bạc"), "I.1.1", "100", WHY, who="Kho bạc")
+    call_meeting(stage)
+    await order_vote(head)
+    await head.tap_data("objections.objection:1")
+    await head.tap("ra biểu quyết")
+    assert (ROLL_FIRST in head.card, review.running) == (True, [])
+
+    await head.tap("từ xa")
+    assert [motion.subject["change"]["typed"] for motion in review.running] == ["100"]

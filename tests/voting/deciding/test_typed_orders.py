@@ -100,7 +100,7 @@ async def test_with_nothing_due_an_order_is_read_back_at_once(stage):
 async def test_a_long_text_that_is_not_understood_can_be_put_to_the_vote(stage):
     head = await stage.head()
     RemoteReview(stage)
-    await order_vote(head)
+    await order_vote(head, "Trang chính")
     await head.send(
         "Đề nghị các đ/c chọn chuyên đề SHCM học kỳ 2. PA1 ứng dụng AI trong dạy học; "
         "PA2 đổi mới kiểm tra, đánh giá; PA3 tư vấn tâm lý học đường"
