@@ -191,7 +191,10 @@ class Paper:
         may_break: bool = False,
         row_height: float = 0,
     ) -> None:
-        """Write a table with borders; its heading repeats on each page, and no row is split."""
+        """Write a table with borders; its heading repeats on each page, and no row is split.
+
+        Only agreements that an earlier version has stored give a `row_height`, in centimetres.
+        """
         table = self.document.add_table(rows=0, cols=len(columns), style="Table Grid")
         _set_widths(table, [column["width"] for column in columns])
         self.document.paragraphs[-1].paragraph_format.space_after = Pt(6)
@@ -244,6 +247,27 @@ class Paper:
                 _write_signer(cell, signer, self.size, high=any(other["for"] for other in pair))
                 for line in cell.paragraphs:
                     line.paragraph_format.keep_with_next = True
+
+    def joint_signatures(
+        self,
+        parties: Sequence[Mapping[str, str]],
+        signers: Sequence[Mapping[str, Any]],
+        height: float,
+    ) -> None:
+        """Write the parties two abreast, `height` cm each, and the signers below, on one page."""
+        self.document.paragraphs[-1].paragraph_format.keep_with_next = True
+        [frame] = self._halves(16)
+        for start in range(0, len(parties), 2):
+            cells = self._halves(8, 8, within=frame)
+            frame.tables[-1].rows[0].height = Cm(height)
+            for cell, party in zip(cells, parties[start : start + 2], strict=False):
+                _write_party(cell, party)
+        if signers:
+            for cell, signer in zip(self._halves(8, 8, within=frame), signers, strict=False):
+                _write_signer(cell, signer, SMALL, high=True)
+        # Word needs a paragraph after each table; at full height these would overfill the page.
+        for gap in (*frame.paragraphs, self.document.add_paragraph()):
+            gap.paragraph_format.line_spacing = Pt(1)
 
     def closing(self, title: str, lines: Sequence[str], signer: Mapping[str, Any]) -> None:
         """Write the recipients at left and the one signer at right."""
@@ -324,6 +348,15 @@ def _write_signer(cell: _Cell, signer: Mapping[str, Any], size: Length, *, high:
         cell.add_paragraph()
     _write(cell.add_paragraph(), signer["name"], size, bold=True, align=CENTRE)
     _write(cell.add_paragraph(), signer.get("post", ""), SMALL, align=CENTRE)
+
+
+def _write_party(cell: _Cell, party: Mapping[str, str]) -> None:
+    _write(cell.paragraphs[0], party["name"], SMALL, bold=True, align=CENTRE)
+    _write(cell.add_paragraph(), party["note"], SMALL, italic=True, align=CENTRE)
+    for line in cell.paragraphs:
+        shape = line.paragraph_format
+        shape.space_before = Pt(9)
+        shape.left_indent = shape.right_indent = Cm(0.2)
 
 
 def _set_widths(table: Table, widths: Sequence[float]) -> None:

@@ -21,6 +21,8 @@ SUFFIXES = ("docx", "pdf")
 TEMPLATE = "official_paper.typ"
 PICTURE_PIXELS = (980, 630)
 PIXELS_PER_CM = 70
+PARTY_HEIGHT = 4.3
+"""Centimetres for a party's name and its seal, which is 3.6 across."""
 LONGEST = 10_000
 """Characters of a paragraph."""
 
@@ -79,20 +81,12 @@ class Official:
         self._add("blank", lines=lines)
 
     def table(
-        self,
-        columns: Sequence[Column],
-        rows: Sequence[Sequence[str]],
-        *,
-        may_break: bool = False,
-        row_height: float = 0,
+        self, columns: Sequence[Column], rows: Sequence[Sequence[str]], *, may_break: bool = False
     ) -> None:
-        """Add a table with borders; a few rows stay on one page unless it `may_break`.
-
-        `row_height` is the least height of a row, in centimetres.
-        """
+        """Add a table with borders; a few rows stay on one page unless it `may_break`."""
         cells = [list(row) for row in rows]
         titled = [replace(column, title=to_paper_text(column.title)) for column in columns]
-        self._add("table", columns=titled, rows=cells, may_break=may_break, row_height=row_height)
+        self._add("table", columns=titled, rows=cells, may_break=may_break)
 
     def picture(self, sha256: str) -> None:
         """Add a picture of the file store."""
@@ -101,6 +95,20 @@ class Official:
     def signatures(self, signers: Sequence[Mapping[str, Any]]) -> None:
         """Add the signers, two side by side, all on one page."""
         self._add("signatures", signers=[dict(signer) for signer in signers])
+
+    def joint_signatures(
+        self, parties: Sequence[tuple[str, str]], signers: Sequence[Mapping[str, Any]]
+    ) -> None:
+        """Add blocks to sign and seal, two abreast, and up to two signers below, all on one page.
+
+        A party is its name, and a note that stands in place of its signature.
+        """
+        self._add(
+            "joint_signatures",
+            parties=[{"name": name, "note": note} for name, note in parties],
+            signers=[dict(signer) for signer in signers],
+            height=PARTY_HEIGHT,
+        )
 
     def recipients(self, title: str, lines: Sequence[str]) -> None:
         """Add the list of recipients (*nơi nhận*)."""

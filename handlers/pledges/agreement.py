@@ -8,18 +8,25 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.consultation.docx_import_view import prepend_import_summary
+from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import load_edition
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.pledges import agreement_draft_view as draft_view
 from handlers.pledges import agreement_view as view
 from handlers.pledges.agreement_draft_view import AgreementDraft
-from handlers.pledges.agreement_files import render_agreement_file, store_signed_agreement_edition
+from handlers.pledges.agreement_files import (
+    find_place,
+    render_agreement_file,
+    store_signed_agreement_edition,
+)
 from handlers.pledges.agreement_text import parse_agreement_file
 from handlers.screen import File, Screen, button
 from handlers.turn import Turn
 from models.consultation.queries import find_open_consultation
 from models.consultation.refusals import WordNeeded
 from models.consultation.rules.consultation import ConsultedKind
+from models.dossier.actions.paper_details import set_missing_place
+from models.dossier.rules.paper_details import PaperDetail, read_detail
 from models.people import access
 from models.people.access import Right, list_own_unit_ids, may
 from models.people.queries.members import member_units
@@ -387,12 +394,33 @@ def save_deadline(turn: Turn, cluster_id: int, year: int, suggestion: str = "") 
     return _render_draft(turn, replace(_load_draft(turn, cluster_id, year), sign_by=moment))
 
 
+@on.show("agreement.place")
+def ask_missing_place(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Ask for the place name if the paper would have none; otherwise go on to sending."""
+    draft = _load_draft(turn, cluster_id, year)
+    if find_place(load_letterhead(turn.session, cluster_id, turn.today)):
+        return _confirm_draft(turn, replace(draft, place=""))
+    return draft_view.ask_place(draft, turn.t)
+
+
+@on.text("agreement.placed", kind=OwnDraft())
+def save_place_in_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Put the typed place name into the draft, and read it back before sending."""
+    draft = _load_draft(turn, cluster_id, year)
+    return _confirm_draft(turn, replace(draft, place=read_detail(PaperDetail.PLACE, turn.text)))
+
+
 @on.show("agreement.sending")
 def confirm_sending(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Ask before the draft is sent for signing, unless the units are still commenting on it."""
-    draft = _load_draft(turn, cluster_id, year)
+    return _confirm_draft(turn, _load_draft(turn, cluster_id, year))
+
+
+def _confirm_draft(turn: Turn, draft: AgreementDraft) -> Screen:
     if not draft.contents:
         return _render_draft(turn, draft)
+    cluster_id = draft.cluster_id
+    year = draft.year
     present_id = find_current_agreement_id(turn.session, cluster_id, year)
     signed = _load_agreement(turn, present_id).signed if present_id else 0
     consultation = find_open_consultation(
@@ -423,6 +451,8 @@ def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> S
             draft.sign_by,
             turn.now,
         )
+        if draft.place:
+            set_missing_place(turn.session, turn.me, cluster_id, year - 1, draft.place, turn.now)
     notice = turn.t("✅ The units are being asked to sign.")
     return show_agreement(turn, agreement_id).with_notice(notice)
 

@@ -43,12 +43,17 @@ class AgreementDraft:
     draft_id: str
     contents: tuple[AgreementItem, ...] = ()
     sign_by: datetime | None = None
+    place: str = ""
+    """The place name for the letterhead, if the head was asked for it."""
 
     def kept(self) -> dict[str, Any]:
         """Serialize the draft for the screen to keep."""
         sign_by = self.sign_by.isoformat() if self.sign_by else ""
         header = [self.cluster_id, self.year, self.draft_id, sign_by]
-        return {"agreement": {"at": header, "contents": serialize_contents(self.contents)}}
+        values: dict[str, Any] = {"at": header, "contents": serialize_contents(self.contents)}
+        if self.place:
+            values["place"] = self.place
+        return {"agreement": values}
 
 
 def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
@@ -58,7 +63,8 @@ def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
         return None
     draft_id, sign_by_text = values["at"][2:]
     sign_by = datetime.fromisoformat(sign_by_text) if sign_by_text else None
-    return AgreementDraft(cluster_id, year, draft_id, as_contents(values["contents"]), sign_by)
+    contents = as_contents(values["contents"])
+    return AgreementDraft(cluster_id, year, draft_id, contents, sign_by, values.get("place", ""))
 
 
 def render_draft(
@@ -95,8 +101,7 @@ def render_draft(
     )
     rows = make_rows(
         *pager.turning,
-        bool(draft.contents)
-        and button(t("▶️ Continue"), "agreement.sending", *args, style="primary"),
+        bool(draft.contents) and button(t("▶️ Continue"), "agreement.place", *args, style="primary"),
         is_long and button(t("Edit a content"), "agreement.pick", *args, role="link"),
         bool(draft.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
         home_button(t),
@@ -179,6 +184,31 @@ def ask_signing_deadline(
     return compose(layout, rows, route=route, asks=asks, kept=draft.kept())
 
 
+def ask_place(draft: AgreementDraft, t: Translator) -> Screen:
+    """Ask for the place name that stands before the paper's date."""
+    args = (draft.cluster_id, draft.year)
+    layout = replace(
+        lay_out_heading(draft.year, "", t),
+        body=_describe_place(draft, t),
+        question=t("Please type the place name, such as your province or ward."),
+        footnote=t("The place name stands before the date on all of the cluster's papers."),
+        placeholder=t("Place name"),
+    )
+    onward = (
+        button(t("▶️ Continue"), "agreement.sending", *args, style="primary")
+        if draft.place
+        else button(t("Skip"), "agreement.sending", *args, role="link")
+    )
+    rows = make_rows(onward, back_button(t, "agreement.new", *args))
+    route = pack("agreement.place", *args)
+    asks = pack("agreement.placed", *args)
+    return compose(layout, rows, route=route, asks=asks, kept=draft.kept())
+
+
+def _describe_place(draft: AgreementDraft, t: Translator) -> str:
+    return t("Place name: <b>%(place)s</b>", place=draft.place) if draft.place else ""
+
+
 def confirm_sending(
     draft: AgreementDraft, units: int, now: datetime, t: Translator, *, signed: int
 ) -> Screen:
@@ -194,6 +224,7 @@ def confirm_sending(
     layout = replace(
         lay_out_heading(draft.year, format_clause_count(draft.contents, t), t),
         due=format_deadline(draft.sign_by, now, t) if draft.sign_by else "",
+        body=_describe_place(draft, t),
         entries=list_warnings([voided] if signed else []),
         question=t.n(
             "%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units
@@ -212,7 +243,12 @@ def confirm_sending(
 
 def _compose_sending(draft: AgreementDraft, layout: Layout, main: Button, t: Translator) -> Screen:
     args = (draft.cluster_id, draft.year)
-    rows = make_rows(main, button(t("◀️ Back to the text"), "agreement.new", *args, role="back"))
+    rows = make_rows(
+        main,
+        bool(draft.place)
+        and button(t("Change the place name"), "agreement.place", *args, role="link"),
+        button(t("◀️ Back to the text"), "agreement.new", *args, role="back"),
+    )
     return compose(layout, rows, route=pack("agreement.sending", *args), kept=draft.kept())
 
 

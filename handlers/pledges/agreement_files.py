@@ -94,7 +94,12 @@ def _load_ceremony_letterhead(
     head = load_letterhead(turn.session, agreement.cluster_id, office_day, year=agreement.year)
     if ceremony.office_day is None:
         head = replace(head, head="", head_post="", secretary="")
-    return replace(head, dated=ceremony.day, place=head.place or suggest_place(head.parent))
+    return replace(head, dated=ceremony.day, place=find_place(head))
+
+
+def find_place(head: Letterhead) -> str:
+    """Return the cluster's place name, else the one in its council's name, else nothing."""
+    return head.place or suggest_place(head.parent)
 
 
 def render_agreement_file(

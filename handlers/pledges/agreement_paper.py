@@ -4,13 +4,14 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
-from handlers.documents.paper_content import Column, Official, add_audit_annex, to_paper_text
+from handlers.documents.paper_content import Official, add_audit_annex, to_paper_text
 from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
+from handlers.screen import split_into_rows
 from models.pledges.queries.agreement import AgreementState, UnitWord
 
-SIGNING_ROOM = 4.2
-"""The height of a unit's row in centimetres: a seal is 3.6 across, and the name stands below it."""
+UNITS_PER_PAGE = 8
+"""So many signatures fit one page, together with the closing sentence and the head's."""
 
 
 def build_agreement_paper(
@@ -41,32 +42,15 @@ def build_agreement_paper(
         paper.say(f"{number}. {text}")
     for note in notes:
         paper.say(note, italic=True)
-    paper.heading(to_paper_text(t("Signatures of the units")))
-    paper.table(
-        [
-            Column(to_paper_text(t("No.")), 1.4, centred=True),
-            Column(to_paper_text(t("Unit")), 6.6),
-            Column(to_paper_text(t("Signature")), 8),
-        ],
-        [
-            [str(number), unit.name, _describe_signature(unit, t)]
-            for number, unit in enumerate((*agreement.units, *agreement.left), start=1)
-        ],
-        may_break=True,
-        row_height=SIGNING_ROOM,
-    )
-    paper.say(
-        to_paper_text(t("The units will carry out what they have agreed to.")), before_signing=True
-    )
-    secretary, signer = list_signers(head, t)
-    # The year is named, because its head may sign before her term begins.
-    office = to_paper_text(t("%(office)s for %(year)s", office=signer["as"], year=agreement.year))
-    paper.signatures([secretary, {**signer, "as": office.upper()}])
+    units = (*agreement.units, *agreement.left)
+    _add_remarks(paper, units, t)
+    paper.say(t("The units will carry out what they have agreed to."))
+    _add_signatures(paper, units, head, agreement.year, t)
     answered = defaultdict[str, list[str]](list)
-    for unit in (*agreement.units, *agreement.left):
+    for unit in units:
         if unit.at:
             answered[t.moment(unit.at)].append(unit.name)
-    confirmations = [f"{moment}: {'; '.join(units)}." for moment, units in answered.items()]
+    confirmations = [f"{moment}: {'; '.join(names)}." for moment, names in answered.items()]
     code = to_paper_text(t("Code of the text: %(code)s", code=agreement.text_hash[:16]))
     paper.foot(" ".join([f"{code}.", *codes]))
     add_audit_annex(paper, [(t("When the answers were recorded"), confirmations)], t)
@@ -90,17 +74,42 @@ def _write_preamble(agreement: AgreementState, head: Letterhead, venue: str, t: 
     )
 
 
+def _add_remarks(paper: Official, units: Sequence[UnitWord], t: Translator) -> None:
+    """Add the reservations and the reasons not to sign, which may not fit a signature's block."""
+    remarking = [unit for unit in units if unit.said]
+    if remarking:
+        paper.heading(t("Remarks of individual units"))
+    for unit in remarking:
+        remark = (
+            t("Reservation: %(said)s", said=unit.said)
+            if unit.signed
+            else t("Does not sign: %(why)s", why=unit.said)
+        )
+        paper.point(f"{unit.name}.", remark)
+
+
+def _add_signatures(
+    paper: Official, units: Sequence[UnitWord], head: Letterhead, year: int, t: Translator
+) -> None:
+    """Add the units' signatures page by page, with the secretary's and the head's on the last."""
+    secretary, signer = list_signers(head, t)
+    # The year is named, because its head may sign before her term begins.
+    office = to_paper_text(t("%(office)s for %(year)s", office=signer["as"], year=year))
+    signers = [secretary, {**signer, "as": office.upper()}]
+    parties = [(unit.name, to_paper_text(_describe_signature(unit, t))) for unit in units]
+    pages = split_into_rows(parties, UNITS_PER_PAGE)
+    for number, page in enumerate(pages, start=1):
+        paper.joint_signatures(page, signers if number == len(pages) else ())
+
+
 def _describe_signature(unit: UnitWord, t: Translator) -> str:
     if unit.signed is None:
         return ""
     if not unit.signed:
-        return to_paper_text(t("Does not sign: %(why)s", why=unit.said))
+        return t("Does not sign")
     if unit.sha256:
-        return to_paper_text(t("Signed on paper"))
+        return t("Signed on paper")
     name = t("The unit's representative") if is_unnamed(unit.by) else unit.by
-    signed = to_paper_text(t("%(name)s has confirmed", name=name))
-    return (
-        f"{signed}. {to_paper_text(t('Reservation: %(said)s', said=unit.said))}"
-        if unit.said
-        else signed
-    )
+    if unit.said:
+        return t("%(name)s has confirmed, with a reservation", name=name)
+    return t("%(name)s has confirmed", name=name)

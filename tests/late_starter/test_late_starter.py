@@ -60,7 +60,9 @@ async def hold_the_conference(stage, users):
         await count_open_ballots(stage, users)
     await head.tap("Soạn giao ước")
     await head.phone.send("Hoàn thành tốt nhiệm vụ được giao")
-    await head.tap("Tiếp tục", "Gửi các đơn vị ký", "bản ký giấy")
+    await head.tap("Tiếp tục")
+    await head.phone.send("Thanh Hóa")
+    await head.tap("Gửi các đơn vị ký", "bản ký giấy")
     await head.phone.send_photo(picture())
     await head.tap("Bế mạc ")
 

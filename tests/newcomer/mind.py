@@ -125,7 +125,7 @@ class Mind:
             ("Kết quả là bao nhiêu|Đơn vị có bao nhiêu", lambda _: self.achieved),
             ("Gõ các số, cách nhau bằng dấu cách: (.*, Phiếu không hợp lệ)$", self._count_slips),
             ("– Đồng ý: bao nhiêu", lambda _: f"{len(plan.units)} 0 0"),
-            ("^Địa danh", lambda _: "Thanh Hóa"),
+            ("nhập địa danh|^Địa danh", lambda _: "Thanh Hóa"),
             ("Vì sao phải biểu quyết lại", lambda _: "Bảng điểm vừa được sửa"),
             ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
             ("^Kết quả nổi bật", lambda _: ACHIEVEMENTS),

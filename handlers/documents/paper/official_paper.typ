@@ -28,6 +28,7 @@
 // A short table is not torn between two pages; one with tall rows may be, between its rows.
 #let may-break(each) = each.at("may_break", default: false)
 #let is-whole(each) = each.rows.len() <= 10 and not may-break(each)
+// Only agreements that an earlier version has stored give a height.
 #let row-height(each) = each.at("row_height", default: 0) * 1cm
 #let body-cell(words, height) = {
   let content = if words == "" [] else { broken(words) }
@@ -64,10 +65,21 @@
   },
 ))
 
+#let party(each, height) = grid(columns: (0pt, 1fr), align: center + top, box(height: height), {
+  set text(size: 12pt)
+  set par(leading: 0.45em, justify: false)
+  stack(spacing: 5mm, strong(each.name), emph(each.note))
+})
+
+#let joint-signatures(each) = block(breakable: false, above: 6mm, width: 100%, {
+  grid(columns: (1fr, 1fr), column-gutter: 4mm, ..each.parties.map(one => party(one, each.height * 1cm)))
+  if each.signers.len() > 0 { signatures(each.signers) }
+})
+
 #for (at, each) in data.blocks.enumerate() {
   // The last contents go along to the page of the signatures.
   let next = data.blocks.at(at + 1, default: (block: ""))
-  let signed = next.block == "signatures" or next.at("before_signing", default: false)
+  let signed = next.block in ("signatures", "joint_signatures") or next.at("before_signing", default: false)
   if each.block == "head" { letterhead(each.data) }
   else if each.block == "title" { titled(each.kind, each.subject) }
   else if each.block == "annex" { counter(page).update(0); pagebreak(); titled(each.title, each.subject) }
@@ -84,6 +96,7 @@
   else if each.block == "picture" { align(center, image(bytes(each.content), width: each.width * 1cm)) }
   else if each.block == "table" { grid-of(each, signed) }
   else if each.block == "signatures" { for pair in each.signers.chunks(2) { signatures(pair, sticky: true) } }
+  else if each.block == "joint_signatures" { joint-signatures(each) }
   else if each.block == "recipients" { recipients(each) }
   else if each.block == "closing" { closing(each) }
   else if each.block == "centred" { block(above: 11pt, below: 11pt, width: 100%, align(center, broken(each.text))) }

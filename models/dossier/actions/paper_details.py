@@ -94,6 +94,32 @@ def set_detail(
     )
 
 
+def set_missing_place(
+    session: Session, me: Actor, cluster_id: int, year: int, text: str, now: datetime
+) -> None:
+    """Record the place name of a cluster that has none, for a paper outside the dossier.
+
+    Who: the head of that year. Does: papers that are drafted from now on state it; a place that
+    is recorded stays. Refuses: NotForYou, NotYourCluster, and what `read_detail` raises.
+    """
+    lock_dossier(session, me, cluster_id, year)
+    cluster = session.get_one(Cluster, cluster_id)
+    if cluster.place:
+        return
+    detail = PaperDetail.PLACE
+    cluster.place = read_detail(detail, text)
+    note_change(
+        session,
+        me,
+        (cluster_id, year),
+        "detail set",
+        now,
+        part=detail.value,
+        old="",
+        new=cluster.place,
+    )
+
+
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:
     """Say whether a number repeats the sent one; each calendar year begins a new series."""
     editions = list_editions(session, subject) if sent and number == sent else ()
