@@ -6,7 +6,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.criteria.difference_words import list_item_differences
+from handlers.criteria.difference_words import list_item_differences, list_setting_differences
 from handlers.criteria.faults_view import describe_cell_fault
 from handlers.criteria.import_report_view import describe_sums, describe_unused_entries
 from handlers.criteria.proposals_view import (
@@ -495,6 +495,5 @@ def list_table_differences(comparison: Comparison, t: Translator) -> Iterable[Ma
 
 
 def _describe_differences(comparison: Comparison, t: Translator) -> Iterable[Markup]:
-    if comparison.resettled:
-        yield t("General information, grades or other lists are different.")
+    yield from list_setting_differences(comparison.settings, t)
     yield from list_item_differences(comparison, t)

@@ -1,11 +1,12 @@
-"""Word how the items of two criteria tables differ, for a draft, a ballot and the papers."""
+"""Word how two criteria tables differ, for a draft, a ballot and the papers."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.criteria.scoring_words import describe_scoring
+from handlers.criteria.table_rules_view import NAMES, TITLE
 from handlers.formatting import format_standard_points, format_with_code
 from handlers.i18n import Translator
 from handlers.screen import to_plain_text
@@ -13,6 +14,16 @@ from models.criteria.rules.comparison import Comparison
 from models.criteria.rules.table import Item
 
 _NAME_SHOWN = 60
+_SETTING_NAMES = {**NAMES, "title_vi": NAMES[TITLE]}
+
+
+def list_setting_differences(keys: Collection[str], t: Translator) -> Iterator[Markup]:
+    """Name each changed setting, given its key in the document; minor ones share a sentence."""
+    for key, name in _SETTING_NAMES.items():
+        if key in keys:
+            yield t("%(setting)s: changed.", setting=t(name))
+    if any(key not in _SETTING_NAMES for key in keys):
+        yield t("Other details of the table are different.")
 
 
 def list_item_differences(comparison: Comparison, t: Translator) -> Iterator[Markup]:

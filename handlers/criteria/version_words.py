@@ -4,7 +4,11 @@ from collections.abc import Iterator
 
 from markupsafe import Markup
 
-from handlers.criteria.difference_words import list_item_differences, word_change
+from handlers.criteria.difference_words import (
+    list_item_differences,
+    list_setting_differences,
+    word_change,
+)
 from handlers.criteria.table_rules_view import NAMES, list_rule_entries
 from handlers.i18n import Translator
 from handlers.screen import join_lines, to_plain_text
@@ -82,5 +86,4 @@ def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
             old=t.points(old.total),
             new=t.points(new.total),
         )
-    if changed - worded:
-        yield t("General information, grades or other lists are different.")
+    yield from list_setting_differences(changed - worded, t)

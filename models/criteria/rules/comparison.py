@@ -13,7 +13,7 @@ Data = Mapping[str, Any]
 
 _TREE = ("sections", "bonus", "deductions")
 _NOT_COMPARED = frozenset(
-    {*_TREE, "worked_examples", "status", "version_label_vi", "source", "origins"}
+    {*_TREE, "id", "worked_examples", "status", "version_label_vi", "source", "origins"}
 )
 
 
