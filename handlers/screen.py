@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 from handlers.file_grid import FileGrid
 from handlers.layout import Entry, Layout, Status
+from handlers.notice_tone import NoticeTone, read_tone
 from handlers.route import pack
 
 LABEL_LIMIT = 60
@@ -16,6 +17,7 @@ TOAST_LIMIT = 200
 """Characters of the toast that answers a button press."""
 _HALF_ROW = 20
 """Characters that a phone shows on each of two buttons in a row."""
+_BACK_ARROW = "◀"
 NO_WORDS = Markup()
 T = TypeVar("T")
 Role = Literal["", "choice", "option", "link", "menu", "earlier", "tool", "notice", "back", "entry"]
@@ -41,6 +43,11 @@ class Button:
     """The uncut label, where a chat's is cut: the page wraps it."""
     number: int = 0
     """Names the act's object where like acts follow each other: in Zalo, the 3 of DUYỆT 3."""
+
+    @property
+    def leads_back(self) -> bool:
+        """Whether it is the header's arrow, or a button that shows that arrow in its label."""
+        return self.role == "back" or self.label.startswith(_BACK_ARROW)
 
 
 Rows = tuple[tuple[Button, ...], ...]
@@ -205,6 +212,17 @@ class Screen:
     def buttons(self) -> list[Button]:
         """The buttons that lead to a route, row by row."""
         return [button for row in self.rows for button in row if button.to]
+
+    @property
+    def notice_tone(self) -> NoticeTone:
+        """The tone of the newest notice, which stands on top."""
+        return read_tone(self.notice)
+
+    @property
+    def warns(self) -> bool:
+        """Whether it begins with a warning, as a notice or as its own text, or refuses a field."""
+        is_warning = read_tone(self.text) is NoticeTone.WARNING
+        return is_warning or any(input_field.wrong for input_field in self.fields)
 
     def without_notice(self) -> "Screen":
         """Return a copy without its notice."""

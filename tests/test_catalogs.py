@@ -7,7 +7,9 @@ from io import BytesIO
 import pytest
 
 from handlers.i18n import Translator, compile_catalogue
+from handlers.notice_tone import find_tones, read_tone
 from handlers.released.words import read_translations
+from handlers.screen import Button
 from tests import words
 
 TAGS = "b|i|u|s|code|pre|blockquote|tg-spoiler|a"
@@ -179,6 +181,20 @@ def test_translations_keep_the_tags_and_close_them(messages):
         for message in messages
         for text in ids_of(message) + texts_of(message)
         if tags(text) != tags(ids_of(message)[-1]) or not is_well_formed(text)
+    ]
+
+    assert wrong == []
+
+
+def test_translations_keep_the_signs_that_the_program_acts_on(messages):
+    def read_signs(text):
+        return read_tone(text), find_tones(text), Button(text).leads_back
+
+    wrong = [
+        message.id
+        for message in messages
+        for text in texts_of(message)
+        if read_signs(text) != read_signs(ids_of(message)[0])
     ]
 
     assert wrong == []

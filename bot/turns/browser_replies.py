@@ -97,8 +97,6 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
     # Even the number of steps on a ballot could reveal the choice. Reading its document is no step.
     if screen.secret_version and not screen.files:
         return
-    # Handlers that take a part of what was typed do not raise: they warn on top of the screen.
-    refused = screen.text.startswith("⚠️") or any(field.wrong for field in screen.fields)
     content: dict[str, Any] = {
         "toast": screen.toast,
         "typed": echo.unused_text,
@@ -107,7 +105,8 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         "joined": event.kind == "tap" and event.text.startswith("join.accept:"),
         "download": bool(screen.files) and _asks_for_files(event),
     }
-    if refused:
+    # Handlers that take a part of what was typed do not raise: they warn on top of the screen.
+    if screen.warns:
         typed = event.text if event.kind == "text" else event.file and event.file.caption
         content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
     elif echo.said:
@@ -124,7 +123,7 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         kind=event.kind,
         origin=event.seen,
         route=screen.route,
-        refused=refused,
+        refused=screen.warns,
         sealed=encrypt_for(event.reply_key, content),
         files=None if screen.files else [],
         made_at=now,

@@ -35,6 +35,7 @@ from bot.zalo.sender import ZaloSender
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import strip_tags
 from handlers.home.zalo_wording import load_zalo_translator
+from handlers.notice_tone import NoticeTone, find_tones
 from handlers.turn import Turn
 from models.people import access
 from models.people.queries.zalo_consent import ZaloLink, find_reply_address, number_chat
@@ -77,7 +78,8 @@ class ZaloChats(TextOnlyChannel):
         """Send a card, and return as its message id the time at which Zalo accepted it."""
         del silent, letter  # letters stay on the page; Zalo gets notifications
         prompt = Prompt.from_stored(shown)
-        urgency = Urgency.RECEIPT if prompt.questions and "✅" in prompt.warnings else Urgency.REPLY
+        has_receipt = NoticeTone.RECEIPT in find_tones(prompt.warnings)
+        urgency = Urgency.RECEIPT if prompt.questions and has_receipt else Urgency.REPLY
         urgency = Urgency.UNASKED if prompt.repeats else urgency
         bold = tuple((run[0], run[1]) for run in prompt.bold)
         return await self._reply(chat, prompt.text, bold, urgency)

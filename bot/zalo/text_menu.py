@@ -20,6 +20,7 @@ from bot.zalo.stored_prompt import Prompt
 from handlers.home import zalo_view as view
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.notice_tone import NoticeTone, find_tones, read_tone
 from handlers.reply_words import Word
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
@@ -96,7 +97,7 @@ def compose_prompt(
         elif is_covered:
             closing = _recall_act(menu, before, t)
     notices = [strip_tags(part) for part in screen.notice.split("\n\n")]
-    fresh = [notice for notice in notices if "⚠️" in notice or notice.startswith("✅")]
+    fresh = [notice for notice in notices if _must_arrive(notice)]
     earlier = [notice for notice in unsent.split("\n\n") if notice and notice not in fresh]
     body = reword_lines_resembling_options(join_paragraphs(*earlier, body), screen.route, t)
     lists = (_write_options(group, screen.route, t) for group in groups)
@@ -128,6 +129,11 @@ def write_unkeyed_text(screen: Screen) -> Markup:
         return screen.text
     text = _write_text(screen, layout, {})
     return text if "\n\n" in layout.body else text.replace("\n\n", "\n")
+
+
+def _must_arrive(notice: str) -> bool:
+    """Say whether a notice is repeated if its message is replaced before it was sent."""
+    return read_tone(notice) is NoticeTone.RECEIPT or NoticeTone.WARNING in find_tones(notice)
 
 
 def _find_layout(screen: Screen) -> Layout | None:

@@ -21,6 +21,7 @@ from bot.zalo.keywords import (
 from bot.zalo.receipts import Receipt
 from bot.zalo.stored_prompt import Prompt
 from handlers.home import zalo_view as view
+from handlers.notice_tone import NoticeTone
 from handlers.reply_words import Word
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -76,8 +77,8 @@ def record_receipt(turn: Turn, card: Card, prompt: Prompt, said: Order, reply: S
     is_asked_again = any(
         button.number == prompt.number for button in reply.buttons if button.number
     )
-    if is_asked_again and reply.notice.startswith("⚠️"):  # its object has changed meanwhile
-        return
+    if is_asked_again and reply.notice_tone is NoticeTone.WARNING:
+        return  # its object has changed meanwhile
 
     text = reply.notice or reply.text.split("\n")[0]
     label = prompt.options[said.word][1]

@@ -102,11 +102,7 @@ def handle_control_word(
         case ControlWord.HOME:
             return HOME
         case ControlWord.BACK | ControlWord.CANCEL:
-            back = [
-                candidate.to
-                for candidate in place.buttons
-                if candidate.role == "back" or candidate.label.startswith("◀")
-            ]
+            back = [candidate.to for candidate in place.buttons if candidate.leads_back]
             return back[-1] if back else HOME
         case ControlWord.SKIP:
             return _skip_question(turn, place)

@@ -78,7 +78,7 @@ def _is_proposal(screen: Screen) -> bool:
         return True
     # Any other screen that holds typed input, such as an appraiser's points, and has refused the
     # text or replied beside it.
-    is_text_unused = bool(screen.notice) and not screen.notice.startswith(("✅", "✓"))
+    is_text_unused = bool(screen.notice) and not screen.notice_tone.confirms
     return bool(screen.asks and screen.kept) and is_text_unused
 
 

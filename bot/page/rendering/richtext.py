@@ -7,6 +7,7 @@ from typing import Literal
 from markupsafe import Markup, escape
 
 from bot.page.templating import ENVIRONMENT
+from handlers.notice_tone import NoticeTone, read_tone
 
 _TAG = re.compile(r"<[^<>]*>?")
 _ALLOWED = re.compile(
@@ -35,6 +36,11 @@ class Paragraph:
     kind: Literal["text", "quote", "folded"] = "text"
     marker: str = ""
     """The bullet, number or sign of a line of a list."""
+
+    @property
+    def tone(self) -> NoticeTone:
+        """The tone that its marker declares."""
+        return read_tone(self.marker)
 
 
 def sanitize_html(html: str) -> Markup:

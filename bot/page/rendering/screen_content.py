@@ -16,6 +16,7 @@ from bot.page.rendering.richtext import (
     split_paragraphs,
 )
 from handlers.layout import Attachment, Details, Entry, Figure, Layout, ProgressBar, Status
+from handlers.notice_tone import NoticeTone
 from handlers.screen import InputField, WideRow
 from models.shared.stored_screen import StoredScreen
 
@@ -75,7 +76,7 @@ class CardContent:
     @property
     def warns(self) -> bool:
         """Whether the notice is a refusal or a warning."""
-        return any(paragraph.marker.startswith("⚠") for paragraph in self.notice)
+        return any(paragraph.tone is NoticeTone.WARNING for paragraph in self.notice)
 
 
 def read_content(screen: StoredScreen, header: str = "") -> CardContent:
