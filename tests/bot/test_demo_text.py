@@ -39,6 +39,8 @@ async def test_the_readme_quotes_the_english_tour_in_its_order():
     tour = "\n".join(lines)
     summary = tour.partition("The meeting is over")[2].partition("\n\n")[0]
     assert tour.count("Passed: 6 of 6") == 2, "once in Zalo, and once in Telegram"
+    assert "Approval of the 2026 score table\n  │ until 09:00 today" in tour
+    assert tour.index("steps 3 to 5") < tour.index("step 6 of 6")
     assert tour.count("agreed and locked") == 2
     assert [summary.count(part) for part in ("Passed", "100 points", "Checkpoint", "http")] == [
         1

@@ -19,6 +19,8 @@ class PageScreen(HTMLParser):
         self.labels: dict[str, str] = {}
         """The buttons' labels, by their routes."""
         self._text = ""
+        self._state = ""
+        """The status and deadline above a title; as plain text they read better below it."""
         self._form: str | None = None
         self._button = ""
         self._open_classes: list[set[str]] = []
@@ -53,6 +55,9 @@ class PageScreen(HTMLParser):
         """Leave an element."""
         if tag == "button":
             self._button = ""
+        if tag == "h1":
+            self._text += f"\n{self._state}\n"
+            self._state = ""
         if tag not in _VOID_TAGS and self._open_classes:
             self._open_classes.pop()
 
@@ -61,7 +66,11 @@ class PageScreen(HTMLParser):
         if self._button:
             self.labels[self._button] += data
 
-        if self._is_in(_TEXT_CLASSES) and not self._is_in(_CONTROL_CLASSES):
+        if not self._is_in(_TEXT_CLASSES) or self._is_in(_CONTROL_CLASSES):
+            return
+        if self._is_in({"state"}):
+            self._state += data.replace("\n", " ")
+        else:
             keeps_lines = self._is_in({"words"})
             self._text += data if keeps_lines else data.replace("\n", " ")
 

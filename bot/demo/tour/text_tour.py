@@ -64,10 +64,14 @@ def _introduce_steps(t: Translator) -> dict[TourStep, tuple[str, ...]]:
         ),
         TourStep.CALL: (t("The head calls the vote."),),
         TourStep.VOTE: (t("Three units vote out of sight, and these three on their screens."),),
-        TourStep.COUNT: (t("Everyone has voted, so the head need not wait for the deadline."),),
+        TourStep.COUNT: (
+            t("Everyone has voted, so the head need not wait for the deadline."),
+            t("This tour leaves out the meeting’s steps 3 to 5: honours, elections and agreement."),
+        ),
         TourStep.MINUTES: (
             _make_heading(t("4. The bot writes the minutes")),
             t("The head closes the meeting, which publishes the scores."),
+            t("Members get a checkpoint: a code that shows later whether a result was altered."),
         ),
     }
 

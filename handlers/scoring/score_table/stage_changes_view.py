@@ -305,7 +305,7 @@ def render_table_opened_letter(
     body = join_lines(
         until and announce_objection_time(until, t, until_count=until_count),
         not period.of_periods
-        and t("If your unit disagrees with its points, it can now object instead of explaining."),
+        and t("If your unit disagrees with its points, it can now send an objection."),
     )
     return _lead_to_result(t("The score table is open"), period, t, body)
 
