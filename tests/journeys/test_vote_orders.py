@@ -1,7 +1,7 @@
 """Thirty model-written, model-labelled orders for a vote, typed in Zalo after the last sheet.
 
 An order's `shows` are words of the screen that follows its line in the list of decisions. An order
-without any does not get that list yet. `first_run` is its verdict in docs/benchmarks.md.
+without any does not get that list yet. `first_run` is its verdict from a blind run.
 """
 
 import json
