@@ -5,6 +5,8 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.consultation.docx_import_view import prepend_import_summary
@@ -20,7 +22,7 @@ from handlers.pledges.agreement_files import (
     store_signed_agreement_edition,
 )
 from handlers.pledges.agreement_text import parse_agreement_file
-from handlers.screen import File, Screen, button
+from handlers.screen import NO_WORDS, File, Screen, button
 from handlers.turn import Turn
 from models.consultation.queries import find_open_consultation
 from models.consultation.refusals import WordNeeded
@@ -403,7 +405,14 @@ def ask_missing_place(turn: Turn, cluster_id: int, year: int) -> Screen:
     return draft_view.ask_place(draft, turn.t)
 
 
-@on.text("agreement.placed", kind=OwnDraft())
+def _doubt_place(turn: Turn) -> Markup:
+    """Ask whether a text is the place name, unless it is several capitalised words."""
+    # One such word proves nothing: a phone capitalises “Ok” too.
+    resembles_place = turn.text.istitle() and len(turn.text.split()) > 1
+    return NO_WORDS if resembles_place else turn.t("Is this the place name?")
+
+
+@on.text("agreement.placed", kind=OwnDraft(doubt=_doubt_place))
 def save_place_in_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Put the typed place name into the draft, and read it back before sending."""
     draft = _load_draft(turn, cluster_id, year)

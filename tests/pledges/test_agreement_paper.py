@@ -24,6 +24,7 @@ from tests.elections.handover_helpers import Handing
 from tests.meetings.meetings import STARTS, Gathering
 from tests.office import convert, need_soffice
 from tests.pledges.agreement_helpers import NINE, cluster_in
+from tests.zalo.zalo_chat_helpers import join_without_page
 
 AT_THE_CONFERENCE = "Hôm nay, ngày 15 tháng 12 năm 2026, tại Hội trường A, các đơn vị"
 CLOSING = "Các đơn vị cam kết"
@@ -167,9 +168,12 @@ def test_reservations_and_refusals_are_printed_whole_before_the_closing_sentence
 @pytest.mark.by_page_too
 async def test_a_missing_place_is_asked_for_once_and_read_back(stage):
     head = await write_without_place(stage)
-    await head.send("Hue")
+    await head.send("Hà Tĩnh")
     await head.tap("Sửa địa danh")
     await head.send("Huế")
+    assert "Đây có phải địa danh" in head.card
+
+    await head.tap(head.buttons[0])
     assert "Địa danh: Huế" in head.card
     assert stage.rows(Cluster, id=1)[0].place == ""
 
@@ -179,6 +183,23 @@ async def test_a_missing_place_is_asked_for_once_and_read_back(stage):
     await head.tap("Soạn văn bản khác")
     await head.tap("Tiếp tục")
     assert "địa danh" not in head.card.lower()
+
+
+async def test_the_place_is_asked_for_in_zalo_too(stage):
+    store_place(stage, "")
+    [head] = await join_without_page(stage, "Cục Thuế")
+    await head.send("giao ước")
+    await head.choose("Soạn giao ước")
+    await head.send("1. Hoàn thành nhiệm vụ được giao")
+    await head.choose("Tiếp tục")
+    await head.send("ok")
+    assert "Đây có phải địa danh" in head.last
+
+    await head.send("Sầm Sơn")
+    assert "Địa danh: Sầm Sơn" in head.last
+
+    await head.choose("Gửi các đơn vị ký")
+    assert stage.rows(Cluster, id=1)[0].place == "Sầm Sơn"
 
 
 async def test_the_place_may_be_left_to_be_written_by_hand(stage):
@@ -191,7 +212,7 @@ async def test_the_place_may_be_left_to_be_written_by_hand(stage):
 
 async def test_a_draft_does_not_replace_a_place_that_was_recorded_meanwhile(stage):
     head = await write_without_place(stage)
-    await head.send("Huế")
+    await head.send("Hà Tĩnh")
     store_place(stage, "Sầm Sơn")
     await head.tap("Gửi các đơn vị ký")
 
