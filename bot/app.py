@@ -195,7 +195,7 @@ class App:
             self.lanes,
         )
         self.presence = self.upkeep.presence
-        self.reminders = ReminderJobs(database, ways, clock, rng)
+        self.reminders = ReminderJobs(database, ways, clock, rng, address)
         self.counting = VoteCounter(database, keys, clock, self.presence)
         self._on_demand: dict[str, Callable[[], Awaitable[int]]] = {
             "refresh": self.upkeep.redraw_stale_cards,

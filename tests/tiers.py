@@ -99,6 +99,7 @@ CI = {
         "autopilot": "conference_status conferences ending opening several_years without_meeting",
         "bot": "scheduler",
         "bot/sending": "delivery outbox",
+        "notifications": "quiet_hours",
         "reminders": "reminding_edges",
         "shared": "calendar past_days working_days years",
         "year": "current_review expected_dates",

@@ -34,11 +34,14 @@ RETRY_AFTER = timedelta(minutes=10)
 class ReminderJobs:
     """Queues and edits reminders. Safe in several processes: work is claimed in the database."""
 
-    def __init__(self, database: Database, channel: Channel, clock: Clock, rng: Random) -> None:
+    def __init__(
+        self, database: Database, channel: Channel, clock: Clock, rng: Random, address: str = ""
+    ) -> None:
         self._database = database
         self._channel = channel
         self._clock = clock
         self._rng = rng
+        self._address = address
         self._not_before = 0.0
         self._retry_at: dict[int, datetime] = {}
 
@@ -107,7 +110,9 @@ class ReminderJobs:
         return asyncio.get_running_loop().time() < self._not_before
 
     def _claim_outdated(self, session: Session) -> list[OutgoingLetter]:
-        return claim_outdated_letters(session, self._clock(), self._rng, self._channel.username)
+        return claim_outdated_letters(
+            session, self._clock(), self._rng, self._channel.username, page=self._address
+        )
 
     async def _edit_letter(self, letter: OutgoingLetter) -> bool:
         """Edit a letter's messages; return False if this should be retried."""

@@ -20,10 +20,10 @@ from bot.files.store import write_durably
 from bot.page.long_polling import Changes
 from bot.page.polling_tickets import Tickets
 from bot.sending.cards import CARD
+from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.turns.dispatch import Dispatcher
 from models.shared.messaging_tables import PageLetter
 from models.shared.stored_screen import StoredScreen
-from models.shared.tables import insert_new
 from models.shared.topic_versions import add_changes, chat_topic
 
 FILE_LASTS = timedelta(days=1)
@@ -129,9 +129,9 @@ class PageChannel(TextOnlyChannel):
 
 
 def _keep(session: Session, chat: int, letter: int, shown: StoredScreen, now: datetime) -> int:
-    insert_new(session, PageLetter, chat_id=chat, letter_id=letter, screen=dict(shown), made_at=now)
+    store_page_letter(session, chat, letter, shown, now)
     add_changes(session, [chat_topic(chat)])
-    return session.exec(select(PageLetter.id).where(PageLetter.letter_id == letter)).one() or 0
+    return find_page_letter_id(session, letter)
 
 
 def _reword(session: Session, chat: int, message: int, shown: StoredScreen) -> bool:

@@ -18,6 +18,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
+from bot.sending.page_letters import find_page_letter_id
 from models.shared.messaging_tables import Letter, PageLetter
 
 
@@ -62,19 +63,28 @@ def take_over_message(session: Session, letter: Letter, thread: Thread, now: dat
         alerted_at = datetime.fromisoformat(earlier.params["alerted_at"])
     if now - alerted_at >= timedelta(seconds=letter.params["edits_within"]):
         return
-    is_earlier = col(PageLetter.letter_id) == earlier.id
     if thread.last_warning > earlier.params.get("warned_up_to", 0):
         letter.params = {**letter.params, "replaces": [earlier.chat_id, earlier.message_id]}
-        session.execute(delete(PageLetter).where(is_earlier))
+        session.execute(delete(PageLetter).filter_by(letter_id=earlier.id))
     else:
         letter.params = {**letter.params, "alerted_at": alerted_at.isoformat()}
         letter.chat_id = earlier.chat_id
         letter.message_id = earlier.message_id
-        moved = update(PageLetter).where(is_earlier).values(letter_id=letter.id, made_at=now)
-        session.execute(moved)
+        _take_over_page_letter(session, letter, earlier, now)
     earlier.message_id = None
     earlier.open = False
     earlier.stale = False
+
+
+def _take_over_page_letter(
+    session: Session, letter: Letter, earlier: Letter, now: datetime
+) -> None:
+    if find_page_letter_id(session, letter.id):  # it has stood there since the quiet hours
+        session.execute(delete(PageLetter).filter_by(letter_id=earlier.id))
+        return
+
+    taken = update(PageLetter).filter_by(letter_id=earlier.id)
+    session.execute(taken.values(letter_id=letter.id, made_at=now))
 
 
 def get_replaced_message(letter: Letter, chat_id: int) -> int:

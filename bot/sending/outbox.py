@@ -1,7 +1,7 @@
 """The outbox in the database. A letter is a queued message, rendered only when it is sent."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from random import Random
@@ -15,6 +15,7 @@ from bot.logs import log_error
 from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
+from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import choose_translator, load_cluster_translator
 from handlers.reminders.letters import write_letter
@@ -49,6 +50,7 @@ from models.shared.messaging_tables import (
 from models.shared.refusals import Refusal
 from models.shared.stored_screen import StoredScreen
 from models.shared.tables import insert_new
+from models.shared.topic_versions import add_changes, chat_topic
 from models.voting.queries.asked_votes import CALLS
 
 LEASE = timedelta(seconds=15)
@@ -196,6 +198,7 @@ def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         and (later := _find_quiet_hours_end(turn, letter)) > turn.now
     ):
         letter.not_before = later
+        letter.stale = True  # the page makes no sound, and does not wait
         return None
     thread = lock_thread(turn.session, letter)
     held_until = thread and thread.earlier and thread.earlier.held_until
@@ -252,12 +255,20 @@ def _find_quiet_hours_end(turn: Turn, letter: Letter) -> datetime:
 
 
 def claim_outdated_letters(
-    session: Session, now: datetime, rng: Random, bot_name: str, most: int = 20
+    session: Session, now: datetime, rng: Random, bot_name: str, most: int = 20, page: str = ""
 ) -> list[OutgoingLetter]:
-    """Hold and render again the sent letters that mention a duty which is done by now."""
+    """Hold and render again the sent letters that mention a duty which is done by now.
+
+    Those that quiet hours hold back are written on their readers' pages here, and need no sending.
+    """
     rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, most)
-    blank = Turn(session, now, choose_translator(), rng, bot_name, 0)
-    edits = [edit for edit in (_prepare_edit(blank, letter) for letter in rows) if edit]
+    blank = Turn(session, now, choose_translator(), rng, bot_name, 0, page=page)
+    unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
+    pages = [_show_on_page(blank, letter) for letter in unsent]
+    add_changes(session, [chat_topic(chat) for chat in pages if chat])
+
+    sent = [letter for letter in rows if letter not in unsent]
+    edits = [edit for edit in (_prepare_edit(blank, letter) for letter in sent) if edit]
     keys = {key for edit in edits for key, _ in edit.tells}
     if not keys:
         return edits
@@ -266,6 +277,57 @@ def claim_outdated_letters(
     return [
         replace(edit, tells=[tell for tell in edit.tells if tell[0] not in done]) for edit in edits
     ]
+
+
+def _is_held_for_quiet_hours(blank: Turn, letter: Letter) -> bool:
+    """Say whether a letter waits for nothing but the end of its reader's quiet hours."""
+    if letter.state != LetterState.WAITING or letter.person_id is None or letter.message_id:
+        return False
+    return letter.made_at <= blank.now < letter.not_before == _find_quiet_hours_end(blank, letter)
+
+
+def _show_on_page(blank: Turn, letter: Letter) -> int:
+    """Write or update a waiting letter on its reader's page; return that chat, or 0 if none."""
+    letter.stale = False
+    letter.open = False
+    chats = _list_reader_chats(blank.session, letter)
+    pages = [chat for chat in chats if identify_channel(chat) == "page"]
+    turn = _make_reader_turn(blank, letter, pages)
+    if turn is None:
+        return 0
+
+    is_shown = find_page_letter_id(turn.session, letter.id)
+    screen = _try_rendering(_render_follow_up if is_shown else _render_letter, turn, letter)
+    if screen is None:
+        return 0
+
+    store_page_letter(turn.session, turn.chat_id, letter.id, serialize_screen(screen), turn.now)
+    letter.tells = [list(duty) for duty in screen.tells]
+    letter.open = bool(letter.tells)
+    return turn.chat_id
+
+
+def _render_follow_up(turn: Turn, letter: Letter) -> Screen | None:
+    """Render the new text of a letter that its reader has; None if its kind has none."""
+    follow = FOLLOW_UPS.get(letter.kind)
+    if follow is None or not turn.is_seated:
+        return None
+    return follow(turn, letter.params, [(key, words) for key, words in letter.tells])
+
+
+def _try_rendering(
+    render: Callable[[Turn, Letter], Screen | None], turn: Turn, letter: Letter
+) -> Screen | None:
+    """Render a text that can be done without; None if that is refused or fails."""
+    try:
+        return render(turn, letter)
+    except TRANSIENT:
+        raise
+    except Refusal:
+        return None
+    except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
+        log_error("follow-up", error)
+        return None
 
 
 def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
@@ -277,17 +339,7 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         if not stands or chat_id in stands
     ]
     turn = _make_reader_turn(blank, letter, chats)
-    follow = FOLLOW_UPS.get(letter.kind)
-    screen = None
-    if turn and turn.is_seated and follow and letter.message_id:
-        try:
-            screen = follow(turn, letter.params, [(key, words) for key, words in letter.tells])
-        except TRANSIENT:
-            raise
-        except Refusal:
-            screen = None
-        except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
-            log_error("follow-up", error)
+    screen = _try_rendering(_render_follow_up, turn, letter) if turn and letter.message_id else None
     if turn is None or screen is None:
         letter.stale = letter.open = False
         return None

@@ -19,12 +19,14 @@ def mention_quiet_hours(turn: Turn, letter_kind: str) -> Markup:
     """Say how many people get the turn's letters only after their quiet hours; else nothing."""
     if not (ends := list_quiet_hours_delays(turn.session, letter_kind, turn.now)):
         return NO_WORDS
-    return turn.t.n(
+    delay = turn.t.n(
         "%(count)s person is in quiet hours, and will get it by %(when)s.",
         "%(count)s people are in quiet hours, and will get it by %(when)s.",
         len(ends),
         when=turn.t.moment(max(ends)),
     )
+    has_page = turn.by_page or turn.page
+    return join_lines(delay, has_page and turn.t("In the web app it can be read at once."))
 
 
 def mention_unreached(turn: Turn, count: int) -> Markup:

@@ -89,6 +89,32 @@ def _make_letter_row(
     }
 
 
+def enqueue_daytime_letter(
+    session: Session,
+    now: datetime,
+    quiet_until: datetime,
+    kind: str,
+    key: str,
+    person_id: int,
+    params: Mapping[str, Any],
+) -> bool:
+    """Queue a letter that only the page shows before `quiet_until`; False if it is a duplicate."""
+    row = _make_daytime_row(now, quiet_until, kind, key, person_id, params)
+    return insert_new(session, Letter, **row)
+
+
+def _make_daytime_row(
+    now: datetime,
+    quiet_until: datetime,
+    kind: str,
+    key: str,
+    person_id: int,
+    params: Mapping[str, Any],
+) -> dict[str, Any]:
+    row = _make_letter_row(now, quiet_until, kind, key, person_id, params)
+    return row | {"stale": quiet_until > now}
+
+
 def enqueue_group_letter(
     session: Session, now: datetime, kind: str, key: str, cluster_id: int, **params: Any
 ) -> bool:
@@ -187,11 +213,11 @@ def enqueue_daytime_letters(
 ) -> int:
     """Queue a letter for each person, to be sent outside their quiet hours; return how many.
 
-    A letter with the same kind, key and person is queued only once.
+    Their page shows it at once. A letter with the same kind, key and person is queued only once.
     """
     quiet_until = find_quiet_hours_ends(session, list(people), now)
     rows = [
-        _make_letter_row(now, quiet_until[person_id], kind, key, person_id, params)
+        _make_daytime_row(now, quiet_until[person_id], kind, key, person_id, params)
         for person_id in sorted(quiet_until)
     ]
     return insert_all_new(session, Letter, rows)

@@ -160,7 +160,7 @@ class Letter(Table, table=True):
     open: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
     """It was sent, and mentions something that is not done yet."""
     stale: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
-    """The sent message is no longer true and has to be edited."""
+    """The sent message has to be edited; or, while quiet hours hold it, written on the page."""
 
     __table_args__ = (
         Index(

@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.actions.channels.push import enqueue_pushes
-from models.people.outbox import enqueue_letter_at
+from models.people.outbox import enqueue_daytime_letter
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.tables import AddressProblem, NotificationAddress
 from models.reminders.queries import load_snapshots
@@ -156,7 +156,7 @@ def ask_to_tell_by_hand(session: Session, person_id: int, now: datetime) -> None
         facts = {"cluster": cluster_id, "people": [person_id]}
         for recipient_id in sorted(moments):
             key = f"{cluster_id}:{today.isoformat()}:{person_id}"
-            enqueue_letter_at(
+            enqueue_daytime_letter(
                 session, now, moments[recipient_id], "pass-on", key, recipient_id, facts
             )
 

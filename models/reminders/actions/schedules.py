@@ -10,7 +10,12 @@ from sqlmodel import Session, select
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
-from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
+from models.people.outbox import (
+    enqueue_daytime_letter,
+    enqueue_letter_at,
+    invalidate_screens,
+    recheck_reminders,
+)
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Office, Person
 from models.reminders.queries import load_snapshot, own_duties
@@ -219,7 +224,7 @@ def enqueue_manual_reminder(
     meant = person.skip_quiet_hours(now)
     asked = [[cluster_id, thing] for thing in things]
     params = {"slot": now.isoformat(), "meant": meant.isoformat(), "asked": asked, "by": by.value}
-    return enqueue_letter_at(session, now, meant, "remind", key, person.person_id, params)
+    return enqueue_daytime_letter(session, now, meant, "remind", key, person.person_id, params)
 
 
 # -- snoozing -------------------------------------------------------------------------------------
