@@ -14,7 +14,7 @@ from markupsafe import Markup
 from bot.turns.events import Event
 from bot.turns.routing import render_card_route
 from bot.zalo.keywords import read_answer
-from bot.zalo.meeting_questions import ask_next_question
+from bot.zalo.meeting_questions import ask_next_question, name_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
 from bot.zalo.stored_prompt import Prompt
 from handlers.route import pack
@@ -243,11 +243,13 @@ class BallotReply:
         turn = self._turn
         vote = (ballot.state.motion_id, ballot.line.unit_id)
         if self._card.route.startswith("ballot."):
-            place = show_ballot(replace(turn, kept={}), *vote)
+            place, further = _lead_on_from_receipt(show_ballot(replace(turn, kept={}), *vote))
         else:
             place = render_card_route(turn, self._card)
+            further = []
         screen = replace(place.with_notice(receipts), is_redrawn=True)
-        screen = ask_next_question(turn, pack("ballot.show", *vote), screen, self._prompt.waiting)
+        waiting = [*self._prompt.waiting, *further]
+        screen = ask_next_question(turn, pack("ballot.show", *vote), screen, waiting)
         return self._offer_hearing(screen, chosen)
 
     def _offer_hearing(
@@ -275,6 +277,14 @@ class BallotReply:
         return resume_ballot(
             replace(self._turn, kept={}), ballot.state.motion_id, ballot.line.unit_id
         ).with_notice(notice)
+
+
+def _lead_on_from_receipt(receipt: Screen) -> tuple[Screen, list[str]]:
+    """Return a receipt, and the ballot that follows it outright. A sheet is only offered."""
+    onward = tuple(button for button in receipt.buttons if button.style == "primary")
+    if onward and (question := name_question(onward[0].to)):
+        return receipt, [question]
+    return _add_to_notice(receipt, (onward,)), []
 
 
 def _add_to_notice(reply: Screen, offers: Rows) -> Screen:

@@ -55,6 +55,7 @@ from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import check_casting, find_rights_year, motion_for
 from models.voting.queries.results import result_for
 from models.voting.queries.voters import find_opening_notes
+from models.voting.queries.waiting_work import find_waiting_work
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Method, VotingForm
 from models.voting.tables import MotionState
@@ -188,6 +189,9 @@ def _render_receipt(
     reason = load_reason(turn, motion_id, unit_id)
     remark = reason.text and say_reason_is_unsent(turn.t)
     offers = list_dissent_offers(turn, state, line, reason.text)
+    if all(own.voted for _, own in votes):
+        work = find_waiting_work(turn.session, turn.me, state.session_id, turn.now)
+        offers = (*view.offer_waiting_work(work, turn.t), *offers)
     screen = view.render_receipt(state, line, votes, turn.now, turn.t, offers, remark)
 
     cast_token = token or turn.kept.get("cast", "")

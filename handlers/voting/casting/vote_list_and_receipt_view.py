@@ -33,6 +33,7 @@ from handlers.voting.words import (
     name_empty_vote,
     name_voting_form,
 )
+from models.scoring.tables import Sheet
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote, list_joint_votes
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
@@ -231,6 +232,19 @@ def render_receipt(
         label = t("↩️ Vote again")
         rows.append((button(label, "ballot.vote", state.motion_id, line.unit_id, role="link"),))
     return _compose_motion(state, layout, tuple(rows), t, line)
+
+
+def offer_waiting_work(work: Vote | Sheet | None, t: Translator) -> Rows:
+    """Return the button from a session's last receipt to another ballot, or back to a sheet."""
+    if work is None:
+        return ()
+    if isinstance(work, Sheet):
+        label = t("📋 Continue self-scoring") if work.answered else t("📋 Start self-scoring")
+        return ((button(label, "sheet.next", work.id, style="primary"),),)
+
+    state, line = work
+    label = t("▶️ Next vote: %(title)s", title=to_plain_text(state.title))
+    return ((button(label, "ballot.show", state.motion_id, line.unit_id, style="primary"),),)
 
 
 def describe_recording(state: BallotState, line: RollLine, t: Translator) -> Markup:
