@@ -12,6 +12,7 @@ from models.scoring.actions import stage_changes
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
 from models.shared.dates import end_of_day, local_date
+from models.shared.savepoint import open_savepoint
 from models.voting.actions.opening import open_motions_under_rule
 from models.voting.ballot_sealing import Keys
 from models.voting.queries.score_table_votes import find_voted_period
@@ -64,7 +65,7 @@ def open_under_rule(
     presents_table: bool = False,
 ) -> None:
     """Do `open_motions_under_rule`; with `presents_table`, `present_voted_tables` before it."""
-    with session.begin_nested():  # a refused opening presents nothing
+    with open_savepoint(session):  # a refused opening presents nothing
         if presents_table:
             present_voted_tables(session, me, versions, closes_at, now)
         open_motions_under_rule(

@@ -299,7 +299,7 @@ def _open_with_table(plan: PlannedVote, period_id: int) -> Screen:
     objections_end = max(closes_at, end_of_day(turn.today)) if plan.review.meeting else closes_at
 
     try:
-        with session.begin_nested():
+        with open_savepoint(session):
             [motion] = _draft_motions(plan)
             close_and_open_table(session, turn.me, period_id, objections_end, turn.now)
             open_motions_under_rule(
