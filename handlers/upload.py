@@ -6,7 +6,7 @@ from typing import Literal
 UploadKind = Literal["pdf", "docx", "xlsx", "image", "txt"]
 """“docx” is any Word file and “xlsx” any Excel file: .doc and .xls differ in name and MIME type.
 
-“txt” is a table as plain text or CSV, which only the import of criteria takes.
+“txt” is a table as plain text or CSV, which is read as criteria or as a filled sheet.
 """
 
 

@@ -46,9 +46,10 @@ from handlers.routing_tables import (
     IDEMPOTENT_ACTS,
     ROUTES,
 )
-from handlers.scoring.sheets.attachments import unassigned_files
+from handlers.scoring.sheets.attachments import file_targets, unassigned_files
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.back_to_vote import return_to_vote
@@ -85,8 +86,10 @@ EVIDENCE_HANDLERS = (
 """These receive evidence. The unit's own filled-in workbook is imported instead."""
 _SHEET_HANDLERS = (WORKBOOK_HANDLER, UNASSIGNED_FILE_HANDLER, "proxy.take")
 """These read a filled table into the sheet that is their first argument."""
-_ITEM_ROUTES = ("sheet.item", "evidence.", "explaining.item")
-"""If the item on screen takes no file, the file is not meant for another item either."""
+_TABLE_HANDLERS = (*_SHEET_HANDLERS, CRITERIA_HANDLER, "batch.take")
+"""These read a table, which may be a CSV or text file."""
+_ITEM_ROUTES = ("sheet.item:", "evidence.show:", "explaining.item:")
+"""These show one item of the unit's sheet, for which a file is then meant."""
 _SHEET_QUESTIONS = ("sheet.", "evidence.", "explaining.")
 """While a screen asks one of these, a file still belongs to the sheet."""
 
@@ -359,14 +362,20 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if not turn.by_zalo:  # which has read the caption already
         event = direct_by_caption(turn, event, card) or event
     name, args = _find_file_handler(turn, event.file, card)
-    if event.file is None or not (name or _may_be_sheet(turn, event.file, card)):
+    if event.file is None:
         raise FileNotExpected
+    if not (name or _may_be_sheet(turn, event.file, card)):
+        raise file_targets.explain_unkept_file(turn, card.topic)
     if event.file.size > LARGEST_FILE:
         raise FileTooLarge(LARGEST_FILE >> 20)
     if event.upload is None:
         raise DownloadNeeded(event.chat_id, event.file)
-    if event.upload.kind == "txt" and name != CRITERIA_HANDLER:
-        raise FileKindUnknown(event.upload.name[-len(".txt") :])
+    if event.upload.kind == "txt" and name and name not in _TABLE_HANDLERS:
+        if name != "evidence.take":
+            raise FileKindUnknown(event.upload.name[-len(".txt") :])
+        # A text file is never evidence, so at an item it can only be the filled table.
+        name = WORKBOOK_HANDLER
+        args = args[:1]
 
     turn = replace(turn, args=args, upload=event.upload)
     take = partial(_pass_upload, turn, name, card)
@@ -391,29 +400,28 @@ def _may_be_sheet(turn: Turn, file: FileRef, card: Card) -> bool:
 
 def _find_sheet_at_hand(turn: Turn, sheet_id: int = 0, *, topic: str) -> int:
     """Return the id of the sheet that a file's handler would fill in; 0 if there is none."""
-    return sheet_id or unassigned_files.find_open_sheet(turn, topic) or 0
+    return sheet_id or file_targets.find_open_sheet(turn, topic) or 0
 
 
 def _pass_upload(turn: Turn, name: str, card: Card) -> Screen:
     upload = turn.require_upload()
     if name in EVIDENCE_HANDLERS and workbook.is_own_editable_workbook(turn, upload):
         return FILES[WORKBOOK_HANDLER](replace(turn, args=()))
-    if not name or (name == WORKBOOK_HANDLER and not card.takes and upload.kind != "xlsx"):
-        raise FileNotExpected
+    if not name:
+        raise file_targets.explain_unkept_file(turn, card.topic)
 
     if name == WORKBOOK_HANDLER and not turn.args:
         return workbook.import_unexpected_workbook(turn, card.topic)
     screen = FILES[name](turn)
-    return (
-        unassigned_files.recall_waiting_files(turn, screen) if name == "evidence.take" else screen
-    )
+    has_own_item = name in ("evidence.take", "explaining.take")
+    return unassigned_files.recall_waiting_files(turn, screen) if has_own_item else screen
 
 
 def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[str, tuple[str, ...]]:
     """Return the name and arguments of the file's handler; an empty name if there is none.
 
-    The card's own handler comes first, then the workbook import, then the unit's sheet, which asks
-    which item the file proves.
+    The card's own handler comes first, then the workbook import, then the item on screen, then the
+    unit's sheet, which asks which item the file proves. Raises Refusal if that item is closed.
     """
     if card.takes:
         return unpack(card.takes)
@@ -421,8 +429,15 @@ def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[st
         return "", ()
     if file.name.lower().endswith(".xlsx") or "spreadsheet" in file.mime:
         return WORKBOOK_HANDLER, ()
-    elsewhere = card.asks and not card.asks.startswith(_SHEET_QUESTIONS)
-    if elsewhere or card.route.startswith(_ITEM_ROUTES):
+    if card.asks and not card.asks.startswith(_SHEET_QUESTIONS):
         return "", ()
-    sheet_id = unassigned_files.find_sheet_for_file(turn, card.topic)
+    if card.route.startswith(_ITEM_ROUTES):
+        at_item = replace(turn, args=unpack(card.route)[1][:2])
+        return unpack(with_args(_pack_shown_item_handler)(at_item))
+    sheet_id = file_targets.find_sheet_for_file(turn, card.topic)
     return (UNASSIGNED_FILE_HANDLER, (str(sheet_id),)) if sheet_id else ("", ())
+
+
+def _pack_shown_item_handler(turn: Turn, sheet_id: int, number: int) -> str:
+    sheet = load_sheet(turn, sheet_id)
+    return file_targets.pack_item_handler(turn, sheet, get_item_code(sheet, number))

@@ -52,11 +52,12 @@ from bot.zalo.text_menu import compose_prompt
 from handlers.home import zalo_view as view
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
+from handlers.intents.plain_yes import is_plain_yes
 from handlers.intents.vote_cancelling import find_cancelling_route
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
 from handlers.routing_tables import ROUTES
-from handlers.scoring.sheets.attachments import unassigned_files
+from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.attachments.evidence import pack_removal
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
@@ -333,6 +334,8 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
             dialogs.ask_again(turn, card) if prompt.is_covered else dialogs.restore_screen(card)
         )
         return screen.with_notice(view.say_nothing_done(turn.t))
+    if card.route.startswith("explaining.show") and is_plain_yes(event.text):
+        return None  # it begins the explanation, as in any other chat
     none = prompt.options.get(PlainAnswer.NO, [""])[0]
     if answer and none and not prompt.find_act() and none == prompt.options.get("A", [""])[0]:
         return render_card_route(turn, card).with_notice(view.ask_for_number(turn.t))
@@ -351,7 +354,7 @@ def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:
         return ""
     if _is_late(event, card):
         raise LateReply
-    sheet_id = unassigned_files.find_open_sheet(turn, card.topic)
+    sheet_id = file_targets.find_open_sheet(turn, card.topic)
     return pack_removal(turn, sheet_id, card.route) if sheet_id else ""
 
 
@@ -370,7 +373,7 @@ def _route_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
         if event.sent_at < prompt.heard:  # it could overwrite its own correction
             raise LateReply
         if get_route_name(card.asks) != SHEET and (
-            sheet_id := unassigned_files.find_open_sheet(turn, card.topic)
+            sheet_id := file_targets.find_open_sheet(turn, card.topic)
         ):
             card.asks = pack(SHEET, sheet_id)
     elif card.asks and _is_late(event, card) and not card.route.startswith(_TAKES_OPTIONS):
@@ -384,7 +387,7 @@ def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     is_signed_copy = not card.takes.startswith(_OTHER_PAPERS) and _SIGNED_COPY.search(
         fold_text(event.file.caption)
     )
-    if is_signed_copy and (sheet_id := unassigned_files.find_unit_sheet(turn, card.topic)):
+    if is_signed_copy and (sheet_id := file_targets.find_unit_sheet(turn, card.topic)):
         card.takes = pack("sheetfiles.take", sheet_id)
         return event
     if directed := direct_by_caption(turn, event, card):

@@ -140,6 +140,34 @@ class NotTypedPoints(Refusal):
     words = "Please type the total, or a code and its points on each line, such as %(code)s=20."
 
 
+class FileNeedsWithdrawal(Refusal):
+    words = (
+        "The file was not kept, because the sheet has been submitted. Type “withdraw my "
+        "submission”, then send the file and submit again."
+    )
+
+
+class FileTooLate(Refusal):
+    words = (
+        "The file was not kept, because the sheet is closed. Only an item that you may still "
+        "explain takes evidence; for any other, please contact the head of the cluster."
+    )
+
+
+class FileBesideQuestion(Refusal):
+    words = (
+        "The file was not kept, because this question needs none. If it is evidence, send it "
+        "again with the item's code as its caption."
+    )
+
+
+class TextFileNotRead(Refusal):
+    words = (
+        "The file was not kept. A CSV or text file must be the criteria table, with your points "
+        "in a “Self-score” column. Send evidence as PDF, Word, Excel or a photo."
+    )
+
+
 class NoSelfScores(Refusal):
     words = "This file has no “Self-score” column with points for this period's criteria."
 
@@ -277,7 +305,8 @@ class NothingToDescribe(Refusal):
 class NotOurWorkbook(Refusal):
     words = (
         "This file is not the sheet's workbook, or its layout has been changed. Please download "
-        "the workbook here, fill it in and send it back."
+        "the workbook here, fill it in and send it back. Or send the cluster's table with your "
+        "points in a “Self-score” column."
     )
 
 

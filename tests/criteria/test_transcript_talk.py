@@ -57,7 +57,7 @@ async def test_a_chat_shows_the_rules_with_the_reading(stage, head, label, kinds
     assert list_kinds(stage) == kinds
 
 
-async def test_a_csv_file_is_read_as_a_table_and_nowhere_else(stage, head):
+async def test_a_csv_file_is_read_as_criteria_only_where_they_are_asked_for(stage, head):
     content = "TT,Nội dung,Điểm\n1,Thu thuế,60\n2,Quyết toán,40\n,Tổng,100".encode("utf-8-sig")
     await head.send_file("bang.csv", content, mime="text/csv")
     await head.tap(CONFIRM)
@@ -68,7 +68,7 @@ async def test_a_csv_file_is_read_as_a_table_and_nowhere_else(stage, head):
     await head.send("/start")
     await head.send_file("bang.csv", content, mime="application/vnd.oasis.opendocument.spreadsheet")
 
-    assert "loại .csv" in head.card
+    assert "cột “Tự chấm”" in head.card
 
 
 @pytest.mark.telegram  # the page shows a grid instead

@@ -70,15 +70,26 @@ def send_explanation(turn: Turn, sheet_id: int, key: str) -> Screen:
 
 
 @on.file("explaining.take")
-def attach_to_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Attach a file to the explanation. Its caption is offered as one if none was typed yet."""
+def attach_to_explanation(
+    turn: Turn, sheet_id: int, number: int, shown: int | None = None
+) -> Screen:
+    """Attach a file to the explanation. Its caption is offered as one if none was typed yet.
+
+    If the file was sent from another screen, `shown` is the number of the item that is explained
+    there, or 0. That item's unsent explanation stays in view.
+    """
     upload = turn.require_upload()
     evidence = convert_upload(upload)
     caption = upload.caption
-    act.attach_explanation_evidence(
+    code = act.attach_explanation_evidence(
         turn.session, turn.me, sheet_id, str(number), evidence, caption, turn.now
     )
-    text = turn.kept_text("said") or (many_lines(caption) if says_something(caption) else "")
+    draft = "" if shown == 0 else turn.kept_text("said")
+    if shown and draft:
+        notice = turn.t("✅ Received as evidence for %(code)s.", code=code)
+        return _preview_explanation(turn, sheet_id, shown, draft).with_notice(notice)
+
+    text = draft or (many_lines(caption) if says_something(caption) else "")
     screen = _preview_explanation(turn, sheet_id, number, text)
     return screen.with_notice(_say_added(turn, evidence.name))
 

@@ -1,7 +1,6 @@
 """Ask which item or paper a file belongs to, when it was sent to a screen that expects none."""
 
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import Any
 
 from handlers import on
@@ -9,6 +8,11 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
+from handlers.scoring.sheets.attachments.file_targets import (
+    explain_closed_sheet,
+    find_questioned_items,
+    list_wanted_papers,
+)
 from handlers.scoring.sheets.attachments.unassigned_files_view import NOWHERE, FileOrigin
 from handlers.scoring.sheets.loading import find_named_item, load_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
@@ -17,71 +21,26 @@ from handlers.turn import Turn
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names
 from models.reports.actions import report
-from models.reports.queries.papers import PaperPlace, SheetPaper, list_papers, select_missing_papers
+from models.reports.queries.papers import PaperPlace
 from models.scoring.actions import explanations as explain
 from models.scoring.actions.sheets import evidence as act
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.queries.appraisal import load_own_appraisal
-from models.scoring.queries.progress_board import find_sheet_id, latest_period
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import UnknownItem
-from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, EvidenceKind
-from models.shared.refusals import FileNotExpected, Refusal
-from models.shared.topic_names import read_topic_id, sheet_topic
+from models.shared.refusals import FileNotExpected
 from models.year.queries.half_years import Half
 
 
-def find_open_sheet(turn: Turn, about: str) -> int | None:
-    """Return the id of the unit's sheet that accepts evidence now; None if there is none.
-
-    `about` is the topic of the person's screen. The sheet that it names goes before the latest one.
-    """
-    sheets = _list_candidates(turn, about)
-    return next((sheet_id for sheet_id in sheets if _list_open_items(turn, sheet_id)), None)
-
-
-def find_sheet_for_file(turn: Turn, about: str) -> int | None:
-    """Return the id of the sheet that `find_open_sheet` finds, else of one that lacks a paper."""
-    if sheet_id := find_open_sheet(turn, about):
-        return sheet_id
-    for sheet_id in _list_candidates(turn, about):
-        with suppress(Refusal):  # the sheet is not the person's
-            if _list_wanted_papers(turn, load_sheet(turn, sheet_id)):
-                return sheet_id
-    return None
-
-
-def _list_wanted_papers(turn: Turn, sheet: SheetView) -> list[SheetPaper]:
-    return select_missing_papers(sheet.status, list_papers(turn.session, sheet))
-
-
-def find_unit_sheet(turn: Turn, about: str) -> int | None:
-    """Return the id of the sheet that the topic `about` names, else of the unit's latest one."""
-    return next(iter(_list_candidates(turn, about)), None)
-
-
-def _list_candidates(turn: Turn, about: str) -> list[int]:
-    seat = turn.seat
-    sheet_on_screen = read_topic_id(about, sheet_topic)
-    period = latest_period(turn.session, seat.cluster_id) if seat.unit_id else None
-    newest = find_sheet_id(turn.session, period.id, seat.unit_id or 0) if period else None
-    return [sheet_id for sheet_id in (sheet_on_screen, newest) if sheet_id is not None]
-
-
 def _list_open_items(
-    turn: Turn, sheet_id: int, origin: FileOrigin = NOWHERE
+    turn: Turn, sheet: SheetView, origin: FileOrigin = NOWHERE
 ) -> tuple[ItemState, ...]:
     """List the items that accept a file now, beginning with those that wait for one.
 
     The item that was just answered comes before all others, and then the part that was on screen.
     A returned sheet waits most for the items that its reason names.
     """
-    try:
-        sheet = load_sheet(turn, sheet_id)
-    except Refusal:  # the sheet is not the person's
-        return ()
-    questioned = _find_questioned_items(turn, sheet)
+    questioned = find_questioned_items(turn, sheet)
     open_items = [
         state
         for code, state in sheet.items.items()
@@ -118,14 +77,6 @@ def _find_requested_items(sheet: SheetView) -> set[str]:
     return {item.code for item in (*coded, *named) if item}
 
 
-def _find_questioned_items(turn: Turn, sheet: SheetView) -> frozenset[str]:
-    """Return the codes of the items with a question or explanation that awaits its answer."""
-    if sheet.status.period.stage is not Stage.APPRAISAL:
-        return frozenset()
-    appraisal = load_own_appraisal(turn.session, turn.me, sheet.status.sheet_id, turn.now)
-    return frozenset(code for code, item in appraisal.items.items() if item.waits)
-
-
 def keep_upload_and_ask_item(turn: Turn, sheet_id: int, origin: FileOrigin = NOWHERE) -> Screen:
     """Keep the file with the card and ask for its item. Several files may come in a row."""
     upload = turn.require_upload()
@@ -152,17 +103,17 @@ def _render_question(
     page: int = 0,
 ) -> Screen:
     sheet = load_sheet(turn, sheet_id)
-    open_items = _list_open_items(turn, sheet_id, origin)
+    open_items = _list_open_items(turn, sheet, origin)
     papers = [
         paper
-        for paper in _list_wanted_papers(turn, sheet)
+        for paper in list_wanted_papers(turn, sheet)
         if paper.kind is not PaperPlace.REPORT or len(files) == 1  # a report is one file
     ]
     if not (open_items or papers):
-        raise FileNotExpected
+        raise explain_closed_sheet(sheet.status)
     is_answering = any(origin) or (sheet.status.editable and sheet.missing())
     is_returned = sheet.status.editable and sheet.status.returned_why
-    papers_lead = not (is_answering or is_returned or _find_questioned_items(turn, sheet))
+    papers_lead = not (is_answering or is_returned or find_questioned_items(turn, sheet))
     return unassigned_files_view.ask_item(
         sheet,
         open_items,
@@ -197,7 +148,7 @@ def recall_waiting_files(turn: Turn, receipt: Screen) -> Screen:
 def list_parts(turn: Turn, sheet_id: int) -> Screen:
     """Offer the sheet's parts, through which any item is found for the waiting files."""
     sheet = load_sheet(turn, sheet_id)
-    takers = _list_open_items(turn, sheet_id)
+    takers = _list_open_items(turn, sheet)
     return unassigned_files_view.ask_part(ask_item(turn, sheet_id), sheet, takers, turn.t)
 
 
@@ -224,6 +175,8 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     if not files:
         raise FileNotExpected
     is_late = not sheet.takes_evidence(code)
+    if is_late and code not in find_questioned_items(turn, sheet):
+        raise explain_closed_sheet(sheet.status)
     attached = None
     for file in files:
         piece = NewEvidence(EvidenceKind(file["kind"]), file["sha256"], file["name"], file["size"])

@@ -92,6 +92,7 @@ def ask_item(
         Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id))
         for paper in papers[:ITEMS_OFFERED]
     ]
+    advice = t("For any other item, type “withdraw my submission”, then send the file again.")
     layout = Layout(
         t("What is this file?") if papers_lead else t("Which item is it evidence for?"),
         status=Status(t("Not saved yet"), "waiting"),
@@ -103,6 +104,7 @@ def ask_item(
         ),
         entries=(*owed, *items) if papers_lead else (*items, *owed),
         question=t("Choose the item, or type its code.") if items else "",
+        footnote=advice if view.status.withdrawable else "",
         section=t("Self-assessment"),
     )
     others = (

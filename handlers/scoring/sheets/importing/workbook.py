@@ -1,6 +1,7 @@
 """Fill in a sheet as an Excel workbook: send it, compare the upload, and save when confirmed."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -13,7 +14,7 @@ from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, WorkbookChange, compare_workbook
 from handlers.scoring.sheets import sheet_view as view
-from handlers.scoring.sheets.attachments import unassigned_files
+from handlers.scoring.sheets.attachments import file_targets, unassigned_files
 from handlers.scoring.sheets.attachments.unassigned_files_view import FileOrigin
 from handlers.scoring.sheets.importing import workbook_view
 from handlers.scoring.sheets.importing.filled_grid import (
@@ -41,7 +42,13 @@ from models.scoring.actions.sheets import sheet as act
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
 from models.scoring.actions.sheets.sheet_files import attach_files
 from models.scoring.queries.sheets.sheet import SheetView
-from models.scoring.refusals import NotOurWorkbook, NoWorkbookChanges, WorkbookAgain
+from models.scoring.refusals import (
+    NoSelfScores,
+    NotOurWorkbook,
+    NoWorkbookChanges,
+    TextFileNotRead,
+    WorkbookAgain,
+)
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.sheet_papers import ORIGINAL
 from models.shared.refusals import Refusal, StaleCard
@@ -79,18 +86,16 @@ def import_unexpected_workbook(turn: Turn, about: str) -> Screen:
 
 
 def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
-    if turn.upload is not None and turn.upload.kind != "xlsx" and sheet_id is not None:
-        return receive_unassigned_file(turn, sheet_id)
-    if turn.upload is None or turn.upload.kind != "xlsx":
-        raise NotOurWorkbook
-    book = find_workbook(turn, turn.upload)
+    upload = turn.require_upload()
+    book = find_workbook(turn, upload)
     if book is None:
-        target_id = unassigned_files.find_open_sheet(turn, about) if sheet_id is None else sheet_id
-        if target_id and (screen := _preview_table(turn, target_id)):
+        if sheet_id is None:
+            return _receive_other_workbook(turn, about)
+        if upload.kind != "xlsx":
+            return receive_unassigned_file(turn, sheet_id)
+        if screen := _preview_table(turn, sheet_id):
             return screen
-        if sheet_id is not None or not has_right(turn.seat, Right.RUN):
-            raise NotOurWorkbook
-        return _import_criteria(turn)
+        raise NotOurWorkbook
     sheet_id = book.sheet_id if sheet_id is None else sheet_id
     sheet = load_sheet(turn, sheet_id)
     # Refuse before comparing.
@@ -108,26 +113,45 @@ def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: 
 
     `part` and `answered` are its `FileOrigin`.
     """
-    is_waiting = turn.kept.get("filing") == sheet_id  # other files wait for their item
-    preview = None if is_waiting else _preview_table(turn, sheet_id)
-    return preview or unassigned_files.keep_upload_and_ask_item(
-        turn, sheet_id, FileOrigin(part, answered)
-    )
+    # A preview would drop the files that wait for their item. A workbook gives way to it, since
+    # that may be the same table before it was corrected.
+    held = unassigned_files.get_held_files(turn.kept, sheet_id)
+    is_waiting = any(file["kind"] != "xlsx" for file in held)
+    origin = FileOrigin(part, answered)
+    if is_waiting and turn.require_upload().kind != "txt":
+        return unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
+    return _preview_table(turn, sheet_id) or _ask_what_it_proves(turn, sheet_id, origin)
+
+
+def _read_table(turn: Turn, sheet: SheetView, upload: Upload) -> FilledTable | None:
+    """Read a file as the sheet's filled table; None if it may be evidence instead.
+
+    A text file is never evidence, so it is refused with the reason why it was not read.
+    """
+    read = partial(turn.parse, read_filled_table, upload.content, upload.kind, sheet.loaded.table)
+    if upload.kind == "txt":
+        if not sheet.status.editable:
+            raise file_targets.explain_closed_sheet(sheet.status)
+        try:
+            return read()
+        except NoSelfScores:
+            raise TextFileNotRead from None
+    if upload.kind != "image" and sheet.status.editable:
+        with suppress(Refusal):
+            return read()
+    return None
 
 
 def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
     """Show what the file's self-score column would change; None if it has nothing to say."""
     sheet = load_sheet(turn, sheet_id)
-    upload = turn.upload
-    if upload is None or upload.kind == "image" or not sheet.status.editable:
-        return None
-    try:
-        table = turn.parse(read_filled_table, upload.content, upload.kind, sheet.loaded.table)
-    except Refusal:
+    upload = turn.require_upload()
+    table = _read_table(turn, sheet, upload)
+    if table is None:
         return None
     kept = _serialize_table(turn, sheet, table)
     if not (kept["changes"] or kept["faults"] or table.rivals):
-        if upload.kind == "xlsx":
+        if upload.kind in ("xlsx", "txt"):
             raise NoWorkbookChanges
         return None
     kept |= {"original": {upload.sha256: upload.name}, **keep_file(sheet_id, table)}
@@ -162,12 +186,25 @@ def correct_reading(turn: Turn, sheet_id: int, rival: int | None = None) -> Scre
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
-def _import_criteria(turn: Turn) -> Screen:
-    """Try the head's workbook as a criteria table, since it is not a sheet."""
-    try:
-        return transcript.import_file(turn, turn.seat.cluster_id)
-    except NoTableFound:
-        raise NotOurWorkbook from None
+def _receive_other_workbook(turn: Turn, about: str) -> Screen:
+    """Read a workbook that we have not made as a filled table, the head's criteria, or evidence."""
+    sheet_id = file_targets.find_sheet_for_file(turn, about)
+    if sheet_id and (screen := _preview_table(turn, sheet_id)):
+        return screen
+    if has_right(turn.seat, Right.RUN) and turn.require_upload().kind == "xlsx":
+        with suppress(NoTableFound):
+            return transcript.import_file(turn, turn.seat.cluster_id)
+    if sheet_id is None:
+        raise file_targets.explain_unkept_file(turn, about)
+    return _ask_what_it_proves(turn, sheet_id, FileOrigin())
+
+
+def _ask_what_it_proves(turn: Turn, sheet_id: int, origin: FileOrigin) -> Screen:
+    """Ask for a file's item. A workbook may have been meant as the sheet, so say what it lacks."""
+    question = unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
+    if turn.require_upload().kind == "xlsx" and load_sheet(turn, sheet_id).status.editable:
+        return question.with_notice(NoSelfScores().said(turn.t))
+    return question
 
 
 def is_own_editable_workbook(turn: Turn, upload: Upload) -> bool:

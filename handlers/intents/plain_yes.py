@@ -1,0 +1,51 @@
+"""Serve a “yes” to a question whose answer only opens a screen."""
+
+from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.facts import Facts
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.replies import ScreenOpening
+from handlers.intents.request import LONGEST
+from handlers.intents.typed_confirmations import POLITE
+from handlers.route import pack
+from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
+from handlers.screen import button
+from handlers.turn import Turn
+from models.scoring.queries.appraisal import load_own_appraisal
+
+
+def is_plain_yes(text: str) -> bool:
+    """Say whether a text is a yes. “Ok” and “đồng ý” are not: they may accept what was said."""
+    words = Sentence.read(text[:LONGEST]).drop(f"{POLITE}|dạ|vâng|please")
+    return bool(words.find("^(?:có|yes)$"))
+
+
+def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Open what a yes asks for; None for any other text, and where nothing invites one."""
+    if place.asks or place.holds_input or place.is_ballot or not is_plain_yes(turn.text):
+        return None
+    for link in place.buttons:
+        if is_plain_yes(link.label.partition(",")[0]):
+            return link.to
+    return _begin_explanation(turn, place)
+
+
+def _begin_explanation(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Answer “Would your unit like to give an explanation?”, which news asks below any screen."""
+    facts = Facts(turn)
+    if not (facts.sheet and facts.told):
+        return None
+    if facts.votes and not place.route.startswith("explaining."):
+        return None  # it may be somebody's choice
+
+    appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
+    numbers = [
+        item.state.number
+        for item in appraisal.differing
+        if is_item_open_for_explanation(appraisal, item, turn.now)
+    ]
+    if appraisal.accepted or not numbers:
+        return None
+    if len(numbers) == 1:
+        return pack("explaining.item", facts.sheet, numbers[0])
+    notice = turn.t("Please choose the item to explain.")
+    return ScreenOpening(button("", "explaining.show", facts.sheet), notice, is_explicit=True)

@@ -1,0 +1,106 @@
+"""Decide by the state of the unit's sheet where a file goes, or why it cannot be kept.
+
+`about` is the topic of the person's screen. The sheet that it names goes before the latest one.
+"""
+
+from collections.abc import Iterator
+
+from handlers.route import pack
+from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.turn import Turn
+from models.reports.queries.papers import SheetPaper, list_papers, select_missing_papers
+from models.scoring.queries.appraisal import load_own_appraisal
+from models.scoring.queries.progress_board import find_sheet_id, latest_period
+from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
+from models.scoring.refusals import FileBesideQuestion, FileNeedsWithdrawal, FileTooLate
+from models.scoring.rules.stages import Stage
+from models.shared.refusals import FileNotExpected, Refusal
+from models.shared.topic_names import read_topic_id, sheet_topic
+
+
+def find_unit_sheet(turn: Turn, about: str) -> int | None:
+    """Return the id of the sheet that the topic `about` names, else of the unit's latest one."""
+    return next(iter(_list_candidates(turn, about)), None)
+
+
+def _list_candidates(turn: Turn, about: str) -> list[int]:
+    seat = turn.seat
+    sheet_on_screen = read_topic_id(about, sheet_topic)
+    period = latest_period(turn.session, seat.cluster_id) if seat.unit_id else None
+    newest = find_sheet_id(turn.session, period.id, seat.unit_id or 0) if period else None
+    return [sheet_id for sheet_id in (sheet_on_screen, newest) if sheet_id is not None]
+
+
+def _load_own_sheets(turn: Turn, about: str) -> Iterator[SheetView]:
+    for sheet_id in _list_candidates(turn, about) if turn.me.seat else ():
+        try:
+            sheet = load_sheet(turn, sheet_id)
+        except Refusal:  # the sheet is not the person's
+            continue
+        yield sheet
+
+
+def find_open_sheet(turn: Turn, about: str) -> int | None:
+    """Return the id of the sheet whose evidence the unit can change now; None if there is none."""
+    sheets = _load_own_sheets(turn, about)
+    return next((sheet.status.sheet_id for sheet in sheets if _is_open(sheet)), None)
+
+
+def _is_open(sheet: SheetView) -> bool:
+    return any(map(sheet.takes_evidence, sheet.items))
+
+
+def find_sheet_for_evidence(turn: Turn, about: str) -> SheetView | None:
+    """Return the unit's sheet that is open, or has an item to be explained."""
+    sheets = _load_own_sheets(turn, about)
+    return next((x for x in sheets if _is_open(x) or find_questioned_items(turn, x)), None)
+
+
+def find_sheet_for_file(turn: Turn, about: str) -> int | None:
+    """Return the id of the unit's sheet that takes evidence, or else of one that lacks a paper."""
+    lacking = (x for x in _load_own_sheets(turn, about) if list_wanted_papers(turn, x))
+    sheet = find_sheet_for_evidence(turn, about) or next(lacking, None)
+    return sheet.status.sheet_id if sheet else None
+
+
+def list_wanted_papers(turn: Turn, sheet: SheetView) -> list[SheetPaper]:
+    """List the papers that are still to come with a sheet."""
+    return select_missing_papers(sheet.status, list_papers(turn.session, sheet))
+
+
+def find_questioned_items(turn: Turn, sheet: SheetView) -> frozenset[str]:
+    """Return the codes of the items that the unit may explain, or on which an answer is awaited."""
+    if sheet.status.period.stage is not Stage.APPRAISAL:
+        return frozenset()
+    appraisal = load_own_appraisal(turn.session, turn.me, sheet.status.sheet_id, turn.now)
+    return frozenset(
+        code
+        for code, item in appraisal.items.items()
+        if item.waits or is_item_open_for_explanation(appraisal, item, turn.now)
+    )
+
+
+def pack_item_handler(turn: Turn, sheet: SheetView, code: str) -> str:
+    """Return the route that takes a file for an item from any screen. Raises Refusal."""
+    args = (sheet.status.sheet_id, sheet.loaded.number_of[code])
+    if sheet.takes_evidence(code):
+        return pack("evidence.take", *args)
+    if code in find_questioned_items(turn, sheet):
+        return pack("explaining.take", *args, 0)
+    raise explain_closed_sheet(sheet.status)
+
+
+def explain_closed_sheet(status: SheetStatus) -> Refusal:
+    """Return the refusal of a file for a sheet that cannot be edited."""
+    return FileNeedsWithdrawal() if status.withdrawable else FileTooLate()
+
+
+def explain_unkept_file(turn: Turn, about: str) -> Refusal:
+    """Return the refusal of a file that nothing has taken, with what its sender can do."""
+    sheet = next(_load_own_sheets(turn, about), None)
+    if sheet is None:
+        return FileNotExpected()
+    if sheet.status.editable or find_questioned_items(turn, sheet):
+        return FileBesideQuestion()
+    return explain_closed_sheet(sheet.status)
