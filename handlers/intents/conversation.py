@@ -49,6 +49,7 @@ from handlers.intents.parsing.normalization import Words
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
+from handlers.intents.plain_yes import serve_plain_yes
 from handlers.intents.reminder_requests import serve_reminder_request
 from handlers.intents.repair_requests import find_named_repairs, find_repair
 from handlers.intents.replies import (
@@ -119,6 +120,7 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     if (
         reply := _serve_label(turn, place, words)
         or serve_text_at_list(turn, place)
+        or serve_plain_yes(turn, place)
         or serve_score_change(turn, place)
         or serve_screen_request(turn, place)
     ):

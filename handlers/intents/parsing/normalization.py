@@ -90,6 +90,8 @@ def split_words(text: str, known: Container[str] | None = None) -> Words:
 
 def strip_telex_vni_keys(word: str) -> str:
     """Return the syllable that raw Telex or VNI keys spell; any other word as it is."""
+    if word == "yes":  # no syllable is “yé”
+        return word
     bare = word
     for pattern, replacement in _KEYS:
         bare = pattern.sub(replacement, bare)

@@ -154,15 +154,7 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
     """List the items that were changed or asked about, with the reasons for the changes."""
     sheet_id = view.sheet.status.sheet_id
     listed = select_page(_list_notable_items(view), page, PER_PAGE, "explaining.show", sheet_id)
-    entries = tuple(
-        replace(
-            list_appraised_item(item, t, REASON_SHOWN),
-            status=_make_item_status(item, t),
-            to=pack("explaining.item", *make_item_route_args(view, item)),
-            action=t("Explain") if is_item_open_for_explanation(view, item, now) else "",
-        )
-        for item in listed.rows
-    )
+    entries = tuple(_link_item(view, item, now, t) for item in listed.rows)
     rows = (
         *_offer_first_question(view, t),
         *listed.turning,
@@ -173,6 +165,17 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
     )
     layout = replace(_lay_out_result(view, now, t), entries=entries)
     return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
+
+
+def _link_item(view: AppraisalView, item: AppraisedItem, now: datetime, t: Translator) -> Entry:
+    entry = replace(
+        list_appraised_item(item, t, REASON_SHOWN),
+        status=_make_item_status(item, t),
+        to=pack("explaining.item", *make_item_route_args(view, item)),
+    )
+    if not is_item_open_for_explanation(view, item, now):
+        return entry
+    return replace(entry, action=t("Explain"), short=t("Explain %(code)s", code=item.code))
 
 
 def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout:

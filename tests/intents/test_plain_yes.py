@@ -1,0 +1,43 @@
+"""A question that invites a yes takes one."""
+
+import pytest
+
+from handlers.intents.plain_yes import is_plain_yes
+from models.scoring.tables import Exchange
+from tests.intents.commands_helpers import route_of
+from tests.scoring.appraising.explaining_helpers import lowered_in_zalo, told
+
+
+@pytest.mark.parametrize("text", ["có", "Dạ có ạ", "co", "Yes, please."])
+def test_a_yes_may_be_polite(text):
+    assert is_plain_yes(text)
+
+
+@pytest.mark.parametrize("text", ["ok", "vâng", "đồng ý", "không có", "có?", "có 2 lần", "cờ"])
+def test_an_acceptance_or_another_word_is_no_yes(text):
+    assert not is_plain_yes(text)
+
+
+@pytest.mark.parametrize("texts", [["có"], ["A", "yes"]], ids=["news", "result"])
+async def test_yes_begins_the_explanation_of_the_only_lowered_item(stage, texts):
+    chat = await lowered_in_zalo(stage)
+
+    for text in (*texts, "Đã có quyết định bổ sung", "GỬI"):
+        await chat.send(text)
+
+    assert [(row.code, row.said) for row in stage.rows(Exchange)] == [
+        ("I.1.1", "Đã có quyết định bổ sung")
+    ]
+
+
+async def test_yes_asks_which_of_several_items_until_the_unit_has_agreed(stage):
+    _, unit, _ = await told(stage)
+
+    await unit.send("có")
+    assert "chọn mục cần giải trình" in unit.card
+    assert unit.buttons[:2] == ["Giải trình I.1.1", "Giải trình I.1.3"]
+
+    await unit.tap("Không giải trình")
+    await unit.send("/start")
+    await unit.send("có")
+    assert route_of(stage, unit) == "home.show"
