@@ -132,3 +132,20 @@ async def test_a_photos_caption_names_an_item_by_its_number_in_the_list(stage):
     await chat.send("mục 4", picture())
 
     assert [evidence.code for evidence in stage.rows(Evidence)] == ["P2.4"]
+
+
+@pytest.mark.parametrize(("size", "yes"), [(12, "yes"), (130, "đúng")])
+async def test_the_rest_of_a_long_table_is_read_back_as_a_count(stage, size, yes):
+    adopt_free_table(stage, [size] * 3)
+    chat = await at_first_list(stage)
+    shortfalls = [f"P{part}.{row} được 7" for part in (1, 2, 3) for row in (2, 5, 11)]
+
+    proposal = await chat.send(", ".join([*shortfalls, "còn lại đạt hết"]))
+    assert proposal.count("7/10") == 9
+    assert f"{3 * size - 9} mục khác: đủ điểm" in proposal
+    assert "10/10" not in proposal
+    assert read_answers(stage) == {}
+
+    await chat.send(yes)
+    points = [float(answer["actual"]) for answer in read_answers(stage).values()]
+    assert sum(points) == 30 * size - 27

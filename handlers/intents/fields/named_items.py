@@ -71,7 +71,6 @@ _ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
 """“em ạ” without its diacritic, and the stars of “3 sao”."""
 _DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)")
 _PLAIN_POINTS = re.compile(r"(?:duoc |dat |cham )?[0-9]+(?:,[0-9]{1,2})?(?: diem)?")
-_LONGEST_LIST = 30
 _TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
@@ -403,6 +402,4 @@ def _find_rest(turn: Turn, place: TypingPlace, sheet: SheetView, numbers: list[i
     is_shown = place.is_at_sheet and _find_shown_page(place, sheet, place.exchange.beside) == first
     if not others and (is_shown or Sentence.read(turn.text).find("phần")):
         return first
-    if len(sheet.items) > _LONGEST_LIST:
-        refuse_leftovers((), [turn.text])
     return WHOLE_SHEET

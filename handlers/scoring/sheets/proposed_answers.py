@@ -61,7 +61,8 @@ def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -
     others = list_page_items(view, proposed.rest) if proposed.rest else []
     claims = list_claims(view, (state for state in others if state.item.code not in answers))
     answers |= {claim.code: [claim.answer] for claim in claims}
-    states = [state for code, state in view.items.items() if code in answers]
+    met = {claim.code for claim in claims if claim.points == view.items[claim.code].item.max}
+    states = [state for code, state in view.items.items() if code in answers and code not in met]
     names = shorten_names([t.pick(x.item.name_vi, x.item.name_en) for x in states], _NAMES_LENGTH)
     args = (sheet_id, identify_batch(claims) if claims else 0)
     saves = [button(t("Yes, save it"), "sheet.sure", *args, style="primary")]
@@ -70,18 +71,25 @@ def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -
             button(t("Save them as points"), "sheet.sure", *args, Meaning.POINTS.value),
             button(t("Save them as results"), "sheet.sure", *args, Meaning.RESULTS.value),
         ]
+    entries = [
+        _make_row(view, state, name, answers[state.item.code], t)
+        for state, name in zip(states, names, strict=True)
+    ]
+    if met:
+        entries.append(Entry(_count_met_items(len(met), t)))
     layout = Layout(
         (not saves[1:] and _sum_up_part(view, answers, t)) or t("Please check these answers"),
         status=Status(t("Not saved yet"), "waiting"),
-        entries=tuple(
-            _make_row(view, state, name, answers[state.item.code], t)
-            for state, name in zip(states, names, strict=True)
-        ),
+        entries=tuple(entries),
         section=t("Self-assessment"),
         confirms_list=True,
     )
     rows = tuple((link,) for link in (*saves, leave))
     return compose(layout, rows, route=pack("sheet.again", sheet_id, 1), kept=proposed.store())
+
+
+def _count_met_items(count: int, t: Translator) -> Markup:
+    return t.n("%(count)s other item: full marks", "%(count)s other items: full marks", count)
 
 
 def _compute_points(view: SheetView, state: ItemState, answer: Answer) -> Decimal | None:
