@@ -74,6 +74,8 @@ def build_menu(
     buttons = [button for button in buttons if button not in listed]
     is_item = screen.layout is not None and screen.layout.kind == "question" and bool(screen.asks)
     main = [b for b in buttons if b.role not in _MINOR and not (is_item and b in words.values())]
+    if is_item and not main:  # an answered item without choices still shows the way on
+        main = [button for button in buttons if button.style == "primary"]
     is_menu = screen.route == HOME or screen.text == screen.notice or _are_menu_lines(buttons)
     is_last_one = len(buttons) == len(main) + 1 and not (has_details or is_item)
     if is_menu or is_last_one:

@@ -6,7 +6,8 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.criteria.kinds.view import SuggestedAnswer, format_unit_suffix, get_target
+from handlers.criteria.kinds.view import Offers, SuggestedAnswer, format_unit_suffix, get_target
+from handlers.criteria.kinds.wording import name_fault
 from handlers.criteria.scoring_words import explain_scoring
 from handlers.formatting import address_as_comrade, describe_highest_points
 from handlers.i18n import Translator
@@ -122,12 +123,13 @@ def ask_item(
     )
     choices: Rows = ()
     if status.editable:
-        choices = _offer_choices(view, state, goal, listed, t)
+        question, offers = _pose_question(state, t, by_zalo=by_zalo)
+        choices = _offer_choices(view, state, offers, goal, listed, t)
         hint = kind.hint(state, t)
         layout = replace(
             layout,
             progress=ProgressBar(status.answered, status.countable),
-            question=join_lines(kind.question(state, t), not (by_page or by_zalo) and hint),
+            question=join_lines(question, not (by_page or by_zalo) and hint),
             placeholder=t("Type a question or message…") if fields else hint,
         )
     file_target = (status.sheet_id, answered) if previous else item_args
@@ -178,11 +180,38 @@ def _name_target(
     return describe_known_target(state, KnownTarget(given), t) if given else NO_WORDS
 
 
+def _pose_question(state: ItemState, t: Translator, *, by_zalo: bool) -> tuple[Markup, Offers]:
+    """Return an item's question and its suggested answers.
+
+    Zalo gets no counters. It letters each message anew, so the letter that has counted a fault
+    would next count another, or erase them all.
+    """
+    item = state.item
+    kind = get_kind_view(item)
+    offers = kind.offers(state, t)
+    if not (by_zalo and item.kind is RuleKind.SUBTRACT and item.counted):
+        return kind.question(state, t), offers
+
+    faults = (f"• {name_fault(t.pick(fault.vi, fault.en))}" for fault in item.counted)
+    question = join_lines(
+        t("How many times did it happen? Send the number, or 0 for none."),
+        *faults,
+        len(item.counted) > 1 and t("Send one number at a time; I will ask which fault it is for."),
+    )
+    if state.answer:
+        return question, ()
+    return question, tuple(row for row in offers if not any(offer.stays for offer in row))
+
+
 def _offer_choices(
-    view: SheetView, state: ItemState, goal: GoalOffer | None, listed: int, t: Translator
+    view: SheetView,
+    state: ItemState,
+    offers: Offers,
+    goal: GoalOffer | None,
+    listed: int,
+    t: Translator,
 ) -> Rows:
     """Offer what is known and the likely answers. Alone, "not assigned" would look like the way."""
-    offers = get_kind_view(state.item).offers(state, t)
     answers = (tuple(_offer_answer(view, state, offer, listed) for offer in row) for row in offers)
     rows = (
         *offer_midyear(view, state, t),

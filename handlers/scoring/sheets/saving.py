@@ -97,7 +97,8 @@ def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
     code = get_item_code(load_sheet(turn, sheet_id), number)
     midyear.copy_attachments(turn.session, turn.me, sheet_id, code, turn.now)
 
-    screen = render_item(turn, load_sheet(turn, sheet_id), code)
+    # The button is gone now, so in Zalo its letter may stand for an answer.
+    screen = replace(render_item(turn, load_sheet(turn, sheet_id), code), unasked=turn.by_zalo)
     return screen.with_notice(turn.t("✅ The mid-year note and evidence have been copied."))
 
 
