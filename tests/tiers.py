@@ -88,12 +88,14 @@ CI = {
     "a self-assessment is lost or scored wrongly": {
         "criteria": "csv_import english_tables own_table_import",
         "criteria/rules": "scoring summing totals typed_answers",
+        "criteria/rules/transcript": "transcript_full_scale",
         "scoring": "one_moment",
+        "scoring/attachments": "file_targets",
         "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",
         "scoring/sheets": "both_ways sheet",
         "voting/deciding": "awaited_sheets",
-        "zalo": "zalo_sheet",
+        "zalo": "counted_faults zalo_sheet",
     },
     "a reminder does not come": {
         "autopilot": "conference_status conferences ending opening several_years without_meeting",

@@ -33,6 +33,7 @@ _KINDS: Mapping[str, str] = {
     RowKind.SUM: N_("Take the sum, %(found)s"),
     RowKind.LEVELS: N_("Choose one level"),
     RowKind.WHOLE: N_("The rows only explain it"),
+    RowKind.PART: N_("Standard points"),
     RowKind.ITEM: N_("Score it as an item"),
     RowKind.BONUS: N_("Bonus points"),
     RowKind.DEDUCTION: N_("Deducted points"),

@@ -208,6 +208,8 @@ def test_a_heading_may_state_a_limit():
 def test_a_rule_is_kept_in_words_and_reported_but_not_computed(block, rule):
     owner = Owner(f"{HEADINGS} | Notes", CORE, f"II | {block} |\n1 | Returns | 10 | {rule}")
     item = read_table(owner.data).items[-1]
+    if block == "Reporting":  # it follows a full 100 points
+        owner.press("Điểm chuẩn")
     unused = note_open_rows(owner.data, owner.review)["source"]["unused"]
 
     assert item.name_vi == f"Returns ({rule})"
@@ -225,12 +227,12 @@ def test_an_amount_for_each_case_is_asked_about(block, points):
 
 
 def test_an_item_that_sounds_like_a_deduction_is_asked_about_unless_the_total_counts_it():
-    rows = "1 | Plan | 60\n2 | Reports | 40\n3 | Late penalty | 10"
+    rows = "1 | Plan | 30\n2 | Reports | 20\n3 | Late penalty | 10"
     owner = Owner(HEADINGS, rows)
 
     assert owner.causes == [IssueCause.WORDS]
-    assert shape(owner.press("Điểm trừ").data) == [[60, 40]]
-    assert Owner(HEADINGS, rows, "| Total | 110").causes == []
+    assert shape(owner.press("Điểm trừ").data) == [[30, 20]]
+    assert Owner(HEADINGS, rows, "| Total | 60").causes == []
 
 
 @pytest.mark.parametrize(("points", "causes"), [(10, [IssueCause.COLUMN]), (30, [])])

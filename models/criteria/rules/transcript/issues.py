@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import Enum, auto
-from itertools import takewhile
+from itertools import accumulate, takewhile
 from typing import Any, NamedTuple
 
 from models.criteria.rules.editing.rows import RowEdit
@@ -20,6 +20,7 @@ from models.criteria.rules.transcript.leftovers import Leftover
 from models.criteria.rules.transcript.mentions import speaks_of_share
 from models.criteria.rules.transcript.model import (
     ASIDE,
+    FULL_SCALE,
     SIGNS,
     BonusPlace,
     Direction,
@@ -128,6 +129,7 @@ def sort_issues(review: Review, *, with_deferred: bool = False) -> tuple[list[Is
             *finder.check_file(),
             *finder.check_oversized_rows(),
             *finder.check_possible_sums(),
+            *finder.check_part_after_full_scale(),
             *finder.check_lost_rows(),
         ]
     )
@@ -156,7 +158,7 @@ def list_undecided_items(review: Review) -> set[str]:
 
 def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
     """Return a document that lists the rows whose questions its report would not show."""
-    silent = (
+    silent = [
         IssueCause.FIGURE,
         IssueCause.PROVISO,
         IssueCause.BONUS,
@@ -166,7 +168,9 @@ def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
         IssueCause.TIMES,
         IssueCause.TERMS,
         IssueCause.PERCENT,
-    )
+    ]
+    if review.draft.stated is None:  # a stated total that differs is reported by itself
+        silent.append(IssueCause.EXCESS)
     questions, remarks = sort_issues(review, with_deferred=True)
     issues = (
         issue
@@ -376,6 +380,19 @@ class _Finder:
             )
             remedies = tuple(Remedy(f"kind.{node.line.row}", kind) for kind in kinds)
             yield Issue(IssueCause.POSSIBLE_SUM, node.line.row, remedies, given=node.worth or ZERO)
+
+    def check_part_after_full_scale(self) -> Iterator[Issue]:
+        """Yield the part that follows a full 100 points, unless the file states its total."""
+        draft = self.review.draft
+        if draft.stated is not None:
+            return
+        sums = accumulate(part.worth or ZERO for part in draft.base)
+        for above, part in zip(sums, draft.base[1:], strict=False):
+            line = self.lines[part.at]
+            if above == FULL_SCALE and part.worth and not line.marked and line.row != NO_ROW:
+                kinds = (*ASIDE, RowKind.PART if part.children else RowKind.ITEM)
+                remedies = tuple(Remedy(self.keys[part.at], kind) for kind in kinds)
+                yield Issue(IssueCause.EXCESS, line.row, remedies, given=above, found=draft.total)
 
     def check_lost_rows(self) -> Iterator[Issue]:
         """Yield the rows with points that count nowhere; those below an item, as that item."""

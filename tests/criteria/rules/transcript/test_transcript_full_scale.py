@@ -1,0 +1,63 @@
+"""A part that follows a full 100 points is asked about, unless the file's total counts it."""
+
+from decimal import Decimal
+
+import pytest
+
+from models.criteria.rules.items import read_points
+from models.criteria.rules.points import sum_sheet
+from models.criteria.rules.table import read_table
+from models.criteria.rules.transcript.issues import IssueCause, note_open_rows
+from tests.criteria.rules.transcript.grid_helpers import Owner
+
+CORE = "No | Criterion | Points\nI | Core work | 100\n1 | Plan | 60\n2 | Reports | 40"
+
+
+def write_part(heading, number="II"):
+    return f"{number} | {heading} | 10\n1 | Staff disciplined | 6\n2 | Missed a meeting | 4"
+
+
+@pytest.mark.parametrize("heading", ["Các khoản trừ điểm", "Negative marking", "Other matters"])
+@pytest.mark.parametrize(
+    ("label", "standard", "points"),
+    [("Điểm trừ", 100, 87), ("Điểm thưởng", 100, 99), ("Điểm chuẩn", 110, 99)],
+)
+def test_the_owner_says_how_the_part_counts(heading, label, standard, points):
+    owner = Owner(CORE, write_part(heading))
+    assert owner.causes == [IssueCause.EXCESS]
+
+    table = read_table(owner.press(label).data)
+    scores = zip(table.items, ["55", "38", "6", "0"], strict=True)
+    answers = {item.code: read_points(item, score) for item, score in scores}
+
+    assert IssueCause.EXCESS not in owner.causes
+    assert owner.review.draft.total == standard
+    assert sum_sheet(table, answers).final == Decimal(points)
+
+
+def test_a_second_such_part_is_asked_about_next():
+    owner = Owner(CORE, write_part("Negative marking"), "III | Rewards | 5\n1 | An award | 5")
+
+    assert IssueCause.EXCESS in owner.press("Điểm trừ").causes
+
+
+def test_a_last_row_is_asked_about_like_a_part():
+    owner = Owner("No | Criterion | Points\n1 | Plan | 60\n2 | Reports | 40\n3 | Late penalty | 10")
+
+    assert owner.causes == [IssueCause.EXCESS]
+    assert owner.press("Điểm trừ").review.draft.total == 100
+
+
+def test_a_skipped_question_is_listed_in_the_report():
+    owner = Owner(CORE, write_part("Negative marking"))
+
+    unused = note_open_rows(owner.data, owner.review)["source"]["unused"]
+
+    assert unused == [{"kind": "open", "text": "II | Negative marking | 10"}]
+
+
+def test_nothing_is_asked_where_a_total_counts_the_part_or_it_completes_the_100():
+    part = write_part("Other matters")
+
+    assert Owner(CORE, part, "| Total | 110").causes == []
+    assert Owner(CORE.replace("100", "90").replace("60", "50"), part).causes == []
