@@ -14,6 +14,7 @@ from bot.database import TRANSIENT
 from bot.logs import log_error
 from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.group_letters import hold_back_news, replace_pointer
+from bot.sending.letter_locks import lock_letters
 from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.sending.screen_json import serialize_screen
@@ -363,8 +364,10 @@ def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now
 
     The old list is replaced only now, so that a failed edit is repeated in full.
     """
+    edits = list(letters)
+    lock_letters(session, [edit.letter_id for edit in edits])
     clusters = set()
-    for edit in sorted(letters, key=lambda edit: edit.letter_id):
+    for edit in edits:
         letter = session.get_one(Letter, edit.letter_id)
         letter.stale = False
         letter.held_until = None
@@ -450,6 +453,7 @@ def record_letter_results(session: Session, results: Sequence[LetterResult], now
     mark_cards_buried(
         session, {x.chat_id for x, row in added if x.state == LetterState.SENT and row.person_id}
     )
+    lock_letters(session, [result.letter_id for result in results])
     for result, letter in posted:
         worded_at = letter.held_until - HOLD if letter.held_until else letter.made_at
         letter.state = result.state

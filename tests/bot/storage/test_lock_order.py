@@ -1,13 +1,21 @@
-"""On PostgreSQL every transaction locks a card before a letter, so that a vote cannot deadlock."""
+"""On PostgreSQL a sender holds no letter while it waits, so that a vote cannot deadlock with it."""
 
 import asyncio
+import time
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
+import pytest
 from sqlmodel import Session, select
 
 from bot.sending import outbox
+from bot.sending.letter_locks import lock_letters
 from models.shared.messaging_tables import Card, Letter, LetterState
+from models.voting.actions import open_votes
+from models.voting.rules.motion import VotingForm
+from models.voting.tables import MotionState
 from tests.scoring.one_moment_helpers import _somebody_waits
+from tests.voting.sessions import SessionDriver
 
 
 async def test_recording_a_letter_holds_nothing_while_it_waits_for_a_card(postgresql_stage):
@@ -29,3 +37,77 @@ async def test_recording_a_letter_holds_nothing_while_it_waits_for_a_card(postgr
     await recording
 
     assert stage.rows(Letter, id=letter.id)[0].message_id == 999
+
+
+def record_edits(session, letter_ids, now):
+    edits = [outbox.OutgoingLetter(letter_id, 0, {}) for letter_id in letter_ids]
+    outbox.record_letter_edits(session, edits, now)
+
+
+def record_results(session, letter_ids, now):
+    results = [
+        outbox.LetterResult(letter_id, 0, LetterState.SENT, message_id=999, is_edit=True)
+        for letter_id in letter_ids
+    ]
+    outbox.record_letter_results(session, results, now)
+
+
+def add_held_letter(session, kind, motion):
+    letter = Letter(
+        key=kind,
+        kind=kind,
+        person_id=motion.made_by,
+        params={"agenda": motion.session_id, "opening": motion.opening},
+        made_at=motion.opened_at,
+        not_before=motion.opened_at,
+        held_until=motion.opened_at + outbox.HOLD,
+        state=LetterState.SENT,
+        message_id=1,
+        stale=True,
+    )
+    session.add(letter)
+    session.flush()
+    return letter.id
+
+
+@pytest.mark.parametrize("record", [record_edits, record_results])
+def test_a_count_and_a_sender_meet_at_two_letters(postgresql_stage, monkeypatch, record):
+    stage = postgresql_stage
+    votes = SessionDriver(stage)
+    motion_id = votes.add(form=VotingForm.OPEN)
+    votes.open(motion_id)
+    votes.cast_all(motion_id, *["yes"] * 8)
+    # The count takes the second of these first.
+    letter_ids = [
+        stage.do(partial(add_held_letter, kind=kind, motion=votes.motion(motion_id)))
+        for kind in ("witness-asked", "ballot-complete")
+    ]
+    outdate_witness_requests = open_votes.outdate_witness_requests
+    recordings = []
+
+    def let_sender_in_between(session, motion):
+        work = partial(record, letter_ids=letter_ids, now=stage.clock())
+        recordings.append(sender.submit(stage.database.do, work))
+        while not (_somebody_waits(stage) or recordings[0].done()):
+            time.sleep(0.01)
+        outdate_witness_requests(session, motion)
+
+    monkeypatch.setattr(open_votes, "outdate_witness_requests", let_sender_in_between)
+    with ThreadPoolExecutor(1) as sender:
+        votes.close_early(motion_id)
+
+    assert [recording.exception() for recording in recordings] == [None]
+    assert votes.motion(motion_id).state is MotionState.CLOSED
+    assert [stage.rows(Letter, id=key)[0].held_until for key in letter_ids] == [None, None]
+
+
+def test_locking_does_not_wait_for_a_letter_that_is_gone(postgresql_stage):
+    stage = postgresql_stage
+    votes = SessionDriver(stage)
+    votes.open(votes.add(form=VotingForm.OPEN))
+    first, *others = sorted(letter.id for letter in stage.rows(Letter))
+    free = select(Letter.id).order_by(Letter.id).with_for_update(skip_locked=True)
+
+    with Session(stage.database.engine) as sender:
+        lock_letters(sender, [first, max(others) + 1])
+        assert stage.do(lambda session: session.exec(free).all()) == others
