@@ -4,11 +4,13 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
+from handlers.i18n import Translator
 from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.screen import Button, button, join_lines
 from handlers.turn import Turn
+from models.scoring.queries.score_table.unfinished_work import count_unanswered
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import Period
+from models.scoring.tables import ExchangeKind, Period
 from models.voting.queries.due_decisions import Decision
 from models.voting.queries.score_table_votes import (
     count_objections_to_approved_table,
@@ -49,9 +51,11 @@ def find_pending_vote(turn: Turn, period: Period) -> PendingVote | None:
 
     reason = summarize_approval(find_approval(turn.session, period), t)
     review = (period.cluster_id, period.year, period.code)
+    again = button(t("🗳 Vote again"), "decide.show", *review, Decision.TABLE)
+    waiting = count_unanswered(turn.session, period.id, ExchangeKind.OBJECTION)
     return PendingVote(
         reason or t("The vote on the score table has ended without a result."),
-        button(t("🗳 Vote again"), "decide.show", *review, Decision.TABLE),
+        _offer_objections(period, waiting, t) if waiting else again,  # a new vote waits for them
         is_running,
     )
 
@@ -69,8 +73,12 @@ def _find_waiting_objections(turn: Turn, period: Period) -> PendingVote | None:
         "The table has passed, but is not locked yet: %(count)s objections await their answers.",
         waiting,
     )
+    return PendingVote(reason, _offer_objections(period, waiting, t), has_passed=True)
+
+
+def _offer_objections(period: Period, waiting: int, t: Translator) -> Button:
     label = t.n("Answer %(count)s objection", "Answer %(count)s objections", waiting)
-    return PendingVote(reason, button(label, "objections.objections", period.id), has_passed=True)
+    return button(label, "objections.objections", period.id)
 
 
 def describe_table_after_vote(turn: Turn, period: Period, pending: PendingVote) -> Markup:

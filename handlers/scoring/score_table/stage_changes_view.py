@@ -69,8 +69,9 @@ def list_next_steps(
             rows.append((to_appraisal,))
         style = "" if unfinished or is_early or needs_vote or pending else "primary"
         rows.append((button(label, "agreeing.next", period_id, style=style),))
-    if state.stage.is_open and not (pending and pending.has_passed):
-        rows.append((button(t("💬 Objections"), "objections.objections", period_id),))
+    objections = button(t("💬 Objections"), "objections.objections", period_id)
+    if state.stage.is_open and all(step.to != objections.to for (step,) in rows):
+        rows.append((objections,))
     if state.stage.is_fixed and finishes:
         rows.append((button(t("🔓 Ask to reopen"), "agreeing.reopen", period_id),))
     return tuple(rows)
@@ -238,7 +239,8 @@ def put_vote_first(question: Screen, pending: PendingVote, t: Translator) -> Scr
     warning = join_lines(
         pending.reason, t("To go on without a new vote, another office holder must confirm.")
     )
-    others = (tuple(replace(link, style="") for link in row) for row in question.rows)
+    kept = (row for row in question.rows if row[0].to != pending.step.to)
+    others = (tuple(replace(link, style="") for link in row) for row in kept)
     rows = ((replace(pending.step, style="primary"),), *others)
     return add_entries(replace(question, rows=rows), list_warnings(warning))
 

@@ -339,8 +339,8 @@ def _compare_scores(
 def _passes_over_vote(old: Scores, new: Scores) -> bool:
     """Say whether a table was locked or published although a vote on it is unsettled."""
     has_advanced = new.stage.is_fixed and new.stage is not old.stage
-    has_new_vote = new.is_unsettled and not new.approval.needs_vote  # opened between the readings
-    return has_advanced and (old.is_unsettled or has_new_vote)
+    # Somebody else may have opened the vote between the two readings.
+    return has_advanced and (old.is_unsettled or new.is_unsettled)
 
 
 def _list_answering_units(session: Session, period_id: int) -> set[int]:

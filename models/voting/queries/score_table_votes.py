@@ -196,6 +196,7 @@ def find_unsettled_vote(session: Session, period: Period) -> Motion | None:
     """Find the vote because of which the head cannot lock or publish a table alone.
 
     Once the units have been asked, only a passed vote or a second office takes the table further.
+    A locked table whose approval `needs_vote` is not published even with a second office.
     """
     if period.stage not in (Stage.REVIEW, Stage.LOCKED):
         return None
@@ -210,8 +211,8 @@ def find_unsettled_vote(session: Session, period: Period) -> Motion | None:
     if last.closed_at is None:
         return last
     if period.locked_at:
-        # A table that was locked after its vote had ended stays as it is.
-        is_settled = approval.is_by_second_office or period.locked_at > last.closed_at
+        # What was decided about a locked table stands, and so does a lock after the vote.
+        is_settled = approval is not TableApproval.NONE or period.locked_at > last.closed_at
         return None if is_settled else last
     return None if _was_reopened_after_passing(session, period, last) else last
 

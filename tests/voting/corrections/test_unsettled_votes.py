@@ -244,3 +244,16 @@ def test_a_vote_that_declines_the_last_objection_applies_the_passed_one(stage, m
     review.close_early(motion)
 
     assert stage.period().stage is stage_after
+
+
+@pytest.mark.before_release
+async def test_after_a_failed_vote_home_leads_first_to_a_waiting_objection(stage):
+    head = await stage.head()
+    review = await open_remote_vote(head)
+    review.by(object_to, review.way.sheet_of("Kho bạc"), "I.1.1", WHY, who="Kho bạc")
+    await review.let_clock_count(*["no"] * 8)
+
+    await head.send("/start")
+    assert head.buttons[0] == "Trả lời 1 ý kiến"
+    await head.tap_data("agreeing.next:1")
+    assert [label for label in head.buttons if "ý kiến" in label.lower()] == ["Trả lời 1 ý kiến"]
