@@ -8,6 +8,7 @@ from random import Random
 
 from sqlalchemy import delete
 
+from bot.jobs.unattended_votes import settle_unattended_votes
 from handlers.i18n import translator
 from handlers.meetings.meeting_letters_view import propose_title
 from models.meetings.actions.meeting import call_meeting, create_draft
@@ -26,6 +27,7 @@ from models.voting.queries.minutes import count_minutes, load_minutes
 from models.voting.tables import Motion
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import at_hour
+from tests.autopilot.home_helpers import find_stale_task
 from tests.autopilot.years_helpers import (
     UNITS,
     Mornings,
@@ -50,6 +52,7 @@ CONFERENCES = {
     (YearKind.CALENDAR, "bot"): {MID_YEAR: (0, 7, 27), YEAR_END: (1, 1, 21)},
     (YearKind.CALENDAR, "paper"): {MID_YEAR: (0, 6, 25), YEAR_END: (0, 11, 26)},
     (YearKind.CALENDAR, "idle"): {MID_YEAR: (0, 7, 10), YEAR_END: (0, 12, 10)},
+    (YearKind.CALENDAR, "vote"): {MID_YEAR: (0, 6, 21), YEAR_END: (0, 12, 6)},
     (YearKind.SCHOOL, "bot"): {MID_YEAR: (0, 12, 29), YEAR_END: (1, 8, 24)},
     (YearKind.SCHOOL, "paper"): {MID_YEAR: (1, 1, 20), YEAR_END: (1, 5, 26)},
 }
@@ -71,7 +74,8 @@ class Story:
     year_kind: YearKind
     way: str
     """In the `bot` she dates and calls each conference. On `paper` she dates the first two, and
-    closes the scoring in the hall. An `idle` head does nothing after the set-up."""
+    closes the scoring in the hall. An `idle` head does nothing after the set-up. Who decides by
+    `vote` dates no conference, and holds the votes on its day instead."""
     month: int
     years: int = 2
     diligence: float = 1
@@ -120,6 +124,11 @@ class Paper:
 class Life(PeriodDriver):
     """Plays a story. Heads keep a diary, and everybody answers what the bot asks."""
 
+    aftermath = timedelta(days=14)
+    """How long the story goes on after its last conference."""
+    months_to_launch = 4
+    """For how many months of a year its launch and agreement are still to be done."""
+
     def __init__(self, installation, story):
         self.installation = installation
         self.stage = installation.stage
@@ -135,6 +144,8 @@ class Life(PeriodDriver):
         self.unasked = []
         self.minutes = []
         self.count_minutes = []
+        self.homes = {}
+        """For the first of each month, the units' main buttons that are not to be done any more."""
 
     @property
     def today(self):
@@ -161,12 +172,20 @@ class Life(PeriodDriver):
 
     async def play(self):
         await self.set_up()
-        last_day = self.conferences[-1].day + timedelta(days=14)
+        last_day = self.conferences[-1].day + self.aftermath
         days = [self.today + timedelta(days=n) for n in range(1, (last_day - self.today).days)]
         if self.story.way != "idle":
             self.fill_diary(days)
 
-        for day in filter(self.is_eventful, days):
+        for day in days:
+            if self.story.find_year(day) != self.story.find_year(day + timedelta(days=1)):
+                set_clock(self.stage, day, 7)  # elections take effect on the year's last day
+                await settle_unattended_votes(self.stage.database, self.stage.clock)
+            if day.day == 1:
+                self.look_at_homes(day)
+            if not self.is_eventful(day):
+                continue
+
             await self.mornings.live_through(day)
             for place, person in enumerate(self.people):
                 if place or self.story.way != "idle":
@@ -174,6 +193,13 @@ class Life(PeriodDriver):
             for step, args in self.diary.pop(day, []):
                 await step(*args)
                 await self.mornings.deliver()
+
+    def look_at_homes(self, day):
+        set_clock(self.stage, day, 7)
+        stale = self.stage.do(
+            lambda s: [find_stale_task(self, s, actor) for actor in self.actors(s).values()]
+        )
+        self.homes[day] = [task for task in stale if task]
 
     def is_eventful(self, day):
         """Say whether anything may happen. Between the reviews, most days are skipped."""
@@ -186,11 +212,10 @@ class Life(PeriodDriver):
 
     async def set_up(self):
         set_clock(self.stage, self.story.first_day, 14)
-        first = next(x for x in self.conferences if x.is_typed)
         step = "start" if self.conferences[0].code is MID_YEAR else "review"
         beginning = f"{self.story.year_kind}-{self.first_year}-{step}"
         pc = await create_cluster(self.stage, has_table=self.story.has_table, beginning=beginning)
-        await enter_conference(pc, first.day, NAMES[first.code])
+        await self.enter_first_date(pc)
         invitations = await connect_and_invite(self.installation, pc)
 
         self.cluster = self.stage.rows(Cluster)[0].code
@@ -203,19 +228,30 @@ class Life(PeriodDriver):
         self.mornings = Mornings(self.stage, self.people)
         self.unasked = list(self.mornings.unasked.values())
 
+    async def enter_first_date(self, pc):
+        first = next(x for x in self.conferences if x.is_typed)
+        await enter_conference(pc, first.day, NAMES[first.code])
+
+    def list_announced(self):
+        """List the conferences of which every unit must be reminded."""
+        return self.conferences
+
     def fill_diary(self, days):
         for day in days:
             if day.day == 6:
                 self.plan(day, self.hold_quick_vote)
 
         for conference in self.conferences:
-            if conference.is_typed and conference is not self.conferences[0]:
-                self.plan(conference.day - timedelta(days=100), self.choose_day, conference)
-            if self.story.way == "bot":
-                self.plan(conference.day - timedelta(days=16), self.invite, conference)
-                self.plan(conference.day - timedelta(days=8), self.settle_scores, conference)
-            else:
-                self.plan(conference.day, self.close_in_hall, conference)
+            self.plan_review(conference)
+
+    def plan_review(self, conference):
+        if conference.is_typed and conference is not self.conferences[0]:
+            self.plan(conference.day - timedelta(days=100), self.choose_day, conference)
+        if self.story.way == "bot":
+            self.plan(conference.day - timedelta(days=16), self.invite, conference)
+            self.plan(conference.day - timedelta(days=8), self.settle_scores, conference)
+        else:
+            self.plan(conference.day, self.close_in_hall, conference)
 
     async def answer_messages(self, person):
         news = "\n".join(x.text for x in self.mornings.unasked[person] if x.day == self.today)

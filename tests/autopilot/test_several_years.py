@@ -5,7 +5,8 @@ After a change of wording, run it with `APPROVE=1`, and review the difference li
 
 import os
 import re
-from datetime import timedelta
+from datetime import date, timedelta
+from functools import partial
 from itertools import product
 from pathlib import Path
 from random import Random
@@ -13,10 +14,12 @@ from random import Random
 import pytest
 
 from models.meetings.tables import Meeting
+from models.people.tables import Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import working_day_by
 from models.shared.years import YearKind
+from tests.autopilot.detour_helpers import LaunchOnPaper, NeverMeeting, Postponing, VotingAfterwards
 from tests.autopilot.story_helpers import MID_YEAR, NAMES, YEAR_END, Life, Story
 from tests.autopilot.years_helpers import UNITS
 from tests.journeys.installation_helpers import install
@@ -37,14 +40,18 @@ async def live(empty_url, tmp_path, monkeypatch):
     """Play a story, and check what holds under every head."""
     async with install(empty_url, tmp_path, monkeypatch) as installation:
 
-        async def play(story):
-            life = Life(installation, story)
+        async def play(story, kind=Life):
+            life = kind(installation, story)
             try:
                 await life.play()
             finally:
                 print(write_transcript(life, range(len(UNITS))))  # shown if the test fails
 
+            assert len(life.homes) >= 12
+            stale = {day: tasks for day, tasks in life.homes.items() if tasks}
+            assert stale == {}, str(stale)
             assert list_missing_reminders(life) == []
+            assert list_texts(life, "(?s)Kính nhắc.*Chốt tự chấm") == []
             assert list_texts(life, "trù bị") == []
             sheets = life.stage.rows(Sheet)
             assert [x for x in sheets if x.unit_id != 1 and x.state != SheetState.SUBMITTED] == []
@@ -61,7 +68,7 @@ def list_texts(life, pattern):
 def list_missing_reminders(life):
     """List the weeks before and the eves on which somebody heard nothing of a conference."""
     missing = []
-    for conference, days in product(life.conferences, (7, 1)):
+    for conference, days in product(life.list_announced(), (7, 1)):
         day = working_day_by(conference.day - timedelta(days=days))
         missing += [
             (unit, day)
@@ -163,3 +170,53 @@ async def test_what_a_head_forgets_does_not_hold_up_the_next_review(live):
     assert [(x.year, x.code) for x in life.stage.rows(Period)] == [
         *product((2027, 2028, 2029), (MID_YEAR, YEAR_END))
     ]
+
+
+def list_days(life, place, pattern):
+    return [message.day for message in life.unasked[place] if re.search(pattern, message.text)]
+
+
+@pytest.mark.before_release
+@pytest.mark.parametrize("is_invited", [True, False])
+async def test_a_conference_that_is_postponed_after_its_day_keeps_its_year(live, is_invited):
+    story = Story(YearKind.CALENDAR, "bot", month=10)
+    life = await live(story, partial(Postponing, is_invited=is_invited))
+    reviews = [(2027, YEAR_END), (2028, MID_YEAR), (2028, YEAR_END)]
+
+    assert [(x.year, x.code) for x in life.stage.rows(Period)] == reviews
+    assert [x.year for x in life.stage.rows(Meeting)] == [2027] * is_invited + [2028, 2028]
+    assert list_stray_reminders(life) == []
+    for place in (1, 2, 3):
+        assert list_days(life, place, "(?si)(điều chỉnh lịch|thay đổi).*03/03") == [life.moved_on]
+
+
+@pytest.mark.before_release
+async def test_the_table_of_a_conference_on_paper_is_locked_by_a_later_vote(live):
+    life = await live(Story(YearKind.CALENDAR, "paper", month=9), VotingAfterwards)
+
+    assert [period.stage for period in life.stage.rows(Period)] == [Stage.LOCKED] * 3
+    assert list_texts(life, "Xem bảng điểm và nêu ý kiến") == []
+
+
+@pytest.mark.before_release
+async def test_a_launch_on_paper_is_reminded_each_year_and_lapses(live):
+    life = await live(Story(YearKind.CALENDAR, "paper", month=2), LaunchOnPaper)
+    days = [date(2027, 2, 19), date(2027, 2, 25), date(2028, 2, 18), date(2028, 2, 24)]
+
+    for place in range(len(UNITS)):
+        assert list_days(life, place, "phát động thi đua năm") == days
+    assert list_texts(life, "phát động.*quá hạn") == []
+
+
+@pytest.mark.before_release
+async def test_a_cluster_that_never_meets_elects_its_heads_and_is_reminded_to_finish(live):
+    life = await live(Story(YearKind.CALENDAR, "vote", month=10), NeverMeeting)
+    heads = life.stage.rows(OfficeTerm, office=Office.HEAD)
+
+    assert life.stage.rows(Meeting) == []
+    assert [(x.from_on.year, x.unit_id) for x in heads] == [(2027, 1), (2028, 3), (2029, 4)]
+    assert list_texts(life, "đã họp chưa|Kính nhắc.*Hội nghị") == []
+    for place, year in ((0, 2028), (2, 2029)):
+        for step in ("hồ sơ", "bàn giao"):
+            days = list_days(life, place, f"(?si)Kính nhắc.*{step}")
+            assert year in {day.year for day in days}

@@ -1,5 +1,6 @@
 """A cluster that is set up at the office PC, and then lives from one working day to the next."""
 
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
@@ -95,11 +96,17 @@ class Mornings:
         """Send the letters that are due, and then the notifications that gather them."""
         if not self.stage.do(self.has_work):
             return
-        known = {person: len(person.texts) for person in self.unasked}
-        await self.stage.app.settle()
-        self.stage.clock.advance(timedelta(minutes=1))
-        await self.stage.app.settle()
+        with self.listen():
+            await self.stage.app.settle()
+            self.stage.clock.advance(timedelta(minutes=1))
+            await self.stage.app.settle()
+
+    @contextmanager
+    def listen(self, but=None):
+        """Keep what arrives meanwhile, except for the person who is acting."""
+        known = {person: len(person.texts) for person in self.unasked if person is not but}
+        yield
 
         today = local_date(self.stage.clock())
-        for person, messages in self.unasked.items():
-            messages += [Message(today, text) for text in person.texts[known[person] :]]
+        for person, count in known.items():
+            self.unasked[person] += [Message(today, text) for text in person.texts[count:]]

@@ -1,0 +1,60 @@
+"""Judge by a story's own plan whether home's main button is something that is still to be done."""
+
+from datetime import timedelta
+
+from handlers.i18n import translator
+from handlers.route import unpack
+from handlers.routing_tables import ROUTES
+from handlers.turn import Turn
+from models.scoring.tables import Period, Sheet
+from models.voting.tables import Motion, MotionState
+from tests.home.walking import list_buttons
+
+LONGEST_REVIEW = timedelta(days=110)
+TIME_FOR_PAPERS = timedelta(days=130)
+AT_REST = ("calendar.show", "ranking.show", "ranking.own")
+"""With nothing to do, home shows the calendar or the last result."""
+ON_PERIOD = ("board", "agreeing", "appraisal", "proxy")
+ON_SHEET = ("sheet", "extension")
+BEFORE_CONFERENCE = ("period", "schedule", "meeting", "invited", "chair", "criteria")
+AFTER_CONFERENCE = ("dossier", "handover", "report", "decide")
+
+
+def find_stale_task(life, session, actor):
+    """Return the main button and the text of somebody's home if it is outdated, else None."""
+    stage = life.stage
+    turn = Turn(session, stage.clock(), translator("vi"), stage.rng, "bot", 0, person=actor)
+    screen = ROUTES["home.show"](turn)
+    [main] = [button.to for button in list_buttons(screen) if button.style == "primary"]
+
+    is_falsely_late = "quá hạn" in screen.text.lower() and not is_before_conference(life)
+    return (main, screen.text) if is_falsely_late or not is_to_do(life, session, main) else None
+
+
+def is_before_conference(life):
+    return any(life.today <= x.day <= life.today + LONGEST_REVIEW for x in life.conferences)
+
+
+def is_to_do(life, session, route):
+    name, args = unpack(route)
+    subject = name.partition(".")[0]
+    if subject in ON_PERIOD:
+        return is_under_way(life, session.get_one(Period, int(args[0])))
+    if subject in ON_SHEET:
+        sheet = session.get_one(Sheet, int(args[0]))
+        return is_under_way(life, session.get_one(Period, sheet.period_id))
+    if subject == "voting":
+        return session.get_one(Motion, int(args[0])).state is MotionState.OPEN
+    if subject == "agreement" or "signing" in args:
+        year = life.story.find_year(life.today)
+        return life.today <= life.story.year_kind.end_of_month(year, life.months_to_launch)
+    if subject in AFTER_CONFERENCE:
+        return any(abs(life.today - x.day) <= TIME_FOR_PAPERS for x in life.conferences)
+    return is_before_conference(life) if subject in BEFORE_CONFERENCE else name in AT_REST
+
+
+def is_under_way(life, period):
+    """Say whether a period's conference is ahead, or has only just closed its scoring."""
+    [day] = [x.day for x in life.conferences if (x.year, x.code) == (period.year, period.code)]
+    time_to_appraise = timedelta(days=21 if period.closed_at else 0)
+    return life.today <= day + time_to_appraise
