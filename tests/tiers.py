@@ -33,6 +33,7 @@ QUICK_TESTS = {
     "autopilot/test_conferences.py": ["test_opening_the_scoring_leaves_the_conferences_reminders"],
     "shared/test_years.py": ["test_a_year_holds_exactly_the_days_of_its_span"],
     "voting/casting/test_casting.py": ["test_a_ranking_names_all_of_them"],
+    "voting/casting/test_dissent.py": ["test_a_complaint_leaves_no_doubt_about_a_no"],
     "voting/outcome/test_counting.py": ["test_a_missing_vote_prevents_an_early_count"],
     "voting/test_vote.py": ["test_without_quorum_nothing_is_read"],
     "year/test_calendar.py": ["test_only_those_who_owe_a_step_are_asked_for_it"],

@@ -14,7 +14,7 @@ from sqlmodel import col
 from bot.browser_key import BrowserKey
 from bot.page.channel import FILE_LASTS
 from bot.page.forms import get_form_id
-from bot.page.rendering.tab_view import Bubble, Download, LetterView, View
+from bot.page.rendering.tab_view import Bubble, Download, LetterPlace, LetterView, View
 from bot.turns.browser_replies import RECENT
 from handlers import formatting
 from handlers.routing_tables import FAREWELL_LETTERS
@@ -31,7 +31,7 @@ FILE_MADE_WITHIN = timedelta(minutes=3)
 """A file that takes longer was being made by a process that has died."""
 
 _LETTERS = (
-    select_columns(PageLetter.id, PageLetter.screen, PageLetter.made_at)
+    select_columns(PageLetter.id, PageLetter.screen, PageLetter.made_at, PageLetter.seen_at)
     .where(col(PageLetter.chat_id) == bindparam("chat"))
     .order_by(col(PageLetter.id).desc())
     .limit(LETTERS_SHOWN)
@@ -44,16 +44,29 @@ Replies = Sequence[Row[Any]]
 
 
 def list_letters(turn: Turn, last_act: datetime | None) -> list[LetterView]:
-    """Return the latest letters, oldest first; those since the person's last act are unread.
+    """Return the latest letters, oldest first.
 
     Somebody without a seat sees only those that would still be sent to them.
     """
     letters = _LETTERS if turn.is_seated else _FAREWELLS
     return [
-        LetterView(number, screen, at, unread=last_act is None or at > last_act)
-        for number, screen, at in reversed(fetch_prepared(turn.session, letters, chat=turn.chat_id))
-        if not _warns_of_device(screen, turn.device)
+        LetterView(
+            row.id,
+            row.screen,
+            row.made_at,
+            unread=row.seen_at is None,
+            place=_place_letter(row, last_act),
+        )
+        for row in reversed(fetch_prepared(turn.session, letters, chat=turn.chat_id))
+        if not _warns_of_device(row.screen, turn.device)
     ]
+
+
+def _place_letter(letter: Row[Any], last_act: datetime | None) -> LetterPlace:
+    """Keep a letter open until its reader has seen it and gone on."""
+    if last_act is None or letter.made_at > last_act:
+        return "below"
+    return "above" if letter.seen_at is None or letter.seen_at > last_act else "folded"
 
 
 def _warns_of_device(screen: StoredScreen, device: str) -> bool:

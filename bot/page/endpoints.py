@@ -17,9 +17,9 @@ from bot.browser_key import BrowserKey
 from bot.clock import Clock
 from bot.database import Database
 from bot.page.channel import PageChannel
-from bot.page.chat_history import Replies
+from bot.page.chat_history import LETTERS_SHOWN, Replies
 from bot.page.errors import FRAGMENT, OUTCOME, SignedOutError, SlowTurnError
-from bot.page.forms import Posted, read_form, to_updates
+from bot.page.forms import Posted, open_form, read_form, to_updates
 from bot.page.long_polling import WAIT_SECONDS
 from bot.page.polling_tickets import Watch
 from bot.page.read_only_requests import PageReader
@@ -29,6 +29,7 @@ from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.sign_in import Door
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.vote_auto_open import TabFollower
+from bot.sending.page_letters import mark_letters_seen
 from bot.turns.browser_replies import find_reply, is_complete, is_served, list_replies
 from handlers.route import url_of
 from handlers.turn import Turn
@@ -42,7 +43,9 @@ TICKET_SECONDS = 24 * 3600
 """A screen of an earlier day is drawn anew anyway."""
 _SEEN = re.compile(r"(?:([\w-]+)~)?(.*)", re.DOTALL)
 """What a tab sends back: its ticket, which one of an earlier release lacks, and its version."""
+_LETTER_ID = re.compile(r"[0-9]{1,18}")
 FOLLOW = "X-Follow"
+_BALLOT_PAPERS = ("ballot.vote:", "ballot.sure:")
 BALLOT_BLOCK = 32 * 1024
 """A ballot paper is padded to a multiple of these bytes: encryption hides words, not lengths."""
 
@@ -83,9 +86,25 @@ class Talk:
             raise SignedOutError
         if asked := await self._door.asks_pin(request, posted.marks):
             return asked
+        # Without a script, only her next act tells that she saw the letters; a ballot hides them.
+        if FRAGMENT not in request.headers and not posted.seen.startswith(_BALLOT_PAPERS):
+            await self._database.run(partial(mark_letters_seen, chat=chat, now=self._clock()))
         if "to" in posted.marks:
             return await self.submit(request, chat, Posted(posted.marks))
         return await self._refuse_input(request, posted) or await self.submit(request, chat, posted)
+
+    async def note_seen_letters(self, request: Request) -> Response:
+        """Take a script's report of the letters that have been on screen."""
+        async with open_form(request, max_fields=LETTERS_SHOWN) as form:
+            sent = [str(value) for value in form.getlist("letter")]
+        message_ids = [int(value) for value in sent if _LETTER_ID.fullmatch(value)]
+
+        def mark(session: Session) -> None:
+            chat = self._reader.identify(session, request)
+            mark_letters_seen(session, chat, self._clock(), message_ids)
+
+        await self._database.run(mark)
+        return Response(status_code=204)
 
     async def _refuse_input(self, request: Request, posted: Posted) -> Response | None:
         """Answer input that must not reach the inbox: none, too much, or any on a secret ballot."""

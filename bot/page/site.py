@@ -78,6 +78,7 @@ class Site:
         routes = [
             Route("/bam", self._talk.post, methods=["POST"]),
             Route("/gui", self._talk.post, methods=["POST"]),
+            Route("/da-xem", self._talk.note_seen_letters, methods=["POST"]),
             Route("/moi", self._talk.news),
             Route("/", self._talk.show),
             Route("/s/{route:path}", self._talk.show),

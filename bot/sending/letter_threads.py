@@ -84,7 +84,7 @@ def _take_over_page_letter(
         return
 
     taken = update(PageLetter).filter_by(letter_id=earlier.id)
-    session.execute(taken.values(letter_id=letter.id, made_at=now))
+    session.execute(taken.values(letter_id=letter.id, made_at=now, seen_at=None))
 
 
 def get_replaced_message(letter: Letter, chat_id: int) -> int:

@@ -197,6 +197,8 @@ class PageLetter(Table, table=True):
     """Unique, so that a letter sent again after a crash appears once."""
     screen: StoredScreen = Field(default_factory=dict, sa_column=Column(JSON, nullable=False))
     made_at: datetime
+    seen_at: datetime | None = Field(default=None)
+    """When it was first on its reader's screen. Until then it is new."""
 
 
 class PageReply(Table, table=True):

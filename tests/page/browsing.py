@@ -1,7 +1,6 @@
 """A signed-in phone with a real browser."""
 
 import contextlib
-import re
 
 from playwright.async_api import expect
 
@@ -45,6 +44,5 @@ async def press(page, route):
 
 
 async def read_storage(page):
-    """Return all that the browser keeps, except the number of the last letter that it showed."""
-    values = await page.evaluate("[localStorage, sessionStorage].flatMap(Object.values)")
-    return [value for value in values if not re.fullmatch(r'"letter-\d+"', value)]
+    """Return all that the browser keeps."""
+    return await page.evaluate("[localStorage, sessionStorage].flatMap(Object.values)")

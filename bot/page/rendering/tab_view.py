@@ -4,11 +4,16 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from typing import Literal
 
 from handlers.route import url_of
 from models.shared.stored_screen import StoredScreen
 
 _LONG_AGO = datetime.min.replace(tzinfo=UTC)
+
+
+LetterPlace = Literal["folded", "above", "below"]
+"""Where a letter stands: among the earlier messages, or open above or below the screen."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +24,8 @@ class LetterView:
     screen: StoredScreen = field(repr=False)
     at: datetime
     unread: bool = False
+    """It has never been on screen."""
+    place: LetterPlace = "folded"
 
 
 @dataclass(frozen=True, slots=True, repr=False)

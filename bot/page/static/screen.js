@@ -1,6 +1,7 @@
 // Puts a screen from the server in place: address, drafts, focus and scroll position.
 // Fires `page:leaving` before another question replaces this one, `page:shown` after any change,
-// and `page:placed` once the scroll position is set.
+// `page:stepped` once a next screen has scrolled to its question, and `page:placed` once
+// the scroll position is set.
 
 import { keepAllDrafts, keepDraft, restoreDrafts } from "./drafts.js";
 import { markPlace } from "./reading-place.js";
@@ -89,7 +90,9 @@ function presentQuestion(wasWriting) {
 function openWorksheet() {
   const link = talk().querySelector("a[data-grid]");
   const hasNews = talk().querySelector("#card .notice, .toast, .file, .pending:not([data-about^='/bang/']), [data-unsaved]");
-  if (link && !hasNews && matchMedia("(min-width: 62.5em)").matches) location.replace(link.href);
+  if (!link || hasNews || !matchMedia("(min-width: 62.5em)").matches) return;
+  talk().setAttribute("aria-busy", "true"); // nobody reads what shows until then
+  location.replace(link.href);
 }
 
 /** Go on to a screen. `typedAhead` is a field whose text is meant for that screen. */
@@ -105,8 +108,9 @@ export function show(fresh, { replace = false, typedAhead = null } = {}) {
   if (typedAhead) keepDraft(typedAhead);
   prepare();
   presentQuestion(wasWriting);
-  announce("page:placed");
   if (!prefersChat) openWorksheet();
+  announce("page:stepped");
+  announce("page:placed");
 }
 
 /** Bring the same screen up to date, leaving the reader where they are. */
@@ -131,6 +135,6 @@ export function startScreen() {
   history.replaceState(null, "", talk().dataset.url);
   prepare();
   presentQuestion();
-  announce("page:placed");
   if (!prefersChat) openWorksheet();
+  announce("page:placed");
 }

@@ -1,62 +1,105 @@
-// Brings the newest letter into sight. Where it may not, the header's count leads to it.
-// The server counts letters as new until the person's next act, because a GET changes nothing.
-// So this browser remembers the newest one that it has shown.
+// A letter is new until it has been on screen. This tells the server when that has happened, and
+// brings new letters into sight. Where it may not, the header's count leads to them.
 
+import { request } from "./http.js";
 import { isInSight, listHeldElements } from "./reading-place.js";
-import { talk } from "./screen.js";
-import * as storage from "./storage.js";
+import { isTyping, talk } from "./screen.js";
 import { noteMove } from "./taps.js";
 
-const READ = "read-letter";
 const MARGIN_PX = 8;
-const findNewest = () => [...document.querySelectorAll("#unread ~ .letter")].pop();
-/** The id of the newest letter that has had its chance to be scrolled to. */
+/** So much of a letter, or of the chat's height if that is less, must show. */
+const SHARE_IN_SIGHT = 0.75;
+/** What a step has brought, and no letter may push out of sight. */
+const OUTCOMES = '#card [role="alert"], #card [aria-invalid], #card .file, #card .success';
+
+/** The letters that this tab has shown. A screen that was drawn meanwhile still calls them new. */
+const shown = new Set();
+/** The letters that were there when the page loaded, or that it has gone back to once. */
+const settled = new Set();
+/** The newest letter that has had its chance to be scrolled to. */
 let known;
 let isLoaded = false;
 
-function hideIfRead() {
-  const count = document.querySelector("a.unread");
-  if (count) count.hidden = storage.read(READ) === findNewest().id;
+const listNew = () => [...document.querySelectorAll(".letter[data-new]")];
+/** A letter that takes the place of an earlier one has the same id, but a later time. */
+const identify = (letter) => `${letter.id} ${letter.dataset.new}`;
+
+function isOnScreen(letter) {
+  if (document.hidden || talk().hasAttribute("aria-busy") || !isInSight(letter)) return false;
+  const [box, frame] = [letter, document.getElementById("log")].map((each) => each.getBoundingClientRect());
+  // A phone's keyboard may cover the chat without making it smaller.
+  const top = Math.max(frame.top, visualViewport.offsetTop);
+  const bottom = Math.min(frame.bottom, visualViewport.offsetTop + visualViewport.height);
+  const visible = Math.min(box.bottom, bottom) - Math.max(box.top, top);
+  return visible >= SHARE_IN_SIGHT * Math.min(box.height, bottom - top);
 }
 
-function markRead() {
-  storage.write(READ, findNewest().id);
-  hideIfRead();
+function updateCount() {
+  const link = document.querySelector("a.unread");
+  if (!link) return;
+  const letters = listNew();
+  link.hidden = letters.length === 0;
+  if (link.hidden) return;
+  link.setAttribute("href", `#${letters[0].id}`);
+  link.firstElementChild.textContent = link.dataset.label.replace("{}", letters.length);
 }
 
-function markReadIfSeen() {
-  const isCounted = document.querySelector("a.unread:not([hidden])");
-  if (isCounted && isInSight(findNewest().querySelector("time"))) markRead();
+/** A report that is lost is sent again, because the next screen still calls its letters new. */
+function markSeen(letters) {
+  if (!letters.length) return;
+  for (const letter of letters) {
+    shown.add(identify(letter));
+    delete letter.dataset.new;
+  }
+  updateCount();
+  request("/da-xem", new URLSearchParams(letters.map((letter) => ["letter", letter.id.replace("letter-", "")])));
 }
 
-/** Scroll as far as the letter's end, but not past its beginning. */
-function scrollToLetter(letter) {
-  const log = document.getElementById("log");
-  const [box, frame] = [letter, log].map((each) => each.getBoundingClientRect());
-  const distance = Math.min(box.bottom - frame.bottom + MARGIN_PX, box.top - frame.top - MARGIN_PX);
-  if (distance <= 0) return;
-  log.scrollTop += distance;
+const markSeenIfOnScreen = () => markSeen(listNew().filter(isOnScreen));
+const mayScrollTo = (letter) => listHeldElements().every((each) => letter.contains(each));
+
+function scrollChat(distance) {
+  document.getElementById("log").scrollTop += distance;
   if (isLoaded) noteMove();
 }
 
+/** Scroll down as far as the newest letter's end, but not past its beginning. */
 function showNewest() {
-  const letter = findNewest();
+  const letter = [...document.querySelectorAll("#unread ~ .letter")].pop();
   if (!letter || letter.id === known) return;
   known = letter.id;
   // Whoever opens the address of another screen has come for that screen.
-  const isWanted = isLoaded || (talk().dataset.url === "/s/home.show" && storage.read(READ) !== letter.id);
-  if (!isWanted || listHeldElements().some((each) => !letter.contains(each))) return;
-  scrollToLetter(letter);
-  markRead();
+  const isWanted = isLoaded || talk().dataset.url === "/s/home.show";
+  if (!(letter.dataset.new && isWanted && mayScrollTo(letter))) return;
+  const [box, frame] = [letter, document.getElementById("log")].map((each) => each.getBoundingClientRect());
+  const distance = Math.min(box.bottom - frame.bottom + MARGIN_PX, box.top - frame.top - MARGIN_PX);
+  if (distance > 0) scrollChat(distance);
+}
+
+/** Begin a step at the letters that came during the last one, so that she passes them on her way. */
+function showMissed() {
+  const letters = listNew().filter((each) => each.matches("#missed > *") && !settled.has(identify(each)));
+  const isCardHeld = talk().querySelector(`${OUTCOMES}, #card .option, #card .secret, .chairing`);
+  if (!letters.length || isCardHeld || isTyping()) return;
+  for (const letter of letters) settled.add(identify(letter));
+  // Her own answer stays in sight above them, so that she does not send it again.
+  const before = letters[0].previousElementSibling ?? letters[0].parentElement.previousElementSibling;
+  const start = before?.matches(".bubble.mine") && before.offsetHeight < letters[0].offsetHeight ? before : letters[0];
+  const [box, frame] = [start, document.getElementById("log")].map((each) => each.getBoundingClientRect());
+  const distance = box.top - frame.top - MARGIN_PX;
+  if (distance < 0) scrollChat(distance);
 }
 
 export function startUnread() {
-  document.addEventListener("page:shown", hideIfRead);
+  for (const letter of listNew()) settled.add(identify(letter));
+  document.addEventListener("page:shown", () => markSeen(listNew().filter((each) => shown.has(identify(each)))));
+  document.addEventListener("page:stepped", showMissed);
   document.addEventListener("page:placed", () => {
     showNewest();
-    markReadIfSeen();
+    markSeenIfOnScreen();
     isLoaded = true;
   });
-  document.addEventListener("scroll", markReadIfSeen, true);
-  document.addEventListener("click", ({ target }) => target.closest("a.unread") && markRead());
+  for (const name of ["scroll", "toggle", "visibilitychange"]) document.addEventListener(name, markSeenIfOnScreen, true);
+  visualViewport.addEventListener("resize", markSeenIfOnScreen);
+  document.addEventListener("click", ({ target }) => markSeen(listNew().filter((each) => each.contains(target))));
 }

@@ -29,7 +29,7 @@ async def test_a_double_tap_is_one_request_and_the_next_choices_are_in_view(stag
     await expect(page).not_to_have_url(first)
     await expect(choice).to_be_in_viewport(ratio=1)
     await expect(page.locator("h1")).to_be_in_viewport()
-    assert [path for path in paths if not path.startswith(("/moi", "/live"))] == ["/bam"]
+    assert [path for path in paths if not path.startswith(("/moi", "/live", "/da-xem"))] == ["/bam"]
     assert len(stage.rows(Entry)) == 1
 
 

@@ -1,5 +1,7 @@
 """The newest message is last and in sight, unless that would move what the reader is using."""
 
+import re
+
 import pytest
 from playwright.async_api import expect
 
@@ -63,12 +65,14 @@ async def test_a_message_moves_neither_a_field_nor_the_question_that_she_is_answ
 
     field = page.locator("#card input[id]").first
     await field.fill("10")
-    letter = await assert_stays(stage, page, field, "Tin thứ hai")
+    await assert_stays(stage, page, field, "Tin thứ hai")
     await page.keyboard.type("5")
     await expect(field).to_have_value("105")
 
     await expect(page.locator("a.unread")).to_be_visible()
-    await letter.scroll_into_view_if_needed()
+    for letter in await page.locator("#unread ~ .letter").all():
+        await letter.scroll_into_view_if_needed()
+        await expect(letter).not_to_have_attribute("data-new", re.compile("."))
     await expect(page.locator("a.unread")).to_be_hidden()
 
 
@@ -104,3 +108,48 @@ async def test_a_tap_just_after_the_chat_has_scrolled_is_not_taken(stage, page):
 
     await expect(page.locator("[data-kind=tap-missed]")).to_be_visible()
     await expect(page).to_have_url("/s/home.show")
+
+
+async def test_what_arrives_while_she_types_is_seen_by_the_end_of_her_next_step(stage, tmp_path):
+    head = await stage.head()
+    sheet_id = PeriodDriver(stage).sheet_of(UNIT)
+    async with signed_in_page(stage) as page:
+        sitting = SessionDriver(stage)
+        await stage.later(seconds=5)
+        await page.goto(f"/s/sheet.item:{sheet_id}:2")
+        await page.locator("#card input[id]").first.fill("105")
+        field = page.locator("#card input[id]").nth(1)
+        await field.fill("100")
+
+        await head.send("/remind")
+        await head.tap("Gửi lời nhắc")
+        sitting.add(MotionKind.QUICK, form=VotingForm.OPEN, title="Góp quỹ 2 triệu?")
+        sitting.open()
+        await stage.later(seconds=10)
+        reminder = page.locator(".letter", has_text="chưa nộp")
+        ballot = page.locator(".letter", has_text="Góp quỹ")
+        await expect(ballot).to_be_attached()
+        await expect(page.locator("a.unread")).to_have_text("2 tin mới")
+        await page.screenshot(path=tmp_path / "1-typing.png")
+
+        await stage.later(seconds=5)
+        await field.press("Enter")
+        await expect(page.locator("#missed")).to_be_attached()
+        await stage.later(seconds=5)
+        await page.screenshot(path=tmp_path / "2-sent.png")
+        await expect(reminder).to_be_in_viewport(ratio=0.99)
+        await expect(ballot.locator("h2")).to_be_in_viewport(ratio=0.99)
+
+        await page.locator("#card h1").evaluate(
+            "(title) => title.scrollIntoView({behavior: 'smooth'})"
+        )
+        await expect(page.locator("#card h1")).to_be_in_viewport()
+        await expect(page.locator("a.unread")).to_be_hidden()
+        await page.screenshot(path=tmp_path / "3-next-question.png")
+
+        await ballot.locator('[value^="ballot.tap"]').first.click()
+        await expect(page.locator("#card .primary")).to_have_text("Tiếp tục tự chấm điểm")
+        await expect(page.locator("#card .primary")).to_be_in_viewport(ratio=0.99)
+        await page.screenshot(path=tmp_path / "4-receipt.png")
+        await page.reload()
+        await expect(page.locator("a.unread")).to_have_count(0)

@@ -240,12 +240,26 @@ async def test_the_entry_page_is_vietnamese_unless_english_is_chosen(head):
     assert '<html lang="en">' in (await head.wire.get("/vao?lang=en")).text
 
 
-async def test_a_letter_is_unread_until_she_does_something(head):
+async def test_a_letter_is_new_until_its_readers_browser_has_shown_it(stage, head):
     tab = await Tab(head).open("home.show")
-    assert tab.tree.xpath("//*[@id='unread']")
+    letters = tab.tree.xpath("//article[@data-new]/@id")
+    report = {"letter": [*(name.removeprefix("letter-") for name in letters), "x", "9" * 30]}
+    other = await Visitor(stage, head.url).joins("Thống kê")
+    assert (await other.wire.post("/da-xem", data=report)).status_code == 204
 
     await tab.press("sheet.show:1")
-    assert not tab.tree.xpath("//*[@id='unread']")
+    assert set(tab.tree.xpath("//*[@id='missed']/article[@data-new]/@id")) >= set(letters) != set()
+
+    await head.wire.post("/da-xem", data=report)
+    await tab.press("home.show")
+    assert tab.tree.xpath("//*[@id='earlier']/article/@id") == letters
+
+
+async def test_without_a_script_a_letter_is_new_until_she_does_something(head):
+    assert (await Tab(head).open("home.show")).texts("unread")
+
+    await head.say("/start")
+    assert not (await Tab(head).open("home.show")).texts("unread")
 
 
 async def test_two_processes_serve_one_browser_in_turn(postgresql_stage):
