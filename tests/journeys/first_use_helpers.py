@@ -12,6 +12,7 @@ from tests.bench.programs import Program, free_port
 from tests.browser import SEEN_WITHIN
 from tests.page.browsing import PHONE
 
+MAIN = "main .primary"
 ALLOWED = ("Thi Đua Bot", "Tiếng Việt")
 VIETNAMESE = re.compile(r"[À-ÖØ-öø-ɏḀ-ỿ]")
 LIST_TEXTS = """() => {
@@ -115,9 +116,9 @@ class Reader:
             await self.page.locator(f"{selector}:visible").first.click()
         await self.read()
 
-    async def press(self, route):
-        """Press the card's first button that leads to a route."""
-        buttons = self.card.locator(f'button[value^="{route}"]:visible')
+    async def press(self, route, letter=None):
+        """Press the first button to a route in a letter, or else on the card."""
+        buttons = (letter or self.card).locator(f'button[value^="{route}"]:visible')
         assert await buttons.count(), f"no {route} in: {await self.card.inner_text()}"
         # The page, too, takes a sooner press for a slip, and it goes by the browser's clock.
         await asyncio.sleep(MIN_READING_TIME.total_seconds())
@@ -146,3 +147,50 @@ class Reader:
 
     async def fill(self, field, text):
         await self.page.locator(f'[name="line.{field}"]').fill(text)
+
+
+async def choose_english(admin, link):
+    await admin.page.goto(link)
+    await expect(admin.page.locator("html")).to_have_attribute("lang", "vi")
+    await admin.follow("#language")
+    await admin.follow(MAIN)
+
+
+async def set_up_cluster(admin, units, criteria):
+    await admin.fill("name", "River Cluster")
+    await admin.fill("units", "\n".join(units))
+    await admin.page.get_by_label("Year 2026: year-end review").check()
+    await admin.follow(MAIN)
+    await admin.page.locator('[name="line.head"]').select_option(label=units[0])
+    await admin.follow(MAIN)
+
+    await admin.follow('a[href*="tieu-chi"]')
+    file = {"name": "criteria.csv", "mimeType": "text/csv", "buffer": criteria.encode()}
+    await admin.page.locator("[name=file]").set_input_files(file)
+    await admin.follow(MAIN)
+    await admin.follow('[name="line.confirmed"]')
+    await admin.follow('[name="line.use"]')
+
+    await admin.follow('a[href*="hoi-nghi"]')
+    await admin.fill("day", "December 18")
+    await admin.follow(MAIN)
+    await expect(admin.page.locator("main")).to_contain_text("Fri 18 Dec 2026")
+    await admin.follow('[name="line.confirmed"]')
+
+
+async def invite_units(admin, units):
+    """Return the link of each unit's invitation."""
+    await admin.follow('[name="line.whom"][value=all]')
+    messages = admin.page.locator("section.card")
+    return {
+        unit: re.search(r"http://\S+", await messages.filter(has_text=unit).inner_text())[0]
+        for unit in units
+    }
+
+
+async def join(member, link, name):
+    await member.open(link)
+    await member.follow(MAIN)
+    await member.press("join.accept")
+    await member.say(name)
+    return member

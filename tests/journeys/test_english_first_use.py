@@ -7,7 +7,14 @@ from playwright.async_api import expect
 
 from models.shared.dates import ZONE
 from tests.browser import open_browser
-from tests.journeys.first_use_helpers import open_reader, run_program
+from tests.journeys.first_use_helpers import (
+    choose_english,
+    invite_units,
+    join,
+    open_reader,
+    run_program,
+    set_up_cluster,
+)
 
 START = datetime(2026, 11, 2, 9, tzinfo=ZONE)
 DAY_BEFORE_DEADLINE = datetime(2026, 11, 19, 10, tzinfo=ZONE)
@@ -19,55 +26,6 @@ CRITERIA = """No,Criterion,Points
 4,Safety,15
 5,Public satisfaction,15
 """
-MAIN = "main .primary"
-
-
-async def choose_english(admin, link):
-    await admin.page.goto(link)
-    await expect(admin.page.locator("html")).to_have_attribute("lang", "vi")
-    await admin.follow("#language")
-    await admin.follow(MAIN)
-
-
-async def set_up_cluster(admin):
-    await admin.fill("name", "River Cluster")
-    await admin.fill("units", "\n".join(PEOPLE))
-    await admin.page.get_by_label("Year 2026: year-end review").check()
-    await admin.follow(MAIN)
-    await admin.page.locator('[name="line.head"]').select_option(label="Water Board")
-    await admin.follow(MAIN)
-
-    await admin.follow('a[href*="tieu-chi"]')
-    file = {"name": "criteria.csv", "mimeType": "text/csv", "buffer": CRITERIA.encode()}
-    await admin.page.locator("[name=file]").set_input_files(file)
-    await admin.follow(MAIN)
-    await admin.follow('[name="line.confirmed"]')
-    await admin.follow('[name="line.use"]')
-
-    await admin.follow('a[href*="hoi-nghi"]')
-    await admin.fill("day", "December 18")
-    await admin.follow(MAIN)
-    await expect(admin.page.locator("main")).to_contain_text("Fri 18 Dec 2026")
-    await admin.follow('[name="line.confirmed"]')
-
-
-async def invite_units(admin):
-    """Return the link of each unit's invitation."""
-    await admin.follow('[name="line.whom"][value=all]')
-    messages = admin.page.locator("section.card")
-    return {
-        unit: re.search(r"http://\S+", await messages.filter(has_text=unit).inner_text())[0]
-        for unit in PEOPLE
-    }
-
-
-async def join(browser, server, link, name):
-    member = await open_reader(browser, server)
-    await member.open(link)
-    await member.follow(MAIN)
-    await member.press("join.accept")
-    await member.say(name)
-    return member
 
 
 async def open_self_scoring(head):
@@ -108,10 +66,11 @@ async def test_a_stranger_does_the_three_jobs_and_meets_no_vietnamese(tmp_path, 
         admin = await open_reader(browser, server)
         await choose_english(admin, await server.wait_for_link())
         assert (server.home / "data" / "thidua.db").exists()
-        await set_up_cluster(admin)
-        links = await invite_units(admin)
+        await set_up_cluster(admin, [*PEOPLE], CRITERIA)
+        links = await invite_units(admin, PEOPLE)
         head, late, prompt = [
-            await join(browser, server, links[unit], name) for unit, name in PEOPLE.items()
+            await join(await open_reader(browser, server), links[unit], name)
+            for unit, name in PEOPLE.items()
         ]
 
         await open_self_scoring(head)
