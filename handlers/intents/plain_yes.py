@@ -1,4 +1,4 @@
-"""Serve a “yes” to a question whose answer only opens a screen."""
+"""Serve a “yes” to a question after which there is more to say."""
 
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -20,8 +20,12 @@ def is_plain_yes(text: str) -> bool:
 
 
 def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | None:
-    """Open what a yes asks for; None for any other text, and where nothing invites one."""
-    if place.asks or place.holds_input or place.is_ballot or not is_plain_yes(turn.text):
+    """Lead on from a yes; None for any other text, and where nothing invites one."""
+    if place.holds_input or place.is_ballot or not is_plain_yes(turn.text):
+        return None
+    if any(action.to.startswith("sheet.step:") for action in place.actions):
+        return place.redraw().with_notice(turn.t("Please choose what happened."))
+    if place.asks:
         return None
     for link in place.buttons:
         if is_plain_yes(link.label.partition(",")[0]):

@@ -3,9 +3,10 @@
 import pytest
 
 from handlers.intents.plain_yes import is_plain_yes
-from models.scoring.tables import Exchange
+from models.scoring.tables import Entry, Exchange
 from tests.intents.commands_helpers import route_of
 from tests.scoring.appraising.explaining_helpers import lowered_in_zalo, told
+from tests.scoring.sheets.sheet_helpers import at_item
 
 
 @pytest.mark.parametrize("text", ["có", "Dạ có ạ", "co", "Yes, please."])
@@ -41,3 +42,13 @@ async def test_yes_asks_which_of_several_items_until_the_unit_has_agreed(stage):
     await unit.send("/start")
     await unit.send("có")
     assert route_of(stage, unit) == "home.show"
+
+
+async def test_yes_to_a_list_of_faults_asks_which_and_counts_none(stage):
+    unit = await at_item(stage, 7)
+    assert "Có lỗi nào dưới đây không?" in unit.card
+
+    await unit.send("có")
+
+    assert "chọn lỗi đã xảy ra" in unit.card
+    assert stage.rows(Entry) == []
