@@ -2,11 +2,10 @@
 
 import re
 from datetime import date, datetime, time, timedelta
-from functools import partial
 
+from handlers.intents.parsing import english_times as english
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.shared.dates import ZONE, local_date, parse_moment, read_hour, to_local_time
-from models.shared.month_names import MONTHS, write_months_as_numbers
 from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
@@ -23,7 +22,6 @@ TIMES = (DAY, HOUR, SPAN, MINUTES, VAGUE)
 NUMBER = rf"[0-9]{{1,3}}|{SMALL_NUMBER}"
 _PART = "sáng|trưa|chiều|tối|đêm"
 WEEKDAY = r"thứ (?:hai|ba|tư|năm|sáu|bảy|[2-7])|t[2-7]|chủ nhật|cn"
-ENGLISH_WEEKDAY = r"(?:mon|tues|wednes|thurs|fri|satur|sun)day"
 _WEEK = r"tuần (?:này|sau|tới)"
 _DATE = r"[0-9]{1,2}[/-][0-9]{1,2}(?:[/-][0-9]{2,4})?"
 _DAYS = (
@@ -37,14 +35,8 @@ _DAYS = (
     r"(?=$| (?:cơ|nhé|đi|thôi|chứ|được|có|ạ|vì|,|;))"
     r"|(?:cuối|hết|đầu) tuần(?: (?:này|sau|tới))?"
     r"|hôm nay|(?:ngày )?mai|ngày (?:kia|mốt)|(?:(?<=sáng )|(?<=chiều ))(?:(?P<today>nay)|mốt)"
-    r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?|tomorrow"
-    rf"|{ENGLISH_WEEKDAY}"
+    r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?"
 )
-_MONTH = f"(?P<month>{'|'.join(MONTHS)})"
-_ORDINAL = r"(?:the )?[0-9]{1,2}(?: (?:st|nd|rd|th))?"
-_YEAR = r"(?:(?: ,)? 20[0-9]{2})?"
-_ENGLISH_DATES = (f"{_ORDINAL}(?: of)? {_MONTH}{_YEAR}", f"{_MONTH} {_ORDINAL}{_YEAR}")
-_ENGLISH_LEAD = re.compile(r"\b(?:on|by|to|until|before|for|is) $", re.IGNORECASE)
 _HOURS = (
     r"(?:[0-9]{1,2}[hg:](?:[0-9]{2})?"
     rf"|(?:{NUMBER})(?: giờ(?: [0-5][05](?: phút)?(?! tháng))?"
@@ -59,16 +51,23 @@ _OF_OTHER_CALENDAR = (
 )
 """These look like a day, but are counted otherwise."""
 _WEEK_DAYS = 7
+_ENGLISH_TIMES = {
+    HOUR: english.HOURS,
+    DAY: english.DAYS,
+    SPAN: english.SPANS,
+    MINUTES: english.MINUTES,
+    VAGUE: english.VAGUE_TIMES,
+}
 
 
 def mark_times(sentence: Sentence) -> Sentence:
     """Put slots in place of the days, hours and durations."""
-    timed = _mark_english_dates(sentence).mark(_HOURS, HOUR, lambda match: read_hour(match[0]))
+    timed = _mark_english_times(sentence).mark(_HOURS, HOUR, lambda match: read_hour(match[0]))
     timed = timed.mark(rf"(?:(?:{WEEKDAY}) )?tuần (?:sau|tới) nữa", VAGUE, str)
     named = timed.mark(_DAYS, DAY, lambda match: _quote_day(timed, match))
     return (
         named.mark(
-            rf"(?P<count>{NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?"
+            rf"(?P<count>{NUMBER}|nửa) (?P<unit>ngày|hôm|tuần"
             r"|nguoi(?=$| nua| nhé| vì| đi| ,| duoc))",
             SPAN,
             _count_days,
@@ -79,19 +78,11 @@ def mark_times(sentence: Sentence) -> Sentence:
     )
 
 
-def _mark_english_dates(sentence: Sentence) -> Sentence:
-    for pattern in _ENGLISH_DATES:
-        sentence = sentence.mark(pattern, DAY, partial(_read_english_date, sentence))
+def _mark_english_times(sentence: Sentence) -> Sentence:
+    for word, readers in _ENGLISH_TIMES.items():
+        for pattern, read in readers.items():
+            sentence = sentence.mark_typed(pattern, word, read)
     return sentence
-
-
-def _read_english_date(sentence: Sentence, match: re.Match[str]) -> str | None:
-    """Return a date in numbers; None where “may” or “sep” is likely to be “mấy” or “sếp”."""
-    is_also_vietnamese = fold_text(match["month"]) in ("may", "sep")
-    if is_also_vietnamese and not _ENGLISH_LEAD.search(match.string[: match.start()]):
-        return None
-    numeric = write_months_as_numbers(sentence.extract(match).typed)
-    return numeric if re.fullmatch(_DATE, numeric) else None
 
 
 def list_other_days(sentence: Sentence) -> list[str]:
@@ -122,7 +113,7 @@ def _read_count(match: re.Match[str]) -> int:
 
 
 def _count_days(match: re.Match[str]) -> int | None:
-    is_weeks = fold_text(match["unit"]).startswith(("tu", "week"))
+    is_weeks = fold_text(match["unit"]).startswith("tu")
     return _read_count(match) * (_WEEK_DAYS if is_weeks else 1) or None
 
 
@@ -142,13 +133,7 @@ def read_moment(
     """
     days = sentence.list_values(DAY)
     typed_hours = sentence.list_values(HOUR)
-    match = sentence.find(
-        rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)"
-        rf"|buổi (?P<alone>{_PART})"
-    )
-    part = fold_text(match["part"] or match["after"] or match["alone"]) if match else ""
-    if match and match["part"] == "toi":  # also “tới”, until
-        part = ""
+    part = _find_part_of_day(sentence)
     if not days and not typed_hours and not (part and day):
         return None
     if list_other_days(sentence) or (not days and sentence.list_values(VAGUE)):
@@ -162,6 +147,20 @@ def read_moment(
     hour = typed_hours[0].to_time(part) if typed_hours else hours.get(part, hours.get(""))
     wording = days[-1] if days else f"{day or local_date(now):%d/%m/%Y}"
     return _read_day_at(wording, hour, now)
+
+
+def _find_part_of_day(sentence: Sentence) -> str:
+    """Return the part of the day that stands beside a day or an hour, as “sang”; else nothing."""
+    if named := sentence.find(f"(?:{DAY}|in the) ({'|'.join(english.PARTS)})"):
+        return english.PARTS[named[1].lower()]
+
+    match = sentence.find(
+        rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)"
+        rf"|buổi (?P<alone>{_PART})"
+    )
+    if match is None or match["part"] == "toi":  # also “tới”, until
+        return ""
+    return fold_text(match["part"] or match["after"] or match["alone"])
 
 
 def _read_day_at(wording: str, hour: time | None, now: datetime) -> datetime:
@@ -202,20 +201,20 @@ _USUAL_HOURS = {
     "cuoi sang": Hour(11, 0, "sang"),
     "cuoi chieu": Hour(16, 30, "chieu"),
 }
-_ENGLISH_PARTS = {"morning": "sang", "afternoon": "chieu", "evening": "toi", "tonight": "toi"}
 _PARTS = (
-    rf"(?:(?P<edge>đầu|cuối) (?:giờ )?)?(?:buổi )?(?P<part>{_PART}|{'|'.join(_ENGLISH_PARTS)})"
+    rf"(?:(?P<edge>đầu|cuối) (?:giờ )?)?(?:buổi |in the )?"
+    rf"(?P<part>{_PART}|{'|'.join(english.PARTS)})"
     r"(?: sớm)?(?! kiến| tạo| đa| thiểu)"
     r"|(?P<alone>đầu|cuối|hết(?= giờ)) (?:giờ(?: làm việc| làm)?|ngày)"
 )
-_COUNT = rf"(?P<count>{NUMBER}|nửa|an?)"
+_COUNT = rf"(?P<count>{NUMBER}|nửa)"
 _HALF = r"(?P<half> rưỡi| ?30(?: phút| p)?)?"
 _CLOCK_HOURS = rf"{_COUNT} ?(?:giờ|h|g){_HALF}"
 _AFTER = r"(?<=sau )(?<!thứ sau )(?<!tuần sau )(?<!tháng sau )"
 _DELAYS = (
     rf"{_CLOCK_HOURS}(?= nữa)",
     rf"{_AFTER}(?![7-9]|[0-9]{{2}}){_CLOCK_HOURS}(?! (?:{_PART}))",
-    rf"{_COUNT} (?:tiếng(?: đồng hồ)?|hours?){_HALF}",
+    rf"{_COUNT} tiếng(?: đồng hồ)?{_HALF}",
 )
 _EVENT = r"(?:(?:khi|ngày|giờ|hết|đến|cuộc|buổi) )*(?:hạn(?: nộp| chót| cuối)?|họp|hội nghị)"
 _DAY_MINUTES = 24 * 60
@@ -224,12 +223,11 @@ _AMOUNT = f"(?:{SPAN}|{MINUTES})"
 
 def mark_reminder_times(sentence: Sentence) -> Sentence:
     """Do what `mark_times` does, and also mark what is a time only beside “remind me”."""
-    sentence = _mark_english_dates(sentence)  # before “20th” is taken for a day of this month
+    sentence = _mark_english_times(sentence)  # before “20th” is taken for a day of this month
     for pattern in _DELAYS:
         sentence = sentence.mark(pattern, MINUTES, _count_delay)
     sentence = (
-        sentence.mark(r"[0-9:]{1,5} [ap]m", HOUR, _read_english_hour)
-        .mark(
+        sentence.mark(
             r"day ([0-9]{1,2})|(?:the )?([0-9]{1,2}) (?:st|nd|rd|th)(?=$| xrepeated| at| to)",
             DAY,
             lambda match: f"ngày {match[1] or match[2]}",
@@ -271,9 +269,9 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
     )
     timed = (
         mark_times(sentence)
-        .mark(r"([0-9]{1,3}) (?:p|ph|mins?|minutes?)", MINUTES, lambda match: int(match[1]))
+        .mark(r"([0-9]{1,3}) (?:p|ph)", MINUTES, lambda match: int(match[1]))
         .mark(
-            r"(?:^|(?<=trưa )|(?<=tối )|(?<=đêm )|(?<=xhour ))nay|today", DAY, lambda _: "hôm nay"
+            r"(?:^|(?<=trưa )|(?<=tối )|(?<=đêm )|(?<=xhour ))nay", DAY, lambda _: "hôm nay"
         )
         .mark(r"(?:hôm )?mốt(?<!mot)", DAY, lambda _: "ngày kia")
         .mark(r"đầu tháng ([0-9]{1,2})", DAY, lambda match: f"1/{match[1]}")
@@ -293,23 +291,19 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
     )
     return exact.mark(
         rf"trước (?:{_EVENT}(?: \S+){{0,4}}? |đó )?{_AMOUNT}|{_AMOUNT} trước {_EVENT}"
-        rf"|{SPAN} trước(?= {DAY})",
+        rf"|{SPAN} trước(?= {DAY})|{_AMOUNT} before the (?:deadline|meeting)",
         AHEAD,
         lambda match: _sum_durations(exact.extract(match)),
     )
 
 
 def _count_delay(match: re.Match[str]) -> int:
-    hours = 1 if match["count"].lower() in ("a", "an") else _read_count(match)
+    hours = _read_count(match)
     return hours * 60 + (30 if match["half"] or not hours else 0)
 
 
 def _read_spoken_hour(match: re.Match[str]) -> Hour:
     return Hour(read_small_number(match[1]), read_small_number(match[2]))
-
-
-def _read_english_hour(match: re.Match[str]) -> Hour | None:
-    return read_hour(match[0] if ":" in match[0] else match[0].replace(" ", "h "))
 
 
 def _read_part(match: re.Match[str]) -> Hour | None:
@@ -320,7 +314,7 @@ def _read_part(match: re.Match[str]) -> Hour | None:
     is_beside_time = is_after_time or after.startswith((f" {DAY}", f" {HOUR}", f" {REPEATED}"))
     if match[0] in ("toi", "sang", "dem") and not is_beside_time:
         return None
-    return _USUAL_HOURS.get(_ENGLISH_PARTS.get(words, words))
+    return _USUAL_HOURS.get(english.PARTS.get(words, words))
 
 
 def _read_to(sentence: Sentence, match: re.Match[str]) -> Hour:

@@ -22,8 +22,10 @@ _PERIODS = (
     r"|(?P<before>(?:kỳ|đợt|lần|quý|tháng) (?:trước|vừa rồi))"
     r"|(?P<half>(?:6|sáu) tháng(?: đầu(?: năm)?)?(?! cuối)|6 t|nửa đầu năm|giữa năm"
     r"|nửa năm(?: đầu| vừa rồi| qua)?(?! cuối| sau| nữa)"
-    r"|học (?:kỳ|kì) (?:1|i|một)|(?<!họp )(?<!nghị )sơ kết)"
-    r"|(?P<whole>(?:(?<=kỳ )|(?<=đợt )|(?<=điểm )|(?<=còn ))(?:tổng kết|cuối năm))"
+    r"|học (?:kỳ|kì) (?:1|i|một)|(?<!họp )(?<!nghị )sơ kết"
+    r"|mid ?year(?! meeting| conference)|first half(?: of the year)?)"
+    r"|(?P<whole>(?:(?<=kỳ )|(?<=đợt )|(?<=điểm )|(?<=còn ))(?:tổng kết|cuối năm)"
+    r"|year end(?= scores?| results?| rankings?| points))"
     r"|quý (?P<quarter>[1-4]|i{1,3}|iv|một|hai|ba|bốn)|tháng (?P<month>1[0-2]|[1-9])"
 )
 _QUARTERS = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}

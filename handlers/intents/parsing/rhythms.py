@@ -6,6 +6,7 @@ from datetime import date, datetime
 from typing import NamedTuple
 
 from handlers.intents.parsing import dates_and_times as times
+from handlers.intents.parsing import english_times
 from handlers.intents.parsing.dates_and_times import DAY, NUMBER, REPEATED
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from models.reminders.refusals import OtherRhythm
@@ -35,7 +36,7 @@ _UNIT = (
     r"|(?:minute|hour|day|weekday|week|fortnight|month|quarter|year)s?)"
 )
 _COUNT = rf"(?P<count>{NUMBER}|nửa|other|two|three)"
-_WEEKDAY = rf"{times.WEEKDAY}|{times.ENGLISH_WEEKDAY}"
+_WEEKDAY = rf"{times.WEEKDAY}|{english_times.WEEKDAY}"
 _PART = r"(?:buổi )?(?:sáng|trưa|chiều|tối|đêm|morning|afternoon|evening)"
 _ONCE = r"(?:một|1) lần"
 # “Ngân hàng” is a bank, and without diacritics “giấy mời” ends like “mỗi”.

@@ -131,10 +131,27 @@ class Sentence:
 
     def mark(self, pattern: str, word: str, read: Callable[[re.Match[str]], Any]) -> Self:
         """Put a slot in place of every match for which `read` returns a value."""
+        return self._mark_as_in(self, pattern, word, read)
+
+    def mark_typed(self, pattern: str, word: str, read: Callable[[re.Match[str]], Any]) -> Self:
+        """Do what `mark` does, by the words as typed: “noon” and “six” look like Telex keys."""
+        return self._mark_as_in(self._unconverted, pattern, word, read)
+
+    @cached_property
+    def _unconverted(self) -> Self:
+        tokens = []
+        for token in self.tokens:
+            typed = self.text[token.start : token.end].strip().lower()
+            tokens.append(token._replace(word=typed) if typed and token.value is None else token)
+        return replace(self, tokens=tuple(tokens))
+
+    def _mark_as_in(
+        self, spelling: Self, pattern: str, word: str, read: Callable[[re.Match[str]], Any]
+    ) -> Self:
         marked = self
-        for match in reversed(list(compile_pattern(pattern).finditer(self.line))):
+        for match in reversed(list(compile_pattern(pattern).finditer(spelling.line))):
             if (value := read(match)) is not None:
-                marked = marked.merge(*self.locate(match), word, value)
+                marked = marked.merge(*spelling.locate(match), word, value)
         return marked
 
     def list_values(self, word: str) -> list[Any]:
