@@ -9,14 +9,14 @@ from collections import defaultdict
 from sqlmodel import Session
 
 from handlers import advertised
-from handlers.intents.classifier.models import classify, find_joint
+from handlers.intents.classifier.models import SURE, classify, find_joint
 from handlers.intents.definitions import load_intents, load_matcher
 from handlers.intents.parsing.dates_and_times import mark_times
 from handlers.intents.parsing.grammar import is_question
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import LIKELY
-from handlers.intents.request import CLEAR, LONGEST, SURE
+from handlers.intents.request import LONGEST
 from models.people.access import Actor
 from models.people.actions.preferences import switch_active_seat, switch_to_head_seat
 from models.people.rules.zalo_posts import CALLS_FOR_VOTE, GroupQuestion
@@ -45,7 +45,7 @@ def read_question(text: str, *, is_mention: bool) -> GroupQuestion:
     if text.startswith("/"):
         return _read_command(text)
     sentence = mark_times(Sentence.read(text[:LONGEST]))
-    question = _classify_sentence(sentence, SURE)
+    question = _classify_sentence(sentence)
     if question is GroupQuestion.NEW_VOTE or CALLS_FOR_VOTE.match(fold_text(text)):
         return GroupQuestion.NEW_VOTE
     has_two_requests = len(sentence.tokens) > 1 and find_joint(sentence)[1] >= LIKELY
@@ -62,7 +62,7 @@ def read_request(text: str) -> GroupQuestion | None:
     """Classify talk that the bot only overhears; None unless it plainly opens or casts a vote."""
     if text.startswith("/"):
         return _read_command(text)
-    if _classify_sentence(Sentence.read(text[:LONGEST]), CLEAR) is GroupQuestion.NEW_VOTE:
+    if _classify_sentence(Sentence.read(text[:LONGEST])) is GroupQuestion.NEW_VOTE:
         return GroupQuestion.NEW_VOTE
     return GroupQuestion.CHOICE if _states_opinion(text) else None
 
@@ -74,22 +74,22 @@ def _read_command(text: str) -> GroupQuestion:
         return command.in_group
 
     words = " ".join(load_matcher().separate_words(name))
-    question = _classify_sentence(Sentence.read(words), SURE)
+    question = _classify_sentence(Sentence.read(words))
     # A name such as /bophieu opens a vote, or else the ballot.
     if question is GroupQuestion.CHOICE or read_request(text.lstrip("/")) is GroupQuestion.NEW_VOTE:
         return GroupQuestion.NEW_VOTE
     return GroupQuestion.PERSONAL if question is GroupQuestion.UNKNOWN else question
 
 
-def _classify_sentence(sentence: Sentence, least: float) -> GroupQuestion:
-    """Add up the intents that a group treats alike; UNKNOWN unless one sum has this probability."""
+def _classify_sentence(sentence: Sentence) -> GroupQuestion:
+    """Add up the intents that a group treats alike; UNKNOWN unless one sum is sure."""
     if not sentence.tokens:
         return GroupQuestion.UNKNOWN
     sums = defaultdict[GroupQuestion, float](float)
     for label, probability in classify(sentence):
         other = GroupQuestion.PERSONAL if label in load_intents() else GroupQuestion.UNKNOWN
         sums[_BY_INTENT.get(label, other)] += probability
-    return next((question for question in sums if sums[question] >= least), GroupQuestion.UNKNOWN)
+    return next((question for question in sums if sums[question] >= SURE), GroupQuestion.UNKNOWN)
 
 
 def _states_opinion(text: str) -> bool:

@@ -248,7 +248,7 @@ def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> b
     """Say whether a screen that waits for its main button stays below the reply."""
     if not place.is_confirmation or may_replace_confirmation(facts, request):
         return False
-    if request.is_sure and not (request.is_answered or request.is_guess):
+    if request.is_sure and not request.is_answered:
         return False
     return request.is_answered or not facts.votes  # any other text may be somebody's choice
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 
 from handlers.intents.answering.guides import link_guide
 from handlers.intents.answering.small_talk import Remark
+from handlers.intents.classifier.models import SURE
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command
 from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
@@ -58,8 +59,6 @@ _NAMED_ROWS = frozenset({"appraised_sheet", *_NAMED_DISPUTES})
 _DICTATED_TO = ("explaining.item", "appraisal.item")
 """The screens whose fields show a sentence's rest as a draft, and never save it."""
 _SHORT = 5
-OPENS_FORM = 0.8
-"""The probability from which a request may open a screen that asks for text."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,9 +115,9 @@ class Request:
         )
 
     @property
-    def is_guess(self) -> bool:
-        """Whether it was taken as meant, though it is too unlikely to open a form."""
-        return 0 < self.certainty < OPENS_FORM
+    def is_clear(self) -> bool:
+        """Whether the words alone say so, and the reading was not chosen for want of a better."""
+        return self.certainty >= SURE
 
     @property
     def is_answered(self) -> bool:

@@ -28,7 +28,7 @@ from handlers.intents.parsing.splitting import read_message
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
-from handlers.intents.request import CLEAR, LONGEST, SURE, extract_meaningful_words
+from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.route import pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -92,7 +92,7 @@ def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply:
         return ""
     requests = read_message(turn, turn.text, place.exchange)
     first = requests[0]
-    is_order = first.command and first.command.verb in _SENDING_VERBS and first.certainty >= CLEAR
+    is_order = first.command and first.command.verb in _SENDING_VERBS
     if is_order and may_replace_confirmation(Facts(turn), first):
         return serve_requests(turn, requests)
     return ""
@@ -182,7 +182,7 @@ def _add_to_command(
 
 def may_replace_confirmation(facts: Facts, request: Request) -> bool:
     """Say whether a request is so clear an order that it may replace an open confirmation."""
-    if request.is_question or request.is_guess:
+    if request.is_question:
         return False
     if request.command:
         return not confirmation.find_unmet_precondition(facts, request.command)
@@ -261,7 +261,7 @@ def serve_beside_slot(turn: Turn, place: TypingPlace) -> Reply | None:
     is_title = is_call and unpack(place.asks)[1] == (CommandSlot.NAME,)
     may_be_reason = is_prose and first.remark is Remark.CHAT
     if (
-        first.certainty < (CLEAR if is_prose else SURE)
+        not first.is_clear
         or first.intents == ("unit",)
         or may_be_reason
         or (is_title and not _is_for_bot(turn, first))

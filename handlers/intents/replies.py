@@ -48,20 +48,15 @@ class ScreenOpening(NamedTuple):
     link: Button
     notice: Markup = NO_WORDS
     is_explicit: bool = False
-    is_guess: bool = False
     is_question: bool = False
 
     def is_only_offered(self, screen: Screen) -> bool:
         """Say whether a button stands in for the screen.
 
-        No guess opens a form, and no question opens a draft, which would take any further text.
+        No question opens a draft, which would take any further text.
         """
-        if self.is_question and screen.asks and isinstance(get_kind(screen.asks), OwnDraft):
-            return True
-        layout = screen.layout
-        is_prompt = layout is None or layout.question or layout.kind == "question"
-        is_form = screen.fills or (screen.asks and is_prompt)
-        return bool(self.is_guess and is_form)
+        is_draft = bool(screen.asks) and isinstance(get_kind(screen.asks), OwnDraft)
+        return self.is_question and is_draft
 
 
 def render_route(turn: Turn, route: str) -> Screen:
@@ -116,14 +111,13 @@ def _find_lack(turn: Turn, command: Command) -> str:
 def _serve_one(turn: Turn, request: Request) -> Screen | ScreenOpening:
     if request.command and not _find_lack(turn, request.command):
         confirmation = card.render_command(Facts(turn), request.command)
-        if not ((request.is_question or request.is_guess) and confirmation.asks):
+        if not (request.is_question and confirmation.asks):
             return confirmation
     has_question = request.intents == ("ask_head",) and len(request.text.split()) > _BARE_WISH
     if request.is_sure and not request.strangers and not has_question:
         notice = _mention_unused(turn, request)
         link = request.offers[0]
-        is_guess = request.is_guess and not request.is_explicit
-        opening = ScreenOpening(link, notice, request.is_explicit, is_guess, request.is_question)
+        opening = ScreenOpening(link, notice, request.is_explicit, request.is_question)
         return pass_on_dictated(turn, link, request.dictated) or opening
     return render_offers(turn, request)
 
@@ -170,7 +164,7 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     if request.strangers and request.is_understood:
         link = button(t("The cluster"), "ask.answer", "offices")
         return explain_unknown_name(Facts(turn), request.strangers[0]), [link]
-    if not request.is_sure or (request.is_guess and not request.is_answered):
+    if not request.is_sure:
         return _explain_doubt(turn, request)
     if not request.is_answered:
         sentence = join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request))

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 from handlers.intents.answering.guides import search_guides
 from handlers.intents.classifier.features import FIELDS
-from handlers.intents.classifier.models import ANSWER, classify
+from handlers.intents.classifier.models import ANSWER, SURE, classify
 from handlers.intents.classifier.network import Guess
 from handlers.intents.commands.free_text import EVERYBODY, PERSON
 from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, continues_last, find_follow_up
-from handlers.intents.interpretation import OPENS_FORM, Request, read_as_intent
+from handlers.intents.interpretation import Request, read_as_intent
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.normalization import Words, drop_courtesies
 from handlers.intents.parsing.sentence import BREAKS, Sentence
@@ -21,10 +21,8 @@ from models.shared.text import fold_text
 
 LONGEST = 400
 """The most characters in a request; a longer text is not matched."""
-SURE, POSSIBLE = 0.6, 0.03
-"""The probability that needs no asking back, and the least that is offered."""
-CLEAR = 0.8
-"""The probability from which a text in an open field is taken for a request."""
+POSSIBLE = 0.03
+"""The least probability of a reading that is offered."""
 OFFERED = 3
 BY_TITLE = 0.6
 """The probability of an item whose title holds the whole request."""
@@ -112,7 +110,7 @@ def _weigh_guesses(
         total -= probability - weight
         same = readings.setdefault(request.outcome, request)
         best = readings[request.outcome] = replace(same, certainty=same.certainty + weight)
-        if best.is_settled and best.certainty >= OPENS_FORM * total:
+        if best.is_settled and best.certainty >= SURE * total:
             break
     ranked = sorted(readings.values(), key=lambda request: -request.certainty)
     if ranked and ranked[0].is_settled and ranked[0].certainty >= SURE * total:

@@ -25,6 +25,8 @@ ANSWER = "answer"
 """The label of a text that is meant for the open field, or else for nobody."""
 PAIR = "two"
 """The label of a message with two requests."""
+SURE = 0.8
+"""The probability from which a reading is served; below it, the bot offers choices."""
 _UNLIKELY = 0.02
 _DOUBTFUL = 0.2
 

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from handlers.formatting import capitalise
-from handlers.intents.classifier.models import FreeTextKind, classify
+from handlers.intents.classifier.models import SURE, FreeTextKind, classify
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.free_text import (
     EVERYBODY,
@@ -49,7 +49,6 @@ WRITTEN = (Verb.ANNOUNCE, Verb.OBJECT)
 """The commands whose point is a text that their writer has composed."""
 _LONGEST_SLOT = 300
 _LOOSE_WORDS = 7
-_OTHER_REQUEST = 0.8
 
 
 def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> Command:
@@ -229,7 +228,7 @@ def _asks_nothing_new(
     label, probability = classify(sentence)[0]
     is_order = label in load_intents() and label not in (command.intent, *_OF_A_UNIT)
     is_negated = sentence.find("đừng|không cần|khoan")
-    return bool(is_loose) and not is_negated and not (is_order and probability >= _OTHER_REQUEST)
+    return bool(is_loose) and not is_negated and not (is_order and probability >= SURE)
 
 
 def _combine_units(

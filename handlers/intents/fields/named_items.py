@@ -18,7 +18,7 @@ from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply
-from handlers.intents.request import CLEAR, LONGEST
+from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT
@@ -301,8 +301,7 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
         return request.is_settled or bool(
             first.words.split()[1:] and not any(map(str.isdigit, first.words))
         )
-    is_other = request.is_understood or request.is_refusal
-    return is_other and (request.certainty >= CLEAR or not place.is_at_sheet)
+    return request.is_understood or request.is_refusal
 
 
 def _link_clause(turn: Turn, sheet: SheetView, clause: Clause, item: Item) -> Button:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
-from handlers.intents.conversation_keys import GUESSED, PROPOSAL, SET_ASIDE
+from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import (
@@ -37,7 +37,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening, compose_reply, keep_text, serve_requests
 from handlers.intents.reply_view import add_reply
-from handlers.intents.request import CLEAR, LONGEST, extract_meaningful_words
+from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.questions import RuleTopic
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.typed_confirmations import POLITE
@@ -78,7 +78,7 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         # A calculation that asks nothing states the result: “trừ 1 điểm, vậy còn 14”.
         if first.intents == ("what_if",):
             first = Request(text=text)
-        if not (first.is_understood and first.certainty >= CLEAR) and (
+        if not (first.is_understood and first.is_clear) and (
             saved := link_saved_item(Facts(turn), text, place.exchange)
         ):
             return _offer_both_items(turn, place, saved)
@@ -94,8 +94,7 @@ def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply | None:
     first = requests[0]
     if first.command is None or first.command.verb in _ABOUT_MEETING:
         return None
-    is_clear = first.certainty >= CLEAR and may_replace_confirmation(Facts(turn), first)
-    return serve_requests(turn, requests) if is_clear else None
+    return serve_requests(turn, requests) if may_replace_confirmation(Facts(turn), first) else None
 
 
 def _ask_about_item(turn: Turn, place: TypingPlace, sentence: Sentence, unsure: Request) -> Request:
@@ -179,7 +178,7 @@ def _is_for_bot(
 ) -> bool:
     """Say whether a text that the field could take is rather a question, a request or a pause."""
     kind = get_kind(place.asks)
-    is_clear = request.certainty >= CLEAR
+    is_clear = request.is_clear
     if is_clear and (request.is_refusal or request.is_skip or request.remark is Remark.LATER):
         return True
     words = extract_meaningful_words(turn.text)
@@ -216,10 +215,7 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     first = requests[0]
     if first.is_skip:
         return handle_control_word(turn, place, ControlWord.SKIP)
-    # In Zalo an offer costs a further message each way, so even a guess is followed.
-    may_leave = turn.by_zalo or turn.kept.get(GUESSED) == place.asks or not first.is_guess
-    may_leave = may_leave or (place.is_at_sheet and not place.is_at_item)
-    may_leave = may_leave and not (place.holds_input or PROPOSAL in turn.kept)
+    may_leave = not (place.holds_input or PROPOSAL in turn.kept)
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:
         return serve_requests(turn, requests)

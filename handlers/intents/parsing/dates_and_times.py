@@ -270,9 +270,7 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
     timed = (
         mark_times(sentence)
         .mark(r"([0-9]{1,3}) (?:p|ph)", MINUTES, lambda match: int(match[1]))
-        .mark(
-            r"(?:^|(?<=trưa )|(?<=tối )|(?<=đêm )|(?<=xhour ))nay", DAY, lambda _: "hôm nay"
-        )
+        .mark(r"(?:^|(?<=trưa )|(?<=tối )|(?<=đêm )|(?<=xhour ))nay", DAY, lambda _: "hôm nay")
         .mark(r"(?:hôm )?mốt(?<!mot)", DAY, lambda _: "ngày kia")
         .mark(r"đầu tháng ([0-9]{1,2})", DAY, lambda match: f"1/{match[1]}")
         .mark(

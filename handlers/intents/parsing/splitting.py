@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from handlers.formatting import capitalise
-from handlers.intents.classifier.models import find_joint
+from handlers.intents.classifier.models import SURE, find_joint
 from handlers.intents.commands.command import Command, Verb
 from handlers.intents.commands.vote_question import cut_off_order
 from handlers.intents.definitions import UNIT
@@ -23,7 +23,6 @@ LONGEST_DICTATED = 3000
 """The most characters in a message that dictates an announcement."""
 LIKELY, POSSIBLE = 0.5, 0.12
 """The probabilities of a joint from which its parts are two requests: any, and two clear ones."""
-CLEAR = 0.85
 _SHORTEST_PAIR = 5
 _BETWEEN_QUESTIONS = r"[,;?]|và|với lại"
 _SHORTEST_QUESTION = 3
@@ -148,14 +147,14 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     second = read_as_request(facts.renew(), rest, recall_request(first, last))
     both = (first, second)
     if {"announce", "quick_vote"}.intersection(first.intents):  # its text may look like a request
-        are_requests = likelihood >= CLEAR and bool(first.command) and second.is_understood
+        are_requests = likelihood >= SURE and bool(first.command) and second.is_understood
     elif likelihood >= LIKELY:
         are_requests = all(request.is_understood or request.offers for request in both)
         are_requests = are_requests and any(request.is_understood for request in both)
     else:
-        are_requests = all(x.is_understood and x.certainty >= CLEAR for x in both)
+        are_requests = all(request.is_understood for request in both)
     # A part that is no request by itself may be the other's condition or correction.
-    unclear = [x.text for x in both if not x.is_understood or (x.command and x.is_guess)]
+    unclear = [x.text for x in both if not x.is_understood]
     pair = [replace(x, unused=(*unclear,)) if x.command and unclear else x for x in both]
     return pair if are_requests and _differ(first, second) else []
 
