@@ -18,7 +18,7 @@ from handlers.intents.classifier.features import (
 )
 from handlers.intents.classifier.models import PAIR, FreeTextKind, locate_model
 from handlers.intents.parsing.sentence import BREAKS
-from tests.intents.training.examples import Example, load_examples, spell_out
+from tests.intents.training.examples import Example, load_examples, spell_out, vary_english_examples
 from tests.intents.training.network import train_network
 
 NO_REQUEST = {"greeting", "thanks", "noted", "later", "chat", "answer", "skip"}
@@ -117,6 +117,7 @@ def train_tagger(data, **parameters):
 
 def train_model(name, examples):
     rng = Random(1)  # noqa: S311 - the same model each time
+    examples = [*examples, *vary_english_examples(rng)]
     if name == "intents":
         return train_network(list(describe_intents(examples, rng)), width=112, epochs=12)
     if name == "pairs":

@@ -29,6 +29,10 @@ FOLDER = Path(__file__).with_name("examples")
 TODAY = date(2026, 11, 10)
 _LINE = re.compile(r"(?:(?P<context>[a-z_-]+) > )?(?:(?P<labels>\w+ \w+) = )?(?P<text>.+)")
 _MARK = re.compile(r"\[(text|place|name|title):([^\]]*)\]|(\|\|)")
+_COURTESIES = (
+    *("{}", "{} please", "{}, thanks", "{}. Thank you.", "Hi, {}", "Hello. {}", "ok {}"),
+    *("Good morning, {}", "Sorry, {}", "One more thing, {}", "Actually, {}", "Right, {}"),
+)
 
 
 class Example(NamedTuple):
@@ -67,6 +71,17 @@ def load_examples():
     return short + [
         example for file in files for example in parse_examples(file.read_text("utf-8"))
     ]
+
+
+def vary_english_examples(rng):
+    """Yield each English request once more, with a courtesy before or after it.
+
+    English has few phrases, so that most of its words would be too rare to get weights.
+    """
+    for file in sorted(FOLDER.glob("english_*.txt")):
+        for example in parse_examples(file.read_text("utf-8")):
+            frame = "{}" if example.context else rng.choice(_COURTESIES)
+            yield example._replace(text=frame.format(example.text.rstrip(".")))
 
 
 @cache
