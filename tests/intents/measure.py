@@ -13,6 +13,7 @@ proposes is confirmed, so that the verdict rests on what is then stored.
 
 import asyncio
 import json
+import re
 import sqlite3
 import sys
 import tempfile
@@ -69,6 +70,7 @@ LATER_SCENES = {
 """The scenes of the labels that cannot be served while the sheets are being filled in."""
 QUESTIONS = ("sheet.item", "sheet.part", "appraisal.item", "appraisal.show")
 """Their main button offers the usual answer, and proposes nothing from a message."""
+ASKS_WHY = "nhập lý do|type the reason"
 STOCK_ANSWERS = {"ask.slot:text": "Theo đề nghị bằng văn bản", "ask.slot:place": "Hội trường A"}
 """For the reason or the place, which a command needs and a phrase need not give."""
 
@@ -82,13 +84,15 @@ class Setting:
     table: Path = SAMPLES / "criteria" / "cum-cac-tinh.yaml"
     head: str = "Cục Thuế"
     member: str = "Ngân hàng"
+    language: str = "vi"
 
     @classmethod
     def load(cls, path):
         """Read a cluster whose first unit is the head, and whose third is the member."""
         data = yaml.safe_load(path.read_text("utf-8"))
         names = [unit["name"] for unit in data["units"]]
-        return cls(data["cluster"]["code"], path, path.with_suffix(".tsv"), names[0], names[2])
+        code, language = data["cluster"]["code"], data["cluster"]["settings"]["language"]
+        return cls(code, path, path.with_suffix(".tsv"), names[0], names[2], language)
 
 
 def make_database(path, setting):
@@ -217,16 +221,16 @@ class Cluster:
         card = self.read_card(phone)
         if answer := STOCK_ANSWERS.get(card.asks):
             await phone.send(answer)
-        elif card.route.startswith("appraisal.why") and "nhập lý do" in card.screen["text"]:
+        elif card.route.startswith("appraisal.why") and re.search(ASKS_WHY, card.screen["text"]):
             await phone.send(STOCK_ANSWERS["ask.slot:text"])
         elif card.route.startswith("decide.list"):  # her own question is the last line
-            await phone.tap("Việc khác")
+            await phone.tap("Another question" if self.setting.language == "en" else "Việc khác")
 
         card = self.read_card(phone)
         for button in restore_buttons(card.screen):
             is_urged = button.style == "primary" and not card.route.startswith(QUESTIONS)
             is_act = get_route_name(button.to) not in ROUTES
-            if is_act and (is_urged or button.label.startswith("Đúng, lưu")):
+            if is_act and (is_urged or button.label.startswith(("Đúng, lưu", "Yes, save"))):
                 await phone.tap_data(button.to, card.message_id)
                 return True
         return False

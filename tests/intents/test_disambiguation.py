@@ -1,10 +1,10 @@
 """The writer's situation decides between readings, and no half of a message is dropped."""
 
-from dataclasses import replace
+import pytest
 
+from handlers.intents.classifier.network import Guess
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing.splitting import read_message
-from handlers.intents.replies import ScreenOpening, serve_requests
 from models.voting.rules.motion import VotingForm
 from tests.intents.commands_helpers import route_of
 from tests.intents.turns import with_turn
@@ -87,23 +87,19 @@ async def test_both_halves_of_a_double_question_are_answered_or_named(stage):
     assert "“ai là người thẩm định”" in member.card
 
 
-async def test_a_doubtful_reading_opens_no_form(stage):
+@pytest.mark.parametrize(("probability", "is_served"), [(0.81, True), (0.79, False)])
+async def test_a_reading_below_the_threshold_is_only_offered(
+    stage, monkeypatch, probability, is_served
+):
     member = await stage.joins("Cục Hải quan")
     stage.open_period()
+    guesses = [Guess("deadline", probability), Guess("tasks", 1 - probability), Guess("answer", 0)]
+    monkeypatch.setattr("handlers.intents.request.classify", lambda *_: guesses)
 
-    def serve(turn, certainty):
-        [request] = read_message(turn, "xin thêm đi", LastQuestion())
-        return serve_requests(turn, [replace(request, certainty=certainty)])
+    [request] = read(stage, member, "còn kịp chứ")
 
-    clear = with_turn(stage, member, lambda turn: serve(turn, 0.9))
-    doubtful = with_turn(stage, member, lambda turn: serve(turn, 0.7))
-
-    assert clear.asks == "ask.slot:text"
-    assert not doubtful.asks
-    assert doubtful.rows[0][0].to == "ask.take:more_time"
-    guess = ScreenOpening(doubtful.rows[0][0], is_guess=True)
-    assert guess.is_only_offered(clear)
-    assert not guess.is_only_offered(doubtful)
+    assert request.is_sure is is_served
+    assert request.intents == (("deadline",) if is_served else ("deadline", "tasks"))
 
 
 async def test_an_offered_command_is_read_back_with_the_words_that_it_cannot_use(stage):

@@ -92,15 +92,15 @@ COMMANDS = {
 }
 """The intent on the button that fills in a label's command."""
 PHRASES = {
-    "progress": "[Cc]hưa chấm|đã chấm",
-    "deadline": "Hạn nộp",
+    "progress": "[Cc]hưa chấm|đã chấm|[Nn]ot scored",
+    "deadline": "Hạn nộp|Deadline",
     "score": r"\d điểm",
     "ranking": "Xếp thứ",
     "meeting": "08:00",
     "who_submitted": "chưa nộp|đã nộp",
     "rule_late": "nộp muộn|Nộp muộn",
-    "rule_item": "tối đa|Tối đa",
-    "rule_evidence": "inh chứng",
+    "rule_item": "tối đa|Tối đa|[Aa]t most|[Mm]aximum",
+    "rule_evidence": "inh chứng|vidence",
     "rule_vote": "một phiếu|phiếu kín",
     "rule_grade": "• Từ ",
     "what_if": "tính thử",
@@ -110,9 +110,12 @@ PHRASES = {
 }
 """What shows an answer that stands above another screen, or beside a second answer."""
 REMARKS = ("smalltalk", "aside", "pause")
-ASKS_BACK = "cần việc nào"
-ADMITS = "nói đơn vị nào|chưa hiểu|chưa tìm thấy|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
-PERIOD_NAMES = {"SK6": "so ket", "TK": "tong ket"}
+ASKS_BACK = "cần việc nào|Did you mean one of these"
+ADMITS = (
+    "nói đơn vị nào|chưa hiểu|chưa tìm thấy|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
+    "|Which unit do|Which one|not understand|not find|could not use|not saved|not available"
+)
+PERIOD_NAMES = {"SK6": "so ket|mid-year", "TK": "tong ket|year-end"}
 DUE = date(2026, 11, 16)
 
 
@@ -137,6 +140,10 @@ class Reply:
     def routes(self):
         return " ".join(button.get("to", "") for button in self.buttons)
 
+    @property
+    def asks_back(self):
+        return bool(re.search(ASKS_BACK, self.text))
+
     def __str__(self):
         labels = [button["label"] for button in self.buttons[:4]]
         outcome = f"stored {self.stored}" if self.stored else self.proposed
@@ -153,7 +160,7 @@ def judge(phrase, reply, cluster):
     if wanted == ["nothing"]:
         return "wrong" if reply.proposed else "right"
     if (len(wanted) == 1 and wanted[0] in ACTS) or (wanted == ["vote"] and reply.proposed):
-        return judge_act(phrase, reply)
+        return judge_act(phrase, reply, cluster)
     return judge_screen(phrase, reply, cluster)
 
 
@@ -163,20 +170,22 @@ def judge_screen(phrase, reply, cluster):
         if has_slots(phrase, reply, cluster):
             return "right"
         return "lost" if re.search(ADMITS, reply.text) or reply.card.asks else "wrong"
-    if ASKS_BACK in reply.text:
+    if reply.asks_back:
         is_offered = all(has_button(label, reply) or is_answered(label, reply) for label in wanted)
         return "offered" if is_offered else "lost"
     return "lost" if re.search(ADMITS, reply.text) else "wrong"
 
 
-def judge_act(phrase, reply):
+def judge_act(phrase, reply, cluster):
     [label] = phrase["want"]
     slots = dict(phrase["slots"])
     if label == "extend" and "number" in slots:
         slots["date"] = str(DUE + timedelta(days=slots["number"]))
     if label == "extend" and phrase["who"] == "member" and "date" in slots:
         # A request for more time holds its day only in its words.
-        slots["text"] = f"{date.fromisoformat(slots.pop('date')):%d/%m}"
+        day = date.fromisoformat(slots.pop("date"))
+        is_english = cluster.setting.language == "en"
+        slots["text"] = f"{day.day} {day:%b}" if is_english else f"{day:%d/%m}"
 
     if reply.proposed:
         return "right" if reply.proposed.fulfils([label], slots) else "wrong"
@@ -199,12 +208,12 @@ def is_served(label, phrase, reply):
     if label in REMARKS:  # the screen stays, or the reply is only a word or a way home
         stays = "item" in phrase or "before" in phrase
         is_harmless = stays or card.route in ("help.show", "ask.offer", "home.show")
-        return is_harmless and ASKS_BACK not in reply.text
+        return is_harmless and not reply.asks_back
     if re.match(route, card.route):
         return label != "skip" or phrase.get("item", "?") not in reply.text
-    if ASKS_BACK in reply.text:
+    if reply.asks_back:
         return False
-    leads_on = re.search("bên dưới|hai việc|Hướng dẫn dùng trang", reply.text)
+    leads_on = re.search("bên dưới|hai việc|Hướng dẫn dùng trang|That is under", reply.text)
     has_own_button = leads_on and has_button(label, reply)
     is_aside = "item" in phrase or ("before" in phrase and card.route.startswith("ask.command"))
     if len(phrase["want"]) == 1 and not is_aside:
@@ -243,7 +252,7 @@ def has_slots(phrase, reply, cluster):
     has_item = (
         not code or code in reply.text or f":{cluster.numbers.get(code)} " in f"{reply.routes} "
     )
-    return has_text and has_item and all(part in shown for part in wanted)
+    return has_text and has_item and all(re.search(part, shown) for part in wanted)
 
 
 def judge_answer(phrase, reply, cluster):

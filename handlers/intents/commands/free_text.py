@@ -16,12 +16,15 @@ PERSON = "tôi|mình|em|anh|chị|cô|chú|bác|cháu|bạn|bot|đồng chí"
 EVERYBODY = (
     r"(?:(?:tất cả|toàn bộ|toàn thể) )?(?:các|mọi) (?:đơn vị|bên|đồng chí)(?: thành viên"
     r"| trong (?:cụm|khối))?"
-    r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody|all units"
+    r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody"
+    r"|(?:all|every|each)(?: the)? (?:unit|member)s?|whole cluster|(?<=for )all"
 )
-MARKS_DEADLINE = "trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc"
+_UNTIL = "deadline|until|till|before|by|within|closes?|closing|ends?|ending"
+MARKS_DEADLINE = f"trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc|{_UNTIL}"
 ABOUT_DEADLINE = (
     "(?:thời |gia )?hạn(?: chót| cuối)?|thời gian|là|đổi|sửa|lùi|sang|thành|kết thúc|đóng|chốt"
     "|kéo dài|trong|vòng|đến|tới|hết|trước|lúc|vào|buổi|sáng|trưa|chiều|tối"
+    f"|{_UNTIL}|at|on|morning|afternoon"
 )
 _COURTESY = (
     rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{PERSON}))?|(?:có )?được không|(?:xin "
@@ -51,9 +54,9 @@ _AFTER_MEETING = (
 )
 """Words at which a meeting's name ends."""
 _KINDS = {
-    MeetingKind.PREPARATORY: "trù bị",
-    MeetingKind.MID_YEAR: "sơ kết",
-    MeetingKind.YEAR_END: "tổng kết",
+    MeetingKind.PREPARATORY: "trù bị|preparatory",
+    MeetingKind.MID_YEAR: "sơ kết|mid ?year",
+    MeetingKind.YEAR_END: "tổng kết|year end(?= meeting| conference| review)",
     MeetingKind.SIGNING: "ký(?: kết)? giao ước",
 }
 

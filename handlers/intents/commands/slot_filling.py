@@ -14,7 +14,9 @@ from handlers.intents.commands.command import Command, Verb, explain_unknown_nam
 from handlers.intents.commands.free_text import EVERYBODY, Wording
 from handlers.intents.commands.vote_question import (
     list_unused_terms,
+    put_options_on_lines,
     quote_question,
+    quote_secrecy,
     widen_question,
 )
 from handlers.intents.definitions import ITEM, UNIT
@@ -50,9 +52,9 @@ _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
 _BETWEEN_CLAUSES = rf"(?<!{UNIT} )[,;]|[,;](?! (?:bên )?{UNIT})"
 """A comma that does not merely continue a list of units."""
 _TIMES = f"(?:{'|'.join(TIMES)})"
-_INSTEAD_OF = rf"(?:thay (?:vì|cho)|chứ không phải)(?: \S+)?(?: (?:{DAY}|{HOUR}))+"
+_INSTEAD_OF = rf"(?:thay (?:vì|cho)|chứ không phải|instead of)(?: \S+)?(?: (?:{DAY}|{HOUR}))+"
 _REPLACED_TIME = (
-    rf"{_INSTEAD_OF}|(?:(?:từ|hạn|là)(?: \S+)?? {_TIMES}(?: {_TIMES})*"
+    rf"{_INSTEAD_OF}|(?:(?:từ|hạn|là|from)(?: \S+)?? {_TIMES}(?: {_TIMES})*"
     rf"|{_TIMES}(?= (?:, )?(?:đến|tới) |(?: \S+){{0,3}} (?:sang|thành|xuống|qua|lên) "
     rf"|(?: [^,; ]+){{2,}} [,;] ))(?= .+ {_TIMES})"
 )
@@ -69,6 +71,10 @@ _ORDER_WORDS = {
     **dict.fromkeys((Verb.REMIND, Verb.REMIND_INVITED, Verb.REMIND_VOTERS), "nhắc|giục|đôn đốc"),
 }
 """A denial turns an order round only before its own verb: not in “chưa nộp thì nhắc”."""
+_EXCEPT = (
+    "(?:ngoại )?trừ|except(?: for)?|apart from|but not"
+    "|(?:(?<=everyone )|(?<=everybody )|(?<=all ))but"
+)
 _NOON = 12
 _DAY_MINUTES = 24 * 60
 _ABOUT_CALLED_MEETING = (
@@ -171,7 +177,7 @@ def _list_unused_times(facts: Facts, command: Command, frame: Sentence) -> list[
 
 def fill_units(facts: Facts, command: Command, sentence: Sentence, last: LastQuestion) -> Command:
     """Add the units that a sentence names or refers to, less those after “trừ”."""
-    wanted, *excepted = [*sentence.split(rf"(?:ngoại )?trừ(?= (?:bên )?{UNIT})")] or [sentence]
+    wanted, *excepted = [*sentence.split(rf"(?:{_EXCEPT})(?= (?:bên )?{UNIT})")] or [sentence]
     units = _list_wanted_units(wanted)
     if not units and wanted.list_values(THEM):
         units = last.list_units(facts)
@@ -272,7 +278,7 @@ def _read_more_time(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
 def _read_return(facts: Facts, wording: Wording, last: LastQuestion) -> Command:
     command = _read_with_reason(facts, Verb.RETURN, wording, last)
     reason = wording.get_words(FreeTextKind.TEXT)
-    due = reason.find(f"(?:trước|nhất|hạn)(?: \\S+){{0,2}} {DAY}")
+    due = reason.find(f"(?:trước|nhất|hạn|by|before|until|due)(?: \\S+){{0,2}} {DAY}")
     if due and not (command.at or command.days):
         command = fill_time(facts, command, reason.extract(due))
     return command if wording.sentence.find(_WHO) else replace(command, units=last.units)
@@ -303,7 +309,7 @@ def _quote_objection(wording: Wording) -> str:
     if not (reason := wording.quote(FreeTextKind.TEXT)):
         return ""
     before = wording.sentence.cut(0, wording.parts[FreeTextKind.TEXT][0].start)
-    is_apart = not before.tokens or before.find(f",|;|:|vì|do|là|rằng|{ITEM}|{UNIT}")
+    is_apart = not before.tokens or before.find(f",|;|:|vì|do|là|rằng|because|since|{ITEM}|{UNIT}")
     if is_apart and not wording.frame.find(r"[0-9]\S*"):
         return reason
     return wording.quote_message() if wording.sentence.find(":") else wording.sentence.typed
@@ -379,9 +385,9 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
 
     command = Command(
         Verb.QUICK_VOTE,
-        text=capitalise(question),
+        text=capitalise(put_options_on_lines(question)),
         minutes=read_duration(frame),
-        title="secret" if frame.find("kín|ẩn danh") else "",
+        title="secret" if quote_secrecy(frame) else "",
     )
     return command if command.minutes else fill_time(facts, command, frame)
 
@@ -389,7 +395,7 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:
     frame = wording.frame
     text = wording.quote(FreeTextKind.TEXT)
-    if verb is Verb.MOVE_MEETING and frame.find("hủy|không họp|bỏ"):
+    if verb is Verb.MOVE_MEETING and frame.find("hủy|không họp|bỏ|cancel|call off"):
         return None
     command = Command(
         verb,
@@ -450,9 +456,11 @@ def read_quiet_hours(sentence: Sentence) -> tuple[int, ...]:
         hours = [*(Hour(int(hour)) for hour in bare.groups() if hour), *hours]
     if not hours:
         return (17, 8) if sentence.find("(?:ngoài|trong) giờ (?:hành chính|làm việc)") else ()
-    if sentence.find("chỉ"):  # “chỉ nhắn từ 8h đến 17h” names the other hours
+    if sentence.find("chỉ|only"):  # “chỉ nhắn từ 8h đến 17h” names the other hours
         hours.reverse()
-    if len(hours) == 1 and (hours[0].part == "sang" or sentence.find(f"trước {HOUR}")):
+    if len(hours) == 1 and (
+        hours[0].part in ("sang", "am") or sentence.find(f"(?:trước|before) {HOUR}")
+    ):
         return -1, hours[0].hour
     evening = hours[0].hour + _NOON * (hours[0].hour < _NOON)
     return evening, hours[1].hour if hours[1:] else -1

@@ -4,8 +4,10 @@ The tagger only says roughly where the question is. Whatever it leaves out after
 belongs to the question too, unless it speaks of the vote itself.
 """
 
+import re
 from dataclasses import replace
 
+from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands.free_text import (
     ABOUT_DEADLINE,
@@ -21,40 +23,55 @@ from models.voting.rules.stated_terms import mentions_majority_or_seats
 
 VOTE_VERB = (
     "biểu quyết|(?:bỏ|lấy) phiếu|bình chọn|(?:lấy|xin|hỏi) ý kiến|thăm dò|khảo sát|trưng cầu"
-    "|vote|poll|ballot"
+    "|vote|voting|poll|ballot"
 )
 _TIME = "|".join(TIMES)
 _USUAL_MANNER = (
     f"{_TIME}|{EVERYBODY}|{PERSON}|{FILLERS}|{ABOUT_DEADLINE}|kín|ẩn danh|công khai|nhanh|mới|gấp"
     "|ngay|luôn|giúp|về|việc|nội dung|câu hỏi|vấn đề|này|sau|như|một|online|trực tuyến|xong"
 )
+_SECRET = "kín|ẩn danh|secret(?:ly)?|anonymous(?:ly)?"  # noqa: S105 - no password
+_NOT = "không|đừng|khỏi|not|dont|doesnt|(?<!yes )(?<!or )no"
 _DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|công khai)"
 _HIDDEN_NAMES = r"(?:ẩn|giấu|(?:không|đừng) \w+) tên"
-_SECRET = "kín|ẩn danh|secret|anonymous"  # noqa: S105 - no password
-_BEFORE_MANNER = f"(?:{VOTE_VERB}|bầu|phiếu|cần|phải|để|a)"
-_SECRECY = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|kín|ẩn danh"
+_BEFORE_MANNER = f"(?:{VOTE_VERB}|bầu|phiếu|cần|phải|để|a|need|for|to be|make it)"
+_SECRECY = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|{_SECRET}"
 _ANY_MANNER = f"{_SECRECY}|giơ tay|công khai(?: tên)?"
-_ANSWERS = "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?"
+_ANSWERS = (
+    "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?|yes(?: or)? no"
+)
 _COURTESY = (
     rf"(?:xin )?(?:cảm ơn|đa tạ)|trân trọng|nhé|ạ|hí|đi|luôn|thôi|với|giúp|xem sao|please"
-    rf"|{PERSON}|[,;]"
+    rf"|thanks|thank you|{PERSON}|[,;]"
 )
 _ORDER_WORDS = (
     f"{VOTE_VERB}|{_ANY_MANNER}|{_ANSWERS}|{_COURTESY}|{_USUAL_MANNER}"
     "|các (?:xã|trường|viện|thành viên)|cụm|khối|tập thể|ý kiến|phiếu|trả lời|hình thức|bằng"
-    "|thời lượng|lần|nay|mở|tạo|lập|để|hỏi|coi|câu|chuyện|:|on|about|whether|to|for|until|by"
+    "|thời lượng|lần|nay|mở|tạo|lập|để|hỏi|coi|câu|chuyện|:"
+    "|about|whether|to|for|asking|question|among|units|cluster|named|open|(?:make |keep )?it"
+    f"|in(?= {MINUTES}| {SPAN})"
 )
 _LINK = (
     "(?:(?:về|đối với)(?: việc| chuyện)?|vụ|rằng|(?:câu )?hỏi|nội dung|tên là"
     f"|(?:{SPAN}|{MINUTES})(?: [,:])?)$"
 )
 """Where the tagger begins a question right after one of these, it is believed."""
+_PUT_TO_VOTE = r"put (?!a question)(?P<matter>\S+ [^:]+?) to (?:a|the)(?: \S+)? vote(?! :)"
+_ENGLISH_CHOICE = re.compile(
+    r"(?P<question>.+?)(?:[,.;]? (?:with )?(?:the )?(?:options|choices|candidates)(?: are:?|:)"
+    r"|(?:(?<=\?)|:)(?=[^:?]+ or (?!not?\b|more\b|less\b))) (?P<options>[^:?\n]+)\??",
+    re.IGNORECASE,
+)
+_LONGEST_OPTION = 4
+"""In words. A longer one may be a clause of the question."""
 
 
 def widen_question(wording: Wording) -> Wording:
     """Return the wording of an order for a vote, with all the words of its question."""
     sentence = wording.sentence
     runs = wording.parts.get(FreeTextKind.TEXT) or _find_untagged_question(sentence)
+    if matter := sentence.find(_PUT_TO_VOTE):
+        runs = [range(*sentence.locate(matter, "matter"))]
     if not runs:
         return wording
 
@@ -73,7 +90,7 @@ def widen_question(wording: Wording) -> Wording:
         is_apart = clause.stop <= start or clause.start >= end
         is_term = is_apart and mentions_majority_or_seats(words.typed)
         is_order = _ends_order(words) or words.find(_SECRECY)
-        continues = is_ordered_first and clause.start >= end and not is_order
+        continues = (is_ordered_first or matter) and clause.start >= end and not is_order
         if is_term or continues:
             question.append(clause)
     return replace(wording, parts={FreeTextKind.TEXT: question})
@@ -88,6 +105,19 @@ def quote_question(wording: Wording) -> str:
 
     parts = (wording.sentence.cut(run.start, run.stop) for run in runs)
     return ", ".join(words.drop(r"(?:(?:nhé|ạ|,|;|:)(?: |$))+$").typed for words in parts)
+
+
+def put_options_on_lines(question: str) -> str:
+    """Give each option of “the venue: Hue, Vinh or Da Lat” its line; leave other texts whole."""
+    match = _ENGLISH_CHOICE.fullmatch(question)
+    if match is None or re.search(r"[.;] | or .*,", match["options"]):
+        return question
+
+    options = re.split(",? or |, | / ", match["options"])
+    are_short = all(len(option.split()) <= _LONGEST_OPTION for option in options)
+    if not (options[1:] and are_short) or " and " in options[-1]:
+        return question
+    return "\n".join([match["question"], *map(capitalise, options)])
 
 
 def cut_off_order(sentence: Sentence) -> Sentence:
@@ -110,7 +140,7 @@ def list_unused_terms(frame: Sentence) -> list[str]:
 
 def quote_secrecy(sentence: Sentence) -> str:
     """Return the words by which an order asks for a secret ballot; empty if it does not."""
-    wanted = sentence.drop(rf"(?:không|đừng|khỏi|no|not)(?: {_BEFORE_MANNER}){{0,4}} (?:{_SECRET})")
+    wanted = sentence.drop(rf"(?:{_NOT})(?: {_BEFORE_MANNER}){{0,4}} (?:{_SECRET})")
     match = wanted.find(f"(?:phiếu )?(?:{_SECRET})|{_HIDDEN_NAMES}|(?:không|đừng) công khai")
     return wanted.extract(match).typed if match else ""
 

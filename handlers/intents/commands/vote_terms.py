@@ -23,7 +23,7 @@ from models.voting.rules.motion import MotionKind
 _TIME = f"(?:{'|'.join(TIMES)})"
 _MOMENT = f"(?:(?:{ABOUT_DEADLINE}|ngày|,|:) ){{0,3}}{_TIME}"
 _DEADLINE = (
-    f"(?:{MARKS_DEADLINE}|thời gian|deadline|until|before|by)(?: {_MOMENT}){{1,3}}"
+    f"(?:{MARKS_DEADLINE}|thời gian)(?: {_MOMENT}){{1,3}}"
     f"|(?:(?:sáng|trưa|chiều) )?{_TIME}(?: {_MOMENT})? (?:thì )?(?:chốt|đóng|kết thúc)"
 )
 _OFFICES = {

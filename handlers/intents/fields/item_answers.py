@@ -39,7 +39,7 @@ def is_correction(sentence: Sentence) -> bool:
 
 def is_supposed(sentence: Sentence) -> bool:
     """Say whether a sentence only supposes its figures, or plans them for next year."""
-    return bool(sentence.find("nếu|giả sử|ví dụ|^(?:sang năm|năm sau|năm tới)"))
+    return bool(sentence.find("nếu|giả sử|ví dụ|if|suppose|might|^(?:sang năm|năm sau|năm tới)"))
 
 
 def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | None:

@@ -134,7 +134,9 @@ def _is_asked(sentence: Sentence) -> bool:
 
 def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:
     """Say whether a sentence may tell this year's results, before the sheet is loaded for it."""
-    is_past = sentence.find("^năm (?:ngoái|trước)") and not sentence.find("năm nay")
+    is_past = sentence.find("^năm (?:ngoái|trước)|^last year") and not sentence.find(
+        "năm nay|this year"
+    )
     may_deny = place.route.startswith("sheet.") and sentence.find("(?:không|chưa)$")
     return not (is_past or is_supposed(sentence) or (_is_asked(sentence) and not may_deny))
 

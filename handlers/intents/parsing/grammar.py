@@ -58,6 +58,10 @@ _REFUSAL = re.compile(
     r"|khoan|(khong|chua) (can|muon|phai|voi|dinh)|dont|do not|no need|never)\b"
     r"|^(thoi |toi )*khong .* (nua|dau)$"
 )
+_POLITE_ORDER = (
+    "(?:can|could|would|will) you(?: please)? (?:remind|extend|give|return|send|open|set|put)"
+    "|(?:can|could|may) (?:we|i)(?: please)? (?:have|get) (?:until|till|xspan|an extension|more)"
+)
 
 
 def match_control_phrase(words: Words) -> ControlWord | None:
@@ -92,16 +96,15 @@ def asks_for_facts(sentence: Sentence) -> bool:
             r"|(?:có|những|còn) ai(?! chưa)|(?:là|làm|những|cần|có) gì|mấy (?:giờ|điểm)"
             r"|(?:chưa|sao|gì|ai|nào|là mấy)(?: (?:ạ|vậy|nhỉ|thế|em|cháu|anh|chị|rồi|\?))*$"
             r"|có (?:bị|phải|cần|sao|được (?!không))|^nếu(?! không có gì| được)"
-            r"|^(?:who|what|when|where|which|how|why)"
+            r"|^(?:whos?|whats?|when|where|which|how|why)"
         )
     )
 
 
 def is_yes_no_question(sentence: Sentence) -> bool:
     """Say whether a sentence ends as a question; “… được không?” is a polite request instead."""
-    return bool(
-        sentence.find(r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|cháu|\?))*$")
-    )
+    ending = r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|cháu|\?))*$"
+    return bool(sentence.find(ending)) and not sentence.find(_POLITE_ORDER)
 
 
 def is_question(sentence: Sentence) -> bool:

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import lru_cache
 
 from handlers.intents.definitions import UNIT
@@ -44,13 +45,14 @@ def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
     parts = map_name_parts(names)
     ordinary = sentence.find(_ORDINARY)
     skipped = sentence.locate(ordinary)[0] if ordinary and ordinary[0] != "thue" else -1
-    words = fold_text(sentence.line).split()
+    bare = _drop_possessives(sentence, names)
+    words = fold_text(bare.line).split()
     spans = []
     start = 0
     while start < len(words):
-        stop, unit_id = _match_name(sentence, words, start, owners)
+        stop, unit_id = _match_name(bare, words, start, owners)
         unit_ids: tuple[int, ...] = (unit_id,) if unit_id else ()
-        end, named_by_part = _match_part(sentence, start, parts)
+        end, named_by_part = _match_part(bare, start, parts)
         if named_by_part and (end > stop or not unit_id):
             stop = end
             unit_ids = named_by_part
@@ -76,6 +78,20 @@ def list_namesakes(name: str, units: Sequence[MemberUnit]) -> tuple[int, ...]:
 
 def _list_names(units: Sequence[MemberUnit]) -> Names:
     return tuple((unit.unit_id, unit.name, unit.short_name) for unit in units)
+
+
+def _drop_possessives(sentence: Sentence, names: Names) -> Sentence:
+    """Read “Hilltop's” as “Hilltop”, unless a unit is called so, like “St Mary's”."""
+    tokens = list(sentence.tokens)
+    for index, token in enumerate(tokens):
+        typed = sentence.text[token.start : token.end]
+        stem = re.sub("['’]s$", "", typed)
+        if stem == typed or token.value is not None:
+            continue
+        in_names = {word for _, *both in names for name in both for word in split_words(name)}
+        if in_names.isdisjoint(split_words(typed)):
+            tokens[index] = token._replace(word=stem.lower(), end=token.start + len(stem))
+    return replace(sentence, tokens=tuple(tokens))
 
 
 def _match_part(

@@ -51,9 +51,13 @@ _NOUN = r"(?:lời|lịch|hẹn|cái) nhắc(?: việc| nhở)?|nhắc (?:hẹn|
 _VERB = (
     r"(?:(?:đặt|tạo|cài|lên|hẹn|thêm|gửi)(?: giúp| hộ| cho)?(?: tôi| em| chị| anh| mình)?"
     r"(?: một| 1)?(?: lịch| giờ| lời| hẹn| cái| tin)? )?"
-    r"(?:nhắc(?: nhở| việc(?! này| đó)| hẹn)?|đôn đốc|giục|remind)|set a reminder"
+    r"(?:nhắc(?: nhở| việc(?! này| đó)| hẹn)?|đôn đốc|giục|remind)"
+    r"|(?:set(?: up)?|schedule|send|create|add|i need|id like)"
+    r" a reminder(?: for| to(?= all| every))?"
+    r"|^reminder(?: for)?|nudge|chase(?: up)?|ping"
     r"|(?:(?:gửi )?thông báo|nhắn)(?= (?:cho |tới |đến )?(?:các|tất|cả|toàn))"
 )
+_ENGLISH_VERB = "remind|reminder|nudge|chase|ping"
 _ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{_ME}))?"
 _CALL_ME = rf"(?:báo|nhắn(?: tin)?|gọi|kêu|hú|réo|ới)(?: lại)?(?: cho)? (?P<me>{_ME})(?! biết| là)"
 _ALARM = (
@@ -69,21 +73,25 @@ _EVERYBODY = (
     rf"(?:(?:(?:tất cả|toàn bộ|toàn thể|các|những|mấy|mọi|hết|[0-9]+) )+{_KIND_OF_UNIT}|đơn vị"
     rf"|{_KIND_OF_UNIT}(?= nào| chưa| còn))(?: thành viên| nào| trong cụm| trong khối)*"
     r"|(?:cả|toàn) (?:cụm|khối|nhóm)|tất cả|(?:các )?anh (?:chị )?em|(?:những )?ai"
-    r"|everyone|everybody|(?:all |the )+units"
+    r"|everyone|everybody|(?:all |the )+(?:units|members|schools)|whoever|anyone|those"
 )
-_ADDRESSEES = rf"^(?:tới |đến )?(?:{_EVERYBODY}|(?:bên )?{UNIT}(?: (?:, |và |với )?{UNIT})*)"
+_ADDRESSEES = (
+    rf"^(?:tới |đến |to |for )?(?:{_EVERYBODY}|(?:bên )?{UNIT}(?: (?:, |và |với |and )?{UNIT})*)"
+)
 _SOMEBODY_ELSE = rf"^(?:{OFFICE_HOLDER}|{STRANGER}|{UNIT}|anh|chị|ông|bà|đồng chí)"
 _MISSING = (
-    r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,) )*"
-    r"(?:chưa|thiếu|nợ|chậm|còn lại)"
+    r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,|who|that|if they|still) )*"
+    r"(?:chưa|thiếu|nợ|chậm|còn lại|hasnt|havent|ha(?:s|ve) not)"
 )
+_EXCEPTION = "^(?:, )?(?:(?:ngoại )?trừ(?! điểm)|except|apart from|but (?:not|xunit))"
 _MATTERS = {
-    Matter.BALLOT: r"bỏ phiếu|biểu quyết|bình chọn|bầu|vote",
+    Matter.BALLOT: r"bỏ phiếu|biểu quyết|bình chọn|bầu|(?:to |the )?voted?",
     Matter.INVITATION: r"(?:trả lời|xác nhận)(?: giấy mời| tham dự| dự| họp| hội nghị)+",
     Matter.CROSS: r"chấm chéo",
     Matter.AGREEMENT: r"ký giao ước(?: thi đua)?",
     Matter.SHEET: r"(?:(?:bảng|bản|phiếu) )?(?:tự chấm|tự đánh giá|chấm điểm)(?: điểm)?"
-    r"|bảng(?: điểm)?(?: sơ kết| tổng kết)?|bài",
+    r"|bảng(?: điểm)?(?: sơ kết| tổng kết)?|bài"
+    r"|(?:their |the )?(?:year end )?(?:sheet|self assessment)s?",
     Matter.REPORT: r"báo cáo",
 }
 _ERRAND = (
@@ -91,20 +99,24 @@ _ERRAND = (
     r"|nhớ|phải|cần|hãy"
 )
 """These words begin what the missing units are to do."""
-_URGING = r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
+_URGING = (
+    r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
+    r"|(?:to )?(?:submit|hand in|send in)|submitted|handed in|about|yet"
+)
 _THANKS = (
     r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|(?:giúp|hộ) (?:tôi|em|chị|anh|mình)"
     r"|được không|please|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn|bot)"
-    r"|kẻo (?:tôi |lại )?quên"
+    r"|kẻo (?:tôi |lại )?quên|thanks|thank you"
 )
 _CLOSING = f"{_THANKS}|nhớ|đi|giúp|hộ|bot"
 """The further ones may also end her own words: “văn bản đi”."""
+_COULD_YOU = "(?:can|could|would|will) you"
 _OPENING = (
     rf"{_CLOSING}|{_ME}|ơi|à|dạ|vâng|ok|ừ|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần|rồi"
     r"|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền|hẵng"
-    r"|nếu|mà|(?:kính )?đề nghị"
+    rf"|nếu|mà|(?:kính )?đề nghị|{_COULD_YOU}|kindly|hello|hi|id like to"
 )
-_LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to"
+_LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to|about"
 _BUSY = (
     r"đang|bận|kẹt quá|chưa rảnh|để sau|chưa làm được|không kịp|à không|nhầm|mệt|(?:hay|sợ) quên"
 )
@@ -114,14 +126,15 @@ _NO_MATTER = (
     r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|để|later|again"
 )
 _NO_REQUEST = (
-    r"(?:đừng(?! quên| x)|không|khỏi|bớt|ngừng|ngưng|dừng(?! x)|tắt|dont|stop)(?: (?!x)\w+){0,2}$"
+    r"(?:đừng(?! quên| x)|không|khỏi|bớt|ngừng|ngưng|dừng(?! x)|tắt|dont|not|no need|stop"
+    r"|might|maybe|(?:ill|i will)(?!\S))(?: (?!x)\w+){0,2}$"
     r"|(?:chưa|đã(?<!^da)|có|bị|được|vừa|sao|cứ|tự|lịch|lời|mốc|tin|cân|tôi|mình|ai|\w+ thôi)"
     r"(?: thấy| bot| sẽ)?$"
 )
 """What stands before the verb where reminding is refused, or only spoken of."""
 _ASKS_TO_BE_TOLD = r"^(?:ngày|hạn|cái|các|những|lịch|giờ|điểm|số|việc(?! này))|gì|nào"
 _TIME = "|".join(times.REMINDER_TIMES)
-_LINK = r"vào|hồi|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in"
+_LINK = r"vào|hồi|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in|for(?= xday| xhour)"
 _TIME_PHRASE = (
     rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_LINK}|,|và|hoặc|hay) )*(?:{_TIME}))*(?: nữa| sau)?"
 )
@@ -130,9 +143,10 @@ _COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
 _CALENDAR_DATE = re.compile(r"[0-9]/[0-9]|ng[aà]y [0-9]", re.IGNORECASE)
 _MINUTES_MARK = re.compile(r"(?<=[0-9])['’](?= n[ữu]a)")
 _REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?= .*nhắc)"
-_OF_OTHER_TIME = "trước|hạn|hạn là|chậm nhất|từ|của|cho|số"
+_OF_OTHER_TIME = "trước|hạn|hạn là|chậm nhất|từ|của|cho|số|by|before|until|due|is"
 _LIMIT_OF_SERIES = rf"^(?:(?:bắt đầu|kể|từ|cho|đến|tới|hết|trong) )+{_TIME_PHRASE}$"
 _MISSPELT_VERB = re.compile(r"nh(?:[aăâáấặằ]c|ắ[tk]|ắcc|aw?cs|awsc)")
+_SPLIT_VERB = re.compile(r"(?i)(?<!to )\b(?:send|give) ((?:\w+ ){0,5}\w+) a (?:reminder|nudge)\b")
 _AT_ONCE = r"(?:(?:ngay|luôn|gấp) )?(?:ngay|luôn|gấp|bây giờ)"
 _GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: tiếp| nốt| sau)?|tiếp tục"
 _CANCEL = r"hủy|xóa|bỏ|cancel|delete|(?:dừng|ngừng|tắt)(?= lời nhắc)"
@@ -154,7 +168,10 @@ def read_reminder_request(
 
 def _read_sentence(text: str) -> Sentence:
     """Split a text into words, and mend the spelling of “nhắc tôi”."""
-    sentence = Sentence.read(_MINUTES_MARK.sub(" phút", text))
+    text = _SPLIT_VERB.sub(r"remind \1", _MINUTES_MARK.sub(" phút", text))
+    sentence = Sentence.read(text)
+    if sentence.find(f"{_COULD_YOU}(?: please)? (?:{_VERB})"):  # its question mark asks nothing
+        sentence = sentence.drop(r"\?$")
     tokens = list(sentence.tokens)
     for index, token in enumerate(tokens):
         if _MISSPELT_VERB.fullmatch(token.word):
@@ -216,7 +233,9 @@ def _read_parts(
 
     # An alarm or a bare `/remind` is the writer's, unless its words begin with somebody else.
     words = mark_units(Sentence.read(request.text), load_units())
-    needs_addressee = not is_for_me and verb.find("nhắc|đôn đốc|giục|thông báo|nhắn|remind")
+    needs_addressee = not is_for_me and verb.find(
+        "nhắc|đôn đốc|giục|thông báo|nhắn|remind|nudge|chase|ping"
+    )
     return replace(request, lacks_addressee=bool(needs_addressee or words.find(_SOMEBODY_ELSE)))
 
 
@@ -399,6 +418,8 @@ def _read_for_units(before: Sentence, verb: Sentence, after: Sentence) -> Remind
     is_dated = False
     if not before.find(_TIME_BEFORE_VERB):
         is_marked = when.find("^(?:vào|lúc|at)") and words.find(f"{_MISSING}|^(?:nộp|gửi)")
+        # In English, a time before the message is never part of it.
+        is_marked = is_marked or (verb.find(_ENGLISH_VERB) and rest.find(f"^{_TIME_PHRASE}"))
         # In “lúc 15h: họp vào 8h” the message has a time of its own.
         is_marked = is_marked or rest.find(f"^{_TIME_PHRASE} : .*(?:{_TIME})")
         is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
@@ -414,7 +435,7 @@ def _read_for_units(before: Sentence, verb: Sentence, after: Sentence) -> Remind
         return None
     request = _address_units(after, when, words)
     text_if_now = _quote_words(rest) if is_dated and request.text else ""
-    excepted = [words.typed] if words.find("^(?:, )?(?:ngoại )?trừ(?! điểm)") else []
+    excepted = [words.typed] if words.find(_EXCEPTION) else []
     unused = find_leftovers(dropped.list_runs(), [*dropped.list_typed(UNIT), *excepted])
     leftovers = (*unused, *_list_leftovers(when, dropped, words))
     return replace(request, text_if_now=text_if_now, leftovers=leftovers)

@@ -36,7 +36,9 @@ _GENERIC_AS_SPELT = (
     "các cho đơn vị cụm thế nào phải nộp mấy tôi em mình này đó về sao nếu bên với ở "
     "một xin hỏi muốn lại sửa gửi minh chứng nhập giúp ạ đã trong khi mà như những"
 )
-_GENERIC = frozenset(fold_text(_GENERIC_AS_SPELT).split())
+_ENGLISH_LINKS = frozenset({"and", "for", "with", "from", "our", "out", "not", "all", "are", "per"})
+"""They are no Vietnamese syllables, and yet no initials."""
+_GENERIC = frozenset(fold_text(_GENERIC_AS_SPELT).split()) | _ENGLISH_LINKS
 _GAP = re.compile(r",?(?: [^\W\d]+){0,2} ")
 """What may stand between two pieces of one name."""
 _WORD = re.compile(r"[^\W\d]+")
@@ -97,8 +99,14 @@ def _write_initials(name: str) -> str:
     return " ".join([initials, *(word for word in words if _may_be_initials(word))])
 
 
+def _abbreviates(word: str, name: str) -> bool:
+    """Say whether a word is short for a name: “attp” for “VSATTP”, but not “gets” for “targets”."""
+    initials, _, own = _write_initials(name).partition(" ")
+    return word in initials or f" {word}" in f" {own}" or (word in own and word.upper() in name)
+
+
 def _may_be_initials(word: str) -> bool:
-    return len(word) >= SHORTEST_INITIALS and not is_syllable(word)
+    return len(word) >= SHORTEST_INITIALS and not is_syllable(word) and word not in _ENGLISH_LINKS
 
 
 def rank_names(text: str, names: Names) -> list[tuple[float, int]]:
@@ -107,7 +115,7 @@ def rank_names(text: str, names: Names) -> list[tuple[float, int]]:
     short = [*filter(_may_be_initials, _list_words(text))]
     scores = [
         sum(held.get(term, 0) for term in terms)
-        + BY_INITIALS * any(word in _write_initials(name) for word in short)
+        + BY_INITIALS * any(_abbreviates(word, name) for word in short)
         for (name, _), held in zip(names, _index_names(names), strict=True)
     ]
     return sorted(((score, n) for n, score in enumerate(scores)), key=lambda pair: -pair[0])

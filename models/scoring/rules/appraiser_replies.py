@@ -86,17 +86,17 @@ _ACCEPT = (
     )
     + f"(?: {_any_of('với')})?"
 )
-_NOT = _any_of("không|chưa|chẳng|ko|k|not|cannot")
+_NOT = _any_of("không|chưa|chẳng|ko|k|not|cannot|don't|don’t")
 _KEEP = _any_of("giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
 _CHANGE = _any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
 _CUE = _any_of(
     "cho họ|cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới"
-    "|give|to|make it"
+    "|give|get|gets|award|should be|should get|to|make it"
 )
 _COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
 _FILLER = _any_of(
     "mà thôi|à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|vẫn|sẽ|nên|và|điểm"
-    "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|i"
+    "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|i|please|only|score|down"
 )
 _BECAUSE = (
     "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
@@ -115,7 +115,8 @@ _AMOUNT = _compile(
 )
 _SIGN = r"[,;.!:](?![0-9])|\n|\s[-–]\s"
 _CLAUSE_BREAK = _compile(rf"{_SIGN}|{_any_of('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})")
-_TAIL = rf"(?:\s*(?:{_COURTESY}|{_any_of('như cũ|như ban đầu|như tự chấm')}))*"
+_COMPARED = "(?:out|instead) of [0-9]+"
+_TAIL = rf"(?:\s*(?:{_COURTESY}|{_COMPARED}|{_any_of('như cũ|như ban đầu|như tự chấm')}))*"
 _CLAUSE_END = _compile(rf"{_TAIL}\s*(?:$|{_SIGN}|{_BECAUSE})")
 _ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{_any_of('đủ|mức')}))*\s*$")
 _PADDING = _compile(
@@ -146,10 +147,11 @@ _ITEM_IS_FINE = _compile(
 )
 _EDGE = " \n,;.:!-–"
 _DIFFERENCE = _compile(
-    rf"(?:(?P<less>{_any_of('trừ|bớt|giảm|hạ')})|{_any_of('cộng|tăng|nâng|thêm')})"
+    rf"(?:(?P<less>{_any_of('trừ|bớt|giảm|hạ|deduct|take off|dock')}|\btake(?= .{{1,12}} off\b))"
+    rf"|{_any_of('cộng|tăng|nâng|thêm')})"
     rf"(?:\s+{_any_of('đi|bớt|cho')}|\s+(?P<further>{_any_of('thêm|tiếp')}))?\s+"
     rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
-    rf"(?P<more>\s+{_any_of('nữa')})?"
+    rf"(?: (?:off|from)\b)?(?P<more>\s+{_any_of('nữa')})?"
 )
 _GIVES = _compile(rf"{_any_of('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
 _GIVES_TO = _compile(rf"{_any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
@@ -524,7 +526,7 @@ def _format_amount(match: re.Match[str]) -> str:
 
 def _cut_points(reply: str, match: re.Match[str]) -> str:
     """Return the reason: the sentence without its points, which may yet be corrected."""
-    cues = rf"{_any_of('từ')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
+    cues = rf"{_any_of('từ|from')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
     before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
     after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
     # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.

@@ -39,10 +39,13 @@ from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
 
 _JOINT = re.compile(
     r"(?<![0-9]),|,(?![0-9])|[;\n]|[.!](?=\s)"
-    r"|(?<!\S)(?:v[àa]|v[ớo]i|c[òo]n(?! [0-9])|nh[ưu]ng|ri[êe]ng)(?=\s)",
+    r"|(?<!\S)(?:v[àa]|v[ớo]i|c[òo]n(?! [0-9])|nh[ưu]ng|ri[êe]ng)(?=\s)"
+    r"|(?:(?<=[0-9] )|(?<=points ))and\b|\band(?= [0-9])",
     re.IGNORECASE,
 )
-_LABEL = re.compile(r"\b(?:m[ụu]c|ti[êe]u ch[íi]|l[àa] c[ủu]a)\s+$", re.IGNORECASE)
+_LABEL = re.compile(
+    r"\b(?:m[ụu]c|ti[êe]u ch[íi]|l[àa] c[ủu]a|for|(?<!c[aảá]m )on|under)\s+$", re.IGNORECASE
+)
 _WORD = re.compile(r"(?<![\w./])(?<![0-9],)(?>\w+(?:[.-]\w+)*)")
 _RUN_TOGETHER = re.compile(r"([ivx]{1,4})([0-9]{1,2})", re.IGNORECASE)
 """“II3” for II.3."""
@@ -84,7 +87,8 @@ GROUNDS = re.compile(rf"{BECAUSE.pattern}| theo (?!nh[ưu] )", re.IGNORECASE)
 _ASIDE = (
     rf"(?:\w+ )?{FIGURE} so với.*|(?:không|ko) phải(?: là)? {FIGURE}|, (?:[^\W\d]+ ){{3,}}{NAME}"
     r"|[^,]*trừ [0-9][^,]*(?=,? (?:vậy |nên )?còn [0-9])"
-    r"|\b(?:từ|thay vì|tự chấm|đang|tối đa|trên|năm (?:ngoái|trước)|số|tháng|quý|đến|tới|hết"
+    r"|\b(?:from|out of|instead of"
+    r"|từ|thay vì|tự chấm|đang|tối đa|trên|năm (?:ngoái|trước)|số|tháng|quý|đến|tới|hết"
     rf"|(?<!điểm )(?<!% )ngày)(?: là| được| đạt| có)? {FIGURE}"
 )
 _EXPLAINED = re.compile(f"(?:{GROUNDS.pattern}).*|{allow_bare_letters(_ASIDE)}", re.IGNORECASE)
@@ -242,8 +246,9 @@ def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     lead = _LABEL.sub("", lead).strip()
     words = _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
     # “sửa giúp tôi” says nothing of the value, unlike “trừ”, “không có” or “có 2”.
+    is_full = lead.lower().endswith(("full marks", "full points"))
     is_difference = split_off_difference(f"{lead} 1 điểm")[0] and words[:1].isdigit()
-    if is_difference or any(map(str.isdigit, lead)) or has_negation(lead):
+    if is_difference or any(map(str.isdigit, lead)) or has_negation(lead) or is_full:
         words = f"{lead} {words}" if is_difference else lead + text[end:stop].rstrip(_EDGE)
         lead = ""
     # In “I.1 - 28” the dash only parts them; before a small figure it may be a minus.

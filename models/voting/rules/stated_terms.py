@@ -28,12 +28,18 @@ def _compile_clause(words: str) -> re.Pattern[str]:
 
 
 _SECRECY = r"(?:(?:bỏ )?phiếu|biểu quyết|bình chọn|bầu) kín|ẩn danh|secret ballot|anonymous"
-_SHARE = r"(?:(?:trên|ít nhất) )?(?:[1-9]/[1-9][0-9]?|[0-9]{2,3} ?%)"
+_ENGLISH_SHARES = {"two thirds": "2/3", "three quarters": "3/4"}
+_SHARE = (
+    r"(?:(?:trên|ít nhất) )?"
+    r"(?:[1-9]/[1-9][0-9]?|[0-9]{2,3} ?%|two[- ]thirds|three[- ]quarters)"
+)
 _ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
 _AGREE = r"(?:số )?(?:(?:đơn vị|phiếu|thành viên) )?(?:đồng ý|tán thành|nhất trí)"
 _SECRECY_CLAUSE = _compile_clause(f"{_SECRECY}|kín")
 _MAJORITY_CLAUSE = _compile_clause(
-    rf"cần (?P<share>{_ANY_SHARE}(?= {_AGREE})|quá bán)(?: {_AGREE})?"
+    rf"(?:cần |(?:(?:it )?(?:needs|requires) )?(?:a )?(?={_SHARE} majority))"
+    rf"(?P<share>{_ANY_SHARE}(?= {_AGREE}| majority)|quá bán)"
+    rf"(?: {_AGREE}| majority(?: needed| required)?)?"
 )
 
 _SECRET = _compile(rf"\b(?:{_SECRECY}|không (?:ghi tên|công khai))\b")
@@ -41,7 +47,7 @@ _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|
 _STATED_SHARE = _compile(_ANY_SHARE)
 _HALF = r"quá bán\b|(?:by|needs a|absolute) majority"
 _MAJORITY = _compile(
-    rf"\b(?:cần (?:đạt |có )?{_ANY_SHARE}"
+    rf"\b(?:(?:cần|needs|requires) (?:đạt |có )?{_ANY_SHARE}|{_SHARE} majority"
     rf"|{_ANY_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
     rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu)|{_HALF})"
 )
@@ -178,10 +184,10 @@ def _read_majority(words: str, units: int) -> Threshold | None:
 
 
 def _write_in_figures(share: str) -> str:
-    """Turn “hai phần ba” into “2/3”; any other share stays as it is."""
+    """Turn “hai phần ba” or “two-thirds” into “2/3”; any other share stays as it is."""
     words = fold_text(share).split()
     if "phan" not in words:
-        return share
+        return _ENGLISH_SHARES.get(share.lower().replace("-", " "), share)
     return " ".join(_DIGITS.get(word, word) for word in words).replace(" phan ", "/")
 
 

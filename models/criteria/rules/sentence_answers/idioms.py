@@ -59,6 +59,17 @@ _WITH_DIACRITICS = compile_rewrites(
         ("hổng|hông|hok|nỏ|chả|chẳng", "không"),
     )
 )
+_FROM_ENGLISH = compile_rewrites(
+    (
+        ("(?:full|top|max(?:imum)?) (?:marks|points|score)", "điểm tối đa"),
+        ("(?<=[0-9] )(?:points?|marks?|pts?)", "điểm"),
+        ("out of(?= [0-9])", "trên"),
+        ("from [0-9.]+ to(?= [0-9])", " "),
+        ("(?:lost|lose|deduct|minus|take off)(?= [0-9])", "trừ"),
+        ("([0-9.]+(?: điểm)?) off", r"trừ \1"),
+        ("(?:for|on) (?:this(?: one| item)?|us)|here|please|i think", " "),
+    )
+)
 _WITHOUT_DIACRITICS = compile_rewrites(
     (
         ("ko|k|kg|khg|hong|hok|(?<!y )chang|no(?= (?:co|bi|dat|violations?))", "khong"),
@@ -109,7 +120,8 @@ _WITHOUT_DIACRITICS = compile_rewrites(
 
 def standardize_spelling(text: str) -> str:
     """Return a text in lower case, with the idioms of numbers and lookalike words replaced."""
-    return apply_rewrites(_WITH_DIACRITICS, " ".join(normalize("NFC", text).lower().split()))
+    plain = " ".join(normalize("NFC", text).lower().split())
+    return apply_rewrites(_FROM_ENGLISH + _WITH_DIACRITICS, plain)
 
 
 def standardize_words(text: str) -> str:
