@@ -11,6 +11,7 @@ from handlers.intents.follow_ups import speaks_of_self
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.voting.deciding.next_step import has_own_decisions
 from models.people.queries.questions_to_head import list_inquiries
@@ -118,6 +119,8 @@ def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> st
     """Choose what a question is about, by how far the own sheet and the appraisal have come."""
     if intent in ("late", "status", "board") and sentence.find("chưa thẩm định|thẩm định xong"):
         return "missing" if facts.appraises else intent
+    if intent == "late" and mark_unknown_name(sentence) != sentence:
+        return "status"  # the classifier cannot tell “has Oakwood …” from “has anybody …”
     if sentence.find("giải trình") and not sentence.find("hạn"):
         if facts.answers_explanations:
             return "explain" if intent in ("status", "unit", "missing", "objections") else intent

@@ -169,7 +169,7 @@ async def test_an_appraisers_questions_are_about_the_unit_on_screen(clinic):
 
     for text, answer in {
         "giường bệnh họ khai bao nhiêu phần trăm?": "Đơn vị tự chấm: 95%",
-        "nãy giờ tôi đã trừ những mục nào?": "5 → 3. bị xuất toán",
+        "họ bị trừ những mục nào?": "5 → 3. bị xuất toán",
         "còn ai chưa thẩm định không": "Chưa thẩm định xong: ",
     }.items():
         await head.send(text)

@@ -71,7 +71,7 @@ async def test_closing_and_announcing_are_about_the_open_vote(stage):
     assert list_routes(stage, head, "công bố bảng xếp hạng") == ["agreeing.next"]
 
 
-async def test_both_halves_of_a_double_question_are_answered_or_named(stage):
+async def test_both_halves_of_a_double_question_are_answered_or_asked_about(stage):
     member = await stage.joins("Cục Hải quan")
     stage.open_period()
     await stage.later(seconds=5)
@@ -83,8 +83,9 @@ async def test_both_halves_of_a_double_question_are_answered_or_named(stage):
         "bên tôi được mấy điểm, xếp thứ mấy": ["points"],
     }.items():
         assert [request.intents[0] for request in read(stage, member, text)] == intents, text
-    await member.send("bao giờ có kết quả và ai là người thẩm định")
-    assert "“ai là người thẩm định”" in member.card
+    await member.send("bao giờ có kết quả xếp hạng và ai là người thẩm định")
+    assert "Thứ hạng sẽ có khi" in member.card
+    assert "cần việc nào" in member.card
 
 
 @pytest.mark.parametrize(("probability", "is_served"), [(0.81, True), (0.79, False)])
@@ -102,13 +103,17 @@ async def test_a_reading_below_the_threshold_is_only_offered(
     assert request.intents == (("deadline",) if is_served else ("deadline", "tasks"))
 
 
-async def test_an_offered_command_is_read_back_with_the_words_that_it_cannot_use(stage):
+async def test_an_offered_command_is_read_back_with_the_words_that_it_cannot_use(
+    stage, monkeypatch
+):
     head = await stage.head()
     await stage.joins("Cục Hải quan")
     stage.open_period()
     await stage.settle()
-    await head.send("remind St Mary's")
+    guesses = [Guess("remind", 0.6), Guess("late", 0.4), Guess("answer", 0)]
+    monkeypatch.setattr("handlers.intents.request.classify", lambda *_: guesses)
+    await head.send("hối Hải quan 3 lần")
     await head.tap("Gửi lời nhắc")
 
-    assert "St Mary's”" in head.card
+    assert "3 lần”" in head.card
     assert head.data("Gửi lời nhắc").startswith("ask.run")

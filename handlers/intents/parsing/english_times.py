@@ -28,6 +28,10 @@ _ORDINAL = rf"(?:the )?(?P<day>[0-9]{{1,2}})(?: {_SUFFIX})?"
 _YEAR = r"(?:(?: ,)? (?P<year>20[0-9]{2}))?"
 _CLOCK = rf"(?P<count>{_NUMBER})(?:[:.](?P<minute>[0-9]{{2}}))?"
 _AFTER_HOUR = f"on|this|next|in|to|about|today|tomorrow|tonight|{WEEKDAY}"
+_AFTER_DAY = "|".join(
+    f"(?<={word} at )" for word in ("day", "week", "tomorrow", "remind me", *PARTS)
+)
+"""Elsewhere, a bare number after “at” may be an address or a score."""
 _WEEK_DAYS = 7
 
 
@@ -60,9 +64,7 @@ HOURS: Readers = {
     ),
     rf"{_CLOCK} o['’]?clock": _read_clock,
     rf"(?<=\bat ){_CLOCK}(?= (?:{_AFTER_HOUR})\b)": _read_clock,
-    rf"(?:(?<=day at )|(?<=tomorrow at )|(?<=ing at )|(?<=noon at )|(?<=me at )){_CLOCK}": (
-        _read_clock
-    ),
+    f"(?:{_AFTER_DAY}){_CLOCK}": _read_clock,
     "(?:12 )?(?:noon|midday)": lambda _: Hour(12),
 }
 DAYS: Readers = {

@@ -1,5 +1,6 @@
 """Find a name that fits no unit, where a request says whom it is about: “remind Oakwood”."""
 
+import re
 from itertools import pairwise, takewhile
 
 from handlers.intents.classifier.features import list_words
@@ -49,7 +50,7 @@ def _is_plain_word(token: Token) -> bool:
 def _count_capitalised(sentence: Sentence, start: int) -> int:
     """Count the words of a name with capitals; 0 for a known term, such as “Cụm” or “Excel”."""
     tokens = takewhile(_is_plain_word, sentence.tokens[start:])
-    typed = (sentence.text[token.start : token.end] for token in tokens)
+    typed = (re.sub("['’]s$", "", sentence.text[token.start : token.end]) for token in tokens)
     length = len(list(takewhile(str.istitle, typed)))
     words = list_words(sentence)[start : start + length]
     # Any sentence begins with a capital.
