@@ -314,7 +314,7 @@ async def test_the_overview_has_no_part_in_view(stage, period):
     for text, expected in (
         ("mục 2 cho 8 điểm", "cần việc nào"),
         ("2=8, còn lại đạt hết", "Cải cách hành chính: <b>8/20"),
-        ("tất cả tối đa, riêng I.1 thì 28", "Phong trào văn nghệ: <b>10/10"),
+        ("tất cả tối đa, riêng I.1 thì 28", "3 mục khác: đủ điểm"),
     ):
         assert expected in reply_to(stage, member, text), text
 
