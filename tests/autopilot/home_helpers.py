@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+from sqlmodel import select
+
 from handlers.i18n import translator
 from handlers.route import unpack
 from handlers.routing_tables import ROUTES
@@ -14,6 +16,7 @@ LONGEST_REVIEW = timedelta(days=110)
 TIME_FOR_PAPERS = timedelta(days=130)
 AT_REST = ("calendar.show", "ranking.show", "ranking.own")
 """With nothing to do, home shows the calendar or the last result."""
+DURING_VOTE = ("voting.show", "ranking.unit")
 ON_PERIOD = ("board", "agreeing", "appraisal", "proxy")
 ON_SHEET = ("sheet", "extension")
 BEFORE_CONFERENCE = ("period", "schedule", "meeting", "invited", "chair", "criteria")
@@ -43,8 +46,8 @@ def is_to_do(life, session, route):
     if subject in ON_SHEET:
         sheet = session.get_one(Sheet, int(args[0]))
         return is_under_way(life, session.get_one(Period, sheet.period_id))
-    if subject == "voting":
-        return session.get_one(Motion, int(args[0])).state is MotionState.OPEN
+    if name in DURING_VOTE:
+        return bool(session.exec(select(Motion).filter_by(state=MotionState.OPEN)).all())
     if subject == "agreement" or "signing" in args:
         year = life.story.find_year(life.today)
         return life.today <= life.story.year_kind.end_of_month(year, life.months_to_launch)
