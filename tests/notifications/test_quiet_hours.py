@@ -4,6 +4,7 @@ from random import Random
 
 import pytest
 
+from models.admin.actions.broadcasts import send_notice
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.tables import AddressKind
 from models.shared.messaging_tables import Letter, PageLetter
@@ -76,3 +77,14 @@ async def test_a_reminder_that_is_heeded_at_night_says_so_and_never_rings(stage)
 
     await stage.later(hours=7)
     assert {letter.sent_at for letter in stage.rows(Letter, kind="reminder")} == {None}
+
+
+async def test_a_letter_that_is_queued_for_the_morning_is_on_the_page_at_once(stage):
+    phone, _ = await join_telegram_and_page(stage)
+    await stage.later(**UNTIL_MIDNIGHT)
+    text = "Đề nghị các đơn vị nộp đúng hạn."
+    stage.do(lambda session: send_notice(session, 1, text, text, stage.clock()))
+    await notified(stage)
+
+    assert text in stage.rows(PageLetter)[-1].screen["text"]
+    assert text not in phone.text
