@@ -10,6 +10,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import local_date
 from models.shared.years import YearKind
+from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import change_cluster, count_texts, run_on, set_conference
 from tests.autopilot.years_helpers import Mornings, set_clock
@@ -20,6 +21,7 @@ from tests.journeys.vote_command_helpers import SIZE, decide_review
 from tests.journeys.year_helpers import join, wait_for_news
 from tests.scoring.way import PeriodDriver
 from tests.voting.corrections.table_votes_helpers import Review
+from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, jump_to
 
@@ -134,7 +136,13 @@ async def test_count_minutes_replace_those_of_a_conference_that_a_vote_made_need
     stage, is_voted
 ):
     head = await stage.head()
-    lock_table(stage, is_voted=is_voted)
+    lock_table(stage, is_voted=False)
+    if is_voted:
+        sitting = SessionDriver(stage)
+        motion = sitting.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, title="Thông qua bảng điểm")
+        sitting.open(motion)
+        sitting.cast_all(motion, *["yes"] * 8)
+        sitting.close_early(motion)
     stage.do(lambda session: session.get_one(Period, 1).sqlmodel_update({"stage": Stage.PUBLISHED}))
     await run_on(stage, 2027, 1, 5)
     await head.tap_data("dossier.show:1:2026")
@@ -143,6 +151,15 @@ async def test_count_minutes_replace_those_of_a_conference_that_a_vote_made_need
     assert ("Thay bằng biên bản kiểm phiếu" in head.card) is is_voted
     assert ("Chưa họp" not in head.card) is is_voted
     assert len(Year(stage, 2026).rung_for("dossier")) == is_voted
+
+
+async def test_a_vote_that_decided_nothing_replaces_no_minutes(stage):
+    head = await stage.head()
+    lock_table(stage)  # put to the vote, and never counted
+    await stage.settle()
+    await head.tap_data("dossier.show:1:2026")
+
+    assert "Biên bản họp bình xét · ⏳ Chưa họp" in head.card
 
 
 async def test_the_dossier_is_expected_after_a_vote_that_came_late(stage):

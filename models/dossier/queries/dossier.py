@@ -22,6 +22,7 @@ from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.reports.queries.report import list_unit_reports
 from models.scoring.queries.period import agreed_version, find_period
+from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared import audit_verbs
 from models.shared.audit import Audit
@@ -36,6 +37,7 @@ from models.voting.queries.minutes import (
     load_issuer,
 )
 from models.voting.queries.motion import list_session_motions
+from models.voting.queries.score_table_votes import find_approval
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.tables import Motion, MotionState, ReviewSession, is_revote_of
 from models.year.queries.calendar import year_calendar
@@ -143,7 +145,7 @@ def dossier_state(
     row = session.get(Dossier, (cluster_id, year))
     editions = list_editions(session, f"dossier:{cluster_id}:{year}")
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
-    is_voted = period and period.stage.is_fixed and period.voted_version == period.version
+    approval = find_approval(session, period) if period and period.stage.is_fixed else None
     calendar = year_calendar(session, cluster_id, year, now)
     return DossierState(
         cluster_id,
@@ -160,7 +162,7 @@ def dossier_state(
         sent_files=tuple(x.name for x in list_files(session, editions[-1])) if editions else (),
         sent_unfinished=_list_unfinished(session, editions[-1]) if editions else (),
         conference=calendar.find_status(YearStep.YEAR_REVIEW, now),
-        is_table_voted=bool(is_voted),
+        is_table_voted=approval is TableApproval.APPROVED,
     )
 
 
