@@ -1,11 +1,12 @@
 """Serve a “yes” to a question after which there is more to say."""
 
+from handlers.intents.conversation_keys import TYPED
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST
-from handlers.intents.typed_confirmations import POLITE
+from handlers.intents.typed_confirmations import POLITE, TypedPress
 from handlers.route import pack
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
 from handlers.screen import button
@@ -19,7 +20,7 @@ def is_plain_yes(text: str) -> bool:
     return bool(words.find("^(?:có|yes)$"))
 
 
-def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | None:
+def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Lead on from a yes; None for any other text, and where nothing invites one."""
     if place.holds_input or place.is_ballot or not is_plain_yes(turn.text):
         return None
@@ -30,7 +31,18 @@ def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | None:
     for link in place.buttons:
         if is_plain_yes(link.label.partition(",")[0]):
             return link.to
-    return _begin_explanation(turn, place)
+    return _take_suggestion(turn, place) or _begin_explanation(turn, place)
+
+
+def _take_suggestion(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
+    """Answer “Did you mean one of these?”. A suggestion only opens a screen or a read-back."""
+    if not (place.route.startswith("ask.offer") and TYPED in turn.kept):
+        return None
+
+    suggestions = [link for link in (*place.buttons, *place.actions) if link.role == "menu"]
+    if len(suggestions) > 1:
+        return place.redraw().with_notice(turn.t("Please choose from the list."))
+    return TypedPress(suggestions[0].to) if suggestions else None
 
 
 def _begin_explanation(turn: Turn, place: TypingPlace) -> Reply | None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from handlers.intents.classifier.network import Guess
 from handlers.intents.plain_yes import is_plain_yes
 from models.scoring.tables import Entry, Exchange
 from tests.intents.commands_helpers import route_of
@@ -52,3 +53,20 @@ async def test_yes_to_a_list_of_faults_asks_which_and_counts_none(stage):
 
     assert "chọn lỗi đã xảy ra" in unit.card
     assert stage.rows(Entry) == []
+
+
+@pytest.mark.parametrize(("rival", "route"), [("answer", "ask.answer"), ("tasks", "ask.offer")])
+async def test_yes_takes_a_single_suggestion_and_guesses_none_of_two(
+    stage, monkeypatch, rival, route
+):
+    member = await stage.joins("Cục Hải quan")
+    stage.open_period()
+    await stage.settle()
+    probabilities = {"deadline": 0.6, "answer": 0, rival: 0.4}
+    guesses = sorted((Guess(*pair) for pair in probabilities.items()), key=lambda guess: -guess[1])
+    monkeypatch.setattr("handlers.intents.request.classify", lambda *_: guesses)
+    await member.send("còn kịp chứ")
+    assert route_of(stage, member) == "ask.offer"
+
+    await member.send("yes")
+    assert route_of(stage, member).partition(":")[0] == route
