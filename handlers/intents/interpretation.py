@@ -194,7 +194,7 @@ def _offer_target(
         is_explicit=not _NAMED_ROWS.isdisjoint(target.needs)
         or (intent in ("item", "correct") and bool(sentence.find(_OPENS_ITEM))),
         unused=() if dictated else _list_unused(facts, sentence, intent, target),
-        strangers=_list_strangers(facts, sentence, intent),
+        strangers=_list_strangers(sentence, intent),
     )
 
 
@@ -255,10 +255,10 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
         facts.named_item = facts.named_item or (last.corrected if intent == "correct" else 0)
 
 
-def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str, ...]:
+def _list_strangers(sentence: Sentence, intent: str) -> tuple[str, ...]:
     """List the bodies outside the cluster, if the request can only be about members."""
     strangers = sentence.list_values(names.STRANGER)
-    return tuple(strangers) if intent in _OF_MEMBERS and not facts.votes else ()
+    return tuple(strangers) if intent in _OF_MEMBERS else ()
 
 
 def _add_named_review(sentence: Sentence, key: str) -> str:

@@ -163,7 +163,7 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return _offer_command(turn, request, request.command)
     if request.strangers and request.is_understood:
         link = button(t("The cluster"), "ask.answer", "offices")
-        return explain_unknown_name(Facts(turn), request.strangers[0]), [link]
+        return _say_unit_is_unknown(Facts(turn), request.strangers[0]), [link]
     if not request.is_sure:
         return _explain_doubt(turn, request)
     if not request.is_answered:
@@ -171,6 +171,12 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return sentence, offers[:1]
     answer = render_route(turn, offers[0].to)
     return answer.text, [link for row in answer.rows for link in row if link.role != "back"]
+
+
+def _say_unit_is_unknown(facts: Facts, name: str) -> Markup:
+    if facts.votes:  # the name may be a choice, which no stored reply repeats
+        return facts.turn.t("I could not find that unit. Please check the name.")
+    return explain_unknown_name(facts, name)
 
 
 def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:

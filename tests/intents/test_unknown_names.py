@@ -12,6 +12,7 @@ from models.people.queries.members import MemberUnit
 from models.people.tables import UnitName
 from tests.intents.commands_helpers import CUSTOMS, has_main_button, read_draft, running
 from tests.intents.training.examples import TODAY
+from tests.voting.sessions import SessionDriver
 
 RIVERSIDE = "Riverside Commune"
 
@@ -93,3 +94,22 @@ async def test_a_question_about_somebody_unknown_is_not_answered_for_the_own_uni
 
 def test_a_confirming_button_of_0_9_0_still_fits_its_command():
     assert hash_command(Command(Verb.REMIND, cluster=1, units=(5,))) == "f080497b"
+
+
+async def test_during_a_vote_an_unknown_name_is_not_answered_for_others(stage):
+    head, _ = await running(stage)
+    votes = SessionDriver(stage)
+    votes.open(votes.add())
+    await stage.settle()
+    await head.send("/start")
+
+    await head.send("nhắc Vĩnh Khang bỏ phiếu")
+    assert "Bot chưa nhắc ai" in head.card
+    assert not has_main_button(head)
+
+    await head.send("has Oakwood submitted?")
+    assert "Không tìm thấy đơn vị" in head.card
+    assert "Oakwood" not in head.card  # during a vote, a name may be somebody's choice
+
+    await head.send("nhắc Hải quan bỏ phiếu")
+    assert has_main_button(head)

@@ -52,6 +52,8 @@ KINDS: dict[Verb, CommandKind] = {
 OFFERED_DAYS = (1, 3, 5)
 UNITS_OFFERED = 12
 EVERY_UNIT = "all"
+_ALWAYS_TO_ALL = (Verb.REMIND_VOTERS, Verb.REMIND_INVITED)
+"""Reminders that go to all who are missing, so that no unit can be chosen instead."""
 
 
 def find_unmet_precondition(facts: Facts, command: Command) -> str:
@@ -95,6 +97,13 @@ def render_command(facts: Facts, command: Command, slot: CommandSlot | None = No
     t = facts.turn.t
     kind = KINDS[command.verb]
     had_units = bool(command.units)
+    if command.names_stranger and not had_units and command.verb in _ALWAYS_TO_ALL:
+        sentence = join_lines(
+            *command.remarks, t("Nobody has been reminded. Please check the name.")
+        )
+        link = button(t("The cluster"), "ask.answer", "offices")
+        return render_reply(sentence, [link], t, route="ask.offer")
+
     command = kind.complete(facts, command)
     slot = slot or _find_missing(kind, command)
     if (
