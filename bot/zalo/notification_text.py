@@ -28,6 +28,7 @@ from bot.zalo.meeting_questions import (
 )
 from bot.zalo.meeting_summary import write_letters
 from bot.zalo.numbering_escape import reword_lines_resembling_options
+from bot.zalo.option_keys import ANSWERS
 from bot.zalo.question_codes import (
     choose_code_prefix,
     is_code,
@@ -110,15 +111,24 @@ def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     summary = [_read_call(alert.to_text(turn.t)[1], alert.route)] if alert else []
     in_full = [letter for letter in letters if letter not in others]
     told = {str(screen.text): _read_letter(screen) for screen in write_letters(turn, in_full)}
-    # The last one gets the reply, so what asks for nothing must not hide a task.
-    news = sorted(
-        told.values(), key=lambda item: (not item.route.startswith("results."), _has_task(item))
-    )
+    news = sorted(told.values(), key=_rank_news)
     return [*summary, *news] if any(map(_has_task, news)) else [*news, *summary]
 
 
+def _rank_news(item: News) -> tuple[bool, bool, bool]:
+    """Rank news by their need for a reply, since only the last one keeps its choices."""
+    return not item.route.startswith("results."), _has_task(item), _needs_codes(item)
+
+
 def _has_task(item: News) -> bool:
-    return item.letter is None or bool(_find_main_route(item.letter))
+    return item.letter is None or bool(_find_main_route(item.letter)) or _needs_codes(item)
+
+
+def _needs_codes(item: News) -> bool:
+    """Say whether a letter itself puts a question with codes, such as a request for consent."""
+    if item.letter is None or item.question:
+        return False
+    return any(get_route_name(button.to) in ANSWERS for button in item.letter.buttons)
 
 
 def _is_mere_call(turn: Turn, letter: Letter) -> bool:
