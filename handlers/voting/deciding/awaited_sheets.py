@@ -1,7 +1,12 @@
 """The sheets for which a vote on the scores waits, and what the head can do about them."""
 
+from collections.abc import Sequence
+from datetime import datetime
+from typing import NamedTuple
+
 from markupsafe import Markup
 
+from handlers.i18n import Translator
 from handlers.scoring.period_changes.time_limits_view import offer_timer
 from handlers.screen import Button, button
 from handlers.turn import Turn
@@ -15,30 +20,36 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, SheetState
 
 
+class _Deadline(NamedTuple):
+    """When a sheet is due, or once that is past, until when it is accepted late."""
+
+    at: datetime
+    is_late: bool
+
+
 def name_awaited_sheets(turn: Turn, period: Period) -> Markup:
-    """Name the units that still have time, with the last deadline or else the last late day."""
-    t = turn.t
-    limits = list_limits(turn.session, period, Timer.SHEETS, turn.now)
-    units = join_short_names([limit.short_name for limit in limits], t)
+    """Name the units that still have time, each with its own deadline, the earliest first."""
+    sheets = {sheet.unit_id: sheet for sheet in sheets_in(turn.session, period)}
+    names: dict[_Deadline, list[str]] = {}
+    for limit in list_limits(turn.session, period, Timer.SHEETS, turn.now):
+        due_at = sheet_due(sheets[limit.unit_id], period)
+        is_late = turn.now > due_at
+        deadline = _Deadline(limit.until if is_late else due_at, is_late)
+        names.setdefault(deadline, []).append(limit.short_name)
 
-    awaited = {limit.unit_id for limit in limits}
-    sheets = [sheet for sheet in sheets_in(turn.session, period) if sheet.unit_id in awaited]
-    due_at = max(sheet_due(sheet, period) for sheet in sheets)
-    if turn.now <= due_at:
-        return t(
-            "waiting for %(units)s, due %(time)s %(day)s",
-            units=units,
-            time=t.time(due_at),
-            day=t.day(due_at),
-        )
+    waits = (_describe_wait(names[deadline], deadline, turn.t) for deadline in sorted(names))
+    return Markup("; ").join(waits)
 
-    until = max(limit.until for limit in limits)
-    return t(
-        "waiting for %(units)s; late sheets are accepted until %(time)s %(day)s",
-        units=units,
-        time=t.time(until),
-        day=t.day(until),
-    )
+
+def _describe_wait(names: Sequence[str], deadline: _Deadline, t: Translator) -> Markup:
+    params = {
+        "units": join_short_names(names, t),
+        "time": t.time(deadline.at),
+        "day": t.day(deadline.at),
+    }
+    if deadline.is_late:
+        return t("waiting for %(units)s; late sheets are accepted until %(time)s %(day)s", **params)
+    return t("waiting for %(units)s, due %(time)s %(day)s", **params)
 
 
 def list_ways_to_sheets(turn: Turn, period: Period) -> list[Button]:
