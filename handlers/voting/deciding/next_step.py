@@ -91,7 +91,7 @@ def offer_ending_without_deputy(turn: Turn, review: ReviewState) -> Button | Non
 
 
 def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
-    """Add to a result whether the table is locked, and outside a meeting the head's next step."""
+    """Add to a result whether the table is locked, and the head's next step."""
     motion = turn.session.get_one(Motion, motion_id)
     review = find_review_of_vote(turn.session, motion, turn.now) if motion.closed_at else None
     if review is None:
@@ -103,6 +103,10 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
         screen = extend_letter(screen, footnote=describe_table_after_vote(turn, period, pending))
     elif period and period.locked_at == motion.closed_at:
         screen = extend_letter(screen, footnote=turn.t("🔒 The table is agreed and locked."))
+
+    if pending and review.meeting and may(turn.me, review.cluster.id, Right.RUN, review.year):
+        back = button(turn.t("Back to the conference"), "chair.show", review.meeting.id)
+        return lead_with_step(screen, back)
 
     is_at_meeting = turn.session.get_one(ReviewSession, motion.session_id).meeting_id is not None
     step = None if is_at_meeting else offer_next_step(turn, review)

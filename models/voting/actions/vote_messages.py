@@ -139,10 +139,13 @@ def _list_sent(
 
 
 def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:
-    """Return the parameters with which a result takes over the message about its opening."""
-    return _name_thread(
-        session, motion, edits_within=_RESULT_EDITS_WITHIN, notify_within=_RESULT_NOTIFIED_WITHIN
-    )
+    """Return the parameters with which a result takes over the message about its opening.
+
+    A chair who ends a vote tells the hall. If its time runs out, nobody knows until notified.
+    """
+    has_run_out = motion.closed_at and motion.closes_at and motion.closed_at >= motion.closes_at
+    delay = timedelta() if has_run_out else _RESULT_NOTIFIED_WITHIN
+    return _name_thread(session, motion, edits_within=_RESULT_EDITS_WITHIN, notify_within=delay)
 
 
 def schedule_checkpoint(
