@@ -113,7 +113,8 @@ CI = {
         "bot": "first_start",
         "intents": "slash_commands",
         "journeys": """
-            chat_alone english_first_use english_year remote_counts vote_command zalo_year
+            chat_alone english_first_use english_year remote_counts troubled_reviews vote_command
+            zalo_year
         """,
     },
     "a translation, the manual or a check is wrong": {

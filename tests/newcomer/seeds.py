@@ -1,5 +1,6 @@
 """A pytest plugin that chooses the newcomers' seeds: four by the commit's hash, or `--seeds`."""
 
+import re
 import subprocess
 from argparse import ArgumentTypeError
 from functools import cache
@@ -13,8 +14,10 @@ SEEDS_A_RUN = 4
 def parse_seeds(text):
     if text == "all":
         return list(ALL_SEEDS)
+    if (span := re.fullmatch(r"(\d+)-(\d+)", text)) and int(span[1]) <= int(span[2]):
+        return list(range(int(span[1]), int(span[2]) + 1))
     if not all(part.isdecimal() for part in text.split(",")):
-        raise ArgumentTypeError("give numbers with commas, or 'all'")
+        raise ArgumentTypeError("give numbers with commas, a range such as 3-7, or 'all'")
     return [int(part) for part in text.split(",")]
 
 
@@ -40,7 +43,11 @@ def get_seeds(config):
 
 
 def pytest_addoption(parser):
-    parser.addoption("--seeds", type=parse_seeds, help="the newcomers' seeds: 3,7 or all")
+    parser.addoption(
+        "--seeds",
+        type=parse_seeds,
+        help="the seeds of newcomers and troubled reviews: 3,7 or 3-7 or all",
+    )
 
 
 def pytest_report_header(config):

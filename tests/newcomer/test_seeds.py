@@ -31,5 +31,6 @@ def test_the_twenty_seeds_make_every_mistake_at_each_of_its_moments():
 
 def test_seeds_are_named_by_their_numbers():
     assert parse_seeds("3,17") == [3, 17]
+    assert parse_seeds("3-5") == [3, 4, 5]
     with pytest.raises(ArgumentTypeError, match="numbers with commas"):
-        parse_seeds("3-7")
+        parse_seeds("7-3")

@@ -1,0 +1,68 @@
+"""A review stays fair when units are late, absent, silent or opposed.
+
+`--seeds=100-199` plays other stories. After a change of wording, run this with `APPROVE=1`, and
+review the difference like code.
+"""
+
+import os
+from pathlib import Path
+
+from tests.journeys.school_year_helpers import write_transcript
+from tests.journeys.troubled.cluster import install_cluster, join_cluster
+from tests.journeys.troubled.papers import check_papers
+from tests.journeys.troubled.review import Review
+from tests.journeys.troubled.sheets import collect_sheets, open_scoring
+from tests.journeys.troubled.story import Channel, Choice, Pace, Sheet, Story, Unit, draw_story
+from tests.journeys.troubled.votes import decide_review
+
+SEEDS = (43, 71, 89)
+"""A table changes during its vote; one is never agreed; a head tries to lock after a void vote."""
+APPROVED = Path(__file__).with_name("zalo_troubled_review.txt")
+ZALO = Channel.ZALO
+EIGHT_UNITS = Story(
+    (
+        Unit("Lê Lợi", ZALO, 87, first_choice=Choice.SILENT),
+        Unit("Nguyễn Trãi", ZALO, 86),
+        Unit("Quang Trung", ZALO, 85),
+        Unit("Hàm Rồng", ZALO, 89, sheet=Sheet.LEFT_RETURNED, first_choice=Choice.NO, objects=True),
+        Unit("Đông Sơn", ZALO, 83, attends=False),
+        Unit("Ba Đình", ZALO, 88, sheet=Sheet.LATE),
+        Unit("Tân Lộc", ZALO, 80, sheet=Sheet.NEVER, first_choice=Choice.SILENT),
+        Unit("Phú Khê", ZALO, 81),
+    ),
+    pace=Pace.HASTY,
+    has_meeting=True,
+)
+
+
+def pytest_generate_tests(metafunc):
+    if "seed" in metafunc.fixturenames:
+        metafunc.parametrize("seed", metafunc.config.getoption("seeds") or SEEDS)
+
+
+async def play_story(installation, story):
+    review = Review(installation.stage, story, await join_cluster(installation, story))
+    await open_scoring(review)
+    installation.zalo.arrivals.clear()
+    await collect_sheets(review)
+    await decide_review(review)
+    return review
+
+
+async def test_a_review_ends_as_the_model_says(seed, empty_url, tmp_path, monkeypatch):
+    story = draw_story(seed)
+    print(story)
+    async with install_cluster(story, empty_url, tmp_path, monkeypatch) as installation:
+        review = await play_story(installation, story)
+        await check_papers(review)
+
+
+async def test_eight_units_in_zalo_read_as_approved(empty_url, tmp_path, monkeypatch):
+    async with install_cluster(EIGHT_UNITS, empty_url, tmp_path, monkeypatch) as installation:
+        review = await play_story(installation, EIGHT_UNITS)
+    [objector] = [person for unit, person in review.people.items() if unit.objects]
+    transcript = write_transcript(installation.zalo, [review.head, objector])
+    if os.environ.get("APPROVE"):
+        APPROVED.write_text(transcript, "utf-8")
+
+    assert transcript == APPROVED.read_text("utf-8")

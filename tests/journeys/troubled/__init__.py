@@ -1,0 +1,1 @@
+"""Seeded reviews in which units are late, absent, silent or opposed."""
