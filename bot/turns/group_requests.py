@@ -33,6 +33,8 @@ _BY_INTENT = {
     "quick_vote": GroupQuestion.NEW_VOTE,
 }
 _PRIVATE = (GroupQuestion.PERSONAL, GroupQuestion.NEW_VOTE, GroupQuestion.UNKNOWN)
+_ANSWERED = 0.6
+"""The probability from which a question to the bot is answered: a group is offered no choices."""
 _LONGEST_CHOICE = 8
 """In words. A longer statement that agrees with something is part of a discussion."""
 
@@ -62,7 +64,7 @@ def read_request(text: str) -> GroupQuestion | None:
     """Classify talk that the bot only overhears; None unless it plainly opens or casts a vote."""
     if text.startswith("/"):
         return _read_command(text)
-    if _classify_sentence(Sentence.read(text[:LONGEST])) is GroupQuestion.NEW_VOTE:
+    if _classify_sentence(Sentence.read(text[:LONGEST]), SURE) is GroupQuestion.NEW_VOTE:
         return GroupQuestion.NEW_VOTE
     return GroupQuestion.CHOICE if _states_opinion(text) else None
 
@@ -81,15 +83,15 @@ def _read_command(text: str) -> GroupQuestion:
     return GroupQuestion.PERSONAL if question is GroupQuestion.UNKNOWN else question
 
 
-def _classify_sentence(sentence: Sentence) -> GroupQuestion:
-    """Add up the intents that a group treats alike; UNKNOWN unless one sum is sure."""
+def _classify_sentence(sentence: Sentence, least: float = _ANSWERED) -> GroupQuestion:
+    """Add up the intents that a group treats alike; UNKNOWN unless one sum has this probability."""
     if not sentence.tokens:
         return GroupQuestion.UNKNOWN
     sums = defaultdict[GroupQuestion, float](float)
     for label, probability in classify(sentence):
         other = GroupQuestion.PERSONAL if label in load_intents() else GroupQuestion.UNKNOWN
         sums[_BY_INTENT.get(label, other)] += probability
-    return next((question for question in sums if sums[question] >= SURE), GroupQuestion.UNKNOWN)
+    return next((question for question in sums if sums[question] >= least), GroupQuestion.UNKNOWN)
 
 
 def _states_opinion(text: str) -> bool:

@@ -52,6 +52,8 @@ ANY_UNIT = "ai|(?:đơn vị|bên|bảng|xã|trường|viện) nào"
 _STAND_IN = "(?:đi|họp|dự|bỏ phiếu|biểu quyết) thay|ủy quyền"
 _SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
 """Regional endings of an order, which elsewhere end a question."""
+_IF_OF_ORDER = "^nếu(?= .+ thì (?:nhắc|giục|gia hạn|trả))"
+"""This “if” begins the condition of an order, and no question."""
 _ANSWERING = ("ask.answer", "ask.rule", "ask.guide")
 """The routes whose screens are a sentence with a button."""
 _NAMED_DISPUTES = ("named_explanation", "named_objection")
@@ -157,7 +159,7 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     if command and not (guide and command.is_blank):
         offers = _offer_command(facts, command, intent)
         *_, ending = sentence.split(",|;")
-        is_asked = grammar.is_question(ending) and not (
+        is_asked = grammar.is_question(ending.drop(_IF_OF_ORDER)) and not (
             command.text or ending.typed.endswith(_SOFTENING)
         )
         return replace(

@@ -36,6 +36,7 @@ from models.shared.leftovers import refuse_leftovers
 from models.voting.rules.further_options import is_choice, split_draft
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
+_NOT_AFTER_ALL = r"^thôi(?: ,)? (?:không|khỏi) \S+ nữa"
 _GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
 _ADDRESSES_UNITS = "^(?:kính |trân trọng )?(?:đề nghị|yêu cầu)|^(?:kính|trân trọng) (?:mời|gửi)"
 _SENDING_VERBS = (Verb.REMIND, Verb.REMIND_VOTERS, Verb.REMIND_INVITED, Verb.ANNOUNCE)
@@ -209,7 +210,8 @@ def cancel_open_command(turn: Turn, request: Request) -> Screen | None:
         and command.verb is Verb.REMIND
         and not command.text
     )
-    if COMMAND not in turn.kept or not (request.is_refusal or is_put_off):
+    is_withdrawn = not request.is_settled and Sentence.read(request.text).find(_NOT_AFTER_ALL)
+    if COMMAND not in turn.kept or not (request.is_refusal or is_withdrawn or is_put_off):
         return None
     sentence = mark_slots(Facts(turn), turn.text[:LONGEST])
     if not sentence.find("^thôi" if is_put_off else _FOR_GOOD) or sentence.find(UNIT):

@@ -16,7 +16,6 @@ NOTHING_PROPOSED = [
         "scoring",
         "mở biểu quyết thông qua kế hoạch khám bệnh từ thiện, không cần bỏ phiếu kín",
     ),
-    ("head", "scoring", "mở biểu quyết giấu tên về việc góp quỹ"),
     ("member", "scoring", "Sang năm viện phấn đấu có 6 kỹ thuật mới"),
     ("member", "scoring", "mục II.2 cơ"),
     ("member", "voting", "Sản Nhi nhắn là họ đồng ý quy chế"),
@@ -24,6 +23,7 @@ NOTHING_PROPOSED = [
     ("head", "appraising", "Sản Nhi chỉ công nhận 3 kỹ thuật mới, 2 cái kia của năm ngoái"),
 ]
 SERVED = [
+    ("head", "mở biểu quyết giấu tên về việc góp quỹ", "open_vote", {"secret": True}),
     ("member", "Năm nay viện có 3 kỹ thuật mới", "self_score", {"points": {"I.2": 12}}),
     ("member", "BV Nhi nhất trí như ý kiến của Sản Nhi", "vote", {"units": ["BV Nhi"]}),
     ("head", "Sản Nhi chỉ công nhận 3 kỹ thuật mới", "appraise", {"points": {"I.2": 12}}),

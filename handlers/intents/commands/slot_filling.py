@@ -306,11 +306,12 @@ def _read_addressees(facts: Facts, wording: Wording, last: LastQuestion, verb: V
 
 def _quote_objection(wording: Wording) -> str:
     """Return an objection's reason; all of it if the rest has a figure or begins the reason."""
+    has_figure = wording.frame.find(r"[0-9]\S*")
     if not (reason := wording.quote(FreeTextKind.TEXT)):
-        return ""
+        return wording.sentence.typed if has_figure else ""
     before = wording.sentence.cut(0, wording.parts[FreeTextKind.TEXT][0].start)
     is_apart = not before.tokens or before.find(f",|;|:|vì|do|là|rằng|because|since|{ITEM}|{UNIT}")
-    if is_apart and not wording.frame.find(r"[0-9]\S*"):
+    if is_apart and not has_figure:
         return reason
     return wording.quote_message() if wording.sentence.find(":") else wording.sentence.typed
 

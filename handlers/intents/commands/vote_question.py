@@ -131,8 +131,6 @@ def list_unused_terms(frame: Sentence) -> list[str]:
     """List what an order says about its vote that is neither in the question nor obeyed."""
     if denied := frame.find(_DENIED_MANNER):
         return [frame.extract(denied).typed]
-    if (names := frame.find(_HIDDEN_NAMES)) and not frame.find("kín|ẩn danh"):
-        return [frame.extract(names).typed]
 
     hands = frame.find(f"(?:{VOTE_VERB}) [^:]*(?P<how>giơ tay) [^:]*:")
     return [frame.extract(hands, "how").typed] if hands else []

@@ -42,7 +42,7 @@ _MAJORITY_CLAUSE = _compile_clause(
     rf"(?: {_AGREE}| majority(?: needed| required)?)?"
 )
 
-_SECRET = _compile(rf"\b(?:{_SECRECY}|không (?:ghi tên|công khai))\b")
+_SECRET = _compile(rf"\b(?:{_SECRECY}|giấu tên|không (?:ghi tên|công khai)|secret (?:vote|poll))\b")
 _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|^công khai$")
 _STATED_SHARE = _compile(_ANY_SHARE)
 _HALF = r"quá bán\b|(?:by|needs a|absolute) majority"
