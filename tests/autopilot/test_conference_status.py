@@ -6,6 +6,7 @@ import pytest
 from alembic import command
 
 from bot.database import alembic_config
+from models.dossier.queries.cluster_report import cluster_report
 from models.meetings.actions.meeting import cancel_meeting
 from models.meetings.actions.paper_conference import mark_conference_held
 from models.meetings.actions.rollcall import end_meeting, open_roll
@@ -75,6 +76,16 @@ def test_a_conference_that_was_held_stays(flat, hold):
 
     give_word(meeting, is_held=False)
     assert (read_status(flat) is ConferenceStatus.PAST) is (hold is give_word)
+
+
+def test_the_clusters_report_calls_no_conference_held_without_word(flat):
+    meeting = Gathering(flat)
+    review = Half(1, 2026, PeriodCode.YEAR_END)
+    jump_to(flat, 2026, 12, 16)
+    assert meeting.by(cluster_report, review).meetings == ()
+
+    give_word(meeting)
+    assert [held.starts_at for held in meeting.by(cluster_report, review).meetings] == [STARTS]
 
 
 def test_a_roll_call_before_a_postponement_holds_nothing(flat):

@@ -15,7 +15,7 @@ from models.honours.queries.honours import (
     list_proposals,
     year_honours,
 )
-from models.meetings.tables import Invitee, Meeting, MeetingKind, Presence
+from models.meetings.tables import Invitee, Meeting, MeetingKind, Presence, is_meeting_held
 from models.movements.queries import (
     MovementState,
     UnitProgress,
@@ -243,7 +243,7 @@ def _before(session: Session, cluster_id: int, year: int, now: datetime) -> Figu
 def _meetings(
     session: Session, cluster_id: int, year: int, now: datetime
 ) -> tuple[HeldMeeting, ...]:
-    """List the year's meetings that have begun, the earliest first."""
+    """List the year's past meetings, the earliest first; a review's only if it was held."""
     there = (
         select_columns(func.count(func.distinct(Presence.unit_id)))
         .where(col(Presence.meeting_id) == Meeting.id)
@@ -253,7 +253,7 @@ def _meetings(
         select_columns(func.count()).where(col(Invitee.meeting_id) == Meeting.id).scalar_subquery()
     )
     rows = session.execute(
-        select_columns(Meeting.title, Meeting.starts_at, there, invited)
+        select_columns(Meeting, there, invited)
         .where(
             col(Meeting.cluster_id) == cluster_id,
             col(Meeting.year) == year,
@@ -263,4 +263,10 @@ def _meetings(
         )
         .order_by(col(Meeting.starts_at))
     )
-    return tuple(HeldMeeting(*row) for row in rows)
+    # Nobody is asked whether another kind of meeting took place.
+    return tuple(
+        HeldMeeting(meeting.title, meeting.starts_at, present, units)
+        for meeting, present, units in rows
+        if meeting.kind not in (MeetingKind.MID_YEAR, MeetingKind.YEAR_END)
+        or is_meeting_held(meeting)
+    )
