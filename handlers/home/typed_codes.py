@@ -11,15 +11,18 @@ from models.people.actions.signing_in.invitation_codes import extract_invitation
 from models.people.actions.signing_in.logins import extract_sign_in_code
 
 _AS_ISSUED = re.compile(r"[A-Z0-9]{4,5}-[A-Z0-9]{4,5}")
-_LINK_BEFORE_CODE = re.compile(r"^\S+(?:/vao#|\?start=)")
+_CODE_IN_LINK = re.compile(r"(?:/vao#|\?start=)[A-Z0-9]{4,5}-?[A-Z0-9]{4,5}\b", re.IGNORECASE)
 _WORD = r"(?=.*[AEIOUY])(?!.*[^AEIOUY]{4})[A-Z]+"
 """Letters that can be spoken: with a vowel, and without four consonants in a row."""
 _FIGURE = r"[0-9]+(?:[HG][0-9]*P?|[AP]M)?"
 
 
 def is_meant_as_code(text: str) -> bool:
-    """Say whether a member's message holds an invitation, or is nothing but a sign-in code."""
-    bare = _LINK_BEFORE_CODE.sub("", text.strip(" \n.“”\"'"))
+    """Say whether a member's message is a sign-in code, or holds its link or an invitation."""
+    if _CODE_IN_LINK.search(text):
+        return True
+
+    bare = text.strip(" \n.“”\"'")
     is_sign_in_code = extract_sign_in_code(bare) == bare.upper()
     code = bare if is_sign_in_code else extract_invitation_code(bare)
     if not code:

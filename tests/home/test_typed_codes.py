@@ -4,7 +4,9 @@ from random import Random
 
 import pytest
 
+from handlers.home.account.logins_view import describe_login_code
 from handlers.home.typed_codes import is_meant_as_code
+from handlers.i18n import translator
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS
 from models.people.tables import WrongCode
 from models.shared.text import fold_text
@@ -33,6 +35,7 @@ def list_catalogue_texts():
         "8h45 sang",
         "is it paper-based?",
         "remind me after 23h45",
+        "https://t.me/thidua_bot?start=vote_12",
         "",
     ],
 )
@@ -54,6 +57,14 @@ def test_every_issued_code_is_one_alone_or_in_its_link(shape):
     codes = [*draw_codes(4), *draw_codes(5), "DECE-MBER"]
 
     assert [code for code in codes if not is_meant_as_code(shape.format(code))] == []
+
+
+def test_a_link_is_a_code_even_if_it_spells_a_word_or_comes_with_its_message():
+    message = describe_login_code("DECE-MBER", "https://thidua.example", "bot", translator("vi"))
+    text = message.striptags()
+    links = [word for word in text.split() if word.startswith("https:")]
+
+    assert [*map(is_meant_as_code, (text, *links))] == [True] * 3
 
 
 def test_every_forwarded_invitation_is_a_code():
