@@ -127,11 +127,11 @@ def only_states_codes(
 def split_off_reason(text: str, names: Iterable[str] = ()) -> tuple[str, str]:
     """Split a vote's message into its statement and its reason, as typed; the latter may be empty.
 
-    No reason begins within one of the `names`, such as “Ba Vì”.
+    No reason begins within one of the `names`, such as “Ba Vì”, or within a bare “don vi”.
     """
     typed = " ".join(unicodedata.normalize("NFC", text).split())
     phrases = [phrase for name in names for phrase in _list_name_phrases(name)]
-    because = _REASON.search(_mask_phrases(typed, phrases))
+    because = _REASON.search(_mask_phrases(typed, [*phrases, "don vi"]))
     if because is None:
         return typed, ""
     return typed[: because.start()].rstrip(" ,.:;("), typed[because.end() :].lstrip(" ,:")

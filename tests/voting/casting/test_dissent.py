@@ -43,7 +43,9 @@ async def call_voter(stage, form=VotingForm.OPEN):
 def test_a_reason_is_kept_as_it_was_typed():
     rng = Random(76)  # noqa: S311 - seeded
     for _ in range(100):
-        statement = rng.choice(["P2", "Không đồng ý", "Xã Ba Vì chọn P2", "I disagree"])
+        statement = rng.choice(
+            ["P2", "Không đồng ý", "Xã Ba Vì chọn P2", "don vi toi chon P2", "I disagree"]
+        )
         joint = rng.choice([" vì ", ", bởi vì ", ". Lý do: ", "\nVì ", " because "])
         reason = rng.choice([NO_FUNDS, WRONG_CUT, "UBND <b>chưa</b> duyệt, vì hết năm"])
 
