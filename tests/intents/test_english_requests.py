@@ -62,3 +62,8 @@ def test_a_majority_binds_only_as_a_clause_of_its_own():
 )
 def test_a_reminder_that_is_refused_or_only_spoken_of_is_not_set(text):
     assert read_reminder_request(text, tuple) is None
+
+
+def test_a_vietnamese_word_without_diacritics_is_no_english_refusal():
+    assert read_reminder_request("mai lam not nhac toi nhe", tuple) is not None
+    assert read_reminder_request("do not remind me tomorrow", tuple) is None

@@ -126,7 +126,8 @@ _NO_MATTER = (
     r"(?:việc|cái|vụ|chuyện) (?:này|đó|ấy)|lại|sau|tiếp|làm|nữa|lần|một|cái|luôn|để|later|again"
 )
 _NO_REQUEST = (
-    r"(?:đừng(?! quên| x)|không|khỏi|bớt|ngừng|ngưng|dừng(?! x)|tắt|dont|not|no need|stop"
+    r"(?:đừng(?! quên| x)|không|khỏi|bớt|ngừng|ngưng|dừng(?! x)|tắt|dont|no need|stop"
+    r"|(?:do|need|should|must|rather|better|lets|you) not|not to"  # alone, it is a bare “nốt”
     r"|might|maybe|(?:ill|i will)(?!\S))(?: (?!x)\w+){0,2}$"
     r"|(?:chưa|đã(?<!^da)|có|bị|được|vừa|sao|cứ|tự|lịch|lời|mốc|tin|cân|tôi|mình|ai|\w+ thôi)"
     r"(?: thấy| bot| sẽ)?$"
