@@ -10,7 +10,11 @@ from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.sentence import Sentence, Token, compile_pattern
 from models.shared.text import is_syllable
 
-_FREE_TEXT = r"(?:vì(?<!đơn vi)|để|rằng|là|về|:|because|that|about) .*"
+_ADDRESSEE = f"(?:(?:riêng|ngay|gấp|lại|giúp) )?(?:cho|tới|đến|{UNIT})"
+_FREE_TEXT = (
+    r"(?:vì(?<!đơn vi)|để|rằng|là|về|:|because|that|about) .*"
+    rf"|(?<=thông báo )(?!{_ADDRESSEE} )[^:]+$"
+)
 """A reason or a message may name anybody."""
 _BEFORE_NAME = (
     "(?:nhắc(?: nhở)?|giục|đôn đốc|cho|của"
@@ -21,6 +25,7 @@ _BEFORE_NAME = (
 _AFTER_NAME = r"^(?:$|[;?]|nộp|đã|được|đến|thêm|nhé|to|until|by|submit|submitted|sent)"
 """The words before which a name is recognised although no capital shows it."""
 _AFTER_UNIT = f"{UNIT} (?:và|and)"
+_PRONOUN = re.compile("(?:any|some|no)(?:body|one)")
 
 
 def mark_unknown_name(sentence: Sentence) -> Sentence:
@@ -44,7 +49,7 @@ def _list_ends(sentence: Sentence, pattern: str) -> list[int]:
 
 
 def _is_plain_word(token: Token) -> bool:
-    return token.value is None and token.word.isalpha()
+    return token.value is None and token.word.isalpha() and not _PRONOUN.fullmatch(token.word)
 
 
 def _count_capitalised(sentence: Sentence, start: int) -> int:
@@ -52,10 +57,21 @@ def _count_capitalised(sentence: Sentence, start: int) -> int:
     tokens = takewhile(_is_plain_word, sentence.tokens[start:])
     typed = (re.sub("['’]s$", "", sentence.text[token.start : token.end]) for token in tokens)
     length = len(list(takewhile(str.istitle, typed)))
+    if length == 1 and _begins_compound(sentence, start):
+        return 0
+
     words = list_words(sentence)[start : start + length]
     # Any sentence begins with a capital.
     is_certain = start > 0 or (length > 1 and sentence.cut(length).find(_AFTER_NAME))
     return length if is_certain and not load_matcher().has_phrase(words) else 0
+
+
+def _begins_compound(sentence: Sentence, start: int) -> bool:
+    """Say whether a syllable is the first half of an everyday word, as in “Khẩn trương”."""
+    pair = list_words(sentence)[start : start + 2]
+    if sentence.cut(start + 1).find(_AFTER_NAME) or not all(map(is_syllable, pair)):
+        return False
+    return is_familiar(" ".join(pair))
 
 
 def _count_unfamiliar(sentence: Sentence, start: int) -> int:
