@@ -261,7 +261,9 @@ def serve_beside_slot(turn: Turn, place: TypingPlace) -> Reply | None:
         return None
     is_call = present and present.verb is Verb.CALL_MEETING
     is_title = is_call and unpack(place.asks)[1] == (CommandSlot.NAME,)
-    may_be_reason = is_prose and first.remark is Remark.CHAT
+    # “Mục I.1 bị trừ sai” has an answer in the rules too, but asks nothing.
+    is_statement = first.is_answered and not _is_for_bot(turn, first)
+    may_be_reason = is_prose and (first.remark is Remark.CHAT or is_statement)
     if (
         not first.is_clear
         or first.intents == ("unit",)
