@@ -33,6 +33,7 @@ ITEM_TITLE = 200
 LONGEST_NOTICE = 600
 _TAG = re.compile(r"<[^>]*>")
 _OWN_NUMBER = re.compile(r"^(\W*)([0-9]+)\. ")
+_OWN_NUMBER_IN_LIST = re.compile(r"^(\W*)([0-9]+(?:\.[0-9]+)*)\. ")
 
 
 def strip_tags(markup: str) -> str:
@@ -204,7 +205,8 @@ def _write_options(options: Mapping[str, Button], route: str, t: Translator) -> 
 
 def _write_option(key: str, label: Markup, route: str, t: Translator) -> Markup:
     """Put a line behind its key. In a list, a number of its own, such as a rank, is set apart."""
-    if own := _OWN_NUMBER.match(label):
+    numbering = _OWN_NUMBER_IN_LIST if key.isdecimal() else _OWN_NUMBER
+    if own := numbering.match(label):
         rank = f"({own[2]}) " if key.isdecimal() and own[2] != key else ""
         label = label[: own.end(1)] + rank + label[own.end() :]
     label = reword_line_resembling_option(label, route, t)

@@ -83,6 +83,7 @@ def test_details_wait_behind_more_and_a_refresh_is_left_out():
         (["Lê Lợi", "Hàm Rồng"], "1. Lê Lợi: 95\n2. Hàm Rồng: 95"),
         (["4. Lê Lợi", "7. Hàm Rồng"], "4. Lê Lợi: 95\n7. Hàm Rồng: 95"),
         (["1. Lê Lợi", "1. Hàm Rồng"], "1. Lê Lợi: 95\n2. (1) Hàm Rồng: 95"),
+        (["2.1. Lê Lợi", "3.1. Hàm Rồng"], "1. (2.1) Lê Lợi: 95\n2. (3.1) Hàm Rồng: 95"),
     ],
 )
 def test_a_figure_picks_a_line_of_a_list(labels, lines):
