@@ -114,7 +114,10 @@ def preview_drafts(turn: Turn, session_id: int, only: int | None = None) -> Scre
     """Show what opening all complete drafts of a session, or `only` this one, would do."""
     state = _load_opening(turn, session_id)
     plan = _make_usual_plan(turn, state)
-    if only and not state.at_meeting:  # those who were at its meeting have gone home
+    chosen = get_vote_opening_plan(turn.kept, session_id)
+    if chosen and only in chosen.versions and chosen.closes_at(turn.now) > turn.now:
+        plan = replace(chosen, versions=plan.versions)  # a question has interrupted this opening
+    elif only and not state.at_meeting:  # those who were at its meeting have gone home
         until = choose_closing_time(turn.now)
         plan = _close_plan_at(plan, until, turn.now)
     versions = {key: version for key, version in plan.versions.items() if only in (None, key)}
@@ -258,7 +261,7 @@ def open_selected_motions(
             has_page=bool(turn.page),
         )
     except AlreadyDecided as decided:
-        return render_reason_question(turn, decided.motion_id)
+        return replace(render_reason_question(turn, decided.motion_id), kept=plan.kept())
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
     return None

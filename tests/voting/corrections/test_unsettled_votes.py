@@ -1,6 +1,6 @@
 """Once the units have been asked, only a passed vote or a second office locks their table."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -257,3 +257,16 @@ async def test_after_a_failed_vote_home_leads_first_to_a_waiting_objection(stage
     assert head.buttons[0] == "Trả lời 1 ý kiến"
     await head.tap_data("agreeing.next:1")
     assert [label for label in head.buttons if "ý kiến" in label.lower()] == ["Trả lời 1 ý kiến"]
+
+
+async def test_a_repeated_vote_keeps_its_chosen_deadline_through_the_reason(stage):
+    head = await stage.head()
+    review = await open_remote_vote(head)
+    await review.let_clock_count(*["no"] * 8)
+    await order_vote(head, "Thông qua", "Đổi hạn")
+    await head.send("17:00 18/12")
+    await head.tap(OPEN)
+    await head.enter("Các đơn vị đã trao đổi thêm")
+    await head.tap("Mở bỏ phiếu")
+
+    assert review.running[0].closes_at == datetime(2026, 12, 18, 10, tzinfo=UTC)
