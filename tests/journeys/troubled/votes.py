@@ -17,7 +17,13 @@ ELECTION = "Bầu Cụm"
 MEETING = in_november(27, hour=8)
 PROGRAMME_STEPS = 6
 STEPS_TO_LOCK = 5
-WAYS_TO_LOCK = ("Kết thúc ngay", "Thống nhất và khóa", "Thống nhất bảng điểm", "Bảng tổng hợp điểm")
+WAYS_TO_LOCK = (
+    "Kết thúc ngay",
+    "Thống nhất và khóa",
+    "Thống nhất bảng điểm",
+    "Bảng tổng hợp điểm",
+    "Thêm",
+)
 
 
 async def decide_review(review):
@@ -146,7 +152,7 @@ async def _open_vote(review, matter):
     checks.check_needed_votes(read_back, len(review.story.units))
 
     await head.choose("Mở biểu quyết")
-    if head.is_offered("Vẫn mở"):
+    if "sẽ không đủ phiếu" in head.screen:
         await head.choose("Vẫn mở")
     if "Vì sao phải biểu quyết lại" in head.screen:
         await head.send("Các đơn vị đã trao đổi thêm")
@@ -194,9 +200,12 @@ async def _count_votes(review, matter, count):
 
 
 async def _try_to_lock(review):
-    """Let the head take whatever leads from home towards locking. Nobody confirms anything."""
+    """Let the head take whatever leads from home towards locking. Nobody confirms anything.
+
+    She does not try if no other unit has joined, since she then may act alone.
+    """
     head = review.head
-    if review.story.tries_to_lock:
+    if review.story.tries_to_lock and len(review.people) > 1:
         await wait_for_news(review.stage)
         await head.go_home()
         for _ in range(STEPS_TO_LOCK):
