@@ -64,4 +64,4 @@ async def test_orders_lead_to_their_votes_and_open_none(empty_url, tmp_path, mon
         if not all(words in screen for words in order["shows"])
     }
     assert wrong == {}
-    assert sum(map(bool, screens)) == 25
+    assert sum(map(bool, screens)) == 26
