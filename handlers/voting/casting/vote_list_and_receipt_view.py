@@ -422,8 +422,8 @@ def _describe_own_state(state: BallotState, now: datetime, t: Translator) -> Sta
         return Status(t("ended"))
     if state.form is VotingForm.PAPER:
         return Status(t("paper ballots"))
-    if not state.mine:
-        return Status(t("someone else votes"))
+    if not state.mine:  # a colleague votes, or the unit is absent or excluded
+        return Status(t("you have no ballot"))
     if not all(line.voted for line in state.mine):
         return Status(t("not voted yet"), "waiting")
     by_hand = any(line.by_hand for line in state.mine)

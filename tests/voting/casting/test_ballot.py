@@ -404,7 +404,7 @@ async def test_the_units_second_person_is_told_who_votes(stage):
     assert "Người bỏ phiếu của đơn vị là đồng chí Trịnh Tiến Khánh" in officer.card
     assert not any("ồng ý" in label for label in officer.buttons)
     await officer.tap_data(f"ballot.list:{sitting.id}")
-    assert "do người khác bỏ phiếu" in officer.buttons[0]
+    assert "đồng chí không có phiếu" in officer.buttons[0]
     for name in ("show", "vote", "sure"):
         await officer.tap_data(f"ballot.{name}:{motion}:{unit}")
         assert "Người bỏ phiếu của đơn vị" in officer.card
@@ -523,7 +523,7 @@ async def test_units_that_are_not_there_are_told_what_to_do(stage, absent, said)
     assert said in phone.card
     await phone.tap_data(f"ballot.list:{sitting.id}")
 
-    assert "do người khác bỏ phiếu" in phone.buttons[0]
+    assert "đồng chí không có phiếu" in phone.buttons[0]
 
 
 def change_terms(stage, motion_id, **changes):
