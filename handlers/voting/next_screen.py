@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.navigation import make_home_row
 from handlers.route import pack
-from handlers.screen import NO_WORDS, Screen
+from handlers.screen import NO_WORDS, Screen, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import add_own_ballot
 from handlers.voting.conference.chair_view import show_chair_screen
@@ -61,9 +61,14 @@ def follow_opened_vote(turn: Turn, motion: Motion) -> Screen:
 
 def follow_opened_votes(turn: Turn, session_id: int) -> Screen:
     """Say that a session's votes are open, and show them. Her own ballot comes as a letter."""
-    receipt = turn.t("✅ The vote is open.")
-    chair_screen = find_chair_screen(turn, session_id, receipt)
-    return chair_screen or show_session(turn, session_id, 0).with_notice(receipt)
+    # In Zalo that ballot ends the receipt's letters, so cancelling is offered in words.
+    receipt = join_lines(
+        turn.t("✅ The vote is open."),
+        turn.by_zalo and turn.t("If that was a mistake, send CANCEL THE VOTE."),
+    )
+    if chair_screen := find_chair_screen(turn, session_id, receipt):
+        return chair_screen
+    return show_session(turn, session_id, 0, offers_cancel=not turn.by_zalo).with_notice(receipt)
 
 
 def follow_session(turn: Turn, session_id: int) -> Screen:
@@ -126,7 +131,7 @@ def ask_about_interrupted_votes(turn: Turn, motion_id: int) -> Screen | None:
     return render_held_votes(boards, choose_new_end(turn.session, motions, turn.now), turn.t)
 
 
-def show_session(turn: Turn, session_id: int, page: int) -> Screen:
+def show_session(turn: Turn, session_id: int, page: int, *, offers_cancel: bool = True) -> Screen:
     """Show a session's open votes."""
     votes = load_session_progress(turn.session, turn.me, session_id, turn.now)
     running = [vote for vote in votes if vote.is_open]
@@ -146,7 +151,7 @@ def show_session(turn: Turn, session_id: int, page: int) -> Screen:
         turn.t,
         may_vote=may_vote,
         to_end=to_end,
-        may_cancel=is_head,
+        may_cancel=is_head and offers_cancel,
     )
     if running or not votes or review.meeting_id:
         return screen

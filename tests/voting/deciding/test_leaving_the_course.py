@@ -34,7 +34,10 @@ async def test_the_receipt_offers_cancelling(stage):
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
 
 
-@pytest.mark.parametrize("texts", [["nhầm"], ["mở nhầm biểu quyết rồi"], ["huy bieu quyet", "A"]])
+@pytest.mark.parametrize(
+    "texts",
+    [["nhầm"], ["mở nhầm biểu quyết rồi"], ["HỦY BIỂU QUYẾT", "A"], ["CANCEL THE VOTE", "A"]],
+)
 async def test_only_the_head_cancels_by_words_at_her_ballot(stage, texts):
     head, member, review = await open_table_vote_in_zalo(stage)
     assert "Chưa tính là phiếu" in await member.send(texts[0])
