@@ -22,7 +22,7 @@ from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import resume_ballot, show_ballot
 from handlers.voting.casting.coded_ballot import Choices, CodedBallot
-from handlers.voting.casting.dissent import keep_reason
+from handlers.voting.casting.dissent import UnsentReason, keep_reason
 from models.people.refusals import LateReply, NoSuchChoice
 from models.shared.messaging_tables import Card
 from models.voting.queries.asked_votes import list_asked_votes
@@ -79,9 +79,17 @@ class BallotReply:
             return reply
 
         if reply is None or (reply.route == self._card.route and not reply.notice):
-            return self._ask_again(ballot)
+            return self._answer_remark(ballot)
         may_be_vote = ballot.letter and (self._codes or not ballot.line.voted)
         return self._remind_of_vote(ballot, reply) if may_be_vote else reply
+
+    def _answer_remark(self, ballot: CodedBallot) -> Screen:
+        """Say what stands. What she writes after a no may be its reason, which she can send on."""
+        reply = self._ask_again(ballot)
+        if ballot.line.marks != (NO,) or typed_choice.is_acknowledgement(self._text):
+            return reply
+        reason = ballot.read_reason()._replace(text=self._text.strip())
+        return self._offer_hearing(reply, ballot, [NO], reason)
 
     def _remind_of_vote(self, ballot: CodedBallot, reply: Screen) -> Screen:
         """Say above another reply what stands; in doubt, repeat the question with its codes."""
@@ -250,15 +258,15 @@ class BallotReply:
         screen = replace(place.with_notice(receipts), is_redrawn=True)
         waiting = [*self._prompt.waiting, *further]
         screen = ask_next_question(turn, pack("ballot.show", *vote), screen, waiting)
-        return self._offer_hearing(screen, chosen)
 
-    def _offer_hearing(
-        self, reply: Screen, chosen: Sequence[tuple[CodedBallot, Choices]]
-    ) -> Screen:
-        """Add the ways to be heard about one of these votes: its last no, or else its last."""
         noes = [(ballot, choices) for ballot, choices in chosen if NO in choices]
         ballot, choices = (noes or chosen)[-1]
-        reason = ballot.read_reason()
+        return self._offer_hearing(screen, ballot, choices, ballot.read_reason())
+
+    def _offer_hearing(
+        self, reply: Screen, ballot: CodedBallot, choices: Choices, reason: UnsentReason
+    ) -> Screen:
+        """Add the ways in which a voter who has cast these choices can be heard."""
         if self._is_beside_secret:  # her words may tell of a secret choice, and are not stored
             reason = reason._replace(text="")
         offers = ballot.list_offers(choices, reason.text)

@@ -83,6 +83,18 @@ async def test_a_reason_in_zalo_reaches_the_head_only_when_she_sends_it(stage):
     assert MESSAGE in (await stage.head()).text
 
 
+async def test_a_reason_may_follow_the_no_in_a_message_of_its_own(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+    await voter.send("P1")
+    assert TO_HEAD not in await voter.send(NO_FUNDS)
+
+    await voter.send("P2")
+    assert TO_HEAD in await voter.send(NO_FUNDS)
+    assert MESSAGE in await voter.send(voter.key(TO_HEAD))
+    assert list_messages(stage) == []
+
+
 async def test_a_reason_is_offered_below_the_next_ballot_too(stage):
     voter, sitting = await seat_voter(stage)
     sitting.add(form=VotingForm.OPEN, title=PLAN)
