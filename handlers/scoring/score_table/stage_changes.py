@@ -25,6 +25,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people import access as people_access
+from models.people.queries.consent import needs_second_office
 from models.reminders.queries import own_duties
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -139,7 +140,11 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
         question = view.confirm_publishing(state, turn.t, records_terms=bool(elections))
     else:
         return show_table(turn, period_id)
-    return view.put_vote_first(question, pending, turn.t) if pending else question
+    if pending is None:
+        return question
+
+    needs_consent = needs_second_office(turn.session, turn.me, period.cluster_id)
+    return view.put_vote_first(question, pending, turn.t, needs_consent=needs_consent)
 
 
 def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Screen:

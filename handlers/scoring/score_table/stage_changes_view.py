@@ -234,10 +234,13 @@ def confirm_publishing(state: ScoreTable, t: Translator, *, records_terms: bool 
     return compose(layout, rows, route=pack("agreeing.next", period.period_id), is_dialog=True)
 
 
-def put_vote_first(question: Screen, pending: PendingVote, t: Translator) -> Screen:
+def put_vote_first(
+    question: Screen, pending: PendingVote, t: Translator, *, needs_consent: bool
+) -> Screen:
     """Lead from the question about locking or publishing to a new vote, and say why."""
     warning = join_lines(
-        pending.reason, t("To go on without a new vote, another office holder must confirm.")
+        pending.reason,
+        needs_consent and t("To go on without a new vote, another office holder must confirm."),
     )
     kept = (row for row in question.rows if row[0].to != pending.step.to)
     others = (tuple(replace(link, style="") for link in row) for row in kept)
