@@ -1,5 +1,6 @@
 """Read a typed sentence as a request: what it may mean, with its slots, and how sure that is."""
 
+from collections import defaultdict
 from dataclasses import replace
 
 from handlers.intents.answering.guides import search_guides
@@ -100,6 +101,7 @@ def _weigh_guesses(
 ) -> Request:
     """Add up the guesses that come to the same; serve the best if that is enough, else offer."""
     readings: dict[object, Request] = {}
+    by_words = defaultdict[object, float](float)
     total = 1.0
     for label, probability in guesses[:_GUESSES_READ]:
         if probability < POSSIBLE:
@@ -108,13 +110,17 @@ def _weigh_guesses(
         request = read_as_intent(fresh, sentence, last, choose_neighbour(fresh, sentence, label))
         weight = probability * (DOUBTFUL_WEIGHT if request.is_doubtful else 1)
         total -= probability - weight
+        by_words[request.outcome] += probability
         same = readings.setdefault(request.outcome, request)
         best = readings[request.outcome] = replace(same, certainty=same.certainty + weight)
         if best.is_settled and best.certainty >= SURE * total:
             break
     ranked = sorted(readings.values(), key=lambda request: -request.certainty)
-    if ranked and ranked[0].is_settled and ranked[0].certainty >= SURE * total:
-        return replace(ranked[0], certainty=ranked[0].certainty / total)
+    if ranked and ranked[0].is_settled:
+        certainty = ranked[0].certainty / total
+        # A reading that cannot be had has no button, so the choices would all be wrong.
+        if max(certainty, by_words[ranked[0].outcome]) >= SURE:
+            return replace(ranked[0], certainty=certainty)
     if ranked and not ranked[0].intents and last.question in FIELDS:
         return Request(text=sentence.typed)  # most likely the field's answer
     ranked = [replace(x, certainty=x.certainty / total) for x in ranked]
