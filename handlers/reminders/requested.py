@@ -163,9 +163,9 @@ def describe_outcome(
         outcome = turn.t("It was not sent, because you no longer hold that office.")
     elif units:
         people = list_representatives(turn.session, cluster_id, turn.today)
-        joined = {person.unit_id for person in people if person.joined}
-        reached = [unit_id for unit_id in units if unit_id in joined]
-        missed = [unit_id for unit_id in units if unit_id not in joined]
+        notified = {person.unit_id for person in people if person.has_notifications}
+        reached = [unit_id for unit_id in units if unit_id in notified]
+        missed = [unit_id for unit_id in units if unit_id not in notified]
         outcome = join_lines(
             reached
             and turn.t(

@@ -70,3 +70,18 @@ async def test_an_unreachable_unit_does_not_cost_the_others_their_reminder(stage
     await head.tap("Gửi lời nhắc")
 
     assert head.card.startswith("⚠️")
+
+
+async def test_a_reminders_receipt_names_the_unreached_unit_as_its_preview_did(stage):
+    head = await stage.head()
+    await stage.joins("Kho bạc")
+    SessionDriver(stage)  # the other leaders get accounts that Telegram refuses
+    PeriodDriver(stage)
+    await stage.later(minutes=1)
+    await head.send("nhắc Hải quan và Kho bạc dự hội nghị phát động thi đua năm 2027 ngày 10/3")
+    assert "Chưa báo tin được cho: Cục Hải quan." in head.card
+
+    await head.tap("Gửi lời nhắc")
+
+    assert "Đã chuyển lời nhắc đến: Kho bạc" in head.card
+    assert "Chưa báo tin được cho: Cục Hải quan." in head.card
