@@ -99,7 +99,9 @@ def _serve_two(turn: Turn, first: Request, second: Request) -> Screen:
         text = turn.t("Two things, then. Which one first?")
         also = NO_WORDS
     also = join_lines(*(line for line in also.splitlines() if line not in text.splitlines()))
-    buttons = list({link.to: link for link in (*links, *more)}.values())
+    # Of two buttons to one screen, the one that the text names keeps its label.
+    named = more if first.is_answered else links
+    buttons = list({link.to: link for link in (*links, *more, *named)}.values())
     route = answers[-1] if answers else "ask.offer"
     return render_reply(join_paragraphs(text, also), buttons, turn.t, route=route)
 

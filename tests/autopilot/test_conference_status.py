@@ -181,3 +181,16 @@ def test_only_a_launch_with_a_date_is_reminded_and_it_lapses(flat):
     assert read_status(flat, YearStep.SIGNING, 2027) is ConferenceStatus.PAST
     assert year.rung_for("signing") == []
     assert flat.do(lambda session: year_calendar(session, 1, 2027, now).overdue(now)) == ()
+
+
+@pytest.mark.before_release
+async def test_a_postponement_without_a_day_has_the_button_that_its_reply_names(stage):
+    head = await stage.head()
+    call_conference(stage, date(2027, 1, 13))
+    await stage.later(minutes=1)
+
+    await head.send("hoãn hội nghị tổng kết, ngày họp báo sau")
+    assert "“Sửa, hoãn, hủy cuộc họp”" in head.text
+
+    await head.tap("Sửa, hoãn, hủy cuộc họp")
+    assert "Hủy cuộc họp" in head.buttons
