@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
+from handlers.autopilot.outcome_view import offer_outcomes, write_outcome_question
 from handlers.autopilot.view import (
     describe_opening,
     make_mode_button,
@@ -17,10 +18,10 @@ from handlers.navigation import home_button
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.year.layout_parts import make_rows
 from models.autopilot.queries.reviews import Opening, Review
-from models.meetings.rules import MeetingField
 from models.people.access import Seat
 from models.people.tables import Office, ScoringScope
 from models.scoring.tables import PeriodCode
+from models.year.queries.half_years import Half
 
 
 def render_opening_notice(
@@ -147,22 +148,11 @@ def ask_for_consent(review: Review, t: Translator, *, is_head: bool, was_unused:
 
 def ask_whether_held(review: Review, t: Translator) -> Screen:
     """Ask whether a conference without a roll call in the bot took place."""
-    cluster_id = review.calendar.cluster_id
-    year = review.calendar.year
-    step = review.conference.step
-    title = t("%(conference)s %(year)s: has it been held?", conference=step.said(t), year=year)
-    body = t(
-        "The calendar had it on %(day)s. Its reminders have stopped, unless you choose a new date.",
-        day=t.day(review.conference.at, review.now),
-    )
-    label = t("Not yet: choose a new date")
-    move = button(label, "calendar.move", cluster_id, year, step.value)
-    if called := review.conference.link:
-        move = button(label, "meeting.part", called.ref, MeetingField.STARTS)
-    choices = [
-        button(t("It has been held"), "autopilot.held", cluster_id, year, review.code.value, 1),
-        move,
-    ]
+    calendar = review.calendar
+    called = review.conference.link
+    title, body = write_outcome_question(review.conference, calendar.year, review.now, t)
+    key = Half(calendar.cluster_id, calendar.year, review.code)
+    choices = offer_outcomes(key, called.ref if called else None, t)
     return _render_letter(review, title, body, choices)
 
 

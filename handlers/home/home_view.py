@@ -19,6 +19,7 @@ from handlers.home.tasks.dossier_tasks import (
     list_agreement_tasks,
     list_report_tasks,
     list_review_wrap_up_tasks,
+    list_unsent_dossier,
 )
 from handlers.home.tasks.handover_tasks import list_handover_tasks
 from handlers.home.tasks.head_tasks import (
@@ -27,6 +28,7 @@ from handlers.home.tasks.head_tasks import (
     warn_of_contradicted_rules,
 )
 from handlers.home.tasks.meeting_tasks import list_hall_tasks, list_predecessors_meetings
+from handlers.home.tasks.outcome_tasks import list_outcome_tasks
 from handlers.home.tasks.setup_tasks import list_start_tasks
 from handlers.home.tasks.task import Task, make_duty_task
 from handlers.home.tasks.unit_tasks import (
@@ -82,7 +84,8 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
         unique.setdefault(task.action.to, task)
     first, *others = [*unique.values()] or [_make_idle_task(here)]
     left_over = [task for task in list_left_over_tasks(here) if task.action.to not in unique]
-    others = [*decisions.pressing, *others, *decisions.possible, *left_over]
+    unsent = [task for task in list_unsent_dossier(here) if task.action.to not in unique]
+    others = [*decisions.pressing, *others, *unsent, *decisions.possible, *left_over]
     others.sort(key=lambda task: task is not news)
     others = _name_like_tasks(first, others)
     links = [restyle_button(link, "link") for link in _list_links(here, first)]
@@ -213,6 +216,7 @@ def _list_tasks(
     yield from corrections.awaited
     yield from list_agreement_tasks(situation)
     yield from list_review_wrap_up_tasks(situation)
+    yield from list_outcome_tasks(situation)
     yield from list_handover_tasks(situation)
     glance = None if situation.is_period_left_over else situation.glance
     if situation.is_head and glance and glance.period.stage is Stage.SCORING:

@@ -419,7 +419,7 @@ def render_follow_up(state: MeetingState, own: InvitedUnit, now: datetime, t: Tr
         return render_invitation(state, own, t)
     layout = Layout(
         state.title,
-        body=t("The meeting has begun; answers are no longer received."),
+        body=t("The time to answer this invitation has passed."),
         entries=(*list_time_and_place(state, t), *list_answer_entries(own, t)),
     )
     return compose(layout, (_make_open_row(t, state.meeting_id, state.version, own.unit_id),))

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.autopilot.outcome_view import offer_outcomes
 from handlers.forms_view import fact, list_field_entries
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status, warn
@@ -29,7 +30,10 @@ from handlers.year.layout_parts import collect, count_units, list_warnings, make
 from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingState, Repeated
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind
+from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
+from models.year.queries.half_years import Half
+from models.year.queries.review_deadlines import REVIEW_OF
 
 # -- links to votes and agreements ----------------------------------------------------------------
 
@@ -325,6 +329,7 @@ def render_called_meeting(
     main, other = (answers, chair) if is_ahead else (chair, answers)
     rows = make_rows(
         replace(main, style="primary", role=""),
+        *(_offer_outcomes_if_past(state, now, t) if powers.runs else ()),
         (other, button(t("Roll call"), "rollcall.show", meeting_id, role="link")),
         powers.runs
         and state.is_movable(now)
@@ -338,6 +343,14 @@ def render_called_meeting(
         rows = ((answers,),)
     back = (back_button(t, "meeting.list", state.cluster_id), home_button(t))
     return compose(layout, (*rows, back), route=pack("meeting.show", meeting_id))
+
+
+def _offer_outcomes_if_past(state: MeetingState, now: datetime, t: Translator) -> Sequence[Button]:
+    """Offer to note as held, or to move, a review's conference that has passed without word."""
+    code = next((code for code, review in REVIEW_OF.items() if review.kind is state.kind), None)
+    if code is None or state.is_held or local_date(now) <= local_date(state.starts_at):
+        return ()
+    return offer_outcomes(Half(state.cluster_id, state.year, code), state.meeting_id, t)
 
 
 def mark_cancelled(layout: Layout, state: MeetingState, t: Translator) -> Layout:

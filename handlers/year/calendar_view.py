@@ -190,7 +190,8 @@ def find_step_status(
     """Return a step's state in a word; a step that is simply ahead has none."""
     if state.is_skipped:
         return Status(t("No longer needed"))
-    if state.done or (state.by_units and reader.has_done(state) and not reader.may_run):
+    is_done = state.done or (state.has_all_sheets and state.at <= now)
+    if is_done or (state.by_units and reader.has_done(state) and not reader.may_run):
         return Status(t("Done"), "good")
     if calendar.is_optional(state):
         return Status(t("Optional"))

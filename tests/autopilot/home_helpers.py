@@ -14,6 +14,7 @@ from tests.home.walking import list_buttons
 
 LONGEST_REVIEW = timedelta(days=110)
 TIME_FOR_PAPERS = timedelta(days=130)
+TIME_TO_ANSWER = timedelta(days=21)
 AT_REST = ("calendar.show", "ranking.show", "ranking.own")
 """With nothing to do, home shows the calendar or the last result."""
 DURING_VOTE = ("voting.show", "ranking.unit")
@@ -41,11 +42,13 @@ def is_before_conference(life):
 def is_to_do(life, session, route):
     name, args = unpack(route)
     subject = name.partition(".")[0]
-    if subject in ON_PERIOD:
-        return is_under_way(life, session.get_one(Period, int(args[0])))
-    if subject in ON_SHEET:
-        sheet = session.get_one(Sheet, int(args[0]))
-        return is_under_way(life, session.get_one(Period, sheet.period_id))
+    if subject in (*ON_PERIOD, *ON_SHEET):
+        ref = int(args[0])
+        period_id = session.get_one(Sheet, ref).period_id if subject in ON_SHEET else ref
+        return is_under_way(life, session.get_one(Period, period_id))
+    if name == "autopilot.held":  # only an idle head leaves that question unanswered
+        is_recent = any(x.day < life.today <= x.day + TIME_TO_ANSWER for x in life.conferences)
+        return is_recent and life.story.way == "idle"
     if name in DURING_VOTE:
         return bool(session.exec(select(Motion).filter_by(state=MotionState.OPEN)).all())
     if subject == "agreement" or "signing" in args:

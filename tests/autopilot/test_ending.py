@@ -135,7 +135,7 @@ async def test_an_ended_review_is_not_overdue_and_leads_nobodys_home(stage, is_c
     jump_to(stage, 2026, 12, 4)
     if is_closed:
         period.close()
-    jump_to(stage, 2026, 12, 22)
+    jump_to(stage, 2026, 12, 28)
 
     assert [find_main(stage, x) for x in people] == ["handover.show:1:2026", "calendar.show:1"]
     for person in people:

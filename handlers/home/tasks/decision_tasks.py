@@ -14,12 +14,15 @@ from handlers.scoring.score_table.pending_vote import (
 from handlers.voting.deciding.next_step import offer_ending_without_deputy, offer_next_step
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
+from models.shared.dates import end_of_working_day
 from models.voting.queries.due_decisions import (
     list_review_meetings,
     load_period_review,
     pick_review_to_decide,
 )
 from models.voting.queries.motion import has_roll
+from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.steps import DAYS_FOR_DOSSIER
 
 
 class DecisionTasks(NamedTuple):
@@ -28,7 +31,7 @@ class DecisionTasks(NamedTuple):
     begun: Sequence[Task] = ()
     """The units have voted on the table, and the review goes on from that result."""
     possible: Sequence[Task] = ()
-    """Never the main button: a conference may decide it instead, or the next review is near."""
+    """Never the main button: a conference may decide it instead, or the cluster has moved on."""
     pressing: Sequence[Task] = ()
     """The vote on a table that is not locked yet, which comes right after the main button."""
 
@@ -64,7 +67,7 @@ def _offer_next_decision(here: Situation, period: Period) -> DecisionTasks:
     is_remote = period.is_locked_as_voted and not any(
         map(has_roll, list_review_meetings(session, review))
     )
-    if not is_remote or (here.is_head and find_near_review(here)):
+    if not is_remote or _has_moved_on(here, period):
         return DecisionTasks(possible=[task])
 
     ending = offer_ending_without_deputy(here.turn, review)
@@ -78,6 +81,18 @@ def _follow_table_vote(here: Situation, period: Period, pending: PendingVote) ->
 
     context = period_name(period.code, period.year, here.t)
     task = make_task_from_button(pending.step, context=context, body=pending.reason)
-    if here.is_head and find_near_review(here):
+    if _has_moved_on(here, period):
         return DecisionTasks(possible=[task])
     return DecisionTasks(begun=[task])
+
+
+def _has_moved_on(here: Situation, period: Period) -> bool:
+    """Say whether the next review is near, or this one has ended and had its time to finish."""
+    if here.is_head and find_near_review(here):
+        return True
+    if not (period.stage.is_fixed and period.locked_at and period.code in REVIEW_OF):
+        return here.is_period_left_over
+
+    conference = here.get_calendar(period.year).state(REVIEW_OF[period.code].conference)
+    ended_at = max(conference.at, period.locked_at)
+    return here.now > end_of_working_day(ended_at, DAYS_FOR_DOSSIER)

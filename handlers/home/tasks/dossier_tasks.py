@@ -73,9 +73,25 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
         for row in records.periods
     )
     if is_reviewed or (is_left_over and not is_conference_ahead(here, year, PeriodCode.YEAR_END)):
-        yield make_task_from_button(
-            button(name_dossier(year, t), "dossier.show", here.cluster_id, year)
-        )
+        yield _make_dossier_task(here, year)
+
+
+def list_unsent_dossier(here: Situation) -> Iterator[Task]:
+    """Keep the last review's dossier in its head's menu, until it is sent or scoring opens anew."""
+    period = here.period
+    if period is None or period.code is not PeriodCode.YEAR_END:
+        return
+
+    year = period.year
+    if not here.leads(year) or here.get_records(year).dossiers:
+        return
+    if _is_reviewed(here, year, period.code) and not is_left_to_predecessor(here, year):
+        yield _make_dossier_task(here, year)
+
+
+def _make_dossier_task(here: Situation, year: int) -> Task:
+    label = name_dossier(year, here.t)
+    return make_task_from_button(button(label, "dossier.show", here.cluster_id, year))
 
 
 def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:

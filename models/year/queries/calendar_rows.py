@@ -24,7 +24,7 @@ from models.people.tables import (
 from models.pledges.tables import Agreement, AgreementWord
 from models.reports.tables import UnitReport
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import NOT_CANCELLED, CrossRound, Period, Sheet
+from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, CrossRound, Period, Sheet, SheetState
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.shared.years import YearKind
 from models.year.tables import CalendarStep, StepDone
@@ -138,6 +138,9 @@ _UNSIGNED = select_columns(Membership.id).where(
 _EXPLAINED_BY = select_columns(func.max(col(Sheet.explain_until))).where(
     col(Sheet.period_id) == Period.id, col(Period.stage) == Stage.APPRAISAL
 )
+_SHEETS = select_columns(Sheet.id).where(col(Sheet.period_id) == Period.id)
+_AWAITED = _SHEETS.where(col(Sheet.state) != SheetState.SUBMITTED, NOT_EXCUSED)
+_APPRAISED = _SHEETS.where(col(Sheet.appraised_at).is_not(None))
 DATES = _select_yearly(
     CalendarStep,
     CalendarStep.code,
@@ -203,6 +206,8 @@ _PARTS = {
         Period.locked_at,
         Period.explain_until,
         _EXPLAINED_BY.scalar_subquery().label("explained_by"),
+        _AWAITED.exists().label("awaits_sheets"),
+        _APPRAISED.exists().label("has_appraisal"),
         Period.review_due_at,
         col(CrossRound.closed_at).label("crossed_at"),
         col(CrossRound.due_at).label("cross_due"),

@@ -95,6 +95,8 @@ class StepState:
     """Whether it is a conference without a day, of a review decided without a meeting."""
     is_on_paper: bool = False
     """Whether it is a conference that is held by the head's word, which she can take back."""
+    has_all_sheets: bool = False
+    """Whether it is a self-scoring in which every unit has submitted, even if it is still open."""
 
     @property
     def starts_at(self) -> datetime:

@@ -97,10 +97,11 @@ def read_steps(
         )
         last = periods.get(PeriodCode.YEAR_END)
         is_suggested = link is None and step in suggested
+        is_skipped = done and step in _SKIPPABLE and link is None and step not in told
         if step is YearStep.APPRAISAL and last and last.closed_at:
             at = find_deadline(year_end, Milestone.APPRAISAL, last) or at
             is_suggested = False
-        is_skipped = done and step in _SKIPPABLE and link is None and step not in told
+            is_skipped = done and not last.has_appraisal
         done_by = frozenset(done_units) & units
         is_chosen = (*key, step.value) in typed
         source = DateSource.CALENDAR
@@ -117,6 +118,7 @@ def read_steps(
             is_suggested,
             is_chosen,
             source=source,
+            has_all_sheets=scored and not periods[PERIOD_OF[step]].awaits_sheets,
         )
         if step is YearStep.SIGNING and records.agreements:
             state = replace(

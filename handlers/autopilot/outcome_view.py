@@ -1,0 +1,36 @@
+"""The question whether a conference was held, as a letter, home and the meeting put it."""
+
+from datetime import datetime
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.screen import Button, button
+from models.meetings.rules import MeetingField
+from models.year.queries.calendar_state import StepState
+from models.year.queries.half_years import Half
+from models.year.queries.review_deadlines import REVIEW_OF
+
+
+def write_outcome_question(
+    conference: StepState, year: int, now: datetime, t: Translator
+) -> tuple[Markup, Markup]:
+    """Return the title and the body of the question about a conference that is past."""
+    name = conference.step.said(t)
+    title = t("%(conference)s %(year)s: has it been held?", conference=name, year=year)
+    body = t(
+        "The calendar had it on %(day)s. Its reminders have stopped, unless you choose a new date.",
+        day=t.day(conference.at, now),
+    )
+    return title, body
+
+
+def offer_outcomes(review: Half, meeting_id: int | None, t: Translator) -> tuple[Button, Button]:
+    """Return the buttons that note a review's conference as held, and that move it."""
+    cluster_id, year, code = review
+    held = button(t("It has been held"), "autopilot.held", cluster_id, year, code.value, 1)
+
+    label = t("Not yet: choose a new date")
+    if meeting_id is not None:
+        return held, button(label, "meeting.part", meeting_id, MeetingField.STARTS)
+    return held, button(label, "calendar.move", cluster_id, year, REVIEW_OF[code].conference.value)

@@ -1,0 +1,109 @@
+"""What home, the calendar and the invitation say once a conference's day has passed."""
+
+from datetime import date
+
+import pytest
+
+from models.meetings.tables import Meeting
+from models.scoring.actions.score_table.versions import bind_version
+from models.year.rules.steps import YearStep, at_hour
+from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.home.walking import draw, list_buttons
+from tests.scoring.way import PeriodDriver
+from tests.year.calendar_helpers import Year
+from tests.year.following import find_main, jump_to, press_main
+
+FRIDAY = date(2026, 12, 4)
+HELD = "autopilot.held:1:2026:TK:1"
+
+
+def list_routes(stage, phone, route="home.show"):
+    return [button.to for button in list_buttons(draw(stage, phone, route))]
+
+
+@pytest.mark.parametrize("plan", [call_conference, set_conference])
+async def test_home_asks_whether_it_was_held_before_it_asks_for_a_successor(stage, plan):
+    head = await stage.head()
+    member = await stage.joins("Bảo hiểm")
+    plan(stage, FRIDAY)
+    jump_to(stage, 2026, 12, 4)
+    assert HELD not in list_routes(stage, head)
+
+    jump_to(stage, 2026, 12, 7)
+    assert find_main(stage, head) == HELD
+    assert HELD not in list_routes(stage, member)
+
+    await head.send("/start")
+    assert "Chưa họp, chọn ngày mới" in head.buttons
+    await press_main(head)
+    assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).done
+    assert find_main(stage, head) == "handover.show:1:2026"
+
+
+async def test_a_meeting_without_word_offers_both_answers_and_is_not_said_to_have_begun(stage):
+    head = await stage.head()
+    member = await stage.joins("Bảo hiểm")
+    call_conference(stage, FRIDAY)
+    await stage.later(minutes=1)
+    await run_on(stage, 2026, 12, 7)
+    await stage.later(minutes=1)
+    assert count_texts(member, "Giấy mời này đã hết hạn trả lời") == 1
+
+    await head.tap_data("meeting.show:1")
+    await head.tap("Chưa họp")
+    await head.send("24/12 8:00")
+    await press_main(head)
+    assert stage.rows(Meeting)[0].starts_at == at_hour(date(2026, 12, 24))
+    assert HELD not in list_routes(stage, head, "meeting.show:1")
+
+    jump_to(stage, 2026, 12, 25)
+    await head.tap_data("meeting.show:1")
+    await head.tap("Đã họp rồi")
+    assert stage.rows(Meeting)[0].is_held_on_paper
+    assert HELD not in list_routes(stage, head, "meeting.show:1")
+
+
+@pytest.mark.parametrize(("missing", "status"), [((), "Xong"), ((3,), "Quá hạn")])
+async def test_self_scoring_is_overdue_only_while_a_sheet_is_missing(either_stage, missing, status):
+    stage = either_stage
+    head = await stage.head()
+    set_conference(stage)
+    PeriodDriver(stage).submit_all(but=missing)
+    jump_to(stage, 2027, 1, 5)
+
+    assert status in draw(stage, head, "calendar.step:1:2026:year_report").text
+
+
+@pytest.mark.parametrize(("is_appraised", "status"), [(True, "Xong"), (False, "Không cần nữa")])
+async def test_the_appraisal_is_done_only_if_somebody_appraised(stage, is_appraised, status):
+    head = await stage.head()
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    if is_appraised:
+        period.appraise_all()
+    period.open()
+
+    assert status in draw(stage, head, "calendar.step:1:2026:appraisal").text
+
+
+async def test_what_a_late_vote_leaves_undone_stops_leading_home_and_can_still_be_done(stage):
+    head = await stage.head()
+    set_conference(stage)
+    period = PeriodDriver(stage)
+    for advance in (period.submit_all, period.close, period.appraise_all, period.open):
+        advance()
+    jump_to(stage, 2027, 2, 22)
+    period.agree()
+    stage.do(lambda session: bind_version(session, period.period_id))
+    next_vote = find_main(stage, head)
+    assert next_vote.startswith("decide.")
+
+    jump_to(stage, 2027, 3, 9)
+    assert find_main(stage, head) == "dossier.show:1:2026"
+    await head.send("/vote")
+    assert head.data("Thông qua bảng điểm").endswith(next_vote)
+
+    jump_to(stage, 2027, 4, 12)
+    assert find_main(stage, head) == "handover.show:1:2026"
+    assert "dossier.show:1:2026" in list_routes(stage, head)
