@@ -4,6 +4,7 @@ import itertools
 from datetime import timedelta
 
 from models.meetings.tables import Meeting
+from models.shared.dates import local_date
 from tests.journeys.troubled import checks
 from tests.journeys.troubled.model import Count, count_quorum
 from tests.journeys.troubled.objections import answer_objections, send_objections
@@ -62,7 +63,7 @@ async def _agree_table(review):
         if round_number > 1 and not is_changed:
             return
         if review.running_vote is None:  # a change during a vote may have opened the next
-            await review.choose_decision(TABLE)
+            await _choose_later_decision(review, TABLE)
             await _open_vote(review, TABLE)
 
 
@@ -90,9 +91,9 @@ async def _vote_on_table(review, round_number):
 async def _vote_on_flag_and_head(review):
     """Award the flag, and elect the deputy's unit as the next head."""
     head = review.head
-    await review.choose_decision(FLAG)
+    await _choose_later_decision(review, FLAG)
     await _hold_vote(review, FLAG)
-    await review.choose_decision(ELECTION)
+    await _choose_later_decision(review, ELECTION)
     await head.choose(review.story.units[1].name)
     await _hold_vote(review, ELECTION)
 
@@ -122,6 +123,16 @@ async def _call_roll(review):
         await head.choose("Ghi ")
     else:
         await head.choose("ó mặt đủ")
+
+
+async def _choose_later_decision(review, matter):
+    """Choose a decision. On the day of a meeting that is not held, each one asks for the roll."""
+    await review.choose_decision(matter)
+    is_meetings_day = (
+        review.story.has_meeting and local_date(review.stage.clock()) == MEETING.date()
+    )
+    if is_meetings_day and not review.is_in_hall:
+        await review.head.choose("từ xa")
 
 
 def _expect_count(review, unpersuaded=()):
