@@ -49,6 +49,9 @@ async def submit_sheet(member):
 async def hold_vote(head, members):
     await head.say("/vote")
     await head.press("decide.show")
+    await expect(head.card).to_contain_text("waiting for Water Board and Port Authority")
+    await head.press("timer.show")
+    await head.press("timer.end")
     await head.press("decide.open")
     for member in members:
         await member.open_home()
