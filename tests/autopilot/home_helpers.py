@@ -56,7 +56,15 @@ def is_to_do(life, session, route):
         return life.today <= life.story.year_kind.end_of_month(year, life.months_to_launch)
     if subject in AFTER_CONFERENCE:
         return any(abs(life.today - x.day) <= TIME_FOR_PAPERS for x in life.conferences)
-    return is_before_conference(life) if subject in BEFORE_CONFERENCE else name in AT_REST
+    is_due = is_before_conference(life) or (name == "schedule.day" and lacks_first_date(life))
+    return is_due if subject in BEFORE_CONFERENCE else name in AT_REST
+
+
+def lacks_first_date(life):
+    """Say whether the head has yet to date a conference of this year, with no day to inherit."""
+    planned = (step for steps in life.diary.values() for step in steps)
+    years = {args[0].year for step, args in planned if step == life.choose_day}
+    return life.first_year in years and life.story.find_year(life.today) == life.first_year
 
 
 def is_under_way(life, period):
