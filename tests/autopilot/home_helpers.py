@@ -56,7 +56,8 @@ def is_to_do(life, session, route):
         return life.today <= life.story.year_kind.end_of_month(year, life.months_to_launch)
     if subject in AFTER_CONFERENCE:
         return any(abs(life.today - x.day) <= TIME_FOR_PAPERS for x in life.conferences)
-    is_due = is_before_conference(life) or (name == "schedule.day" and lacks_first_date(life))
+    missing = {"schedule.day": lacks_first_date(life), "criteria.show": not life.story.has_table}
+    is_due = is_before_conference(life) or missing.get(name, False)
     return is_due if subject in BEFORE_CONFERENCE else name in AT_REST
 
 
