@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.autopilot.outcome_view import offer_outcomes, write_outcome_question
 from handlers.autopilot.view import (
     describe_opening,
     make_mode_button,
@@ -14,6 +13,7 @@ from handlers.autopilot.view import (
 from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.meetings.outcome_view import offer_outcomes, write_outcome_question
 from handlers.navigation import home_button
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.year.layout_parts import make_rows

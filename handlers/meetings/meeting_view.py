@@ -6,7 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.autopilot.outcome_view import offer_outcomes
 from handlers.forms_view import fact, list_field_entries
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, ProgressBar, Status, warn
@@ -21,6 +20,7 @@ from handlers.meetings.meeting_letters_view import (
     make_deadline_entry,
     warn_of_day_off,
 )
+from handlers.meetings.outcome_view import offer_outcomes
 from handlers.meetings.rollcall_view import offer_minutes
 from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page

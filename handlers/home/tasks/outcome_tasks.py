@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from handlers.autopilot.outcome_view import offer_outcomes, write_outcome_question
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task
 from handlers.layout import Layout
+from handlers.meetings.outcome_view import offer_outcomes, write_outcome_question
 from models.autopilot.queries.ended_reviews import is_outcome_unknown
 from models.scoring.tables import PeriodCode
 from models.year.queries.conferences import ConferenceStatus
