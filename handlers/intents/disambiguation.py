@@ -22,6 +22,8 @@ _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "perio
 STATES_CHOICE = (
     rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
     r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
+    # English words may have lost the letters that are Telex keys.
+    r"|(?:my|our)(?: ow?n)? (?:vote|choice) (?:goes?|went)|i (?:voted? (?:for|against)|choo?s?e)"
 )
 _MATTERS_OF_VOTES = frozenset(
     {

@@ -1,5 +1,7 @@
 """What the units read and type while the scores are voted on, and afterwards."""
 
+from handlers.intents.disambiguation import STATES_CHOICE
+from handlers.intents.parsing.sentence import Sentence
 from models.people.tables import AddressKind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange
@@ -83,3 +85,10 @@ async def test_a_new_question_is_kept_during_a_vote_but_no_choice_is(stage):
     await head.tap("Việc khác")
     assert "should meet" in head.card
     assert "Town Hall" in head.card
+
+
+def test_a_choice_can_be_stated_in_english():
+    choices = ["I voted for the Town Hall", "our vote goes to Riverside", "I choose the library"]
+    others = ["can I change my vote?", "how do I vote", "open a vote for the flag"]
+
+    assert [text for text in choices + others if Sentence.read(text).find(STATES_CHOICE)] == choices
