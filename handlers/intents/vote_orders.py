@@ -48,11 +48,19 @@ def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
     if words in map(extract_meaningful_words, labels):
         return None
     first, *others = read_message(turn, turn.text, LastQuestion())
-    if first.intents[:1] != ("quick_vote",) or any(other.command for other in others):
+    if not _is_vote_order(turn, first) or any(other.command for other in others):
         return None
     if find_repair(turn, first):  # “mở nhầm biểu quyết” regrets a vote, and orders none
         return None
     return render_vote_order(turn, first)
+
+
+def _is_vote_order(turn: Turn, request: Request) -> bool:
+    """Say whether a text reads as an order for a vote, or only begins like one."""
+    if request.intents or request.is_settled:
+        return request.intents[:1] == ("quick_vote",)
+    # While a vote is open, it may well be the writer's choice.
+    return bool(Sentence.read(turn.text).find(f"^(?:{VOTE_VERB})")) and not Facts(turn).votes
 
 
 def serve_likely_vote_order(turn: Turn, requests: list[Request]) -> Screen | None:
