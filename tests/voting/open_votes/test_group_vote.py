@@ -24,14 +24,15 @@ async def test_the_call_follows_the_vote_and_both_posts_end_with_a_checkpoint(ei
 
     assert "Đề nghị tặng Cờ thi đua <A & B> · đến 09:00 hôm nay" in group.card
     assert group.last.startswith("🗳 Đề nghị tặng Cờ thi đua <A & B>\nBỏ phiếu kín")
-    assert "ít nhất 70% số đơn vị có quyền biểu quyết (cần 6/8 phiếu)" in group.last
+    rule = "Thông qua khi có 6/8 đơn vị đồng ý."
+    assert rule in group.last
     assert "Nhận phiếu đến 09:00 ngày 09/11/2026" in group.last
 
     sitting.cast_all(motion, "yes", "no", "no")
     await stage.later(seconds=5)
 
     assert "Đã bỏ phiếu 3/8 đơn vị\nChưa bỏ phiếu (5)" in group.last
-    assert not re.search("đồng ý|tán thành", group.card + group.last)
+    assert not re.search("đồng ý|tán thành", group.card + group.last.replace(rule, ""))
 
     sitting.cast_all(motion, *["yes"] * 8)
     sitting.close_early(motion)
