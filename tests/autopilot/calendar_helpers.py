@@ -9,6 +9,7 @@ from models.meetings.tables import MeetingKind
 from models.people.tables import Cluster
 from models.scoring.tables import PeriodCode
 from models.shared.dates import ZONE
+from models.shared.messaging_tables import Card
 from models.year.rules.steps import at_hour
 from tests.year.calendar_helpers import Year
 
@@ -49,3 +50,10 @@ def change_cluster(stage, **values):
 
 def count_texts(phone, words):
     return sum(words in text for text in phone.texts)
+
+
+def count_letters(phone, words):
+    """Count the messages with these words, apart from home, which is redrawn in place."""
+    [card] = phone.stage.rows(Card, chat_id=phone.user_id)
+    assert card.route == "home.show"
+    return count_texts(phone, words) - (words in phone.at(card.message_id).data["text"])

@@ -19,7 +19,13 @@ from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.half_years import Half
 from models.year.rules.steps import YearStep, at_hour
 from models.year.tables import CalendarStep
-from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.autopilot.calendar_helpers import (
+    call_conference,
+    count_letters,
+    count_texts,
+    run_on,
+    set_conference,
+)
 from tests.meetings.meetings import STARTS, Gathering
 from tests.year.calendar_helpers import Year
 from tests.year.following import jump_to, press_main
@@ -121,7 +127,7 @@ async def test_an_order_after_the_day_moves_that_years_conference(stage, plan):
     member = await stage.joins("Bảo hiểm")
     plan(stage, date(2027, 1, 13))
     await run_on(stage, 2027, 1, 18)
-    assert count_texts(head, "Hội nghị tổng kết năm 2026 đã họp chưa?") == 1
+    assert count_letters(head, "Hội nghị tổng kết năm 2026 đã họp chưa?") == 1
 
     await head.send("dời hội nghị tổng kết sang 8h ngày 3/3")
     await press_main(head)

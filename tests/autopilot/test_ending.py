@@ -13,7 +13,13 @@ from models.scoring.tables import Period, PeriodCode
 from models.shared.refusals import StaleCard
 from models.year.queries.half_years import Half
 from models.year.rules.steps import YearStep
-from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.autopilot.calendar_helpers import (
+    call_conference,
+    count_letters,
+    count_texts,
+    run_on,
+    set_conference,
+)
 from tests.home.walking import draw
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
@@ -33,7 +39,7 @@ async def test_the_head_says_that_it_was_held_and_records_her_successor(either_s
 
     await run_on(stage, 2026, 12, 7)
     await run_on(stage, 2026, 12, 8)
-    assert (count_texts(head, QUESTION), count_texts(member, QUESTION)) == (1, 0)
+    assert (count_letters(head, QUESTION), count_texts(member, QUESTION)) == (1, 0)
 
     await head.tap("Đã họp rồi")
     await head.tap("Kho bạc")
@@ -83,7 +89,7 @@ async def test_a_conference_that_was_put_off_is_reminded_and_asked_about_again(s
         year.does(lambda s, me: mark_conference_held(s, me, review, stage.clock(), is_held=True))
 
     await run_on(stage, 2026, 12, 25)
-    assert count_texts(head, "ngày họp là thứ Năm 24/12") == 1
+    assert count_letters(head, "ngày họp là thứ Năm 24/12") == 1
 
 
 async def test_after_a_roll_call_only_the_successor_is_asked_for(stage):
