@@ -32,7 +32,7 @@ def serve_command_as_request(turn: Turn, name: str, place: TypingPlace) -> Reply
     words = load_matcher().separate_words(fold_text(name).replace("_", ""))
     facts = Facts(turn)
     if name == "huy" and place.route == "home.show" and facts.cluster and facts.votes:
-        words = ("huy", "bieu", "quyet")  # the home screen has nothing else to cancel
+        words = ("hủy", "lượt", "bỏ", "phiếu")  # the home screen has nothing else to cancel
     control = grammar.match_control_phrase(words)
     if control and not turn.text and (obeyed := handle_control_word(turn, place, control)):
         return obeyed

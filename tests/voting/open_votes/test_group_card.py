@@ -56,7 +56,7 @@ async def test_ten_units_decide_in_thirteen_acts_and_two_posts(stage):
 
     assert phones[1].toast == "Đã ghi cho k3-u01: Đồng ý. Muốn đổi, bấm lựa chọn khác."
     assert "9/10 đơn vị\nChưa bỏ phiếu (1): k3-u09" in group.last
-    assert "đồng ý" not in group.last.lower()
+    assert group.last.lower().count("đồng ý") == 1  # only in what it takes to pass
 
     await group.press(phones[9], "Không đồng ý")
     await stage.later(seconds=5)
@@ -295,7 +295,7 @@ async def test_guessed_commands_are_served_privately_but_not_to_a_stranger(stage
     await open_named_vote(stage)
     for command in ("/huy", "/bophieukin Góp quỹ?", "/chot", "/binhchon Góp quỹ?", "/kiemphieu"):
         await group.says(head, command)
-        assert (command.partition(" ")[2] or QUESTION) in head.card
+        assert (command.partition(" ")[2] or QUESTION) in head.card, command
     await group.says(stranger, "/huy")
 
     assert stranger.texts == []
