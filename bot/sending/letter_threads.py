@@ -32,24 +32,40 @@ class Thread:
     """The id of the newest letter that `warns`, sent or not; 0 if there is none."""
 
 
+class ThreadLockedError(Exception):
+    """Another transaction is changing the letter that holds a thread's message."""
+
+
 def lock_thread(session: Session, letter: Letter) -> Thread | None:
-    """Lock the earlier letter of this letter's thread; None if it has no message to take over."""
+    """Lock the earlier letter of this letter's thread; None if it has no message to take over.
+
+    Raises ThreadLockedError instead of waiting: the caller holds other letters, which whoever
+    holds this one may need next.
+    """
     if "edits_within" not in letter.params or letter.message_id:
         return None
     in_thread = (
         Letter.person_id == letter.person_id,
         col(Letter.params)["thread"].as_string() == letter.params["thread"],
     )
-    earlier = session.exec(
-        select(Letter)
+    earlier_id = session.exec(
+        select(Letter.id)
         .where(*in_thread, Letter.id != letter.id)
         .where(col(Letter.message_id).is_not(None) | col(Letter.held_until).is_not(None))
         .order_by(col(Letter.id).desc())
         .limit(1)
-        .with_for_update()
     ).first()
+    earlier = _lock_without_waiting(session, earlier_id) if earlier_id else None
     warnings = select(Letter.id).where(*in_thread, col(Letter.params)["warns"].as_boolean())
     return Thread(earlier, max(session.exec(warnings).all(), default=0))
+
+
+def _lock_without_waiting(session: Session, letter_id: int) -> Letter:
+    query = select(Letter).filter_by(id=letter_id).with_for_update(skip_locked=True)
+    letter = session.exec(query).first()
+    if letter is None:
+        raise ThreadLockedError
+    return letter
 
 
 def take_over_message(session: Session, letter: Letter, thread: Thread, now: datetime) -> None:

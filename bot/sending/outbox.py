@@ -15,7 +15,13 @@ from bot.logs import log_error
 from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_locks import lock_letters
-from bot.sending.letter_threads import Thread, get_replaced_message, lock_thread, take_over_message
+from bot.sending.letter_threads import (
+    Thread,
+    ThreadLockedError,
+    get_replaced_message,
+    lock_thread,
+    take_over_message,
+)
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import choose_translator, load_cluster_translator
@@ -143,7 +149,15 @@ def claim_due_letters(
     )
     rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
     blank = Turn(session, now, choose_translator(), rng, bot_name, 0, page=page)
-    letters = [_prepare_letter(blank, due) for row in rows if (due := _carry_out(blank, row))]
+    letters = []
+    for row in rows:
+        due = _carry_out(blank, row)
+        if due is None:
+            continue
+        try:
+            letters.append(_prepare_letter(blank, due))
+        except ThreadLockedError:
+            break  # the rest stays due as well, so that none overtakes this letter
     return [outgoing for outgoing in letters if outgoing]
 
 

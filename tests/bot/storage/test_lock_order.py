@@ -4,6 +4,7 @@ import asyncio
 import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from random import SystemRandom
 
 import pytest
 from sqlmodel import Session, select
@@ -70,9 +71,8 @@ def add_held_letter(session, kind, motion):
     return letter.id
 
 
-@pytest.mark.parametrize("record", [record_edits, record_results])
-def test_a_count_and_a_sender_meet_at_two_letters(postgresql_stage, monkeypatch, record):
-    stage = postgresql_stage
+def prepare_count(stage):
+    """Return a vote that is ready for its count, with two letters that the count outdates."""
     votes = SessionDriver(stage)
     motion_id = votes.add(form=VotingForm.OPEN)
     votes.open(motion_id)
@@ -82,11 +82,16 @@ def test_a_count_and_a_sender_meet_at_two_letters(postgresql_stage, monkeypatch,
         stage.do(partial(add_held_letter, kind=kind, motion=votes.motion(motion_id)))
         for kind in ("witness-asked", "ballot-complete")
     ]
+    return votes, motion_id, letter_ids
+
+
+def count_beside_sender(votes, motion_id, work, monkeypatch):
+    """Start a sender's work between the count's two letters, and see that both get through."""
+    stage = votes.stage
     outdate_witness_requests = open_votes.outdate_witness_requests
     recordings = []
 
     def let_sender_in_between(session, motion):
-        work = partial(record, letter_ids=letter_ids, now=stage.clock())
         recordings.append(sender.submit(stage.database.do, work))
         while not (_somebody_waits(stage) or recordings[0].done()):
             time.sleep(0.01)
@@ -98,6 +103,16 @@ def test_a_count_and_a_sender_meet_at_two_letters(postgresql_stage, monkeypatch,
 
     assert [recording.exception() for recording in recordings] == [None]
     assert votes.motion(motion_id).state is MotionState.CLOSED
+
+
+@pytest.mark.parametrize("record", [record_edits, record_results])
+def test_a_count_and_a_sender_meet_at_two_letters(postgresql_stage, monkeypatch, record):
+    stage = postgresql_stage
+    votes, motion_id, letter_ids = prepare_count(stage)
+    work = partial(record, letter_ids=letter_ids, now=stage.clock())
+
+    count_beside_sender(votes, motion_id, work, monkeypatch)
+
     assert [stage.rows(Letter, id=key)[0].held_until for key in letter_ids] == [None, None]
 
 
@@ -111,3 +126,34 @@ def test_locking_does_not_wait_for_a_letter_that_is_gone(postgresql_stage):
     with Session(stage.database.engine) as sender:
         lock_letters(sender, [first, max(others) + 1])
         assert stage.do(lambda session: session.exec(free).all()) == others
+
+
+def add_next_in_thread(session, earlier_id):
+    """Make a letter the sent message of a thread, and queue the one that takes it over."""
+    earlier = session.get_one(Letter, earlier_id)
+    earlier.params = {**earlier.params, "thread": earlier.kind}
+    earlier.held_until = None
+    letter = Letter(
+        key=f"after-{earlier.key}",
+        kind="ballot-results",
+        person_id=earlier.person_id,
+        params={**earlier.params, "edits_within": 600},
+        made_at=earlier.made_at,
+        not_before=earlier.made_at,
+        state=LetterState.WAITING,
+    )
+    session.add(letter)
+    session.flush()
+    return letter.id
+
+
+def test_a_count_and_a_sender_meet_at_two_threads(postgresql_stage, monkeypatch):
+    stage = postgresql_stage
+    votes, motion_id, earlier_ids = prepare_count(stage)
+    _, second_id = [stage.do(partial(add_next_in_thread, earlier_id=key)) for key in earlier_ids]
+    claim = partial(outbox.claim_due_letters, now=stage.clock(), rng=SystemRandom(), bot_name="bot")
+
+    count_beside_sender(votes, motion_id, claim, monkeypatch)
+
+    assert second_id in [letter.letter_id for letter in stage.do(claim)]
+    assert stage.rows(Letter, id=second_id)[0].message_id == 1
