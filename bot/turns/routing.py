@@ -432,10 +432,20 @@ def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[st
     if card.asks and not card.asks.startswith(_SHEET_QUESTIONS):
         return "", ()
     if card.route.startswith(_ITEM_ROUTES):
-        at_item = replace(turn, args=unpack(card.route)[1][:2])
-        return unpack(with_args(_pack_shown_item_handler)(at_item))
+        return _find_item_handler(turn, file, card)
     sheet_id = file_targets.find_sheet_for_file(turn, card.topic)
     return (UNASSIGNED_FILE_HANDLER, (str(sheet_id),)) if sheet_id else ("", ())
+
+
+def _find_item_handler(turn: Turn, file: FileRef, card: Card) -> tuple[str, tuple[str, ...]]:
+    """Find the handler of the item on screen. At a closed one, the head may still send a sheet."""
+    at_item = replace(turn, args=unpack(card.route)[1][:2])
+    try:
+        return unpack(with_args(_pack_shown_item_handler)(at_item))
+    except Refusal:
+        if _may_be_sheet(turn, file, card):
+            return "", ()
+        raise
 
 
 def _pack_shown_item_handler(turn: Turn, sheet_id: int, number: int) -> str:

@@ -9,6 +9,7 @@ from models.scoring.tables import Entry, ProxySheet, Sheet, SheetFile, SheetStat
 from models.shared.text import fold_text
 from tests.criteria.own_tables import HEADINGS, word_file
 from tests.documents import sample_files
+from tests.documents import sample_files as sample
 from tests.page.phone import hidden_fields
 from tests.scoring.sheets.filled_tables import excel_file, fill, open_own_table
 from tests.stage import EVERYBODY
@@ -214,3 +215,17 @@ async def test_a_preview_counts_the_points_that_an_empty_or_refused_cell_keeps(s
     await unit.tap("1 thay đổi")
 
     assert map_points(stage) == {sheet_id: 83}
+
+
+async def test_an_item_of_her_submitted_sheet_takes_other_units_sheets_but_no_evidence(stage):
+    period = open_own_table(stage)
+    head = await stage.head()
+    period.submit_all(but=range(1, 8))
+    await head.tap_data(f"sheet.item:{period.sheet_of('Thuế')}:1")
+
+    await head.send_file("minh-chung.pdf", sample.pdf(1))
+    assert "Tệp chưa được lưu vì bảng đã nộp" in head.card
+
+    await head.send_file("kho-bac.docx", word_file(fill()))
+    await head.tap("Lưu 1 bảng")
+    assert map_points(stage)[period.sheet_of("Kho bạc")] == 86
