@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers import advertised, on
+from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.vote_terms import read_ordered_terms
 from handlers.intents.current_screen import TypingPlace
@@ -29,6 +30,7 @@ from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 
 _PROPOSING = "^(?:(?:có )?(?:đồng ý|nhất trí|tán thành|thông qua)|có nên|approve|shall we) "
+_SHOWING = "^(?:cho (?:tôi )?)?xem(?! xét)"
 _LONGEST_NAME = 4
 """Words in the name of a screen, or in a remark. A longer statement is a matter to vote on."""
 
@@ -70,7 +72,8 @@ def serve_text_at_list(turn: Turn, place: TypingPlace) -> Screen | None:
 
 def _is_other_request(turn: Turn) -> bool:
     """Say whether a text is clearly meant for the bot, and is no question for the units."""
-    if Sentence.read(turn.text[:LONGEST]).find(_PROPOSING):
+    sentence = Sentence.read(turn.text[:LONGEST])
+    if sentence.find(_PROPOSING):
         return False
 
     request = read_message(turn, turn.text, LastQuestion())[0]
@@ -81,7 +84,9 @@ def _is_other_request(turn: Turn) -> bool:
     if "\n" in turn.text:  # a question with its options
         return False
     if len(words) <= _LONGEST_NAME:
-        return request.is_settled or find_repair(turn, request) is not None
+        # “Xem bảng điểm” fits several screens, but is surely meant for the bot.
+        asks_for_screen = bool(request.offers) and bool(sentence.find(_SHOWING))
+        return request.is_settled or asks_for_screen or find_repair(turn, request) is not None
 
     is_addressed = grammar.is_question_or_command(turn.text, words) or grammar.is_imperative(words)
-    return request.is_understood and is_addressed
+    return request.remark is Remark.THANKS or (request.is_understood and is_addressed)

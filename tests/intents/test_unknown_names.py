@@ -29,6 +29,7 @@ RIVERSIDE = "Riverside Commune"
         ("extend the deadline for Friday", []),
         ("give us until next week", []),
         ("has anybody submitted?", []),
+        ("remind Please submit", []),
         ("nhắc Khẩn trương nộp bảng", []),
         ("thông báo nghỉ cho Tết Dương lịch từ 1/1", []),
         ("thông báo riêng cho Vĩnh Khang mai gửi số liệu", ["Vĩnh Khang"]),

@@ -25,7 +25,7 @@ _BEFORE_NAME = (
 _AFTER_NAME = r"^(?:$|[;?]|nộp|đã|được|đến|thêm|nhé|to|until|by|submit|submitted|sent)"
 """The words before which a name is recognised although no capital shows it."""
 _AFTER_UNIT = f"{UNIT} (?:và|and)"
-_PRONOUN = re.compile("(?:any|some|no)(?:body|one)")
+_NEVER_A_NAME = re.compile("(?:any|some|no)(?:body|one)|please|kindly")
 
 
 def mark_unknown_name(sentence: Sentence) -> Sentence:
@@ -49,7 +49,7 @@ def _list_ends(sentence: Sentence, pattern: str) -> list[int]:
 
 
 def _is_plain_word(token: Token) -> bool:
-    return token.value is None and token.word.isalpha() and not _PRONOUN.fullmatch(token.word)
+    return token.value is None and token.word.isalpha() and not _NEVER_A_NAME.fullmatch(token.word)
 
 
 def _count_capitalised(sentence: Sentence, start: int) -> int:

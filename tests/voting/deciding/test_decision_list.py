@@ -174,3 +174,17 @@ async def test_after_a_review_on_paper_a_question_skips_the_list(stage, missing,
 
     assert ("Biểu quyết việc gì?" in head.card) == is_listed
     assert ("không làm đổi điểm" in head.card) != is_listed
+
+
+async def test_thanks_and_a_wish_to_see_something_are_no_question_for_the_units(stage):
+    head = await stage.head()
+    RemoteReview(stage)
+
+    for text, is_question in {
+        "xem bảng điểm": False,
+        "cảm ơn em nhiều nhé chị xem rồi": False,
+        "xem xét góp quỹ": True,
+    }.items():
+        await order_vote(head)
+        await head.send(text)
+        assert ("chỉ lấy ý kiến" in head.card) is is_question, text
