@@ -360,7 +360,7 @@ def _tabulate(
         return [
             score_table_words.format_rank(row) if table.ranked else str(number),
             row.name,
-            score_table_words.format_points(row.final, t),
+            score_table_words.format_plain_points(row.final, t),
             *(str(ranks.get(row.unit_id, score_table_words.NONE)) for ranks in earlier.values()),
             *([grades.get(row.grade, score_table_words.NONE)] if shows_grades else []),
         ]

@@ -123,7 +123,7 @@ def build_proposals_paper(
             name_proposed_unit(proposal, t),
             name_proposed_honour(proposal, t),
             str(ranks[proposal.unit_id] or score_table_words.NONE),
-            score_table_words.format_points(points.get(proposal.unit_id), t),
+            score_table_words.format_plain_points(points.get(proposal.unit_id), t),
             cite_vote(proposal.vote, t) or score_table_words.NONE,
         ]
         for number, proposal in enumerate(by_rank, start=1)

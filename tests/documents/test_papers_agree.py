@@ -86,14 +86,15 @@ async def test_totals_ranks_and_honours_agree_everywhere(stage, seed):
 
 async def check_papers(year, units, proposed):
     names = [unit["name"] for unit in units]
-    standings = [[str(x["rank"]), x["name"], VI.points2(Decimal(x["final"]))] for x in units]
+    standings = [[str(x["rank"]), x["name"], VI.points(Decimal(x["final"]))] for x in units]
     files = by_number(await year.download())
     assert find_honours(read(files[1])[0], names) == proposed
     for report in (files[2], await year.download(f"report.draft:{year.key}:TK")):
         assert [row[:3] for row in find_table(report, "Hạng")] == standings
         assert find_honours(read(report)[0], names) == proposed
     for table in map(read_text, (files[3], await year.download(f"ranking.pdf:{year.period_id}"))):
-        for rank, name, final in standings:
+        for unit in units:
+            rank, name, final = unit["rank"], unit["name"], VI.points2(Decimal(unit["final"]))
             assert re.search(rf" {rank} (đồng hạng )?{re.escape(name)} [\d.,−+ ]*{final} HT", table)
         listed = table.partition("Đề nghị khen thưởng")[2].partition("Ghi chú")[0]
         assert find_honours(re.split(r" \d ", listed), names) == proposed
@@ -106,7 +107,7 @@ async def check_papers(year, units, proposed):
     assert find_honours(listed, names) == proposed
     book = BytesIO(await year.download(f"ranking.excel:{year.period_id}"))
     rows = [x for x in load_workbook(book, data_only=True).worksheets[0].values if x[1] in names]
-    assert [[str(x[0]), x[1], VI.points2(Decimal(str(x[-4])))] for x in rows] == standings
+    assert [[str(x[0]), x[1], VI.points(Decimal(str(x[-4])))] for x in rows] == standings
     assert find_honours(rows, names) == proposed
 
 
@@ -132,9 +133,12 @@ async def test_a_period_without_ranking_has_no_rank_or_grade_on_any_paper(stage)
     stage.do(lambda s: setattr(s.get(Period, year.period_id), "code", PeriodCode.MID_YEAR))
     best = json.loads(stage.rows(TableVersion)[-1].content)["units"][0]
 
-    for payload in (f"report.draft:{year.key}:SK6", f"ranking.pdf:{year.period_id}"):
+    for payload, write_points in (
+        (f"report.draft:{year.key}:SK6", VI.points),
+        (f"ranking.pdf:{year.period_id}", VI.points2),
+    ):
         text = read_text(await year.download(payload)).partition("Phụ lục I")[0]
-        assert VI.points2(Decimal(best["final"])) in text
+        assert write_points(Decimal(best["final"])) in text
         assert not re.search("Hạng|đồng hạng|Xếp loại|HTXSNV|Hoàn thành xuất sắc", text)
 
 

@@ -154,7 +154,7 @@ def check_minutes(minutes, secret_form):
     def read_column(heading):
         return [(row["Đơn vị"], row[heading]) for row in minutes.rows if heading in row]
 
-    totals = [f"{points},00" for points in (*range(997, 988, -1), 988 - 5)]
+    totals = [str(points) for points in (*range(997, 988, -1), 988 - 5)]
     assert read_column("Người dự họp") == list(zip(UNITS, PEOPLE, strict=True))
     assert read_column("Điểm cuối cùng") == list(zip(UNITS, totals, strict=True))
     results = [

@@ -117,7 +117,7 @@ def check_january_minutes(dossier):
     preparatory, conference = (Paper(name, dossier.read(name)) for name in names)
     elected, criteria = "Các đơn vị bầu Hải Dương làm Cụm trưởng năm 2027", "từ 85 thành 80"
     in_both = ("Chủ trì: đồng chí Nguyễn Văn An", elected, criteria, "từ 15 thành 20")
-    changes = ("96,00 95,00 giải ngân chậm", "94,00 93,00 cộng nhầm", "13,00 14,00 đã có minh")
+    changes = ("96 95 giải ngân chậm", "94 93 cộng nhầm", "13 14 đã có minh")
     assert_says(preparatory, *in_both, *changes, "trước khi thống nhất: Đơn vị Tự chấm")
     number = re.search(r"Số: (\S+)", preparatory.text)[1]
     cited = f"họp trù bị ngày 17/01/2027 (Biên bản số {number})"

@@ -42,8 +42,13 @@ def list_visible_layers(table: ScoreTable) -> tuple[Layer, ...]:
 
 
 def format_points(value: Decimal | None, t: Translator) -> str:
-    """Format points with two decimals for a column; a dash for None."""
+    """Format points with two decimals for a right-aligned column; a dash for None."""
     return NONE if value is None else t.points2(value)
+
+
+def format_plain_points(value: Decimal | None, t: Translator) -> str:
+    """Format points without trailing zeros, for a sentence or a centred cell; a dash for None."""
+    return NONE if value is None else t.points(value)
 
 
 def format_maximum_points(node: Group | Item, t: Translator) -> str:

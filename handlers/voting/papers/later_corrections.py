@@ -9,7 +9,7 @@ from sqlmodel import Session
 from handlers.documents.paper_content import to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers.correction_words import describe_corrections
-from handlers.scoring.papers.score_table_words import format_points, format_rank
+from handlers.scoring.papers.score_table_words import format_plain_points, format_rank
 from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.voting.corrections import correction_words
 from handlers.voting.outcome.results_words import format_result_title
@@ -40,7 +40,7 @@ def describe_corrected_totals(table: ScoreTable, t: Translator) -> str:
     """Give every unit's total and rank after the corrections, and say if they await a vote."""
     totals = []
     for row in table.rows:
-        total = f"{row.name}: {format_points(row.final, t)}"
+        total = f"{row.name}: {format_plain_points(row.final, t)}"
         rank = to_paper_text(t("rank %(rank)s", rank=format_rank(row)))
         totals.append(f"{total} ({rank})" if table.ranked and row.rank else total)
     sentences = [t("The totals after the correction: %(totals)s.", totals="; ".join(totals))]

@@ -280,7 +280,7 @@ def _add_agreed_points(
         [
             score_table_words.format_rank(row) if table.ranked else str(number),
             row.name,
-            score_table_words.format_points(row.final, t),
+            score_table_words.format_plain_points(row.final, t),
             *([grades.get(row.grade, row.grade) or score_table_words.NONE] if graded else []),
             *([score_table_words.join_proposals(table, row, t)] if proposed else []),
         ]
@@ -311,7 +311,7 @@ def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> N
         *(Column(score_table_words.label_score_layer(x, t), 2.6, centred=True) for x in layers),
     ]
     rows = [
-        [row.name, *(score_table_words.format_points(row.layers.get(x), t) for x in layers)]
+        [row.name, *(score_table_words.format_plain_points(row.layers.get(x), t) for x in layers)]
         for row in table.rows
     ]
     paper.table(columns, rows)

@@ -2,7 +2,7 @@
 
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
-from handlers.scoring.papers.score_table_words import format_points
+from handlers.scoring.papers.score_table_words import format_plain_points
 from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.papers.resolution import (
     add_criteria_changes,
@@ -16,8 +16,8 @@ from models.voting.queries.minutes import Preparation
 def list_decisions(preparation: Preparation, t: Translator) -> list[str]:
     """Word each decision with its votes, and then each change of points."""
     changes = (
-        f"- {change.short_name}, {change.code}: {format_points(change.old_points, t)} → "
-        f"{format_points(change.new_points, t)}"
+        f"- {change.short_name}, {change.code}: {format_plain_points(change.old_points, t)} → "
+        f"{format_plain_points(change.new_points, t)}"
         for change in preparation.score_changes
     )
     results = drop_table_versions(preparation.results, 0, t)

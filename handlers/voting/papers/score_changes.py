@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.i18n import Translator
-from handlers.scoring.papers.score_table_words import format_points
+from handlers.scoring.papers.score_table_words import format_plain_points
 from handlers.scoring.score_table.session_view import get_change_reason
 from handlers.screen import to_plain_text
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
@@ -36,8 +36,8 @@ def add_score_changes(
     rows = [
         [
             f"{change.unit_name}\n{to_plain_text(f'{change.code} {change.item_name}', 80)}",
-            format_points(change.old_points, t),
-            format_points(change.new_points, t) + _name_version(change, votes, t),
+            format_plain_points(change.old_points, t),
+            format_plain_points(change.new_points, t) + _name_version(change, votes, t),
             get_change_reason(change, t) + _name_proposer(change, t),
             _describe_approval(change, votes, t),
         ]
@@ -66,7 +66,7 @@ def _describe_event(event: TableEvent, t: Translator) -> Markup:
         case audit_verbs.PROXY_ENTERED:
             return t(
                 "A sheet with %(points)s points was entered on behalf of %(unit)s.",
-                points=format_points(event.points, t),
+                points=format_plain_points(event.points, t),
                 unit=unit,
             )
         case audit_verbs.PROXY_RETIRED:

@@ -162,7 +162,7 @@ def test_minutes_give_the_totals_that_were_reviewed_and_name_the_first_signers(f
         held = Proceedings(steps, None, 2027, len(names), 2, signed_names=names)
         return words(render_minutes_docx(replace(state, proceedings=held), VI, table))
 
-    self_scored = VI.points2(table.rows[0].layers[Layer.SELF])
+    self_scored = VI.points(table.rows[0].layers[Layer.SELF])
     assert self_scored in read(StepKind.TABLE)
     assert self_scored not in read(StepKind.AGREEMENT)
     assert "1/2 đơn vị đã ký giao ước thi đua năm 2027: Sở Tài chính." in read(StepKind.AGREEMENT)

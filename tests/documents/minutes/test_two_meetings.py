@@ -51,12 +51,12 @@ async def test_the_conference_takes_up_the_last_approval_with_the_changes(stage)
     await hall.phone.tap_data(f"chair.show:{hall.meeting.id}:{StepKind.DECISIONS}")
     await hall.tap(hall.action)
     assert hall.text.count("bảng điểm thi đua") == 1
-    assert "I.1.1: 90,00 → 85,00" in hall.text
+    assert "I.1.1: 90 → 85" in hall.text
 
     await hall.phone.tap_data(f"rollcall.minutes:{hall.meeting.id}")
     minutes = read_text(hall.phone.files[-2][1])
     assert minutes.count("bảng điểm thi đua") == 1
-    assert re.search(f"I.1.1 .{{9,80}} 90,00 85,00 {WHY} [^:]+: 7/8", minutes)
+    assert re.search(f"I.1.1 .{{9,80}} 90 85 {WHY} [^:]+: 7/8", minutes)
 
 
 async def test_a_member_gets_the_minutes_of_the_closed_meeting_only(stage):

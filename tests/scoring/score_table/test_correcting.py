@@ -173,7 +173,7 @@ async def test_the_list_of_proposals_has_the_rank_that_a_correction_gives(stage)
     await show(head, f"dossier.draft:{review.cluster_id}:2026:proposals")
 
     assert [row.rank for row in stage.rows(HonourProposal)] == [1]
-    assert " 7 990,00 " in " ".join(words(head.files[-1][1]).split())
+    assert " 7 990 " in " ".join(words(head.files[-1][1]).split())
 
 
 def hand_over(stage, review):

@@ -115,9 +115,9 @@ async def test_three_changes_reach_the_ballot_and_the_minutes(stage):
     await hall.vote(*YES)
     await head.tap_data(f"rollcall.minutes:{hall.meeting.id}")
     minutes = " ".join(words(head.files[-2][1]).split())
-    assert re.search(f"I.1.1 .{{9,80}} 90,00 85,00 {WHY} Không biểu quyết riêng", minutes)
-    assert re.search("I.1.1 .{9,80} 100,00 97,00 cộng nhầm Đồng chí", minutes)
-    assert re.search("I.1.1 .{9,80} 90,00 93,00 đã có minh chứng Theo[^:]+: 7/8", minutes)
+    assert re.search(f"I.1.1 .{{9,80}} 90 85 {WHY} Không biểu quyết riêng", minutes)
+    assert re.search("I.1.1 .{9,80} 100 97 cộng nhầm Đồng chí", minutes)
+    assert re.search("I.1.1 .{9,80} 90 93 đã có minh chứng Theo[^:]+: 7/8", minutes)
     assert re.findall(r"Theo ý kiến của (.+?)\.", minutes) == ["Cục Hải quan Thanh Hóa"]
 
 
@@ -522,3 +522,11 @@ def test_a_change_and_its_reversal_are_listed_if_a_vote_lay_between(either_stage
 
     changes = stage.do(lambda s: list_meeting_changes(s, s.get_one(Meeting, room.meeting.id)))
     assert [change.new_points for change in changes] == listed
+
+
+async def test_units_that_share_a_place_stand_under_its_number(stage):
+    hall = await begin_session(stage)
+
+    buttons = [button for row in hall.card.screen["rows"] for button in row]
+    units = [button["label"] for button in buttons if button["to"].startswith("ranking.unit:")]
+    assert [re.search(r"\d", label)[0] for label in units[:4]] == ["1", "2", "3", "3"]

@@ -141,7 +141,7 @@ async def test_the_minutes_tell_the_tables_that_were_voted_on_apart(stage):
     assert "1. Thông qua bảng điểm (bản thứ 1, trước khi điều chỉnh): Cụm trưởng đã hủy" in minutes
     assert "2. Thông qua bảng điểm (bản thứ 2, trước khi điều chỉnh): Không đạt" in minutes
     assert "thống nhất thông qua bảng điểm, với 8/8" in minutes
-    assert ("29,00\n(bản thứ 2)" in minutes, "28,00\n(bản thứ 3)" in minutes) == (True, True)
+    assert ("29\n(bản thứ 2)" in minutes, "28\n(bản thứ 3)" in minutes) == (True, True)
 
 
 async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
