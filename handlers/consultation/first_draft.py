@@ -24,7 +24,7 @@ def write_plan_text(calendar: YearCalendar, t: Translator) -> str:
         + to_paper_text(
             t(
                 "When: %(when)s. Who: %(who)s.",
-                when=format_step_date(state.at, t),
+                when=t("No date chosen") if state.is_called_off else format_step_date(state.at, t),
                 who=name_step_owner(state.step, calendar.kind, t),
             )
         )

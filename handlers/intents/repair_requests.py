@@ -5,6 +5,7 @@ from datetime import timedelta
 from handlers.home.recent_decisions import offer_repairs
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, Verb
+from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, speaks_of_self
@@ -26,6 +27,7 @@ from models.shared.dates import local_date
 from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import (
     find_coming_review,
+    find_conference_to_cancel,
     find_meeting_step,
     find_review_to_move,
 )
@@ -46,6 +48,7 @@ _NO_MISTAKE = (
     r"|(?:bỏ )?lỡ (?:hạn|hẹn|mất hạn)|bỏ lỡ"
 )
 _REOPENING = "^(?:\\S+ ){0,3}mở lại (?:hội nghị|cuộc họp|buổi họp)"
+_CALLING_OFF = "hủy|hoãn|không họp|không tổ chức|bỏ|cancel|call off|postpone"
 _SHORTEST_MESSAGE = 4
 """A command's text of fewer words is the complaint itself: “thông báo sai rồi”."""
 _COMMAND_REGRETTED = r"(?:trả|trả lại|gia hạn|nhắc|giục) nhầm|^(?:\S+ )?lỡ"
@@ -69,7 +72,7 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
     if is_head and words.find(_REOPENING) and (meeting_id := facts.held or facts.meeting):
         return ScreenOpening(button(turn.t("Reopen the meeting"), "chair.reopening", meeting_id))
     if not admits_mistake(words):
-        return None
+        return _propose_calling_off(facts, request, words) if is_head else None
     sentence = mark_slots(facts, turn.text)
     if _corrects_last_words(sentence) or _has_better_reading(facts, sentence, request):
         return None
@@ -137,6 +140,24 @@ def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | N
     if not command.at:
         return ScreenOpening(button(label, "schedule.day", facts.cluster))
     return ScreenOpening(button(label, "schedule.which", facts.cluster, command.moment))
+
+
+def _propose_calling_off(facts: Facts, request: Request, words: Sentence) -> ScreenOpening | None:
+    """Take “hủy hội nghị tổng kết” for the planned day while no invitation has gone out."""
+    if request.intents != ("change_meeting",) or request.command or request.is_refusal:
+        return None
+    kind = find_meeting_kind(words)
+    if not words.find(_CALLING_OFF) or facts.find_meeting_to_move(kind):
+        return None
+
+    now = facts.turn.now
+    conference = find_conference_to_cancel(
+        facts.session, facts.cluster, find_meeting_step(kind), now
+    )
+    if conference is None:
+        return None
+    label = facts.turn.t("Cancel, or set the date later")
+    return ScreenOpening(button(label, "calendar.cancel", facts.cluster, *conference))
 
 
 def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> ScreenOpening | None:

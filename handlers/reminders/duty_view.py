@@ -202,6 +202,7 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
             "Show the units the score table for %(period)s", period=_name_period(duty, t)
         ),
         Begin.AGREE: t("Agree on the score table for %(period)s", period=_name_period(duty, t)),
+        Begin.VOTE: t("Vote on the scores: %(period)s", period=_name_period(duty, t)),
     }[begin]
 
 
@@ -419,6 +420,8 @@ def _find_beginning_route(duty: Duty, begin: str) -> tuple[str, ...]:
         return ("period.due", cluster, str(duty.about["year"]), _find_period_to_open(duty).value)
     if begin == Begin.MEETING:
         return ("meeting.new", cluster, CONFERENCE_OF[YearStep(duty.about["code"])].value)
+    if begin == Begin.VOTE:
+        return ("decide.list", cluster)
     return ("agreeing.close" if begin == Begin.CLOSE else "agreeing.next", duty.ref)
 
 

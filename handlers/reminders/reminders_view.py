@@ -153,6 +153,8 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
     """Say where a meeting is held, or what the head does in a step of the calendar."""
     if place := duty.about.get("place"):
         return Markup("{}: {}").format(t("Venue"), place)
+    if duty.about.get("begin") == Begin.VOTE:
+        return t("No more sheets are awaited. You can open the vote now, or at the conference.")
     if duty.about.get("begin") == Begin.MEETING and duty.until:
         return t(
             "The meeting is planned for %(day)s. If you have already sent the invitations, ignore "

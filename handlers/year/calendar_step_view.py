@@ -35,6 +35,7 @@ from handlers.year.calendar_words import (
     name_calendar_step,
     warn_of_days_off,
 )
+from handlers.year.calling_off_view import offer_calling_off
 from handlers.year.layout_parts import collect, count_units, group, list_warnings, make_rows
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
@@ -73,6 +74,7 @@ def render_step(
     move = pack("calendar.move", *_get_step_key(calendar, state))
     may_move = reader.may_run and state.movable
     days_off = warn_of_days_off([(state.step, state.at)], t) if is_ahead else ()
+    is_only_planned = state.done or state.is_suggested or state.is_called_off
     is_late = state in calendar.overdue(now)
     layout = Layout(
         name_calendar_step(state.step, t),
@@ -84,7 +86,7 @@ def render_step(
         body=describe_step_task(state.step, t),
         entries=collect(
             Entry(
-                t("Planned for") if state.done or state.is_suggested else t("Due on"),
+                t("Planned for") if is_only_planned else t("Due on"),
                 _format_date(calendar, state, t),
             ),
             *list_warnings(days_off, *((t("Move the date"), move) if may_move else ())),
@@ -97,6 +99,11 @@ def render_step(
     is_done = state.done or (state.by_units and reader.has_done(state))
     rows = make_rows(
         task is not None and (task if is_done else replace(task, style="primary")),
+        may_move
+        and state.is_called_off
+        and button(
+            t("📅 Set the conference date"), "calendar.move", *_get_step_key(calendar, state)
+        ),
         reader.may_run and _offer_held_mark(calendar, state, now, t),
         *(replace(other, role="link") for other in _list_other_buttons(calendar, state, reader, t)),
         (*make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year), home_button(t)),
@@ -184,8 +191,15 @@ def _list_other_buttons(
             yield button(t("Not done after all"), "calendar.done", *args, 0)
     if state.step in PERIOD_OF and state.link is None:
         yield button(t("Open later, or skip scoring"), "autopilot.show", calendar.cluster_id)
-    if state.movable:
+    yield from _list_date_buttons(calendar, state, t)
+
+
+def _list_date_buttons(calendar: YearCalendar, state: StepState, t: Translator) -> Iterator[Button]:
+    args = _get_step_key(calendar, state)
+    if state.movable and not state.is_called_off:
         yield button(t("Move the date"), "calendar.move", *args)
+    if calendar.can_call_off(state.step):
+        yield offer_calling_off(calendar, state.step, t)
     if state.step is YearStep.PREPARATORY and calendar.can_drop_preparatory:
         yield button(t("Remove the date"), "calendar.undate", *get_calendar_key(calendar))
 
@@ -212,7 +226,11 @@ def ask_date(
         button(format_short_date(at, t, now), "calendar.sure", *key, at, role="choice")
         for at in offers
     ]
-    rows = (*split_into_rows(dates, 2), make_back_row(t, "calendar.step", *key))
+    rows = make_rows(
+        *split_into_rows(dates, 2),
+        calendar.can_call_off(state.step) and offer_calling_off(calendar, state.step, t),
+        make_back_row(t, "calendar.step", *key),
+    )
     route = pack("calendar.move", *key)
     return compose(layout, rows, route=route, asks=route, expects="date")
 

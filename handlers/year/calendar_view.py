@@ -194,7 +194,7 @@ def find_step_status(
     if is_done or (state.by_units and reader.has_done(state) and not reader.may_run):
         return Status(t("Done"), "good")
     if calendar.is_optional(state):
-        return Status(t("Optional"))
+        return Status(t("Date cancelled") if state.is_called_off else t("Optional"))
     if state.is_held(now):
         return Status(t("Under way"), "waiting")
     if state.at <= now:

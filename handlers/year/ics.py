@@ -133,5 +133,6 @@ def build_step_events(
             is_tentative=state.is_suggested,
         )
         for state in calendar.steps
+        if not state.is_called_off
     )
     return name.striptags(), events

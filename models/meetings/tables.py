@@ -75,6 +75,8 @@ class Meeting(Table, table=True):
         default=False, sa_column_kwargs={"server_default": text("false")}
     )
     """The head has said that it was held, although nobody called roll here."""
+    postponed_at: datetime | None = Field(default=None)
+    """When it was last moved to a later day, after it had been called."""
 
 
 def is_meeting_held(meeting: Meeting | Row[Any]) -> bool:

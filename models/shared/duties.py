@@ -57,14 +57,14 @@ class Duty:
     """The only person who can do it; None if any representative of the unit can."""
     is_suggested: bool = False
     """Whether `due_at` is only expected or advised, and so is no deadline."""
-    is_reminded: bool = True
-    """Whether the schedule reminds of it; if not, it is only listed, and never overdue."""
+    is_done_by_vote: bool = False
+    """Whether opening a vote does it. It is never overdue, and its one reminder names that vote."""
     is_left_over: bool = False
     """Whether its deadline has passed and its review has ended. It can still be done."""
 
     def is_overdue(self, now: datetime) -> bool:
         """Say whether its deadline has passed, and still matters. A suggested date is none."""
-        is_binding = self.is_reminded and not (self.is_suggested or self.is_left_over)
+        is_binding = not (self.is_done_by_vote or self.is_suggested or self.is_left_over)
         return is_binding and now > self.due_at
 
     @property

@@ -87,6 +87,10 @@ class StepHasMeeting(Refusal):
     )
 
 
+class NoConferenceToCancel(Refusal):
+    words = "This conference has been held or is not planned, so it cannot be cancelled."
+
+
 class StepMovedMeanwhile(Refusal):
     words = "The calendar has just changed. Please check the current dates here and confirm again."
 

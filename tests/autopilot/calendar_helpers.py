@@ -10,7 +10,10 @@ from models.people.tables import Cluster
 from models.scoring.tables import PeriodCode
 from models.shared.dates import ZONE
 from models.shared.messaging_tables import Card
+from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.tables import ReviewSession
 from models.year.rules.steps import at_hour
+from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 
 
@@ -57,3 +60,13 @@ def count_letters(phone, words):
     [card] = phone.stage.rows(Card, chat_id=phone.user_id)
     assert card.route == "home.show"
     return count_texts(phone, words) - (words in phone.at(card.message_id).data["text"])
+
+
+def vote_on_table(stage, choices=("yes",) * 8):
+    """Put the score table of 2026 to the vote, and count these choices."""
+    sitting = SessionDriver(stage)
+    stage.do(lambda s: s.get_one(ReviewSession, sitting.id).sqlmodel_update({"year": 2026}))
+    motion = sitting.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, title="Thông qua bảng điểm")
+    sitting.open(motion)
+    sitting.cast_all(motion, *choices)
+    sitting.close_early(motion)

@@ -4,10 +4,17 @@ from datetime import date
 
 import pytest
 
+from models.meetings.actions.meeting import change_meeting
+from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting
-from models.scoring.actions.score_table.versions import bind_version
 from models.year.rules.steps import YearStep, at_hour
-from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.autopilot.calendar_helpers import (
+    call_conference,
+    count_texts,
+    run_on,
+    set_conference,
+    vote_on_table,
+)
 from tests.home.walking import draw, list_buttons
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
@@ -95,15 +102,40 @@ async def test_what_a_late_vote_leaves_undone_stops_leading_home_and_can_still_b
         advance()
     jump_to(stage, 2027, 2, 22)
     period.agree()
-    stage.do(lambda session: bind_version(session, period.period_id))
+    vote_on_table(stage)
     next_vote = find_main(stage, head)
     assert next_vote.startswith("decide.")
 
     jump_to(stage, 2027, 3, 9)
     assert find_main(stage, head) == "dossier.show:1:2026"
+    await stage.later(minutes=1)  # the news of the vote comes first
     await head.send("/vote")
-    assert head.data("Thông qua bảng điểm").endswith(next_vote)
+    assert any(head.data(label).endswith(next_vote) for label in head.buttons)
 
     jump_to(stage, 2027, 4, 12)
     assert find_main(stage, head) == "handover.show:1:2026"
     assert "dossier.show:1:2026" in list_routes(stage, head)
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_postponement_does_not_make_the_appraisal_overdue_again(stage, is_closed):
+    head = await stage.head()
+    set_conference(stage, FRIDAY)
+    call_conference(stage, FRIDAY)
+    period = PeriodDriver(stage)
+    period.submit_all()
+    if is_closed:
+        period.close()
+    appraisal = "calendar.step:1:2026:appraisal"
+    jump_to(stage, 2026, 12, 3)
+    assert "Quá hạn" in draw(stage, head, appraisal).text
+
+    jump_to(stage, 2026, 12, 7)
+    start = {MeetingField.STARTS: at_hour(date(2026, 12, 24))}
+    version = stage.rows(Meeting)[0].version
+    Year(stage).does(lambda s, me: change_meeting(s, me, 1, start, version, stage.clock()))
+
+    for route in (appraisal, "home.show", "reminders.mine"):
+        lines = draw(stage, head, route).text.lower().splitlines()
+        # Her unit's own report is still owed.
+        assert [line for line in lines if "quá hạn" in line and "báo cáo" not in line] == []

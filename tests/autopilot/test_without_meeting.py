@@ -5,14 +5,22 @@ from datetime import date, timedelta
 import pytest
 
 from models.reminders.duties.rights import list_running_rights
+from models.reminders.queries import load_snapshot
 from models.scoring.actions.score_table.versions import bind_version
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import ZONE, local_date
 from models.shared.years import YearKind
 from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.tables import Motion, MotionState
 from models.year.rules.steps import YearStep
-from tests.autopilot.calendar_helpers import change_cluster, count_texts, run_on, set_conference
+from tests.autopilot.calendar_helpers import (
+    change_cluster,
+    count_texts,
+    run_on,
+    set_conference,
+    vote_on_table,
+)
 from tests.autopilot.years_helpers import Mornings, set_clock
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import ZaloUser
@@ -33,7 +41,7 @@ def lock_table(stage, *, is_voted=True, **period):
     stage.clock.advance(stage.rows(Period)[0].review_due_at - stage.clock() + timedelta(hours=9))
     driver.agree()
     if is_voted:
-        stage.do(lambda session: bind_version(session, driver.period_id))
+        vote_on_table(stage)
 
 
 async def decide_first_term(installation):
@@ -155,11 +163,55 @@ async def test_count_minutes_replace_those_of_a_conference_that_a_vote_made_need
 
 async def test_a_vote_that_decided_nothing_replaces_no_minutes(stage):
     head = await stage.head()
-    lock_table(stage)  # put to the vote, and never counted
+    lock_table(stage, is_voted=False)
+    stage.do(lambda session: bind_version(session, 1))  # put to the vote, and never counted
     await stage.settle()
     await head.tap_data("dossier.show:1:2026")
 
     assert "Biên bản họp bình xét · ⏳ Chưa họp" in head.card
+
+
+@pytest.mark.parametrize(
+    ("choice", "state", "is_waived"),
+    [
+        ("yes", MotionState.CLOSED, True),
+        ("no", MotionState.CLOSED, False),
+        ("yes", MotionState.VOID, False),
+    ],
+)
+def test_only_a_vote_that_passed_waives_the_conference(either_stage, choice, state, is_waived):
+    stage = either_stage
+    lock_table(stage, is_voted=False)
+    vote_on_table(stage, [choice] * 8)
+    stage.do(lambda session: session.get_one(Motion, 1).sqlmodel_update({"state": state}))
+
+    assert stage.rows(Period)[0].is_locked_as_voted
+    assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).is_waived is is_waived
+
+
+@pytest.mark.parametrize("has_conference", [False, True])
+async def test_once_the_sheets_are_in_the_head_is_reminded_once_of_the_vote(stage, has_conference):
+    head = await stage.head()
+    if has_conference:
+        set_conference(stage)
+    PeriodDriver(stage).submit_all()
+    [duty] = Year(stage, 2026).rung_for("close")
+    await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
+    await stage.later(minutes=1)
+    assert head.data("Biểu quyết bảng điểm").endswith("decide.list:1")
+
+    await stage.later(days=8)
+    [reminder] = [text for text in head.texts if "Biểu quyết bảng điểm" in text]
+    assert "Chốt tự chấm" not in reminder
+
+
+def test_no_vote_is_advised_if_no_unit_has_submitted(stage):
+    PeriodDriver(stage)
+    jump_to(stage, 2026, 12, 4)
+    book = stage.do(lambda session: load_snapshot(session, 1, stage.clock()))
+    [duty] = Year(stage, 2026).rung_for("close")
+
+    assert book.steps(duty, ZONE.key) == ()
 
 
 async def test_the_dossier_is_expected_after_a_vote_that_came_late(stage):

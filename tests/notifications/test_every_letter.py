@@ -35,7 +35,7 @@ DATED = """
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
-    calendar-question opening-planned
+    calendar-question opening-planned conference-cancelled
     own-reminder units-reminder absence backup-restored ballot-again
 """
 """The letters that tell of a deadline or a meeting."""

@@ -45,7 +45,7 @@ def test_a_mail_names_each_deadline_that_the_head_comes_to_in_time(year):
     reached = [
         duty
         for duty, (_, last_seen) in year.heads_duties.items()
-        if duty.is_reminded and local_date(last_seen) >= local_date(duty.due_at)
+        if local_date(last_seen) >= local_date(duty.due_at)
     ]
     untold = [
         duty.thing
@@ -56,7 +56,7 @@ def test_a_mail_names_each_deadline_that_the_head_comes_to_in_time(year):
         )
     ]
 
-    assert len(reached) > 2
+    assert len(reached) > 4
     assert untold == []
 
 

@@ -41,7 +41,7 @@ def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedul
         state = calendar.state(review.conference)
         coming = not calendar.has_ended(code, here.now) and (state.link or state.at > here.now)
         is_scored = calendar.scores(code) or calendar.reviews[code].deadlines
-        if coming and is_scored and state.step in calendar.scheduled:
+        if coming and is_scored and state.step in calendar.scheduled and not state.is_called_off:
             return code, state.at, calendar.reviews[code]
     return None
 

@@ -157,7 +157,8 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     sheets = calendar.state(STEP_OF[code])
     conference = calendar.state(REVIEW_OF[code].conference)
     dating = button(t("📅 Set the conference date"), "schedule.day", cluster_id)
-    if conference.source is not DateSource.USUAL and conference.starts_at > turn.now:
+    has_day = conference.source is not DateSource.USUAL and not conference.is_called_off
+    if has_day and conference.starts_at > turn.now:
         if sheets.source is not DateSource.USUAL:
             schedule = replace(schedule, conference_at=conference.starts_at)
         else:

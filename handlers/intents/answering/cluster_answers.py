@@ -95,13 +95,18 @@ def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
     if state.link is not None:
         return _tell_called_meeting(facts, state.link.ref)
 
+    link = button(t("Calendar"), "calendar.show", facts.cluster, year)
+    if state.is_called_off:
+        name = name_calendar_step(step, t)
+        return t("%(conference)s %(year)s has no date yet", conference=name, year=year), link
+
     sentence = t(
         "Planned: %(what)s, <b>%(when)s</b>",
         what=t("%(conference)s %(year)s", conference=name_calendar_step(step, t), year=year),
         when=format_short_date(state.at, t, turn.now),
     )
     caveat = state.is_suggested and t("This date is provisional; the invitation will confirm it.")
-    return join_lines(sentence, caveat), button(t("Calendar"), "calendar.show", facts.cluster, year)
+    return join_lines(sentence, caveat), link
 
 
 def _tell_plans(facts: Facts) -> Answer:

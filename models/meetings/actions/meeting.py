@@ -364,8 +364,11 @@ def change_meeting(
     old = {part: getattr(meeting, part.value) for part in fresh}
     if TIMES & set(fresh):
         _check_order(meeting, fresh, now)
+    old_day = local_date(meeting.starts_at)
     for part, to in fresh.items():
         setattr(meeting, part.value, to)
+    if meeting.called_at is not None and local_date(meeting.starts_at) > old_day:
+        meeting.postponed_at = now
     if MeetingField.STARTS in fresh and meeting.kind is MeetingKind.THEMATIC:
         meeting.year = choose_meeting_year(
             session, meeting.cluster_id, meeting.kind, meeting.starts_at

@@ -287,7 +287,8 @@ def _store_dates(
     year = calendar.year
     rows = (session.get(CalendarStep, (cluster_id, year, code)) for code in dates)
     before = {row.code: row.at for row in rows if row and row.source is DateSource.CALENDAR}
-    if before == dates:
+    is_revived = any(state.is_called_off and state.step in dates for state in calendar.steps)
+    if before == dates and not is_revived:
         return False
     for code, at in dates.items():
         row = CalendarStep(

@@ -6,11 +6,12 @@ from datetime import datetime
 from models.reminders.duties.active_subjects import Survey
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
-from models.shared.duties import Duty
+from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_state import STEP_OF
 from models.year.queries.current_review import WAITS_FOR_HEAD
 from models.year.queries.review_deadlines import REVIEW_OF
+from models.year.rules.review_deadlines import Schedule
 from models.year.rules.steps import usual_moment
 
 _REVIEW_OF_CODE = {
@@ -24,7 +25,9 @@ def silence_ended_reviews(survey: Survey, duties: list[Duty]) -> list[Duty]:
     reviews = [_find_review(duty) for duty in duties]
     ends = {review: find_review_end(survey, *review) for review in set(reviews) if review}
     return [
-        _silence(duty, ends[review], survey.now) if review else duty
+        _silence(_excuse(duty, survey.schedules[review]), ends[review], survey.now)
+        if review
+        else duty
         for duty, review in zip(duties, reviews, strict=True)
     ]
 
@@ -32,6 +35,14 @@ def silence_ended_reviews(survey: Survey, duties: list[Duty]) -> list[Duty]:
 def _find_review(duty: Duty) -> tuple[int, int, PeriodCode] | None:
     code = _REVIEW_OF_CODE.get(duty.about.get("code", ""))
     return (duty.cluster_id, duty.about["year"], code) if code else None
+
+
+def _excuse(duty: Duty, schedule: Schedule) -> Duty:
+    """Keep a conference's new day from making the head's earlier stages overdue again."""
+    is_heads_stage = duty.kind is DutyKind.APPRAISAL or "begin" in duty.about
+    if is_heads_stage and schedule.has_lapsed(duty.due_at):
+        return replace(duty, is_suggested=True)
+    return duty
 
 
 def _silence(duty: Duty, ended_at: datetime | None, now: datetime) -> Duty:
@@ -53,6 +64,8 @@ def find_review_end(
     records = survey.records_by_cluster[cluster_id]
     step = REVIEW_OF[code].conference
     stored_at = survey.schedules[cluster_id, year, code].conference_at
+    if stored_at is None:  # a review also ends with the day of a cancelled conference
+        stored_at = next((x.at for x in records.dates if (x.year, x.code) == (year, step)), None)
     at = stored_at or usual_moment(step, year, records.get_year_kind(cluster_id))
     ended_at = end_of_day(local_date(at))
     if survey.now <= ended_at:  # most of the year, this saves building the calendar

@@ -3,7 +3,8 @@
 Each is due some days before the units need it. It ends when the work is done, not by a tick.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from itertools import pairwise
@@ -59,6 +60,8 @@ class Begin(StrEnum):
     """All sheets are appraised: the units are shown the score table."""
     AGREE = "agree"
     """The time for objections is over: the table is agreed."""
+    VOTE = "vote"
+    """What a reminder names in place of a review's `CLOSE` or `OPEN`."""
 
 
 _HANDED_IN = col(Sheet.state) == SheetState.SUBMITTED
@@ -273,9 +276,23 @@ def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
             unit_id=unit_id,
             due_at=due_at,
             until=due_at + ASKED_AFTER,
-            about={"year": row.year, "code": row.code.value, "begin": what.value},
-            is_reminded=not is_done_by_vote,
+            about={
+                "year": row.year,
+                "code": row.code.value,
+                "begin": what.value,
+                "has_sheets": row.submitted_at is not None,
+            },
+            is_done_by_vote=is_done_by_vote,
         )
+
+
+def redirect_to_vote(duties: Iterable[Duty]) -> Iterator[Duty]:
+    """Yield duties as they are reminded: a step that the vote does becomes advice to hold it."""
+    for duty in duties:
+        if duty.is_done_by_vote:
+            yield replace(duty, about={**duty.about, "begin": Begin.VOTE.value}, is_suggested=True)
+        else:
+            yield duty
 
 
 def _find_latest(what: Begin, row: Row[Any], conference_at: datetime) -> datetime | None:

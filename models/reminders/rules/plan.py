@@ -99,7 +99,8 @@ class ReminderSnapshot:
         return tuple(slot for slot in duty_slots if (duty.thing, slot.at) not in self.held)
 
     def _steps(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
-        return self._list_scheduled_times(duty, zone) if duty.is_reminded else ()
+        has_nothing_to_vote_on = duty.is_done_by_vote and not duty.about["has_sheets"]
+        return () if has_nothing_to_vote_on else self._list_scheduled_times(duty, zone)
 
     def _list_scheduled_times(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
         schedule = self.schedules.get(duty.kind, USUAL[duty.kind])
@@ -130,7 +131,9 @@ class ReminderSnapshot:
             return fit_to_vote(duty_slots, since, duty.due_at, zone)
         if duty.is_suggested:  # never overdue, and the head needs to hear of it only once
             in_time = tuple(slot for slot in duty_slots if slot.days >= 0)
-            duty_slots = in_time if duty.is_members else in_time[:1]
+            # The last sheet may come in only after the first slot.
+            once = in_time[-1:] if duty.is_done_by_vote else in_time[:1]
+            duty_slots = in_time if duty.is_members else once
         if duty.about.get("code") in WEEKS:  # the next one comes in seven days: once is enough
             return tuple(slot for slot in duty_slots if slot.days >= 0)[-1:]
         return duty_slots

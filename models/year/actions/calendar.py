@@ -26,7 +26,8 @@ from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
 from models.year.queries.calendar import year_calendar
-from models.year.queries.calendar_state import MEETING_OF, LinkKind, YearCalendar
+from models.year.queries.calendar_state import LinkKind, YearCalendar
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.refusals import (
     DateOutsideYear,
     StepHasMeeting,
@@ -155,6 +156,7 @@ def set_date(
     row.by = me.person_id
     row.set_at = now
     row.source = DateSource.CALENDAR
+    row.cancelled_at = None
 
 
 # -- the theme -------------------------------------------------------------------------------------
@@ -247,7 +249,7 @@ def store_step_mark(
 # -- moving steps ----------------------------------------------------------------------------------
 
 
-_CONCERN_ALL = {*MEETING_OF, *(step for step in YearStep if USUAL[step].who is Who.UNITS)}
+_CONCERN_ALL = {*CONFERENCE_OF, *(step for step in YearStep if USUAL[step].who is Who.UNITS)}
 """The meetings, which all units attend, and the units' own steps."""
 
 
@@ -267,6 +269,8 @@ def list_step_changes(
     if at <= now:
         raise DateInPast(at)
     _require_within(calendar, step, at)
+    if state.is_called_off and at == state.at:
+        return (StepMove(step, at, at),)
     changes = list_move_changes(
         calendar.plan, step, at, calendar.fixed, along=along, year_kind=calendar.year_kind
     )
@@ -345,7 +349,8 @@ def move_step(
     access.require(me, cluster_id, Right.RUN, year)
     lock_year(session, cluster_id, year)
     calendar = year_calendar(session, cluster_id, year, now)
-    if shown and all(calendar.plan[change.step] == change.new for change in shown):
+    has_dates = all(calendar.plan[change.step] == change.new for change in shown)
+    if shown and has_dates and not calendar.state(step).is_called_off:
         return ()
     changes = list_step_changes(calendar, step, at, now, along=len(shown) > 1)
     if not changes:

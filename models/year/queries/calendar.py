@@ -77,6 +77,8 @@ def build_calendar(
     steps = _follow_conferences(steps, records, (cluster_id, year))
     void = _list_void_meetings(steps, records)
     steps = [replace(state, is_void=True) if state.step in void else state for state in steps]
+    launch = _find_launch(steps, records, now, had_agreement=had_agreement)
+    steps = _mark_called_off(steps, launch, records)
     steps = _waive_conferences(steps, records)
     steps = _follow_late_vote(steps, records)
 
@@ -113,7 +115,7 @@ def build_calendar(
         opening_mode=cluster.opening_mode,
         reminds_of_reviews=cluster.reminds_of_reviews,
         year_kind=cluster.year_kind,
-        launch=_find_launch(steps, records, now, had_agreement=had_agreement),
+        launch=launch,
     )
 
 
@@ -134,7 +136,23 @@ def _find_launch(
         launch = replace(launch, at=typed_at)
     elif had_agreement or signing.source is not DateSource.LAST_YEAR:
         return None
-    return replace(launch, is_void=_is_called_off(launch, records))
+    is_called_off = _is_called_off(launch, records)
+    return replace(launch, is_void=is_called_off, is_called_off=is_called_off)
+
+
+def _mark_called_off(
+    steps: Iterable[StepState], launch: StepState | None, records: YearRecords
+) -> list[StepState]:
+    """Mark the conferences that have lost their day. An agreement keeps its deadline."""
+    conferences = {review.conference for review in REVIEW_OF.values()}
+    if launch and launch.is_called_off and not launch.is_sent:
+        conferences.add(launch.step)
+    return [
+        replace(state, is_called_off=True)
+        if state.step in conferences and _is_called_off(state, records)
+        else state
+        for state in steps
+    ]
 
 
 def _replace_expected(
@@ -208,7 +226,12 @@ def _list_void_meetings(steps: Iterable[StepState], records: YearRecords) -> set
 
 
 def _is_called_off(state: StepState, records: YearRecords) -> bool:
-    """Say whether a step's meeting was cancelled, and has not been dated again."""
+    """Say whether a step's date or invitation was cancelled, and it has not been dated again."""
+    if state.done or state.link is not None:
+        return False
+    if any(row.code == state.step and row.cancelled_at for row in records.dates):
+        return True
+
     dated_at = {row.code: row.set_at for row in records.dates}
     return any(
         state.is_suggested or row.at >= dated_at.get(state.step, row.at)
@@ -219,7 +242,7 @@ def _is_called_off(state: StepState, records: YearRecords) -> bool:
 
 def _waive_conferences(steps: Iterable[StepState], records: YearRecords) -> list[StepState]:
     """Mark the default or cancelled conference of each review that was decided without one."""
-    approved = {row.period for row in records.periods if row.is_voted and row.stage.is_fixed}
+    approved = {row.period for row in records.periods if row.is_approved and row.stage.is_fixed}
     if any(row.kind is MeetingKind.PREPARATORY for row in records.meetings):
         approved.discard(PeriodCode.YEAR_END)
 
@@ -235,7 +258,7 @@ def _waive_conferences(steps: Iterable[StepState], records: YearRecords) -> list
 def _follow_late_vote(steps: list[StepState], records: YearRecords) -> list[StepState]:
     """Expect the dossier and the handover no sooner after a vote than after a conference."""
     period = next((row for row in records.periods if row.period is PeriodCode.YEAR_END), None)
-    if not (period and period.is_voted and period.locked_at):
+    if not (period and period.is_approved and period.locked_at):
         return steps
     states = {state.step: state for state in steps}
     conference = states[YearStep.YEAR_REVIEW]

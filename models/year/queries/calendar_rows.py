@@ -27,6 +27,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, CrossRound, Period, Sheet, SheetState
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.shared.years import YearKind
+from models.voting.tables import IS_TABLE_APPROVAL, Motion
 from models.year.tables import CalendarStep, StepDone
 
 Rows = Sequence[Row[Any]]
@@ -141,6 +142,12 @@ _EXPLAINED_BY = select_columns(func.max(col(Sheet.explain_until))).where(
 _SHEETS = select_columns(Sheet.id).where(col(Sheet.period_id) == Period.id)
 _AWAITED = _SHEETS.where(col(Sheet.state) != SheetState.SUBMITTED, NOT_EXCUSED)
 _APPRAISED = _SHEETS.where(col(Sheet.appraised_at).is_not(None))
+_APPROVALS = select_columns(Motion.id).where(
+    col(Motion.cluster_id) == Period.cluster_id,
+    IS_TABLE_APPROVAL,
+    col(Motion.subject)["period"].as_integer() == Period.id,
+    col(Motion.subject)["version"].as_integer() == Period.version,
+)
 DATES = _select_yearly(
     CalendarStep,
     CalendarStep.code,
@@ -148,6 +155,7 @@ DATES = _select_yearly(
     CalendarStep.set_at,
     CalendarStep.is_chosen,
     CalendarStep.source,
+    CalendarStep.cancelled_at,
 )
 CALLED = _select_yearly(
     Meeting,
@@ -159,6 +167,7 @@ CALLED = _select_yearly(
     Meeting.called_at,
     Meeting.roll_opened_at,
     Meeting.is_held_on_paper,
+    Meeting.postponed_at,
 ).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None))
 _PARTS = {
     "clusters": select_columns(
@@ -197,7 +206,7 @@ _PARTS = {
         Period.id,
         col(Period.code).label("period"),
         Period.stage,
-        (col(Period.voted_version) == Period.version).label("is_voted"),
+        _APPROVALS.exists().label("is_approved"),
         Period.opened_by,
         Period.due_at,
         Period.grace_days,

@@ -97,6 +97,8 @@ class StepState:
     """Whether it is a conference that is held by the head's word, which she can take back."""
     has_all_sheets: bool = False
     """Whether it is a self-scoring in which every unit has submitted, even if it is still open."""
+    is_called_off: bool = False
+    """Whether it is a conference that was cancelled; `at` is then the day that it had."""
 
     @property
     def starts_at(self) -> datetime:
@@ -193,6 +195,13 @@ class YearCalendar:
             return ConferenceStatus.NOT_NEEDED
         return ConferenceStatus.PAST if state.is_past(now) else ConferenceStatus.AHEAD
 
+    def can_call_off(self, step: YearStep) -> bool:
+        """Say whether a review's conference or the launch has only a date, and is not held."""
+        if step not in CONFERENCE_OF or step is YearStep.PREPARATORY:
+            return False
+        state = self.get_conference(step)
+        return state.link is None and not state.is_settled and self.is_planned(step)
+
     def is_planned(self, step: YearStep) -> bool:
         """Say whether the cluster has such a meeting, and nothing has overtaken its date."""
         if step is YearStep.SIGNING:
@@ -221,6 +230,9 @@ class YearCalendar:
     def has_ended(self, code: PeriodCode, now: datetime) -> bool:
         """Say whether a review's conference was held, or its day has gone by without it."""
         state = self.state(REVIEW_OF[code].conference)
+        if state.is_called_off:
+            return state.is_past(now) and self.state(STEP_OF[code]).is_past(now)
+
         status = self.find_status(state.step, now)
         if status is ConferenceStatus.NOT_NEEDED:
             return state.is_waived and state.is_past(now) and self.is_planned(state.step)
@@ -242,6 +254,8 @@ class YearCalendar:
 
     def is_optional(self, state: StepState) -> bool:
         """Return whether the year goes on without this step unless the head dates or begins it."""
+        if state.is_called_off:
+            return True
         if state.link or state.is_chosen:
             return False
         if state.step is YearStep.GUIDANCE or state.is_waived:
@@ -253,9 +267,9 @@ class YearCalendar:
         return YearStep.YEAR_REVIEW in self.scheduled or state.source is DateSource.DERIVED
 
     def is_undated(self, state: StepState) -> bool:
-        """Return whether this is a preparatory meeting whose date only follows the conference."""
+        """Return whether a meeting is called off, or is a preparatory one that nobody dated."""
         is_left_out = state.step is YearStep.PREPARATORY and self.is_optional(state)
-        return is_left_out and self._follows_conference(state)
+        return state.is_called_off or (is_left_out and self._follows_conference(state))
 
     @property
     def can_drop_preparatory(self) -> bool:
@@ -266,6 +280,8 @@ class YearCalendar:
 
     def is_dated(self, state: StepState) -> bool:
         """Return whether the head has given a meeting its day, or has called it."""
+        if state.is_called_off:
+            return False
         return state.is_chosen or state.link is not None or state.step in self.scheduled
 
     def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
@@ -287,7 +303,7 @@ class YearCalendar:
         """Whether the dossier is due before the only meeting that can decide what it holds."""
         dossier = self.state(YearStep.DOSSIER)
         review = self.state(YearStep.YEAR_REVIEW)
-        is_before = local_date(dossier.at) < local_date(review.at)
+        is_before = local_date(dossier.at) < local_date(review.at) and not review.is_called_off
         return is_before and not (dossier.done or review.done or self.has_preparatory)
 
     @property
@@ -322,7 +338,8 @@ class YearCalendar:
         """Return whether a step that is not done has lapsed, so that nobody is asked for it.
 
         Its date came before the calendar was in force, or the date is past and the step is optional
-        or the launch, or its review has ended, or a following step took place without it.
+        or the launch, or its review has ended or was put off, or a following step took place
+        without it.
         """
         if state.done:
             return False
@@ -330,6 +347,8 @@ class YearCalendar:
         has_ended = review_code is not None and self.has_ended(review_code, now)
         if has_ended or self.is_optional(state) or self.is_launch_day(state):
             return state.at <= now
+        if review_code and not state.by_units and self.reviews[review_code].has_lapsed(state.at):
+            return True
         followed = not state.asked and any(
             after in self.done for after in FOLLOWERS.get(state.step, ())
         )

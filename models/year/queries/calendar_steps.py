@@ -45,7 +45,7 @@ _SCORED = (Stage.SCORING, Stage.APPRAISAL)
 _WHILE_SCORED = (YearStep.APPRAISAL, YearStep.CROSS)
 _SKIPPABLE = (YearStep.GUIDANCE, YearStep.CROSS)
 _A_MEETING_LASTS = timedelta(hours=12)
-"""A meeting that is held, and that nobody has closed, counts as over this long after its start."""
+"""When a meeting that nobody has closed stops being under way. It makes no conference held."""
 
 
 def group_dates(rows: Rows) -> dict[Key, dict[YearStep, datetime]]:

@@ -10,8 +10,9 @@ from models.shared.dates import local_date
 from models.year.queries.calendar import year_calendar
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.current_review import WAITS_FOR_HEAD
+from models.year.queries.open_conferences import YearConference
 from models.year.queries.working_years import find_working_year
-from models.year.rules.steps import YearStep
+from models.year.rules.steps import DateSource, YearStep
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +23,7 @@ class ReviewDate:
     at: datetime
     is_expected: bool
     """Nobody has chosen the date for that year."""
+    is_called_off: bool = False
 
 
 def find_meeting_step(kind: str) -> YearStep | None:
@@ -36,7 +38,9 @@ def load_review_date(
     calendar = year_calendar(session, cluster_id, year, now)
     state = calendar.get_conference(step)
     at = state.starts_at if step in CONFERENCE_OF else state.at
-    return ReviewDate(year, at, is_expected=not calendar.is_dated(state))
+    return ReviewDate(
+        year, at, is_expected=not calendar.is_dated(state), is_called_off=state.is_called_off
+    )
 
 
 def find_coming_review(
@@ -49,7 +53,7 @@ def find_coming_review(
     for year in (this_year - 1, this_year):
         review = load_review_date(session, cluster_id, year, step, now)
         # The calendar also has usual dates for a year that the cluster never worked on.
-        is_real = year >= working_year or not review.is_expected
+        is_real = year >= working_year or review.is_called_off or not review.is_expected
         if is_real and local_date(review.at) >= today - timedelta(days=days_back):
             return review
     return load_review_date(session, cluster_id, this_year + 1, step, now)
@@ -60,3 +64,21 @@ def find_review_to_move(
 ) -> ReviewDate:
     """Return the date that an order to move means: one that has lately passed, or else the next."""
     return find_coming_review(session, cluster_id, step, now, WAITS_FOR_HEAD.days)
+
+
+def find_conference_to_cancel(
+    session: Session, cluster_id: int, named: YearStep | None, now: datetime
+) -> YearConference | None:
+    """Find the conference that an order to cancel names, or else the nearest with only a date."""
+    if named is YearStep.PREPARATORY:
+        return None
+    if named is not None:
+        return YearConference(find_review_to_move(session, cluster_id, named, now).year, named)
+
+    distances = {}
+    for step in CONFERENCE_OF:
+        planned = find_review_to_move(session, cluster_id, step, now)
+        calendar = year_calendar(session, cluster_id, planned.year, now)
+        if calendar.can_call_off(step) and calendar.state(step).source is not DateSource.USUAL:
+            distances[YearConference(planned.year, step)] = abs(planned.at - now)
+    return min(distances, key=lambda conference: distances[conference], default=None)

@@ -19,6 +19,7 @@ from models.shared.years import YearKind
 from models.year.queries.calendar_rows import CALLED, DATES, Rows, load_records
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
+    DateSource,
     YearStep,
     appraisal_due,
     compute_meeting_start,
@@ -81,6 +82,7 @@ def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedul
     }
     dates = {(row.cluster_id, row.year, row.code): row for row in steps}
     called = {(row.cluster_id, row.year, row.kind): row.starts_at for row in meetings}
+    postponed = {(row.cluster_id, row.year, row.kind): row.postponed_at for row in meetings}
     schedules: dict[tuple[int, int, PeriodCode], Schedule] = defaultdict(Schedule)
     for cluster_id, year in {key[:2] for key in (*dates, *called, *usual)}:
         preparatory_at = called.get((cluster_id, year, MeetingKind.PREPARATORY))
@@ -91,17 +93,21 @@ def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedul
         appraisal_at = appraisal.at if appraisal else usual.get((cluster_id, year))
         for code, review in REVIEW_OF.items():
             planned = dates.get((cluster_id, year, review.conference.value))
+            planned_at = planned.at if planned and not planned.cancelled_at else None
+            dated_at = planned.set_at if planned and planned.source is DateSource.CALENDAR else None
+            changes = (dated_at, postponed.get((cluster_id, year, review.kind)))
             rows = {
                 milestone: dates.get((cluster_id, year, review.get_code(milestone)))
                 for milestone in Milestone
             }
             adopted = rows[Milestone.OBJECTIONS]  # the one deadline that every schedule has
             schedules[cluster_id, year, code] = Schedule(
-                called.get((cluster_id, year, review.kind), planned.at if planned else None),
+                called.get((cluster_id, year, review.kind), planned_at),
                 {milestone: row.at for milestone, row in rows.items() if row and adopted},
                 adopted.set_at if adopted else None,
                 preparatory_at if code is PeriodCode.YEAR_END else None,
                 appraisal_at if code is PeriodCode.YEAR_END else None,
+                rescheduled_at=max(filter(None, changes), default=None),
             )
     return schedules
 

@@ -120,6 +120,12 @@ class Schedule:
     """The start of a preparatory meeting that the head has dated or called."""
     appraisal_at: datetime | None = None
     """The calendar's day for the appraisal, which counts even if no deadlines were adopted."""
+    rescheduled_at: datetime | None = None
+    """When the head last dated the conference in the calendar, or put off its invitation."""
+
+    def has_lapsed(self, due_at: datetime) -> bool:
+        """Say whether a deadline had already passed when the conference got its present day."""
+        return self.rescheduled_at is not None and due_at < self.rescheduled_at
 
     def find_next_meeting(self, since: datetime) -> datetime | None:
         """Return the start of the first coming meeting, at which the scores are to be agreed."""
@@ -132,9 +138,11 @@ class Schedule:
         return at is not None and local_date(now) <= local_date(at)
 
     def get_planned(self, milestone: Milestone, now: datetime) -> datetime | None:
-        """Return the adopted deadline, if it lies between `now` and the conference."""
+        """Return the adopted deadline, if it lies between `now` and the conference, if any."""
         at = self.deadlines.get(milestone)
-        return at if at and self.conference_at and now < at < self.conference_at else None
+        if at is None or (self.conference_at and at >= self.conference_at):
+            return None
+        return at if now < at else None
 
     def fit_deadline(self, milestone: Milestone, usual: datetime, since: datetime) -> datetime:
         """Choose the deadline of a stage that begins at `since`.
@@ -166,9 +174,12 @@ class Schedule:
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
         """Count the late days that fit after a self-scoring deadline."""
         meeting_at = self.find_next_meeting(due_at)
-        if meeting_at is None:
+        if meeting_at is not None:
+            dates = self.deadlines or propose_deadlines(meeting_at, due_at, Milestone.LATE)
+        elif self.deadlines and self.conference_at is None:  # they outlast a cancelled conference
+            dates = self.deadlines
+        else:
             return 0 if self.deadlines else usual
-        dates = self.deadlines or propose_deadlines(meeting_at, due_at, Milestone.LATE)
         days = max(0, days_between(due_at, dates.get(Milestone.LATE, due_at)))
         if Milestone.SCORING in dates and Milestone.LATE in dates:
             usual = max(0, days_between(dates[Milestone.SCORING], dates[Milestone.LATE]))

@@ -27,6 +27,7 @@ def play_calendar(play):
     head.press("calendar.moved:*", "calendar.undate:1:2026", "year.begin:1:2027:0a1b2c3d")
     head.press("autopilot.opening:1:0", "autopilot.opening:1:1")
     head.press("autopilot.show:1", "autopilot.postpone:*")
+    head.press("calendar.cancel:1:2026:year_review", "calendar.cancelled:*")
     head.press("autopilot.scoring:1:none", "autopilot.reminders:1:0")
     head.press("beginning.set:1:school-2026-start")
 

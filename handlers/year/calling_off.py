@@ -1,0 +1,47 @@
+"""The head cancels a conference that has only a date, or puts it off without a new one."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from handlers import on
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.year import calling_off_view as view
+from handlers.year.calendar import load_visible_calendar, show_calendar_step
+from models.meetings.actions import planned_conference as act
+from models.people import access
+from models.people.access import Right
+from models.year.queries.open_conferences import YearConference
+from models.year.rules.steps import YearStep
+
+
+@on.show("calendar.cancel")
+def confirm_calling_off(turn: Turn, cluster_id: int, year: int, step: YearStep) -> Screen:
+    """Ask before a conference loses its date."""
+    access.require(turn.me, cluster_id, Right.RUN, year)
+    calendar = load_visible_calendar(turn, cluster_id, year)
+    if calendar.get_conference(step).is_called_off:
+        return show_calendar_step(turn, cluster_id, year, step)
+    state = act.require_planned_conference(calendar, step)
+    return view.confirm_calling_off(calendar, state, turn.t)
+
+
+@on.act("calendar.cancelled")
+def call_off_conference(
+    turn: Turn, cluster_id: int, year: int, step: YearStep, shown_at: datetime
+) -> Screen:
+    """Call off the conference whose date was on screen."""
+    calendar = load_visible_calendar(turn, cluster_id, year)
+    conference = YearConference(calendar.year, step)
+    act.call_off_conference(turn.session, turn.me, cluster_id, conference, shown_at, turn.now)
+    notice = turn.t("✅ The conference's date is cancelled. The units will be notified.")
+    return show_calendar_step(turn, cluster_id, year, step).with_notice(notice)
+
+
+@on.letter("conference-cancelled")
+def write_cancellation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Say that a conference is called off, unless it has got a new date since."""
+    calendar = load_visible_calendar(turn, params["cluster"], params["year"])
+    state = calendar.get_conference(YearStep(params["step"]))
+    return view.render_cancellation_letter(calendar, state, turn.t) if state.is_called_off else None
