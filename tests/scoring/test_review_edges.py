@@ -83,7 +83,7 @@ async def test_a_returned_sheet_that_never_comes_back_does_not_hold_up_the_table
     assert stage.period().stage is Stage.REVIEW
 
 
-async def test_units_are_compared_without_a_sheet_that_never_came_back(stage):
+async def test_a_sheet_that_never_came_back_is_compared_as_last_submitted(stage):
     way = in_appraisal(stage, BEST)
     before = stage.do(lambda s: sheet_at(s, way, 1).computed[LEADER])
     returned(stage, way, 2)
@@ -91,7 +91,8 @@ async def test_units_are_compared_without_a_sheet_that_never_came_back(stage):
     way.open()
 
     assert before == "37.50"
-    assert stage.do(lambda s: sheet_at(s, way, 1).computed[LEADER]) == "60.00"
+    assert stage.do(lambda s: sheet_at(s, way, 1).computed[LEADER]) == before
+    assert stage.do(lambda s: sheet_at(s, way, 2).computed[LEADER]) == "60.00"
 
 
 async def test_an_explanation_of_a_sheet_that_never_comes_back_needs_no_answer(stage):
