@@ -52,9 +52,8 @@ from handlers.scoring.sheets.importing import workbook
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.back_to_vote import return_to_vote
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
-from handlers.voting.conference.chair import return_to_chair_screen
+from handlers.voting.errands import return_from_errand
 from models.people.queries.members import has_any_cluster
 from models.shared.messaging_tables import Card
 from models.shared.refusals import (
@@ -125,9 +124,9 @@ def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
     drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
-    request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
-    screen = return_to_vote(turn, request, drafts.save_changes(result.screen))
-    return replace(result, screen=return_to_chair_screen(turn, request, screen))
+    request = {"tap": event.text, "file": card.takes, "text": card.asks}.get(event.kind, "")
+    screen = return_from_errand(turn, request, drafts.save_changes(result.screen))
+    return replace(result, screen=screen)
 
 
 def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> HandlerResult:

@@ -17,6 +17,12 @@ from handlers.people import second_office
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
+from handlers.voting.majority_words import (
+    _count_needed_votes,
+    _is_fixed_majority,
+    format_share,
+    say_no_quorum_needed,
+)
 from handlers.voting.outcome.results_letters_view import _announce_lot_result
 from handlers.voting.outcome.results_view import describe_result
 from handlers.voting.words import format_title, name_form_in_sentence
@@ -27,6 +33,8 @@ from models.released.calls import list_proposable
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.voting.queries.open_votes import VoteBoard
 from models.voting.queries.results import Result
+from models.voting.rules.motion import MotionTerms, QuorumOn
+from models.voting.rules.tally import quorum_needed
 
 PER_ROW = 5
 LABEL = 36
@@ -99,3 +107,31 @@ def give_consent(session: Session, me: Actor | None, request_id: int, now: datet
     """Agree to a request, and make its change if nobody else has to."""
     import_module("handlers.routing_tables")  # a screen's request runs its handler again
     second_office.give_consent(session, me, request_id, now)
+
+
+def describe_needed_votes(terms: MotionTerms, units: int, t: Translator) -> Markup:
+    """Say how many votes the majority comes to, as far as that is known beforehand."""
+    if not terms.thresholds or not units:
+        return Markup("")
+    votes = _count_needed_votes(terms, units)
+    if _is_fixed_majority(terms):
+        return t("at least %(votes)s of %(units)s votes are needed", votes=votes, units=units)
+    return t(
+        "at least %(votes)s of %(units)s votes are needed if all units vote",
+        votes=votes,
+        units=units,
+    )
+
+
+def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
+    """Say how many units must be present, or must vote."""
+    if terms.is_poll:
+        return say_no_quorum_needed(t)
+    params = {
+        "share": format_share(*terms.quorum),
+        "count": quorum_needed(terms.quorum, units),
+        "units": units,
+    }
+    if terms.quorum_on is QuorumOn.PRESENCE:
+        return t("Valid if %(share)s are present: %(count)s of %(units)s units", **params)
+    return t("Valid if %(share)s vote: %(count)s of %(units)s units", **params)

@@ -1,14 +1,11 @@
 """Majorities and quorums in words: the shares that a motion needs, and of whom."""
 
-from fractions import Fraction
-
 from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import (
     join_lines,
 )
-from models.meetings.rules import count_needed_units
 from models.voting.queries.agenda import MotionItem
 from models.voting.queries.open_votes import VoteProgress
 from models.voting.rules.motion import (
@@ -25,6 +22,7 @@ from models.voting.rules.tally import quorum_met, quorum_needed
 HUNDRED = 100
 _OF_PER_CENTS = (10, 20, 25, 50, HUNDRED)
 """Nobody writes 7/10 or 33/50: that is how the first version has kept 70 % and 66 %."""
+_WITHOUT_MAJORITY = (Method.COMMENT, Method.RANK)
 
 
 # -- majorities -------------------------------------------------------------------------------
@@ -67,56 +65,37 @@ def _is_fixed_majority(terms: MotionTerms) -> bool:
     return all(threshold.base is Base.ENTITLED for threshold in terms.thresholds)
 
 
-def describe_needed_votes(terms: MotionTerms, units: int, t: Translator) -> Markup:
-    """Say how many votes the majority comes to, as far as that is known beforehand."""
-    if not terms.thresholds or not units:
-        return Markup("")
-    votes = _count_needed_votes(terms, units)
-    if _is_fixed_majority(terms):
-        return t("at least %(votes)s of %(units)s votes are needed", votes=votes, units=units)
-    return t(
-        "at least %(votes)s of %(units)s votes are needed if all units vote",
-        votes=votes,
-        units=units,
-    )
-
-
 def describe_majority_rules(item: MotionItem, units: int, t: Translator) -> Markup:
-    """Describe a motion's majority, the votes that it needs, and the rule that requires it."""
+    """Name the majority that is set for a motion, what it takes to pass, and its basis."""
     terms = item.terms
-    if item.method in (Method.COMMENT, Method.RANK):
+    if item.method in _WITHOUT_MAJORITY:
         return Markup("")
     shares = t.joined([format_majority(threshold, t) for threshold in terms.thresholds])
     if terms.is_plurality:
         shares = name_plurality(t)
     return join_lines(
-        t("Needed to pass: %(shares)s", shares=shares or t("(none yet)")),
-        describe_needed_votes(terms, units, t),
+        t("Majority: %(shares)s", shares=shares or t("(none yet)")),
         terms.min_yes and t("and at least %(count)s votes in favour", count=terms.min_yes),
+        units and shares and describe_passing(item.method, terms, units, t),
         terms.source and t("Basis: %(source)s", source=terms.source),
     )
 
 
-def describe_quorum(terms: MotionTerms, units: int, t: Translator) -> Markup:
-    """Say how many units must be present, or must vote."""
+def name_quorum(terms: MotionTerms, t: Translator) -> Markup:
+    """Name the quorum that is set for a motion: its share, and how that is measured."""
     if terms.is_poll:
         return say_no_quorum_needed(t)
-    share = Fraction(*terms.quorum)
-    params = {
-        "share": format_share(*terms.quorum),
-        "count": count_needed_units(share, units),
-        "units": units,
-    }
+    share = format_share(*terms.quorum)
     if terms.quorum_on is QuorumOn.PRESENCE:
-        return t("Valid if %(share)s are present: %(count)s of %(units)s units", **params)
-    return t("Valid if %(share)s vote: %(count)s of %(units)s units", **params)
+        return t("%(share)s of the units are present", share=share)
+    return t("%(share)s of the units vote", share=share)
 
 
 # -- what is needed -------------------------------------------------------------------------------
 
 
 def describe_passing(method: Method, terms: MotionTerms, units: int, t: Translator) -> Markup:
-    """Say what a yes-or-no vote or a choice takes: its majority, and a quorum that asks more."""
+    """Say what a vote takes: its majority, and a quorum that asks more."""
     if terms.is_poll:
         return describe_poll_rule(t)
 
@@ -124,7 +103,7 @@ def describe_passing(method: Method, terms: MotionTerms, units: int, t: Translat
     quorum = quorum_needed(terms.quorum, units)
     is_fixed = _is_fixed_majority(terms)
     majority = _describe_majority(method, terms, units, t)
-    if is_fixed and quorum <= votes:
+    if is_fixed and quorum <= votes and method not in _WITHOUT_MAJORITY:
         return majority
 
     if terms.quorum_on is QuorumOn.PRESENCE:
@@ -144,9 +123,10 @@ def describe_passing(method: Method, terms: MotionTerms, units: int, t: Translat
 
 
 def _describe_majority(method: Method, terms: MotionTerms, units: int, t: Translator) -> Markup:
-    if not _is_fixed_majority(terms):
+    has_minimum = terms.is_plurality and terms.min_yes > 1
+    if method in _WITHOUT_MAJORITY or has_minimum or not _is_fixed_majority(terms):
         shares = describe_required_majority(method, terms, units, t)
-        if method is Method.CHOOSE:
+        if method is not Method.APPROVE:
             return shares.capitalize() + "."
         return t("It needs %(majority)s.", majority=shares)
 

@@ -135,10 +135,12 @@ def make_rank_status(state: ScoreTable, row: TableRow, t: Translator) -> Status 
 
 
 def describe_objection_time(state: ScoreTable, t: Translator) -> Markup:
-    """Say until when units may object; empty unless the table is under review."""
+    """Say until when units may object; empty if they cannot."""
     if state.takes_objections_until_count:
         return t("Units can object until the votes are counted.")
-    until = state.period.review_due_at if state.stage is Stage.REVIEW else None
+    if state.stage is not Stage.REVIEW or state.period.is_review_over:
+        return NO_WORDS
+    until = state.period.review_due_at
     return t("Objections close at %(when)s.", when=t.moment(until)) if until else NO_WORDS
 
 

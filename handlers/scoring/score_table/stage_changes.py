@@ -15,6 +15,7 @@ from handlers.scoring.period_changes import time_limits_view
 from handlers.scoring.period_changes.common import warn_of_date
 from handlers.scoring.score_table import reopening_view
 from handlers.scoring.score_table import stage_changes_view as view
+from handlers.scoring.score_table.appraising_first import offer_required_appraisal
 from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
@@ -39,6 +40,10 @@ from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.queries.score_table.self_scores import (
     can_skip_appraisal,
     was_appraised_last_year,
+)
+from models.scoring.queries.score_table.unfinished_work import (
+    list_required_appraisals,
+    list_unappraised_returns,
 )
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import Stage, TableApproval
@@ -157,10 +162,18 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
             load_period_state(turn, period), awaited, turn.t, crossing=is_crossing
         )
     state = load_scores(turn, period)
+    if list_unappraised_returns(turn.session, period):
+        remedy = offer_required_appraisal(turn, period)
+        return view.render_unappraised_return(state.period, remedy, turn.t)
+
+    required = {sheet.id for sheet in list_required_appraisals(turn.session, period)}
     offers = [until] if until else list_review_deadlines(turn, period)
-    unappraised = list_unappraised(state)
+    unappraised = () if required else list_unappraised(state)
     first = offers[0]
     screen = view.confirm_opening(state, unappraised, explaining, offers, turn.t, first)
+    if required:  # no refusal, since the units can still agree every item's points
+        names = [row.short_name for row in state.rows if row.sheet_id in required]
+        screen = view.put_appraisal_first(screen, state.period, names, turn.t)
     warnings = list_warnings(warn_of_date(turn, period, Milestone.OBJECTIONS, first))
     screen = add_entries(screen, warnings)
     return replace(screen, route=pack("agreeing.until", period.id, until)) if until else screen
@@ -191,7 +204,7 @@ def confirm_review_deadline(turn: Turn, period_id: int, until: datetime) -> Scre
 @on.act("agreeing.opened")
 def open_scores_for_objections(turn: Turn, period_id: int, until: datetime) -> Screen:
     """Open the score table to the units, which may object until the given time."""
-    stage_changes.open_table(turn.session, turn.me, period_id, until, turn.now)
+    stage_changes.open_table_with_all_sheets(turn.session, turn.me, period_id, until, turn.now)
     notice = turn.t("📂 The table is open, and all units are being notified.")
     return show_table(turn, period_id).with_notice(notice)
 

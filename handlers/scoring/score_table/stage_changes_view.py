@@ -19,6 +19,7 @@ from handlers.scoring.period_changes.time_limits_view import (
     list_time_left,
     offer_timer,
 )
+from handlers.scoring.score_table.appraising_first import offer_appraisal
 from handlers.scoring.score_table.pending_vote import (
     PendingVote,
 )
@@ -145,6 +146,20 @@ def render_obstacles(
     )
 
 
+def render_unappraised_return(period: PeriodState, remedy: Button, t: Translator) -> Screen:
+    """Say that the table waits for the appraisal of a returned sheet, and lead to that sheet."""
+    body = t(
+        "A returned sheet has not come back, and has no total without an appraisal. Please undo "
+        "the return and appraise it first."
+    )
+    layout = lay_out_period(t("Open the table to all units"), period, t, body=body)
+    rows = (
+        (replace(remedy, style="primary"),),
+        make_back_row(t, "ranking.show", period.period_id, 0),
+    )
+    return compose(layout, rows, route=pack("agreeing.next", period.period_id))
+
+
 def confirm_opening(
     state: ScoreTable,
     unappraised: tuple[str, ...],
@@ -242,9 +257,24 @@ def put_vote_first(
         pending.reason,
         needs_consent and t("To go on without a new vote, another office holder must confirm."),
     )
-    kept = (row for row in question.rows if row[0].to != pending.step.to)
+    return _put_step_first(question, pending.step, warning)
+
+
+def put_appraisal_first(
+    question: Screen, period: PeriodState, names: Sequence[str], t: Translator
+) -> Screen:
+    """Lead from the question about opening the table to these units' required appraisals."""
+    warning = t(
+        "By the cluster's rules, these units have no total until they are appraised: %(units)s.",
+        units=t.joined(names),
+    )
+    return _put_step_first(question, offer_appraisal(period.period_id, period.stage, t), warning)
+
+
+def _put_step_first(question: Screen, step: Button, warning: Markup) -> Screen:
+    kept = (row for row in question.rows if row[0].to != step.to)
     others = (tuple(replace(link, style="") for link in row) for row in kept)
-    rows = ((replace(pending.step, style="primary"),), *others)
+    rows = ((replace(step, style="primary"),), *others)
     return add_entries(replace(question, rows=rows), list_warnings(warning))
 
 

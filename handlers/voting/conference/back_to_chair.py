@@ -1,19 +1,22 @@
-"""Lead back to the chair's screen from whatever was opened from it, however deep.
+"""Lead back to the chair's screen, or to her waiting vote, from whatever was opened from it.
 
-The card remembers the meeting until the person goes home or the day ends, so that the screens on
-the way need not know who opened them.
+The card remembers the way back, so that the screens on the way need not know who opened them. It
+keeps a meeting until the person goes home or the day ends.
 """
 
 from dataclasses import replace
 
-from handlers.screen import Role, Screen, button
+from handlers.on import ROUTES
+from handlers.route import get_route_name, unpack
+from handlers.screen import Button, Role, Screen, button
 from handlers.turn import Turn
-from handlers.voting.back_to_vote import VOTE_KEY, keep_way_to_vote
 from models.meetings.tables import Meeting
 
 RETURN_KEY = "chair"
+VOTE_KEY = "waiting_vote"
 RETURN_KEYS = frozenset({RETURN_KEY, VOTE_KEY})
 """What a card keeps only to find its way back."""
+_ON_THE_WAY_TO_VOTE = ("proxy.", "batch.", "timer.")
 
 
 def set_meeting_to_return_to(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
@@ -27,6 +30,17 @@ def get_meeting_to_return_to(turn: Turn) -> int | None:
     return int(meeting_id) if day == turn.today.isoformat() else None
 
 
+def set_vote_to_return_to(screen: Screen) -> Screen:
+    """Make the errands that begin on this screen end on it, with what it keeps."""
+    return replace(screen, kept={**screen.kept, VOTE_KEY: [screen.route, dict(screen.kept)]})
+
+
+def show_kept_route(turn: Turn, route: str) -> Screen:
+    """Show the screen whose route a card has kept."""
+    name, args = unpack(route)
+    return ROUTES[name](replace(turn, args=args))
+
+
 def strip_return_route(turn: Turn) -> Turn:
     """Return the turn as a handler sees it, with only what handlers have kept."""
     if RETURN_KEYS.isdisjoint(turn.kept):
@@ -38,7 +52,7 @@ def strip_return_route(turn: Turn) -> Turn:
 
 def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     """Lead back to the waiting vote or the running meeting from which the card came."""
-    screen = keep_way_to_vote(turn, screen)
+    screen = _keep_way_to_vote(turn, screen)
     meeting_id = get_meeting_to_return_to(turn)
     if not meeting_id or RETURN_KEY in screen.kept or screen.route.startswith("home."):
         return screen
@@ -56,6 +70,22 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
         secret = secret and (secret[0], keep_way_back(turn, secret[1]))
         screen = replace(screen, rows=rows, secret_version=secret)
     return set_meeting_to_return_to(turn, screen, meeting_id)
+
+
+def _keep_way_to_vote(turn: Turn, screen: Screen) -> Screen:
+    """Have a screen of an errand lead back to the waiting vote, instead of the progress board."""
+    if VOTE_KEY not in turn.kept or not screen.route.startswith(_ON_THE_WAY_TO_VOTE):
+        return screen
+
+    route, _ = turn.kept[VOTE_KEY]
+
+    def redirect(link: Button) -> Button:
+        if get_route_name(link.to) != "board.show":
+            return link
+        return replace(link, label=turn.t("Back to the vote"), to=route)
+
+    rows = tuple(tuple(map(redirect, row)) for row in screen.rows)
+    return replace(screen, rows=rows, kept={**screen.kept, VOTE_KEY: turn.kept[VOTE_KEY]})
 
 
 def _is_over(turn: Turn, meeting_id: int) -> bool:

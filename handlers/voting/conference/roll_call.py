@@ -4,13 +4,13 @@ from handlers import on
 from handlers.layout import Layout, Status
 from handlers.navigation import back_button
 from handlers.reply_words import Word
-from handlers.route import pack
+from handlers.route import pack, unpack
 from handlers.screen import Screen, button, compose, join_lines, shorten_names
 from handlers.turn import Turn
+from handlers.voting.conference.back_to_chair import show_kept_route
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.conference.words import describe_attendance
-from handlers.voting.deciding.read_back import show_decision
-from handlers.voting.deciding.roll_first import get_waiting_decision, keep_waiting_decision
+from handlers.voting.deciding.roll_first import get_route_after_roll
 from handlers.voting.unit_numbers import decode_numbers, encode_numbers, number_invited_units
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.queries.meeting import meeting_for
@@ -56,20 +56,21 @@ def read_attendance_back(turn: Turn, meeting_id: int, absent: str) -> Screen:
     if recorded:
         buttons.append(button(t("Correct the attendance"), "rollcall.there", meeting_id, 0))
 
-    decision = get_waiting_decision(turn, meeting_id)
-    if decision:
-        back = back_button(t, "decide.show", *conference.review.key, decision)
+    waiting = get_route_after_roll(turn, meeting_id)
+    if waiting:
+        name, args = unpack(waiting)
+        back = back_button(t, name, *args)
     else:
         back = button(
             t("Back to the conference"), "chair.show", meeting_id, role="back" if arriving else ""
         )
-    screen = compose(
+    return compose(
         Layout(t("Roll call"), status=status, body=body, section=t("Chair the meeting")),
         tuple((action,) for action in (*buttons, back)),
         route=pack("chair.absent", meeting_id, absent),
         is_dialog=True,
+        kept=turn.kept if waiting else {},
     )
-    return keep_waiting_decision(turn, screen, meeting_id, decision) if decision else screen
 
 
 @on.act("chair.roll", word=Word.ROLL_CALL)
@@ -89,7 +90,7 @@ def show_recorded_attendance(turn: Turn, meeting_id: int) -> Screen:
     attendance = describe_attendance(len(units), away, turn.t)
     receipt = turn.t("✅ Attendance has been recorded. %(attendance)s", attendance=attendance)
 
-    decision = get_waiting_decision(turn, meeting_id)
-    if decision and conference.quorum.met:
-        return show_decision(turn, *conference.review.key, decision).with_notice(receipt)
+    waiting = get_route_after_roll(turn, meeting_id)
+    if waiting and conference.quorum.met:
+        return show_kept_route(turn, waiting).with_notice(receipt)
     return show_chair_screen(turn, meeting_id, receipt)

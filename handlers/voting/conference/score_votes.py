@@ -19,6 +19,7 @@ from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference.chair import open_step_votes, restart_table_vote
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
+from handlers.voting.deciding.ordered_terms import amend_ordered_terms
 from handlers.voting.deciding.planned_vote import plan_vote
 from handlers.voting.deciding.read_back import open_planned_vote
 from handlers.voting.deciding.roll_first import render_roll_question
@@ -87,6 +88,7 @@ def open_vote_on_change(
     if review.meeting:
         return open_step_votes(turn, load_meeting_step(turn, review.meeting.id), [motion])
 
+    turn = amend_ordered_terms(turn, is_remote=True)  # any question about the roll is answered
     until = choose_closing_time(turn.now)
     warning = open_or_warn(turn, motion.session_id, [motion.id], until=until)
     return warning or follow_opened_vote(turn, motion)
@@ -114,6 +116,8 @@ def change_points_and_restart_vote(
         return (asked or show_chair_screen(turn, meeting.id)).with_notice(table.notice)
     if vote is None or not is_table_changed(turn.session, vote):
         return table
+
+    turn = amend_ordered_terms(turn, is_remote=True)  # like the vote that it replaces
     return open_planned_vote(plan_vote(turn, review, Decision.TABLE)).with_notice(table.notice)
 
 

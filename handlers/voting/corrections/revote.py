@@ -23,6 +23,8 @@ from handlers.voting.corrections import revote_plan as plans
 from handlers.voting.corrections.correction_words import describe_corrections, state_reason
 from handlers.voting.corrections.revote_buttons import name_revote, offer_reopening
 from handlers.voting.corrections.revote_plan import ALL_UNITS, SAME_UNIT, EarlierVote, Mistake
+from handlers.voting.deciding.ordered_terms import amend_ordered_terms, get_ordered_terms
+from handlers.voting.deciding.roll_first import ask_roll
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening import (
@@ -44,6 +46,7 @@ from models.voting.actions.corrections.revoting import (
 )
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.queries.corrections import can_vote_again, list_revotes
+from models.voting.queries.due_decisions import find_roll_before_vote
 from models.voting.queries.motion import motion_for
 from models.voting.queries.results import load_motion_results, result_for
 from models.voting.refusals import NotRepeatable, StillOpen
@@ -215,6 +218,12 @@ def preview_revote(turn: Turn, motion_id: int, name: str = "count", choice: str 
     return _render_preview(vote, mistake, choice, _read_reason(vote, mistake))
 
 
+@on.show("revote.remote")
+def preview_remote_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
+    """Show the new vote as one from afar, on the day of its review's meeting."""
+    return preview_revote(amend_ordered_terms(turn, is_remote=True), motion_id, name, choice)
+
+
 @on.text("revote.why", kind=ForOthers(draft="why"))
 def take_typed_reason(turn: Turn, motion_id: int, name: str = "count", choice: str = "") -> Screen:
     """Show the new vote with the typed reason."""
@@ -223,10 +232,25 @@ def take_typed_reason(turn: Turn, motion_id: int, name: str = "count", choice: s
     return _render_preview(vote, _read_mistake(name), choice, reason)
 
 
+def _find_awaited_roll(vote: EarlierVote) -> Meeting | None:
+    """Find the meeting whose roll comes before the new vote, unless that is to be from afar."""
+    turn = vote.turn
+    if get_ordered_terms(turn).is_remote:
+        return None
+    return find_roll_before_vote(turn.session, vote.motion, turn.now)
+
+
 def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: str) -> Screen:
     t = vote.turn.t
     motion_id = vote.motion.id
     question = plans.plan_question(vote, mistake, choice)
+    args = (motion_id, mistake, choice) if choice else (motion_id, mistake)
+    route = pack("revote.preview", *args)
+    kept = {"revote": motion_id, "why": reason, **get_ordered_terms(vote.turn).kept}
+    if meeting := _find_awaited_roll(vote):
+        roll = ask_roll(vote.turn, meeting.id, route, pack("revote.remote", *args))
+        return replace(roll, kept={**roll.kept, **kept})
+
     names = to_plain_text(t.joined([option.label for option in question.options]), _TITLE_SHOWN)
     correction = Correction(
         name_revote(vote.motion.kind, t),
@@ -239,7 +263,6 @@ def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: st
         ),
         context=names and t("On the ballot: %(names)s", names=names),
     )
-    args = (motion_id, mistake, choice) if choice else (motion_id, mistake)
     label = t("Open the new election") if vote.is_election else t("Open the new vote")
     return preview_correction(
         correction,
@@ -247,9 +270,9 @@ def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: st
         pack("results.show", motion_id),
         t,
         other_rows=(*_offer_other_end(vote, mistake, choice), *_offer_hall(vote)),
-        route=pack("revote.preview", *args),
+        route=route,
         asks=pack("revote.why", *args),
-        kept={"revote": motion_id, "why": reason},
+        kept=kept,
     )
 
 
@@ -284,7 +307,11 @@ def _draft_new_vote(vote: EarlierVote, mistake: Mistake, choice: str) -> Motion:
 @on.act("revote.timing")
 def ask_closing_time(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
     """Draft the new vote that is on screen, and offer the closing times of any other vote."""
-    revote = _draft_new_vote(_load_vote(turn, motion_id), _read_mistake(name), choice)
+    vote = _load_vote(turn, motion_id)
+    if _find_awaited_roll(vote):
+        return preview_revote(turn, motion_id, name, choice)
+
+    revote = _draft_new_vote(vote, _read_mistake(name), choice)
     return preview_drafts(turn, revote.session_id, only=revote.id)
 
 
@@ -292,6 +319,9 @@ def ask_closing_time(turn: Turn, motion_id: int, name: str, choice: str = "") ->
 def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
     """Open the new vote that is on screen, or show what stands in its way."""
     vote = _load_vote(turn, motion_id)
+    if _find_awaited_roll(vote):
+        return preview_revote(turn, motion_id, name, choice)
+
     revote = _draft_new_vote(vote, _read_mistake(name), choice)
     is_in_hall = find_revote_meeting(turn.session, vote.motion, turn.now) is not None
     until = None if is_in_hall else choose_closing_time(turn.now)

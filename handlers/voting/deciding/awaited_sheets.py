@@ -13,11 +13,9 @@ from handlers.turn import Turn
 from handlers.voting.words import join_short_names
 from models.people.access import list_own_unit_ids
 from models.scoring.queries.progress_board import load_board, sheets_in
-from models.scoring.queries.score_table.unfinished_work import list_required_appraisals
 from models.scoring.queries.sheet_deadlines import sheet_due
 from models.scoring.queries.time_limits import Timer, list_limits
-from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, SheetState
+from models.scoring.tables import Period
 
 
 class _Deadline(NamedTuple):
@@ -70,14 +68,3 @@ def list_ways_to_sheets(turn: Turn, period: Period) -> list[Button]:
     if not ways:
         ways.append(button(t("📊 Progress board"), "board.show", period.id))
     return [*ways, offer_timer(period.id, Timer.SHEETS, t)]
-
-
-def offer_required_appraisal(turn: Turn, period: Period) -> Button:
-    """Return the way to the appraisals without which the table has no totals."""
-    t = turn.t
-    for sheet in list_required_appraisals(turn.session, period):
-        if sheet.state == SheetState.RETURNED:  # it can be appraised once the return is undone
-            return button(t("See the returned sheet"), "board.unit", sheet.id)
-
-    route = "agreeing.close" if period.stage is Stage.SCORING else "appraisal.show"
-    return button(t("Appraise first"), route, period.id)

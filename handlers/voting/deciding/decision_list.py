@@ -75,10 +75,7 @@ def list_decisions(turn: Turn, cluster_id: int) -> Screen:
 def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen | None:
     t = turn.t
     review = find_review_to_decide(turn.session, cluster_id, turn.now)
-    entries = []
-    if review:
-        decisions = list_own_decisions(turn, review)
-        entries = [_describe_decision(turn, review, decision) for decision in decisions]
+    entries = _list_review_entries(turn, review) if review else []
     entries += list_programme_entries(turn, cluster_id, review)
     if not entries:
         return None
@@ -95,15 +92,32 @@ def _render_list(turn: Turn, cluster_id: int, kept: Mapping[str, Any]) -> Screen
     return compose(layout, (make_home_row(t),), route=pack("decide.list", cluster_id), kept=kept)
 
 
-def _describe_decision(turn: Turn, review: ReviewState, decision: Decision) -> Entry:
-    note = ""
-    if waiting := explain_waiting(turn, review, decision):
-        note = waiting.reason
-    elif not is_decision_due(turn.session, review, decision):
-        note = turn.t("decided; more can be proposed")
+def _list_review_entries(turn: Turn, review: ReviewState) -> list[Entry]:
+    # Until the table is open, a unit's points wait for whatever the table waits for.
+    shares_wait = review.period is not None and not review.period.stage.is_open
+    notes: dict[Decision, str] = {}
+    for decision in list_own_decisions(turn, review):
+        if decision is Decision.POINTS and shares_wait:
+            notes[decision] = turn.t("waiting, as above") if notes[Decision.TABLE] else ""
+        else:
+            notes[decision] = _describe_state(turn, review, decision)
 
-    route = pack("decide.show", *review.key, decision)
-    return Entry(name_decision(turn, review, decision), note=note, to=route)
+    return [
+        Entry(
+            name_decision(turn, review, decision),
+            note=note,
+            to=pack("decide.show", *review.key, decision),
+        )
+        for decision, note in notes.items()
+    ]
+
+
+def _describe_state(turn: Turn, review: ReviewState, decision: Decision) -> str:
+    if waiting := explain_waiting(turn, review, decision):
+        return waiting.reason
+    if not is_decision_due(turn.session, review, decision):
+        return turn.t("decided; more can be proposed")
+    return ""
 
 
 def _describe_other_question(route: str, words: str, t: Translator) -> Entry:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from handlers import on
 from handlers.field_kinds import OwnDraft
@@ -13,7 +13,7 @@ from handlers.reply_words import Word
 from handlers.route import encode_moment, pack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.back_to_vote import set_vote_to_return_to
+from handlers.voting.conference.back_to_chair import set_vote_to_return_to
 from handlers.voting.conference.words import name_table_change
 from handlers.voting.deciding import read_back_view as view
 from handlers.voting.deciding.decision_list import list_decisions
@@ -33,7 +33,7 @@ from handlers.voting.deciding.words import (
     say_changed_meanwhile,
 )
 from handlers.voting.next_screen import follow_opened_votes, follow_session
-from handlers.voting.open_votes.opening import MEETING_MINUTES, open_or_warn
+from handlers.voting.open_votes.opening import open_or_warn, open_selected_motions, plan_opening
 from handlers.voting.open_votes.paper_ballots import send_ballots
 from handlers.voting.outcome.results import show_result
 from handlers.voting.words import make_cluster_wording
@@ -46,7 +46,7 @@ from models.shared.dates import end_of_day, parse_moment
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.corrections.cancelling import cancel_votes
-from models.voting.actions.opening import check_closing_time, open_motions_under_rule
+from models.voting.actions.opening import check_closing_time
 from models.voting.actions.review_votes import draft_review_votes, set_nominees
 from models.voting.queries.decision_obstacles import find_running_vote
 from models.voting.queries.due_decisions import (
@@ -54,7 +54,7 @@ from models.voting.queries.due_decisions import (
     ReviewState,
     classify_decision,
     find_meeting_without_roll,
-    list_open_decisions,
+    is_decision_open,
     load_review,
 )
 from models.voting.queries.opening import load_opening
@@ -70,7 +70,7 @@ def _with_plan(
     """Serve a decision's plan; if it cannot be voted on now, show what comes first instead."""
     require(turn.me, key.cluster_id, Right.RUN, None if decision is Decision.ELECTION else key.year)
     review = load_review(turn.session, key, turn.now)
-    if decision not in list_open_decisions(turn.session, review):
+    if not is_decision_open(turn.session, review, decision):
         notice = turn.t("That needs no vote any more.")
         return list_decisions(turn, key.cluster_id).with_notice(notice)
     if waiting := explain_waiting(turn, review, decision):
@@ -79,7 +79,9 @@ def _with_plan(
     ordered = get_ordered_terms(turn)
     meeting = find_meeting_without_roll(turn.session, review, turn.now)
     if meeting and not ordered.is_remote:
-        return ask_roll(turn, review, decision, meeting.id)
+        route = pack("decide.show", *key, decision)
+        remote = pack("decide.remote", *key, decision)
+        return keep_planned_vote(turn, ask_roll(turn, meeting.id, route, remote))
     if decision is Decision.POINTS and review.period:
         warning = warn_of_unmet_terms([ordered.secrecy, ordered.deadline], turn.t)
         units = ask_unit(turn, review, review.period)
@@ -265,11 +267,7 @@ def open_decision(
     def open_if_unchanged(plan: PlannedVote) -> Screen:
         if plan.stamp != stamp:
             return _read_back(plan).with_notice(say_changed_meanwhile(turn.t))
-        period = plan.review.period
-        if decision is Decision.TABLE and period and not period.stage.is_open:
-            warning = None if is_warned else _warn_of_shortage(plan)
-            return warning or _open_with_table(plan, period.id)
-        return open_planned_vote(plan)
+        return open_planned_vote(plan, is_warned=is_warned)
 
     return _with_plan(turn, Half(cluster_id, year, code), decision, open_if_unchanged)
 
@@ -291,39 +289,33 @@ def _warn_of_shortage(plan: PlannedVote) -> Screen | None:
 
 
 def _open_with_table(plan: PlannedVote, period_id: int) -> Screen:
-    """Open a table and the vote on it together. If the vote needs consent, open neither."""
+    """Open a table and the vote on it together. If a question comes first, open neither."""
     turn = plan.turn
-    session = turn.session
-    closes_at = plan.until or turn.now + timedelta(minutes=MEETING_MINUTES)
-    # A meeting takes objections for the rest of its day.
-    objections_end = max(closes_at, end_of_day(turn.today)) if plan.review.meeting else closes_at
+    [motion] = _draft_motions(plan)
+    state, opening = plan_opening(turn, motion.session_id, [motion.id], until=plan.until)
+    objections_end = opening.closes_at(turn.now)
+    if plan.review.meeting:  # it takes objections for the rest of its day
+        objections_end = max(objections_end, end_of_day(turn.today))
 
-    try:
-        with open_savepoint(session):
-            [motion] = _draft_motions(plan)
-            close_and_open_table(session, turn.me, period_id, objections_end, turn.now)
-            open_motions_under_rule(
-                session,
-                turn.keys,
-                turn.me,
-                motion.session_id,
-                {motion.id: motion.version},
-                closes_at,
-                turn.now,
-                turn.rng,
-                by_hands=plan.manner is Manner.HANDS,
-                has_page=bool(turn.page),
-            )
-    except ConsentNeeded as needed:
-        return request_consent(turn, needed)
-    return _follow_opening(turn, plan.manner, motion.session_id)
+    def open_table() -> None:
+        close_and_open_table(turn.session, turn.me, period_id, objections_end, turn.now)
+
+    by_hands = plan.manner is Manner.HANDS
+    question = open_selected_motions(
+        turn, state, opening, is_warned=True, by_hands=by_hands, prepare=open_table
+    )
+    return question or _follow_opening(turn, plan.manner, state.session_id)
 
 
-def open_planned_vote(plan: PlannedVote) -> Screen:
+def open_planned_vote(plan: PlannedVote, *, is_warned: bool = False) -> Screen:
     """Draft a plan's motions and open them; return the vote, or what must come first."""
     turn = plan.turn
     review = plan.review
     manner = plan.manner
+    if plan.decision is Decision.TABLE and review.period and not review.period.stage.is_open:
+        shortage = None if is_warned else _warn_of_shortage(plan)
+        return shortage or _open_with_table(plan, review.period.id)
+
     if outdated := find_running_vote(turn.session, review, plan.decision):
         reason = name_table_change(load_cluster_translator(review.cluster)).unescape()
         try:

@@ -11,20 +11,54 @@ from handlers.screen import Button, Screen, compose
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
 from handlers.voting.conference.step_panels import render_roll_call_panel
-from handlers.voting.deciding.planned_vote import keep_planned_vote
+from handlers.voting.open_votes.opening_plan import OpeningPlan
+from handlers.voting.open_votes.opening_warnings import needs_roll_call
 from handlers.year.layout_parts import make_rows
-from models.voting.queries.due_decisions import Decision, ReviewState
+from models.voting.queries.due_decisions import (
+    classify_decision,
+    find_review_of_vote,
+    find_roll_before_vote,
+    is_decision_open,
+)
+from models.voting.queries.opening import Opening
 from models.voting.rules.conference import StepKind
+from models.voting.tables import Motion
 
-_KEY = "decision_after_roll"
+_KEY = "after_roll"
 
 
-def ask_roll(turn: Turn, review: ReviewState, decision: Decision, meeting_id: int) -> Screen:
-    """Ask for the roll, after which the decision is read back."""
-    remote = pack("decide.remote", *review.key, decision)
-    screen = render_roll_question(turn, meeting_id, remote)
-    screen = replace(screen, route=pack("decide.show", *review.key, decision))
-    return keep_waiting_decision(turn, screen, meeting_id, decision)
+def ask_roll(turn: Turn, meeting_id: int, route: str, remote_route: str) -> Screen:
+    """Ask for the roll in place of the screen at `route`, which is shown afterwards."""
+    screen = render_roll_question(turn, meeting_id, remote_route)
+    return replace(screen, route=route, kept={_KEY: [meeting_id, route]})
+
+
+def ask_roll_for_agenda(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen | None:
+    """Ask for the roll if one of the planned motions is a decision that waits for it."""
+    chosen = plan.list_chosen(state)
+    # Motions whose own rules need the roll cannot be voted on from afar, as their preview says.
+    if plan.is_remote or state.at_meeting or needs_roll_call(state, chosen):
+        return None
+
+    for draft in chosen:
+        motion = turn.session.get_one(Motion, draft.motion_id)
+        if meeting := find_roll_before_vote(turn.session, motion, turn.now):
+            preview = pack("voting.open", state.session_id)
+            # Only a meeting's own agenda knows who is absent.
+            in_hall = None if state.meeting_id == meeting.id else _find_read_back(turn, motion)
+            remote = pack("voting.remote", state.session_id)
+            screen = ask_roll(turn, meeting.id, in_hall or preview, remote)
+            return replace(screen, route=preview, kept={**screen.kept, **plan.kept()})
+    return None
+
+
+def _find_read_back(turn: Turn, motion: Motion) -> str | None:
+    """Return the route that reads a motion's decision back, unless that needs no vote."""
+    review = find_review_of_vote(turn.session, motion, turn.now)
+    decision = classify_decision(motion)
+    if review and decision and is_decision_open(turn.session, review, decision):
+        return pack("decide.show", *review.key, decision)
+    return None
 
 
 def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Screen:
@@ -43,14 +77,7 @@ def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Scre
     return compose(layout, rows, route=pack("chair.show", meeting_id))
 
 
-def get_waiting_decision(turn: Turn, meeting_id: int) -> Decision | None:
-    """Return the decision for which a meeting's roll is being called, if the card keeps one."""
-    kept_id, decision = turn.kept.get(_KEY, (None, ""))
-    return Decision(decision) if kept_id == meeting_id else None
-
-
-def keep_waiting_decision(
-    turn: Turn, screen: Screen, meeting_id: int, decision: Decision
-) -> Screen:
-    """Carry a decision, with what the head has said about it, over a screen of the roll call."""
-    return keep_planned_vote(turn, replace(screen, kept={_KEY: [meeting_id, decision.value]}))
+def get_route_after_roll(turn: Turn, meeting_id: int) -> str | None:
+    """Return the route of the screen for which a meeting's roll is being called, if any."""
+    kept_id, route = turn.kept.get(_KEY, (None, ""))
+    return str(route) if kept_id == meeting_id else None

@@ -5,11 +5,11 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.missing_sheets import describe_missing_sheets
+from handlers.scoring.score_table.appraising_first import offer_appraisal
 from handlers.scoring.score_table.stage_changes import list_unappraised
 from handlers.screen import (
     NO_WORDS,
     Button,
-    button,
     join_lines,
     shorten_names,
 )
@@ -68,5 +68,4 @@ def offer_appraising_first(table: ScoreTable, t: Translator) -> Button | None:
     """Return the button to the appraisal, while a sheet can still get one."""
     if table.stage.is_open or not list_unappraised(table):
         return None
-    route = "agreeing.close" if table.stage is Stage.SCORING else "appraisal.show"
-    return button(t("Appraise first"), route, table.period.period_id)
+    return offer_appraisal(table.period.period_id, table.stage, t)

@@ -7,12 +7,12 @@ from markupsafe import Markup
 
 from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator, load_cluster_translator
+from handlers.scoring.score_table.appraising_first import offer_required_appraisal
 from handlers.screen import Button, button
 from handlers.turn import Turn
 from handlers.voting.deciding.awaited_sheets import (
     list_ways_to_sheets,
     name_awaited_sheets,
-    offer_required_appraisal,
 )
 from handlers.voting.words import name_table_motion
 from models.elections.queries.election import OFFICE_OF

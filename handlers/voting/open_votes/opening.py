@@ -1,6 +1,6 @@
 """The head opens votes, follows them, extends them, and ends them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -15,6 +15,8 @@ from handlers.route import decode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import render_call
+from handlers.voting.deciding.ordered_terms import get_ordered_terms
+from handlers.voting.deciding.roll_first import ask_roll_for_agenda
 from handlers.voting.next_screen import follow_session, follow_vote, show_session, show_vote
 from handlers.voting.open_votes import (
     extend_or_end_view,
@@ -33,6 +35,7 @@ from models.people.queries.members import list_representatives
 from models.people.refusals import ConsentNeeded
 from models.shared.dates import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
+from models.shared.savepoint import open_savepoint
 from models.voting.actions import counting
 from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
@@ -85,6 +88,7 @@ def _load_plan(turn: Turn, state: Opening) -> OpeningPlan:
     timing = _make_usual_plan(turn, state) if stored.usual else stored
     return replace(
         timing,
+        is_remote=stored.is_remote,
         versions={
             motion_id: versions[motion_id] for motion_id in stored.versions if motion_id in versions
         },
@@ -110,10 +114,17 @@ def preview_motions_to_open(turn: Turn, session_id: int) -> Screen:
     return _render_preview(turn, state, _load_plan(turn, state))
 
 
+@on.show("voting.remote")
+def preview_remote_opening(turn: Turn, session_id: int) -> Screen:
+    """Show the planned motions as votes from afar, on the day of their review's meeting."""
+    state = _load_opening(turn, session_id)
+    return _render_preview(turn, state, replace(_load_plan(turn, state), is_remote=True))
+
+
 def preview_drafts(turn: Turn, session_id: int, only: int | None = None) -> Screen:
     """Show what opening all complete drafts of a session, or `only` this one, would do."""
     state = _load_opening(turn, session_id)
-    plan = _make_usual_plan(turn, state)
+    plan = replace(_make_usual_plan(turn, state), is_remote=get_ordered_terms(turn).is_remote)
     chosen = get_vote_opening_plan(turn.kept, session_id)
     if chosen and only in chosen.versions and chosen.closes_at(turn.now) > turn.now:
         plan = replace(chosen, versions=plan.versions)  # a question has interrupted this opening
@@ -125,6 +136,9 @@ def preview_drafts(turn: Turn, session_id: int, only: int | None = None) -> Scre
 
 
 def _render_preview(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen:
+    if question := ask_roll_for_agenda(turn, state, plan):
+        return question
+
     offers = [
         (str(turn.t("until tonight")), end_of_day(turn.today)),
         (
@@ -224,16 +238,29 @@ def open_or_warn(
     until: datetime | None = None,
 ) -> Screen | None:
     """Open those of these motions that are drafts; or return the warning, and open none."""
+    state, plan = plan_opening(turn, session_id, motion_ids, minutes, until=until)
+    if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
+        return _render_preview(turn, state, plan)
+    return open_selected_motions(turn, state, plan, by_hands=by_hands) if plan.versions else None
+
+
+def plan_opening(
+    turn: Turn,
+    session_id: int,
+    motion_ids: Sequence[int],
+    minutes: int = MEETING_MINUTES,
+    *,
+    until: datetime | None = None,
+) -> tuple[Opening, OpeningPlan]:
+    """Load a session's drafts, and plan to open those that are among these motions."""
     state = _load_opening(turn, session_id)
     versions = {
         draft.motion_id: draft.version for draft in state.drafts if draft.motion_id in motion_ids
     }
-    plan = OpeningPlan(session_id, versions, minutes)
+    plan = OpeningPlan(session_id, versions, minutes, is_remote=get_ordered_terms(turn).is_remote)
     if until and versions:
         plan = _close_plan_at(plan, until, turn.now)
-    if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
-        return _render_preview(turn, state, plan)
-    return open_selected_motions(turn, state, plan, by_hands=by_hands) if versions else None
+    return state, plan
 
 
 def open_selected_motions(
@@ -243,23 +270,33 @@ def open_selected_motions(
     *,
     is_warned: bool = False,
     by_hands: bool = False,
+    prepare: Callable[[], None] | None = None,
 ) -> Screen | None:
-    """Open the planned motions, or return the warning. Every screen opens votes through here."""
+    """Open the planned motions, or return the warning. Every screen opens votes through here.
+
+    What `prepare` writes is kept only if the motions are opened.
+    """
+    if question := ask_roll_for_agenda(turn, state, plan):
+        return question
     chosen = plan.list_chosen(state)
     if not is_warned and (needs_roll_call(state, chosen) or any(map(state.is_short, chosen))):
         return _render_preview(turn, state, plan)
+
     args = state.session_id, dict(plan.versions), plan.closes_at(turn.now)
     try:
-        open_motions_under_rule(
-            turn.session,
-            turn.keys,
-            turn.me,
-            *args,
-            turn.now,
-            turn.rng,
-            by_hands=by_hands,
-            has_page=bool(turn.page),
-        )
+        with open_savepoint(turn.session):
+            if prepare:
+                prepare()
+            open_motions_under_rule(
+                turn.session,
+                turn.keys,
+                turn.me,
+                *args,
+                turn.now,
+                turn.rng,
+                by_hands=by_hands,
+                has_page=bool(turn.page),
+            )
     except AlreadyDecided as decided:
         return replace(render_reason_question(turn, decided.motion_id), kept=plan.kept())
     except ConsentNeeded as needed:

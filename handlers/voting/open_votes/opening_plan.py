@@ -22,6 +22,8 @@ class OpeningPlan:
     until: datetime | None = None
     usual: bool = False
     """Nobody has chosen a time, so the default applies, which depends on the roll call."""
+    is_remote: bool = False
+    """She has chosen to vote from afar, although a meeting is called for today."""
 
     def kept(self) -> Mapping[str, Any]:
         """Return the plan in the form that the card stores."""
@@ -31,6 +33,7 @@ class OpeningPlan:
             "minutes": self.minutes,
             "until": self.until.isoformat() if self.until else "",
             "usual": self.usual,
+            "remote": self.is_remote,
         }
 
     @property
@@ -63,4 +66,5 @@ def get_vote_opening_plan(kept: Mapping[str, Any], session_id: int) -> OpeningPl
         return None
     versions = {int(motion_id): version for motion_id, version in kept["versions"].items()}
     until = datetime.fromisoformat(kept["until"]) if kept["until"] else None
-    return OpeningPlan(session_id, versions, kept["minutes"], until, kept["usual"])
+    is_remote = kept.get("remote", False)
+    return OpeningPlan(session_id, versions, kept["minutes"], until, kept["usual"], is_remote)

@@ -19,9 +19,8 @@ from handlers.screen import (
     split_into_rows,
 )
 from handlers.voting.majority_words import (
+    describe_passing,
     describe_presence,
-    describe_required_majority,
-    describe_required_turnout,
 )
 from handlers.voting.open_votes.absent_voters_view import list_handover_buttons
 from handlers.voting.open_votes.opening_plan import OpeningPlan
@@ -108,11 +107,15 @@ def _lay_out_plan(
         *(
             Markup("{}. {}").format(
                 format_vote_number(draft),
-                describe_required_majority(draft.method, draft.terms, entitled, t),
+                describe_passing(draft.method, draft.terms, entitled, t),
             )
             for draft in listed
         ),
-        *dict.fromkeys(_describe_quorum(state, draft, t) for draft in chosen),
+        *dict.fromkeys(
+            describe_presence(draft.terms, state.present, entitled, t)
+            for draft in chosen
+            if draft.terms.quorum_on is QuorumOn.PRESENCE
+        ),
         not (is_short or _is_all_paper(chosen)) and voters,
     )
     return Layout(
@@ -198,12 +201,6 @@ def _describe_closing(plan: OpeningPlan, now: datetime, t: Translator) -> Markup
     if plan.until is not None and plan.until <= now:
         return t("⚠️ %(when)s has passed. Please choose another closing time.", when=closes_at)
     return t("⏰ Open until <b>%(when)s</b>", when=closes_at)
-
-
-def _describe_quorum(state: Opening, draft: MotionToOpen, t: Translator) -> Markup:
-    if draft.terms.quorum_on is QuorumOn.PRESENCE:
-        return describe_presence(draft.terms, state.present, len(state.units), t)
-    return describe_required_turnout(draft.terms, len(state.units), t)
 
 
 # -- its buttons ----------------------------------------------------------------------------------

@@ -24,7 +24,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.voting.majority_words import describe_current_quorum, describe_required_majority
+from handlers.voting.majority_words import describe_current_quorum, describe_passing
 from handlers.voting.open_votes.interrupted_votes_view import explain_interruption
 from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.outcome.results_view import offer_minutes
@@ -76,7 +76,7 @@ def render_turnout_board(
     is_short = len(listed) <= ABOVE_BUTTONS and sum(map(len, steps)) <= _STEPS_BELOW_LIST
     rules = join_lines(
         describe_current_quorum(progress, state.present, t),
-        describe_required_majority(progress.method, progress.terms, entitled, t),
+        describe_passing(progress.method, progress.terms, entitled, t),
         t("Two tellers from different units count the ballots at the meeting.")
         if is_paper
         else t("Nobody can see any choices or totals until voting ends."),

@@ -14,13 +14,15 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
+    join_lines,
 )
 from handlers.voting.majority_words import (
     describe_majority_rules,
-    describe_quorum,
+    describe_passing,
     format_bare_share,
     format_majority,
     format_of_base,
+    name_quorum,
 )
 from handlers.voting.preparing.motion_view import compose_motion_screen, list_rules
 from handlers.voting.words import (
@@ -231,7 +233,7 @@ def ask_quorum(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
     measures = _offer_settings(item, MotionPart.MEASURE, names, terms.quorum_on)
     layout = Layout(
         t("Quorum"),
-        body=describe_quorum(terms, units, t),
+        body=join_lines(name_quorum(terms, t), describe_passing(item.method, terms, units, t)),
         entries=(*shares, *measures),
         footnote=t("Or type another share: 60%%, 3/5."),
     )

@@ -24,7 +24,7 @@ from handlers.screen import (
 from handlers.voting.majority_words import (
     describe_majority_rules,
     describe_poll_rule,
-    describe_quorum,
+    name_quorum,
 )
 from handlers.voting.outcome.results_words import name_honour
 from handlers.voting.preparing.agenda_view import compose_agenda_screen
@@ -194,7 +194,7 @@ def _list_rules(item: MotionItem, units: int, t: Translator) -> Iterator[Entry]:
         majority = describe_majority_rules(replace(item, terms=replace(terms, source="")), units, t)
         yield _describe_part(item, "share", t("Majority"), majority)
         yield _describe_part(item, "source", t("Basis"), terms.source or t("(none)"))
-    yield _describe_part(item, "quorum", t("Quorum"), describe_quorum(terms, units, t))
+    yield _describe_part(item, "quorum", t("Quorum"), name_quorum(terms, t))
     own_unit = item.kind is MotionKind.HONOUR and name_own_unit_rule(terms.own_unit, t)
     yield _describe_part(
         item,

@@ -41,6 +41,7 @@ from models.scoring.queries.score_table.unfinished_work import (
     count_unanswered,
     count_unsent_appraisals,
     is_cross_scoring_open,
+    list_unappraised_returns,
 )
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.refusals import (
@@ -210,19 +211,32 @@ def open_table(session: Session, me: Actor, period_id: int, until: datetime, now
     _moved(session, me, period, audit_verbs.TABLE_OPENED, now, until=until.isoformat())
 
 
+def open_table_with_all_sheets(
+    session: Session, me: Actor, period_id: int, until: datetime, now: datetime
+) -> None:
+    """Do `open_table` for a screen, which leaves no returned sheet out of the table.
+
+    Refuses: NotAppraised while such a sheet lacks a required appraisal, and as `open_table`.
+    """
+    period = _period(session, me, period_id, Stage.APPRAISAL)
+    if unappraised := list_unappraised_returns(session, period):
+        raise NotAppraised(len(unappraised))
+    open_table(session, me, period_id, until, now)
+
+
 def close_and_open_table(
     session: Session, me: Actor, period_id: int, until: datetime, now: datetime
 ) -> None:
     """Close self-scoring and open the score table, as far as that is not done yet.
 
     Who: the cluster's head. When: no unit has time left for its sheet. Refuses: what
-    `close_scoring` and `open_table` refuse.
+    `close_scoring` and `open_table_with_all_sheets` refuse.
     """
     period = access.period_to_finish(session, me, period_id, lock=True)
     if period.stage is Stage.SCORING:
         close_scoring(session, me, period_id, now)
     if not period.stage.is_open:
-        open_table(session, me, period_id, until, now)
+        open_table_with_all_sheets(session, me, period_id, until, now)
 
 
 def lock_agreed_table(

@@ -20,12 +20,10 @@ def find_undoable_return(session: Session, sheet: Sheet) -> Audit | None:
     """Return the audit row of a sheet's return, if the sheet has not changed since."""
     if sheet.state != SheetState.RETURNED:
         return None
-    query = select(Audit).where(
-        Audit.thing == f"sheet:{sheet.id}",
-        col(Audit.verb).in_([audit_verbs.SHEET_RETURNED, audit_verbs.CRITERIA_SWAPPED, *_EDITS]),
-    )
-    last = session.exec(query.order_by(col(Audit.id).desc()).limit(1)).first()
-    return last if last is not None and last.verb == audit_verbs.SHEET_RETURNED else None
+    returned = load_last_return(session, sheet)
+    if returned.verb != audit_verbs.SHEET_RETURNED or list_edits_since(session, returned):
+        return None
+    return returned
 
 
 def can_undo_return(session: Session, sheet: Sheet, period: Period, now: datetime) -> bool:

@@ -177,10 +177,14 @@ def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
 
 def list_open_decisions(session: Session, review: ReviewState) -> list[Decision]:
     """List what can still be put to the vote: whatever is due, and further honours."""
-    due = list_due_decisions(session, review)
-    if _takes_further_honours(session, review):
-        due.append(Decision.HONOURS)
-    return [decision for decision in Decision if decision in due]
+    return [decision for decision in Decision if is_decision_open(session, review, decision)]
+
+
+def is_decision_open(session: Session, review: ReviewState, decision: Decision) -> bool:
+    """Say whether a matter can still be put to the vote."""
+    if decision is Decision.HONOURS and _takes_further_honours(session, review):
+        return True
+    return is_decision_due(session, review, decision)
 
 
 def _takes_further_honours(session: Session, review: ReviewState) -> bool:
@@ -309,6 +313,12 @@ def find_review_of_vote(session: Session, motion: Motion, now: datetime) -> Revi
     year = session.get_one(ReviewSession, motion.session_id).year
     code = period.code if period else PeriodCode.YEAR_END
     return load_review(session, Half(motion.cluster_id, year, code), now)
+
+
+def find_roll_before_vote(session: Session, motion: Motion, now: datetime) -> Meeting | None:
+    """Find today's meeting that would decide a motion's matter, if its roll is yet to be called."""
+    review = find_review_of_vote(session, motion, now)
+    return find_meeting_without_roll(session, review, now) if review else None
 
 
 def is_motion_on(session: Session, motion: Motion, review: ReviewState, decision: Decision) -> bool:

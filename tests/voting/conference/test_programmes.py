@@ -14,7 +14,7 @@ from models.voting.rules.conference import StepKind
 from models.voting.tables import Motion
 from tests.late_starter.late_starter_helpers import read_word
 from tests.scoring.way import PeriodDriver
-from tests.voting.conference.chairing import BACK, Hall
+from tests.voting.conference.chairing import Hall
 from tests.year.calendar_helpers import Year
 
 OPINION = "Kho bạc đề nghị tổ chức học tập kinh nghiệm trong quý III"
@@ -67,7 +67,6 @@ async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
     await head.enter(OPINION)
     await hall.follow("Kết thúc thảo luận", "Ghi nhiệm vụ")
     await head.send(TASK)
-    await hall.tap(BACK)
     await hall.follow("Đã thống nhất nhiệm vụ", "Bế mạc")
 
     minutes = read_word(head.files[-2][1])

@@ -18,6 +18,7 @@ from models.voting.rules.score_motion import ScoreMotion
 from tests.meetings.meetings import living
 from tests.record.record_helpers import checked
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.way import PeriodDriver
 from tests.voting.corrections.repair_helpers import confirm_from_home, join_deputy
 from tests.voting.corrections.table_votes_helpers import FIVE_AGAINST, WHY, Review
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
@@ -51,6 +52,9 @@ async def test_a_void_vote_says_who_voted_how_and_leads_to_a_new_one(stage):
     assert "Không đồng ý: Ngân hàng Nhà nước, Cục Hải quan," in result
     assert "Bảng điểm chưa khóa." in result
     assert head.data(AGAIN) == "decide.show:1:2026:TK:table"
+
+    await presses(member, "ranking.show:1:0")
+    assert "Nhận ý kiến đến" not in living(member)
 
     await head.send("/start")
     assert head.buttons[0] == AGAIN
@@ -105,6 +109,20 @@ async def test_after_a_void_vote_the_lock_needs_a_second_office_and_says_so(eith
     assert stage.period().stage is Stage.PUBLISHED
     assert "chưa được biểu quyết thông qua" in living(head)
     assert checked(stage)
+
+
+async def test_a_head_with_nobody_to_ask_is_led_to_a_new_vote_but_locks_alone(stage):
+    head = await stage.head()
+    PeriodDriver(stage).submit_all()
+    await order_vote(head, "Thông qua", OPEN, "Vẫn mở")
+    await stage.later(days=2)
+
+    await head.send("/start")
+    await head.tap_data("agreeing.next:1")
+    assert head.buttons[0] == f"🗳 {AGAIN}"
+    assert "cần một đơn vị khác xác nhận" not in head.card
+    await head.tap("Thống nhất và khóa")
+    assert stage.period().stage is Stage.LOCKED
 
 
 async def test_no_lock_is_offered_or_taken_while_the_units_vote(stage):

@@ -8,9 +8,11 @@ from models.meetings.tables import Meeting
 from models.scoring.rules.stages import Stage
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.tables import ReviewSession
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.meetings.meetings import Gathering
 from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, order_vote
+from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 OPEN = "Mở biểu quyết"
@@ -85,3 +87,71 @@ async def test_an_objection_is_put_to_the_vote_only_after_the_question(stage):
 
     await head.tap("từ xa")
     assert [motion.subject["change"]["typed"] for motion in review.running] == ["100"]
+
+
+def draft_election(votes):
+    options = votes.unit_options("Kho bạc")
+    return votes.add(MotionKind.HEAD, options=options, subject={"year": 2027})
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(("answer", "present"), [("Có mặt đủ", 8), ("từ xa", 0)])
+async def test_an_agenda_asks_once_and_then_opens_its_decision(stage, answer, present):
+    head = await stage.head()
+    votes = SessionDriver(stage, meeting_id=call_meeting(stage).id)
+    election = draft_election(votes)
+    await order_vote(head)
+    await head.tap_data(f"voting.open:{votes.id}")
+    for label in (answer, "15 phút", "Mở bỏ phiếu"):
+        await head.tap(label)
+
+    assert votes.motion(election).state is MotionState.OPEN
+    assert sum(elector.present for elector in votes.roll(election)) == present
+
+
+async def test_the_held_button_of_another_agenda_leads_to_the_vote_in_the_hall(stage):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    review.way.close()
+    review.way.open()
+    review.add(MotionKind.SCORE_TABLE, subject={"period": 1})
+    await order_vote(head)
+    await head.tap_data(f"voting.open:{review.id}")
+    press = head.data("Mở bỏ phiếu")
+    meeting = call_meeting(stage)
+    await head.tap_data(press)
+    assert review.running == []
+
+    await head.tap("Có mặt đủ")
+    await head.tap(OPEN)
+    assert [find_meeting_id(stage, motion) for motion in review.running] == [meeting.id]
+
+
+@pytest.mark.parametrize(
+    ("labels", "is_in_hall"),
+    [
+        (("Có mặt đủ", "Mở bầu lại"), True),
+        (("từ xa", "Mở bầu lại"), False),
+        (("từ xa", "Chọn giờ đóng phiếu khác", "Mở bỏ phiếu"), False),
+    ],
+)
+async def test_a_revote_asks_once_and_keeps_its_reason(stage, labels, is_in_hall):
+    head = await stage.head()
+    votes = SessionDriver(stage)
+    election = draft_election(votes)
+    votes.open(election)
+    votes.cast_all(election, *["yes"] * 8)
+    votes.close_early(election)
+    await order_vote(head)
+    await head.tap_data(f"revote.ask:{election}")
+    await head.send(WHY)
+    press = head.data("Mở bầu lại")
+    meeting = call_meeting(stage)
+    await head.tap_data(press)
+    assert stage.rows(Motion, replaces_id=election) == []
+
+    for label in labels:
+        await head.tap(label)
+    [revote] = stage.rows(Motion, state=MotionState.OPEN)
+    assert revote.replaces_why == WHY
+    assert find_meeting_id(stage, revote) == (meeting.id if is_in_hall else None)

@@ -83,8 +83,7 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
 
     assert "Nội dung được mở: 2/2" in living(head)
     assert "1. Thông qua bảng điểm <2026>" in living(head)
-    assert "ít nhất 70% số đơn vị có quyền biểu quyết (cần 6/8 phiếu)" in living(head)
-    assert "Chỉ kiểm phiếu khi có ít nhất 6/8 đơn vị bỏ phiếu (2/3)" in living(head)
+    assert "1. Thông qua khi có 6/8 đơn vị đồng ý." in living(head)
     assert "8/8 đơn vị có đại diện để bỏ phiếu" in living(head)
     assert "16:00 ngày 10/11/2026" in living(head)
     assert primary(head) == ["🗳 Mở bỏ phiếu: 2 nội dung"]

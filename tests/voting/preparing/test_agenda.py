@@ -117,7 +117,7 @@ async def test_the_terms_are_those_of_the_criteria_table_exactly(stage):
     await head.tap("2. Đề nghị")
 
     assert "≥ 70% số đơn vị có quyền biểu quyết" in head.card
-    assert "cần ít nhất 6/8 phiếu" in head.card
+    assert "khi có 6/8 đơn vị đồng ý" in head.card
 
     merits = motions(stage)[5].terms["merits"]
 

@@ -95,27 +95,27 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
 
     await head.tap("≥ 80%")
 
-    assert "cần ít nhất 7/8 phiếu" in head.card
+    assert "mỗi phương án cần 7/8 phiếu" in head.card
 
     await head.send("2/3")
 
     assert "≥ 2/3 số đơn vị có quyền biểu quyết" in head.card
-    assert "cần ít nhất 6/8 phiếu" in head.card
+    assert "mỗi phương án cần 6/8 phiếu" in head.card
 
     await head.enter("quá bán")
 
     assert "> 1/2" in head.card
-    assert "cần ít nhất 5/8 phiếu" in head.card
+    assert "cần 5/8 phiếu. Phải có ít nhất 6/8 đơn vị bỏ phiếu." in head.card
 
     await head.send("6 phiếu")
 
-    assert "cần ít nhất 6/8 phiếu" in head.card
+    assert "mỗi phương án cần 6/8 phiếu" in head.card
     assert terms(stage)["min_yes"] == 6
 
     await head.tap("Tính trên số nào")
     await head.tap("số phiếu hợp lệ")
 
-    assert "6/8 phiếu nếu tất cả đơn vị bỏ phiếu" in head.card
+    assert "trên 1/2 số phiếu hợp lệ và không dưới 6 phiếu" in head.card
 
     await head.tap("Điều kiện thứ hai")
     await head.tap("≥ 2/3 số đơn vị có mặt")
@@ -127,7 +127,8 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     await head.tap("3/4")
     await head.tap("Tính theo điểm danh")
 
-    assert "ít nhất 3/4 có mặt (6/8 đơn vị)" in head.card
+    assert "3/4 số đơn vị có mặt" in head.card
+    assert "ít nhất 6/8 đơn vị dự họp" in head.card
 
     await head.tap("◀️ Nội dung 1")
     await head.tap("Khi bằng phiếu")

@@ -15,6 +15,7 @@ HALF_OF_CAST = MotionTerms((Threshold(Op.MORE_THAN, 1, 2, Base.CAST),))
 @pytest.mark.parametrize(
     ("method", "terms", "units", "sentence"),
     [
+        (Method.RANK, HALF, 6, "All options are ranked. At least 4 of 6 units must vote."),
         (Method.APPROVE, HALF, 6, "It passes if 4 of 6 units agree."),
         (Method.APPROVE, HALF, 8, "It passes if at least 6 of 8 units vote and 5 agree."),
         (Method.APPROVE, replace(HALF, min_yes=7), 8, "It passes if 7 of 8 units agree."),

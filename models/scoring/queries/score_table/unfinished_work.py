@@ -38,6 +38,12 @@ def list_required_appraisals(session: Session, period: Period) -> list[Sheet]:
     return [sheet for sheet in counting if sheet.appraised_at is None]
 
 
+def list_unappraised_returns(session: Session, period: Period) -> list[Sheet]:
+    """List the returned sheets that would have no total if they counted as last submitted."""
+    required = list_required_appraisals(session, period)
+    return [sheet for sheet in required if sheet.state == SheetState.RETURNED]
+
+
 def count_unanswered(session: Session, period_id: int, kind: ExchangeKind) -> int:
     """Count unanswered exchanges of a kind; explanations count only on submitted sheets."""
     query = select(Exchange.id).filter_by(period_id=period_id, kind=kind, answered_at=None)

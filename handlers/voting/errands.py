@@ -1,0 +1,72 @@
+"""End an errand on the screen from which it began: the chair's, or that of a waiting vote."""
+
+from dataclasses import replace
+
+from handlers.route import get_route_name
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.conference.back_to_chair import (
+    VOTE_KEY,
+    get_meeting_to_return_to,
+    keep_way_back,
+    show_kept_route,
+)
+from handlers.voting.conference.chair_view import (
+    load_meeting_step,
+    move_to_notice,
+    show_chair_screen,
+)
+from handlers.voting.conference.hall_scores import follow_chair
+from models.voting.rules.conference import StepKind
+
+_VOTE_ERRANDS = frozenset({"board.remind", "proxy.save", "batch.save", "timer.end", "timer.set"})
+"""The acts after which a vote that waits for sheets is shown again."""
+_CHAIR_ERRANDS = frozenset(
+    {
+        "agreement.put",
+        "agreement.page",
+        "agreement.sign",
+        "consult.end",
+        "election.record",
+        "objections.record",
+        "objections.send",
+        "agreeing.closed",
+        "agreeing.request",
+        "agreeing.dropped",
+    }
+)
+"""Acts of other screens after which nothing is left to do there."""
+
+
+def return_from_errand(turn: Turn, request: str, screen: Screen) -> Screen:
+    """Show where an errand began if this request has ended it; else `screen`, with a way back."""
+    has_files_left = screen.route.startswith("batch.")
+    if VOTE_KEY in turn.kept and get_route_name(request) in _VOTE_ERRANDS and not has_files_left:
+        screen = _show_waiting_vote(turn, screen)
+    return return_to_chair_screen(turn, request, screen)
+
+
+def _show_waiting_vote(turn: Turn, receipt: Screen) -> Screen:
+    route, kept = turn.kept[VOTE_KEY]
+    vote = show_kept_route(replace(turn, kept=kept), route)
+    beside_notice = ((link,) for link in receipt.buttons if link.role == "notice")
+    return replace(vote, rows=(*beside_notice, *vote.rows)).with_notice(receipt.notice)
+
+
+def return_to_chair_screen(turn: Turn, request: str, screen: Screen) -> Screen:
+    """Return to the chair's screen if this request ended an errand from it; else link to it."""
+    meeting_id = get_meeting_to_return_to(turn)
+    follow_chair(turn, screen)
+    if meeting_id and _ends_chair_errand(turn, meeting_id, request):
+        step = show_chair_screen(turn, meeting_id)
+        if turn.by_page and get_route_name(request) == "objections.record":
+            step = replace(step, rows=move_to_notice(step.rows, "agreeing.retract"))
+        return step.with_notice(screen.notice).with_files(*screen.files)
+    return keep_way_back(turn, screen)
+
+
+def _ends_chair_errand(turn: Turn, meeting_id: int, request: str) -> bool:
+    name = get_route_name(request)
+    if name == "dossier.written":  # the report's step needs several texts, this step only one
+        return load_meeting_step(turn, meeting_id).step.kind is StepKind.TASKS
+    return name in _CHAIR_ERRANDS
