@@ -89,6 +89,10 @@ from handlers.route import pack, unpack
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from models.shared.refusals import NotUnderstood, StaleCard
+from models.voting.rules.motion import VotingForm
+
+_ABOUT_CHOICE = frozenset({"vote", "quick_vote", "object", "rule_change_vote", "unit"})
+"""Intents for which a wish to change one's vote may be taken."""
 
 
 def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
@@ -191,7 +195,7 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     is_for_button = words and words in map(extract_meaningful_words, place.choices)
     if is_control or is_for_button or "=" in turn.text or not any(map(str.isalpha, turn.text)):
         raise NotUnderstood  # only a press does what a button says
-    if place.is_receipt and (reply := _serve_order_at_receipt(turn, place)):
+    if place.is_receipt and (reply := _serve_request_at_receipt(turn, place)):
         return reply
     if place.is_ballot and mark_slots(Facts(turn), turn.text[:LONGEST]).find(UNIT):
         raise NotUnderstood
@@ -207,13 +211,25 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
 
 
-def _serve_order_at_receipt(turn: Turn, place: TypingPlace) -> Reply | None:
-    """Serve a clear order below a cast vote, unless its words could tell of a choice."""
+def _serve_request_at_receipt(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Serve a question or a clear order below a cast vote, unless it could tell of a choice."""
     requests = read_message(turn, turn.text, place.exchange)
     first = requests[0]
+    if _asks_about_other_matter(turn, first):
+        return serve_requests(turn, requests)
     if first.command is None or first.command.verb in (Verb.OBJECT, Verb.QUICK_VOTE):
         return None
     return serve_requests(turn, requests) if may_replace_confirmation(Facts(turn), first) else None
+
+
+def _asks_about_other_matter(turn: Turn, request: Request) -> bool:
+    """Say whether a question has a reply or choices, and nothing to do with how she voted."""
+    is_asked = request.is_answered or grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    has_reply = request.offers or request.barred
+    if not (is_asked and has_reply and _ABOUT_CHOICE.isdisjoint(request.intents)):
+        return False
+    # Even a question may name a secret choice, which the route of its reply would store.
+    return all(vote.form is not VotingForm.SECRET for vote in Facts(turn).votes)
 
 
 def _serve_read_message(turn: Turn, place: TypingPlace, requests: list[Request]) -> Reply:

@@ -83,6 +83,11 @@ class TypingPlace:
         return self.is_at_sheet and any(unpack(self.asks)[1][1:2])
 
     @property
+    def proposes_answer(self) -> bool:
+        """Whether an answer to an item of the own sheet has been read back, and is not saved."""
+        return self.route.startswith(("sheet.propose", "sheet.doubt"))
+
+    @property
     def exchange(self) -> LastQuestion:
         """What the screen is about; its open field counts as the last question."""
         last = recall_exchange(self.route)

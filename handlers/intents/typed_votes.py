@@ -6,6 +6,7 @@ instead (`bot.zalo.ballot_replies`).
 
 from dataclasses import replace
 
+from handlers.intents.conversation_keys import COMMAND, PROPOSAL
 from handlers.intents.current_screen import HOME, TypingPlace
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
@@ -18,7 +19,12 @@ from handlers.turn import Turn
 from handlers.voting.casting.ballot import pick_option
 from handlers.voting.casting.choice import BallotPaper, map_choice_labels
 from handlers.voting.casting.dissent import UnsentReason, keep_reason
-from models.voting.queries.asked_votes import CALLS, find_unanswered_letter_kind, list_asked_votes
+from models.voting.queries.asked_votes import (
+    CALLS,
+    find_unanswered_letter_kind,
+    is_last_letter_unseen,
+    list_asked_votes,
+)
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.rules.coded_choice import read_named_choices, split_off_reason
 from models.voting.rules.motion import ANSWERS, NO, Method
@@ -29,6 +35,7 @@ from models.voting.rules.typed_choice import (
     guess_option,
     is_retraction,
     read_opinion,
+    read_yes_or_no,
     states_condition,
 )
 
@@ -41,6 +48,9 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | Screen | No
     is_too_long = len(turn.text) > _LONGEST and not _is_no_with_reason(turn.text)
     if turn.by_zalo or is_too_long or (place.holds_input and not place.is_ballot):
         return None
+    if read_back := _propose_yes_or_no(turn, place):
+        return read_back
+
     opinion = read_opinion(turn.text)
     if place.asks and not (opinion or (place.is_at_sheet and find_mentioned_opinion(turn.text))):
         return None
@@ -54,6 +64,26 @@ def serve_typed_vote(turn: Turn, place: TypingPlace) -> TypedPress | Screen | No
     return _answer_ballot(
         turn, place, state, letter, is_only_vote=len(place.quoted_votes or asked) == 1
     )
+
+
+def _propose_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | None:
+    """Read a bare yes or no back as a vote, if a ballot is the last thing that its writer saw.
+
+    What she has typed and not yet confirmed keeps the word, since it would otherwise be lost.
+    """
+    choice = read_yes_or_no(turn.text)
+    is_confirming = place.holds_input or place.proposes_answer or {COMMAND, PROPOSAL} & {*turn.kept}
+    if choice is None or is_confirming:
+        return None
+    if turn.by_page and is_last_letter_unseen(turn.session, turn.chat_id):
+        return None
+
+    state = _find_last_call(turn, place)
+    if state is None or state.method is not Method.APPROVE:
+        return None
+    line = state.mine[0]
+    token = BallotPaper(turn, state, line).words("pick", [choice])[choice]
+    return TypedPress(pack("ballot.pick", state.motion_id, line.unit_id, token))
 
 
 def _answer_ballot(
@@ -133,6 +163,10 @@ def find_called_ballot(turn: Turn, place: TypingPlace) -> BallotState | None:
     """Return the named vote whose call stands last in the chat, if it still awaits an answer."""
     if turn.by_zalo or place.asks or place.holds_input:
         return None
+    return _find_last_call(turn, place)
+
+
+def _find_last_call(turn: Turn, place: TypingPlace) -> BallotState | None:
     if _find_answered_letter(turn, place) not in CALLS:
         return None
     asked = list_asked_votes(turn.session, turn.me, turn.now)

@@ -6,7 +6,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
-from models.shared.messaging_tables import Card, Letter
+from models.shared.messaging_tables import Card, Letter, PageLetter
 from models.shared.tables import CLUSTERS
 from models.voting.queries.open_votes import opened_together
 from models.voting.tables import Elector, Motion, MotionState
@@ -42,6 +42,18 @@ def find_unanswered_letter_kind(session: Session, me: Actor, chat_id: int, now: 
         .limit(1)
     )
     return session.exec(query).first() or ""
+
+
+def is_last_letter_unseen(session: Session, chat_id: int) -> bool:
+    """Say whether the newest letter of a page has not been on screen yet."""
+    query = (
+        select(PageLetter)
+        .where(PageLetter.chat_id == chat_id)
+        .order_by(col(PageLetter.made_at).desc(), col(PageLetter.id).desc())
+        .limit(1)
+    )
+    letter = session.exec(query).first()
+    return letter is not None and letter.seen_at is None
 
 
 def list_votes_of_message(

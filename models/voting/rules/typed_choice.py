@@ -64,6 +64,11 @@ def read_opinion(text: str) -> str | None:
     return next((key for key, usual in _OPINIONS.items() if re.fullmatch(usual, words)), None)
 
 
+def read_yes_or_no(text: str) -> str | None:
+    """Return the choice for a bare yes or no, which could answer any other question too."""
+    return {"co": YES, "yes": YES, "khong": NO, "no": NO}.get(_strip_lead_in(text))
+
+
 def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
     """Return the key of the option that a message such as “tôi chọn Huế” probably means."""
     return find_named_choice(_strip_lead_in(text), labels)
@@ -112,7 +117,7 @@ def guess_choices(text: str, labels: Mapping[str, str]) -> list[str]:
         numbers = dict.fromkeys(map(int, re.findall("[0-9]+", words)))
         return [keys[number - 1] for number in numbers if 0 < number <= len(keys)]
     if labels.keys() == _OPINIONS.keys():
-        key = find_mentioned_opinion(text) or {"co": YES, "khong": NO}.get(words)
+        key = find_mentioned_opinion(text) or read_yes_or_no(text)
     else:
         key = find_mentioned_option(text, labels)
     return [] if key is None else [key]
