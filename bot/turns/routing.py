@@ -307,7 +307,8 @@ def _open_screen(
             screen = keep_way_back(
                 turn, render_reply(sentence, [target.link], turn.t, route="ask.offer")
             )
-        screen = screen.with_notice(target.notice) if target.notice else screen
+        if target.notice:  # which Zalo would send alone, if that screen is already open
+            screen = replace(screen.with_notice(target.notice), below=True)
         screen = screen if target.is_explicit else mark_as_guessed(screen)
     return HandlerResult(screen, below=True)
 

@@ -262,6 +262,8 @@ async def test_the_closing_and_a_late_excuse_lead_to_the_decisions(stage):
     assert decisions.startswith("Kết luận: ")
     assert await member.send("meeting minutes") == decisions
 
+    assert decisions in await member.send("hôm nay tôi vắng, hội nghị quyết định những gì")
+
     await member.send("hôm nay tôi xin vắng hội nghị")
 
     assert await member.choose("Xem kết luận cuộc họp") == decisions
