@@ -176,6 +176,11 @@ async def test_an_appraisers_questions_are_about_the_unit_on_screen(clinic):
 
         assert answer in head.card, text
 
+    await head.send("nãy giờ tôi đã trừ những mục nào?")
+    await head.tap("Vì sao điểm thay đổi")
+
+    assert "5 → 3. bị xuất toán" in head.card
+
     await head.send("Kho bạc thì nhất trí toàn bộ, không trừ gì")
 
     assert route_of(clinic, head) == f"appraisal.whole:{way.sheet_of('Kho bạc')}"

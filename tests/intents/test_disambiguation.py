@@ -83,6 +83,8 @@ async def test_both_halves_of_a_double_question_are_answered_or_asked_about(stag
         "bên tôi được mấy điểm, xếp thứ mấy": ["points"],
     }.items():
         assert [request.intents[0] for request in read(stage, member, text)] == intents, text
+    await member.send("bao giờ có kết quả và ai là người thẩm định")
+    assert member.buttons[:2] == ["Bảng tổng hợp điểm", "Liên hệ"]
     await member.send("bao giờ có kết quả xếp hạng và ai là người thẩm định")
     assert "Thứ hạng sẽ có khi" in member.card
     assert "cần việc nào" in member.card

@@ -335,6 +335,7 @@ async def test_a_command_waits_for_a_second_request_but_not_for_a_condition(stag
     await head.tap_data("help.show")
     for text, leftover in (
         ("Nếu đến 19/11 mà Kho bạc chưa nộp thì nhắc chị gọi điện cho họ", "19/11"),
+        ("Nếu đến 19/11 mà Kho bạc chưa nộp thì nhắc chị gọi điện cho họ", "Nếu đến"),
         ("gia han den 24/11 a thoi 25/11 cho du ngay", "a thoi 25/11 cho du ngay"),
         ("mời họp 14h 20/11 à nhầm 15h", "à nhầm 15h"),
     ):

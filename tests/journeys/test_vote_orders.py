@@ -2,6 +2,7 @@
 
 An order's `shows` are words of the screen that follows its line in the list of decisions. An order
 without any does not get that list yet. `first_run` is its verdict from a blind run.
+Where the bot first asks what is meant, `chooses` is the answer.
 """
 
 import json
@@ -29,6 +30,8 @@ async def follow_order(stage, head, order):
     await stage.later(minutes=2)
     await head.send("MENU")
     await head.send(order["text"])
+    if "chooses" in order:
+        await head.choose(order["chooses"])
     if "Biểu quyết việc gì?" not in head.screen:
         return ""
 
@@ -64,4 +67,4 @@ async def test_orders_lead_to_their_votes_and_open_none(empty_url, tmp_path, mon
         if not all(words in screen for words in order["shows"])
     }
     assert wrong == {}
-    assert sum(map(bool, screens)) == 26
+    assert sum(map(bool, screens)) == 27

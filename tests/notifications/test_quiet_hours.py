@@ -7,6 +7,7 @@ import pytest
 from models.admin.actions.broadcasts import send_notice
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.tables import AddressKind
+from models.shared.dates import ZONE
 from models.shared.messaging_tables import Letter, PageLetter
 from tests.bot.sending.letters_helpers import person_of
 from tests.notifications.notifications_helpers import with_bells
@@ -88,3 +89,32 @@ async def test_a_letter_that_is_queued_for_the_morning_is_on_the_page_at_once(st
 
     assert text in stage.rows(PageLetter)[-1].screen["text"]
     assert text not in phone.text
+
+
+@pytest.mark.before_release
+@pytest.mark.parametrize("text", ["23h nhắc tôi in bảng", "23h nhắc tôi"])
+async def test_her_own_reminder_is_on_the_page_at_the_hour_that_she_named(stage, text):
+    phone, _ = await join_telegram_and_page(stage)
+    await phone.send(text)
+
+    await assert_on_page_at_eleven(stage)
+
+
+@pytest.mark.before_release
+async def test_a_reminder_for_units_is_on_the_page_at_the_hour_that_the_head_named(stage):
+    await join_telegram_and_page(stage)
+    head = await stage.head()
+    await head.send("23h nhắc ai chưa nộp")
+    await head.tap(head.buttons[0])
+
+    await assert_on_page_at_eleven(stage)
+
+
+async def assert_on_page_at_eleven(stage):
+    shortly_before = stage.clock().astimezone(ZONE).replace(hour=22, minute=50)
+    await stage.later(seconds=(shortly_before - stage.clock()).total_seconds())
+    before = len(stage.rows(PageLetter))
+
+    await stage.later(minutes=10)
+    await notified(stage)
+    assert len(stage.rows(PageLetter)) == before + 1
