@@ -16,7 +16,7 @@ from models.scoring.queries.appraisal import load_own_appraisal
 
 def is_plain_yes(text: str) -> bool:
     """Say whether a text is a yes. “Ok” and “đồng ý” are not: they may accept what was said."""
-    words = Sentence.read(text[:LONGEST]).drop(f"{POLITE}|dạ|vâng|please")
+    words = Sentence.read(text[:LONGEST]).drop(f"{POLITE}|dạ|vâng")
     return bool(words.find("^(?:có|yes)$"))
 
 

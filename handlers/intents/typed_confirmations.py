@@ -24,6 +24,7 @@ from handlers.screen import Button, Screen, to_plain_text
 from handlers.turn import Turn
 from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.rules.appraiser_replies import (
+    ENGLISH_GO_AHEAD,
     ends_by_keeping,
     is_confirmation,
     only_agrees,
@@ -34,10 +35,13 @@ from models.shared.text import fold_text
 from models.voting.rules.motion import NO
 from models.voting.rules.typed_choice import read_opinion
 
-POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
-_MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes"
+POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình|please"
+_MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes|yeah|yep"
 _EXPLICIT = r"đồng ý|xác nhận|nhất trí|đúng|chuẩn|chính xác|phải|có|confirm"
-_GO_AHEAD = r"(?:gửi|lưu lại|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)|lưu(?= giúp)"
+_GO_AHEAD = (
+    r"(?:gửi|lưu lại|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)|lưu(?= giúp)"
+    f"|{ENGLISH_GO_AHEAD}"
+)
 _DENIAL = r"^(?:không|không phải|sai|không đúng|chưa đúng|no)$"
 _OWN_ANSWERS = frozenset({"sheet.set", "sheet.step", "sheet.goal", "sheet.meant", "sheet.sure"})
 _LONGEST = 60
@@ -70,7 +74,7 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         sentence = sentence.drop("cảm ơn")
     order = f"{_GO_AHEAD}|thì|nộp" if place.route.startswith("sheet.check") else _GO_AHEAD
     has_other_words = sentence.drop(order).drop(f"{_EXPLICIT}|{_MILD}|{POLITE}").tokens
-    if rest.find("^(?:gửi|nộp)$") and (main is None or main.to.startswith("sheet.rest")):
+    if rest.find("^(?:gửi|nộp)$|send") and (main is None or main.to.startswith("sheet.rest")):
         # “gửi đi” asks to submit even an incomplete sheet, not to give the rest full marks.
         main = next((x for x in place.actions if x.to.startswith("sheet.submit")), None)
     is_offered = _follows_other_offer(turn, place)

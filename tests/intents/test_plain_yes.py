@@ -5,7 +5,7 @@ import pytest
 from handlers.intents.classifier.network import Guess
 from handlers.intents.plain_yes import is_plain_yes
 from models.scoring.tables import Entry, Exchange
-from tests.intents.commands_helpers import route_of
+from tests.intents.commands_helpers import route_of, running
 from tests.scoring.appraising.explaining_helpers import lowered_in_zalo, told
 from tests.scoring.sheets.sheet_helpers import at_item
 
@@ -70,3 +70,24 @@ async def test_yes_takes_a_single_suggestion_and_guesses_none_of_two(
 
     await member.send("yes")
     assert route_of(stage, member).partition(":")[0] == route
+
+
+async def test_a_yes_with_its_verb_is_about_the_reminder_on_screen(stage):
+    head, _ = await running(stage)
+    await head.send("/remind")
+
+    for text in ("yes send it", "Yes, please.", "yeah, go ahead", "ok do it now", "yes send"):
+        await head.send(text)
+        assert "bấm “Gửi lời nhắc”" in head.card, text
+
+    await head.send("don't send it")
+    assert "bấm “Gửi lời nhắc”" not in head.card
+
+
+async def test_a_yes_with_its_verb_saves_the_own_answer(stage):
+    unit = await at_item(stage, 1)
+    await unit.send("I.1.1 90%")
+    assert stage.rows(Entry) == []
+
+    await unit.send("yes, save it please")
+    assert [entry.code for entry in stage.rows(Entry)] == ["I.1.1"]

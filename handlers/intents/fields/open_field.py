@@ -43,7 +43,7 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.typed_confirmations import POLITE
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
-from models.criteria.rules.sentence_answers.answers import says_unknown
+from models.criteria.rules.sentence_answers.answers import says_unknown, states_points_in_words
 from models.criteria.rules.sentence_answers.sentences import is_remark
 
 _LONGEST_ANSWER = 5
@@ -179,7 +179,7 @@ def _is_for_bot(
     """Say whether a text that the field could take is rather a question, a request or a pause."""
     kind = get_kind(place.asks)
     is_clear = request.is_clear
-    if is_clear and (request.is_refusal or request.is_skip or request.remark is Remark.LATER):
+    if is_clear and (request.is_refusal or request.is_skip or _is_pause(turn, place, request)):
         return True
     words = extract_meaningful_words(turn.text)
     is_addressed = is_asked or grammar.is_question_or_command(turn.text, words)
@@ -204,6 +204,15 @@ def _is_for_bot(
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
     is_announcement = request.command is not None and request.command.verb is Verb.ANNOUNCE
     return is_asked or is_request or (is_stored and (is_order or is_small_talk or is_announcement))
+
+
+def _is_pause(turn: Turn, place: TypingPlace, request: Request) -> bool:
+    """Say whether a text puts the question off. Points that it gives outweigh that guess."""
+    if request.remark is not Remark.LATER:
+        return False
+
+    item = Facts(turn).get_item(place.exchange.item) if place.is_at_item else None
+    return not (item and states_points_in_words(item, turn.text))
 
 
 def _is_about_grades(request: Request) -> bool:

@@ -74,6 +74,12 @@ def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPres
     return place.redraw().with_notice(turn.t("There is nothing to undo."))
 
 
+def _find_unconfirmed_code(place: TypingPlace, sheet: SheetView) -> str:
+    """Return the code of the item whose typed answer waits to be confirmed; else nothing."""
+    item = sheet.loaded.item_by_number(place.exchange.item)
+    return item.code if item and place.proposes_answer else ""
+
+
 def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "") -> Reply:
     """Open the list of what “the rest” would be, in a `part` or from the item on screen."""
     t = turn.t
@@ -81,7 +87,11 @@ def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "
     states = (state for state in sheet.items.values() if part in ("", state.part))
     if sheet.status.editable and not sheet.allows_parts:
         raise ItemByItemRequired
-    pages = [find_page(sheet, claim.code) for claim in list_claims(sheet, states)]
+    claims = list_claims(sheet, states)
+    if _find_unconfirmed_code(place, sheet) in (claim.code for claim in claims):
+        return place.redraw().with_notice(t("Nothing was saved. Please settle this answer first."))
+
+    pages = [find_page(sheet, claim.code) for claim in claims]
     own = find_page(sheet, here.code) if here else None
     if not pages or (own and own not in pages):
         sentence = (

@@ -231,7 +231,7 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
         if view.unreachable:
             return warn_unreachable(t)
         return t(
-            "The unit is notified straight away. You can still change the result and resend it."
+            "The unit is notified once you accept or send the result. You can still change it."
         )
     times = {"when": t.moment(view.told_at), "until": t.moment(view.explain_until)}
     return join_lines(

@@ -89,9 +89,10 @@ _ACCEPT = (
 _NOT = _any_of("không|chưa|chẳng|ko|k|not|cannot|don't|don’t")
 _KEEP = _any_of("giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
 _CHANGE = _any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
-_CUE = _any_of(
+_SETS_TO = r"\b(?:(?:put|set|go|raise|restore|change)(?: it| them| the points)? )?(?:back )?to\b"
+_CUE = f"{_SETS_TO}|" + _any_of(
     "cho họ|cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới"
-    "|give|get|gets|award|should be|should get|to|make it"
+    "|give|get|gets|award|should be|should get|make it"
 )
 _COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
 _FILLER = _any_of(
@@ -137,8 +138,12 @@ _ASKS_CHANGE = _compile(
     rf"(?:\s|{_FILLER})*(?:{_CHANGE}|{_any_of('cho|thêm|trừ')})"
     rf"(?:.{{0,30}}{_UNIT}|\s+{_any_of('lên|thành|xuống|thêm')})"
 )
+ENGLISH_GO_AHEAD = (
+    "(?:go ahead(?: and)?|(?:send|save|open|do) (?:it|that|them)|(?<=yes )(?:send|save))(?: now)?"
+)
+"""The words that order what has been read back, and name nothing else."""
 _CONFIRMATION = _compile(
-    rf"(?:\W|{_COURTESY}"
+    rf"(?:\W|{_COURTESY}|(?:yes|{ENGLISH_GO_AHEAD}),? please|{ENGLISH_GO_AHEAD}"
     rf"|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu lại|lưu|xác nhận|chuẩn')})+"
 )
 _ITEM_IS_FINE = _compile(

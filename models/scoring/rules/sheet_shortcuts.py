@@ -32,11 +32,18 @@ _ALL = (
 _MET = r"(?:dat|(?:cho )?du diem|(?:dat |cham |cho )?(?:diem |muc )?(?:toi da|cao nhat))"
 _WE = r"(?:(?:don vi|ben|co quan|truong) (?:toi |minh )?)"
 _SUBJECT = rf"(?:{_WE}|{_ALL} )*(?:deu |da |cung )*"
+_THE_REST = (
+    r"(?:(?:all )?(?:the )?(?:rest|others|(?:other|remaining) (?:items|criteria|ones))"
+    r"|everything else)"
+)
+_TOP_MARKS = r"(?:full|top|max(?:imum)?)(?: marks| points| score)?"
+_IS_MET = rf"(?:(?:is|are|gets?|has|have|all|at|fully) )*(?:achieved|met|{_TOP_MARKS})"
+_REST_IS_MET = rf"(?:and )?(?:(?:give )?{_THE_REST} {_IS_MET}|{_TOP_MARKS} (?:for|on) {_THE_REST})"
 _PATTERNS = {
     SheetOrder.ALL_MET: (
         rf"{_SUBJECT}{_MET} (?:het|ca|tat|tat ca)(?: {_ALL})*"
         rf"|(?:{_ALL} )+(?:deu |da |cung )*{_MET}|deu {_MET}"
-        r"|(?:all|(?:all )?the rest(?: is| are)?) (?:achieved|met)"
+        rf"|(?:all|everything) {_IS_MET}|(?:yes )?{_REST_IS_MET}"
     ),
     SheetOrder.NONE: (
         r"(?:khong|ko|k|chua)(?: co| con| phat sinh)?(?: gi| khoan nao| muc nao)?(?: ca| het| nua)?"
@@ -67,6 +74,7 @@ _REST_CLAUSE = re.compile(
     rf"|^(?:(?:tat ca|toan bo|cac muc|ca phan) )*{_FULL_MARKS}{_EXCEPT}"
     rf"|^(?:phan (?:[ivx]+|[1-9]) )?{_SUBJECT}{_MET} (?:het|ca)[,;]? "
     r"(?:ngoai tru|chi tru|tru|rieng|chi co|chi) (?=[a-z])"
+    rf"|(?:^|(?<=[,;.])|(?<=[0-9%,;.] )|\b(?=and )){_REST_IS_MET}(?= ?(?:$|[,;.!]))"
 )
 
 

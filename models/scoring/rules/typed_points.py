@@ -224,7 +224,7 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
         earlier = "" if ruling.accepts else ruling.reason
         return Ruling(reason=text if reply.reason else earlier)
     if reply.stance is Stance.NONE and not reply.value and not ruling.accepts:
-        return Ruling(reason=text)
+        return Ruling(lacks_points=True) if _may_restore(text, judged) else Ruling(reason=text)
     is_unclear = reply.stance is Stance.UNCLEAR and not reply.value
     value = reply.value or ("" if is_unclear else ruling.value)
     reason = ruling.reason if ruling.accepts else ""
@@ -233,6 +233,15 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
     if not reason and reply.stance is Stance.ACCEPTS:
         reason = usual_reason
     return Ruling(value, reason, lacks_points=not value)
+
+
+def _may_restore(text: str, judged: JudgedItem) -> bool:
+    """Say whether a text whose points were not read may give the unit its own points again."""
+    if judged.declared is None or judged.is_as_declared or not may_give_points(text):
+        return False
+
+    figures = [_parse_or_none(figure) for figure in re.findall(FIGURE, text)]
+    return figures == [judged.declared]
 
 
 def _convert_percentage(reply: TypedReply, judged: JudgedItem) -> TypedReply:

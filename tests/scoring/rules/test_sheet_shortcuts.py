@@ -20,6 +20,7 @@ SAID = {
         "|7 mục còn lại đạt tối đa|đơn vị tôi đạt hết|đạt tối đa hết|các mục khác đủ điểm"
         "|Cả 5 mục đạt tối đa|may muc kia toi da het|all achieved"
         "|các mục còn lại của phần này tối đa hết|phần này trường tôi đạt tối đa hết"
+        "|the rest are full marks|full points for the other items|everything else is met"
     ),
     SheetOrder.NONE: "không|không có|ko có gì|Không có, tiếp tục|hết rồi|không còn khoản nào nữa",
     SheetOrder.AS_MIDYEAR: "lấy như sơ kết|như sơ kết|giữ nguyên như 6 tháng đầu năm",
@@ -63,7 +64,13 @@ def test_the_clause_about_the_rest_is_taken_off_wherever_it_stands():
 
 @pytest.mark.parametrize(
     "text",
-    ["còn lại đạt hết", "2 hồ sơ trễ, còn lại đạt 80%", "chọn mức khác", "đạt hết, trừ 2 điểm"],
+    [
+        "còn lại đạt hết",
+        "2 hồ sơ trễ, còn lại đạt 80%",
+        "chọn mức khác",
+        "đạt hết, trừ 2 điểm",
+        "I.1 8, none of the rest are met",
+    ],
 )
 def test_other_words_about_a_rest_stay(text):
     assert drop_rest_clause(text) == text

@@ -101,6 +101,11 @@ def test_a_further_sentence_corrects_or_withdraws_the_ruling(judged, text, expec
         (Ruling(), "cộng 2 điểm vì đã bổ sung", Ruling("27", "đã bổ sung")),
         (Ruling(), "chấp nhận, cộng 2 điểm", Ruling("27", USUAL)),
         (Ruling(), "chấp nhận", Ruling("", USUAL, lacks_points=True)),
+        (Ruling(), "back to 28", Ruling("28")),
+        (Ruling(), "put it back to 28 because it was signed", Ruling("28", "it was signed")),
+        (Ruling(), "it cannot go back to 28", Ruling("", "it cannot go back to 28")),
+        (Ruling(), "it dates back to 2019", Ruling("", "it dates back to 2019")),
+        (PROPOSED, "yes, send it", PROPOSED),
         (Ruling(), "văn bản ký sau hạn", Ruling("", "văn bản ký sau hạn")),
         (PROPOSED, "giữ nguyên vì ký sau hạn", Ruling("", "giữ nguyên vì ký sau hạn")),
         (PROPOSED, "thôi, giữ nguyên như cũ", Ruling()),
@@ -141,3 +146,12 @@ def test_only_one_item_saved_a_moment_ago_can_be_corrected_without_its_code():
     assert find_just_saved({1: now, 2: now}, 3, now) == 2
     assert find_just_saved({1: now, 2: now}, None, now) is None
     assert find_just_saved({1: now}, 2, now + timedelta(hours=1)) is None
+
+
+def test_unread_words_with_the_units_own_points_are_asked_about(judged):
+    lowered = JudgedItem(judged.table, judged.item, Decimal(16), declared=Decimal(20))
+
+    assert amend_answer(Ruling(), "fine, they deserve 20", lowered, USUAL).lacks_points
+    assert amend_answer(Ruling(), "nộp vào tháng 6", lowered, USUAL) == Ruling(
+        "", "nộp vào tháng 6"
+    )

@@ -149,6 +149,12 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     return Reading(reading.figures, reading.is_sure and is_stated and _is_plain(item, line))
 
 
+def states_points_in_words(item: Item, text: str) -> bool:
+    """Say whether a text gives an item's points without a figure: “tối đa”, “nửa điểm”."""
+    line = standardize_name(text)
+    return not list_amounts(line) and read_points(item, line) is not None
+
+
 def _lacks_figures(item: Item, text: str) -> bool:
     """Say whether a text tells that figures are missing, and has given none before that."""
     words = fold_text(text)

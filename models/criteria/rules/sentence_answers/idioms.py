@@ -46,6 +46,7 @@ _WITH_DIACRITICS = compile_rewrites(
         # These would become other words without their diacritics.
         ("vâng|ừ|ừm|oke|okie", "ok"),
         ("chấm", "ghi"),
+        (r"tôi đã(?=(?: nhé| nha| ạ)?\W*$)", "mình đã"),
         ("tặng", "trao"),
         ("những", " "),
         ("chớ", "chứ"),
