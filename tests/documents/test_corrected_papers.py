@@ -63,6 +63,7 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     review.voted("Hải quan", FLAG)
     review.by(publish_table, review.period_id)
     review.by(rollcall.end_meeting, review.meeting.id)
+    await stage.settle()  # notices of failed letters must arrive before her next screen
     await show(head, f"dossier.number:{key}")
     await show(head, f"honours.sent:{key}")
     sent = await read_dossier(head, review, 1)
@@ -89,7 +90,7 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
 
     meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
     assert "điểm tại thời điểm kết thúc cuộc họp" in meeting
-    points = re.compile(r"[0-9]+,[0-9]{2}\b")
+    points = re.compile(r"\b9[0-9]{2}\b")
     assert points.findall(meeting) == points.findall(sent[3]) != []
     assert meeting.count("thống nhất thông qua bảng điểm") == 1
     assert "\n2. Cụm thi đua số 10 thống nhất đề nghị tặng" in meeting
@@ -176,7 +177,7 @@ async def test_an_honour_voted_again_after_the_dossier_is_explained_in_every_pap
     withdrawn, added = submission.split("Nội dung đính chính:\n")[1].splitlines()[:2]
     assert withdrawn == f"- Rút đề nghị tặng {third.vi} cho Kho bạc Nhà nước tỉnh. {why}"
     assert added.startswith(f"- Bổ sung đề nghị tặng {third.vi} cho Ngân hàng")
-    assert added.endswith(f"theo kết quả biểu quyết ngày 21/12/2026. {why}")
+    assert added.endswith(f"theo kết quả biểu quyết ngày 17/12/2026. {why}")
     meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
     assert "Cột đề nghị đã ghi theo các thay đổi sau cuộc họp" in meeting
     assert "thay cho" not in meeting

@@ -46,6 +46,8 @@ def every_block():
     paper.title("BIÊN BẢN", "Kiểm phiếu")
     paper.centred("Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh")
     paper.closing("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."], SIGNER)
+    parties = [("Cục Thuế", ""), ("Cục Hải quan", "Đã ký"), ("Kho bạc", "")]
+    paper.joint_signatures(parties, [SIGNER])
     paper.annex("Phụ lục", "THÔNG TIN ĐỂ ĐỐI CHIẾU")
     paper.heading("I. KẾT QUẢ")
     paper.facts([("Thời gian:", "09:00"), ("Ghi chú:", "")])
