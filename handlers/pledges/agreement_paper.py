@@ -7,6 +7,7 @@ from handlers.documents.paper.letterhead import Letterhead, format_letterhead, l
 from handlers.documents.paper_content import Official, add_audit_annex, to_paper_text
 from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
+from handlers.pledges.agreement_text import write_closing_sentence
 from handlers.screen import split_into_rows
 from models.pledges.queries.agreement import AgreementState, UnitWord
 
@@ -44,7 +45,7 @@ def build_agreement_paper(
         paper.say(note, italic=True)
     units = (*agreement.units, *agreement.left)
     _add_remarks(paper, units, t)
-    paper.say(t("The units will carry out what they have agreed to."))
+    paper.say(write_closing_sentence(t))
     _add_signatures(paper, units, head, agreement.year, t)
     answered = defaultdict[str, list[str]](list)
     for unit in units:

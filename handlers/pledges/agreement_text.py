@@ -5,6 +5,7 @@ from dataclasses import replace
 from textwrap import wrap
 
 from handlers.documents.docx_draft_text import WordText, read_word_text
+from handlers.i18n import LOCALES, Translator, translator
 from models.pledges.rules.agreement import CONTENT_AT_MOST
 from models.shared.text import fold_text
 
@@ -21,7 +22,7 @@ def parse_agreement_file(content: bytes) -> WordText:
     """
     text = read_word_text(content)
     lines = text.lines
-    end = next((index for index, line in enumerate(lines) if _begins_signatures(line)), len(lines))
+    end = next((index for index, line in enumerate(lines) if _ends_contents(line)), len(lines))
     body = [index for index in range(end) if not _is_heading_or_basis(lines[index])]
     listed = [index for index in body if _LISTED.match(lines[index])] or body
     taken = {index for index in body if listed[0] <= index <= listed[-1]}
@@ -30,6 +31,17 @@ def parse_agreement_file(content: bytes) -> WordText:
         lines=[part for index in sorted(taken) for part in _split_long(lines[index])],
         left_out=[line for index, line in enumerate(lines) if index not in taken] + text.left_out,
     )
+
+
+def write_closing_sentence(t: Translator) -> str:
+    """Write the sentence that stands between an agreement's contents and its signatures."""
+    return t("The units will carry out what they have agreed to.")
+
+
+def _ends_contents(line: str) -> bool:
+    """Say whether the signatures follow. Those of our own paper have no heading."""
+    closings = (write_closing_sentence(translator(locale)) for locale in LOCALES)
+    return line.strip() in closings or _begins_signatures(line)
 
 
 def _begins_signatures(line: str) -> bool:
