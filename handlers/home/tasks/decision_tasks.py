@@ -42,6 +42,9 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
     if glance is None or not here.leads(glance.period.year):
         return DecisionTasks()
     period = glance.period
+    if period.stage.is_fixed and here.survey.has.open_vote:
+        return DecisionTasks()  # a locked table can wait for the count, and home stays cheap
+
     pending = find_pending_vote(here.turn, period)
     if pending and not pending.is_running:
         return _follow_table_vote(here, period, pending)
