@@ -156,11 +156,15 @@ def _fold_layout(screen: Screen) -> tuple[Layout | None, Markup]:
 
 
 def _write_text(screen: Screen, layout: Layout | None, lines: Mapping[str, Markup]) -> Markup:
-    """Return the text, with these `lines` in place of the entries that lead to their routes."""
+    """Return the text, with these `lines` in place of the entries that lead to their routes.
+
+    Of several entries with one route, the last has the line. The others keep their own words.
+    """
     if layout is None or screen.layout is None:
         return screen.text
+    keyed = {entry.to: entry for entry in layout.entries if entry.to in lines}
     entries = tuple(
-        Entry(lines[x.to], heading=x.heading) if x.to in lines else replace(x, to="")
+        Entry(lines[x.to], heading=x.heading) if x is keyed.get(x.to) else replace(x, to="")
         for x in layout.entries
     )
     text = replace(layout, entries=entries).to_text()

@@ -201,8 +201,7 @@ class Situation:
             for calendar in self.survey.calendars.values()
             if calendar.cluster_id == self.cluster_id
             for step in calendar.steps
-            if step.at > self.now
-            and not (step.done or calendar.is_optional(step) or self.seat.unit_id in step.done_by)
+            if calendar.is_coming(step, self.now) and self.seat.unit_id not in step.done_by
         )
         return min(ahead, key=lambda step: step.at, default=None)
 

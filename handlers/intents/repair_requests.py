@@ -156,7 +156,7 @@ def _propose_calling_off(facts: Facts, request: Request, words: Sentence) -> Scr
     )
     if conference is None:
         return None
-    label = facts.turn.t("Cancel, or set the date later")
+    label = facts.turn.t("Postpone without a date, or cancel")
     return ScreenOpening(button(label, "calendar.cancel", facts.cluster, *conference))
 
 

@@ -97,13 +97,13 @@ def render_step(
     )
     task = _find_task(calendar, state, reader, t)
     is_done = state.done or (state.by_units and reader.has_done(state))
+    needs_date = may_move and state.is_called_off
+    dating = button(
+        t("📅 Set the conference date"), "calendar.move", *_get_step_key(calendar, state)
+    )
     rows = make_rows(
-        task is not None and (task if is_done else replace(task, style="primary")),
-        may_move
-        and state.is_called_off
-        and button(
-            t("📅 Set the conference date"), "calendar.move", *_get_step_key(calendar, state)
-        ),
+        needs_date and replace(dating, style="primary"),
+        task is not None and (task if is_done or needs_date else replace(task, style="primary")),
         reader.may_run and _offer_held_mark(calendar, state, now, t),
         *(replace(other, role="link") for other in _list_other_buttons(calendar, state, reader, t)),
         (*make_back_row(t, "calendar.show", calendar.cluster_id, calendar.year), home_button(t)),
@@ -227,8 +227,9 @@ def ask_date(
         for at in offers
     ]
     rows = make_rows(
-        *split_into_rows(dates, 2),
+        # Zalo folds the last options away, and a date can be typed anyway.
         calendar.can_call_off(state.step) and offer_calling_off(calendar, state.step, t),
+        *split_into_rows(dates, 2),
         make_back_row(t, "calendar.step", *key),
     )
     route = pack("calendar.move", *key)

@@ -176,10 +176,7 @@ def find_next_step(
     ahead = (
         state
         for state in calendar.steps
-        if state.at > now
-        and not state.done
-        and not calendar.is_optional(state)
-        and not (reader and reader.has_done(state))
+        if calendar.is_coming(state, now) and not (reader and reader.has_done(state))
     )
     return next(ahead, None)
 
@@ -195,8 +192,16 @@ def find_step_status(
         return Status(t("Done"), "good")
     if calendar.is_optional(state):
         return Status(t("Date cancelled") if state.is_called_off else t("Optional"))
+    return _find_pending_status(calendar, state, reader, now, t)
+
+
+def _find_pending_status(
+    calendar: YearCalendar, state: StepState, reader: CalendarReader, now: datetime, t: Translator
+) -> Status | None:
     if state.is_held(now):
         return Status(t("Under way"), "waiting")
+    if calendar.waits_for_sheets(state) and not calendar.passed(state, now):
+        return Status(t("After the self-scoring"))
     if state.at <= now:
         late = Status(t("Not done")) if state.is_suggested else Status(t("Overdue"), "bad")
         return Status(t("Past")) if calendar.passed(state, now) else late

@@ -17,7 +17,7 @@ from models.year.rules.steps import YearStep
 
 def offer_calling_off(calendar: YearCalendar, step: YearStep, t: Translator) -> Button:
     """Make the button that asks whether a conference is to lose its date."""
-    label = t("Cancel, or set the date later")
+    label = t("Postpone without a date, or cancel")
     return button(label, "calendar.cancel", calendar.cluster_id, calendar.year, step.value)
 
 
@@ -30,13 +30,13 @@ def confirm_calling_off(calendar: YearCalendar, state: StepState, t: Translator)
             t("The units will be notified, and its reminders stop. You can set a new date later."),
             _describe_deadlines(state, t),
         ),
-        question=t("Cancel the conference of %(when)s?", when=format_step_date(state.at, t)),
+        question=t(
+            "Postpone or cancel the conference of %(when)s?", when=format_step_date(state.at, t)
+        ),
     )
     rows = make_rows(
-        button(
-            t("Cancel the conference's date"), "calendar.cancelled", *key, state.at, style="danger"
-        ),
-        state.movable and button(t("Move the date"), "calendar.move", *key),
+        button(t("Postpone or cancel it"), "calendar.cancelled", *key, state.at, style="danger"),
+        state.movable and button(t("Move the date"), "calendar.move", *key, role="link"),
         make_back_row(t, "calendar.step", *key),
     )
     return compose(layout, rows, route=pack("calendar.cancel", *key))

@@ -38,8 +38,8 @@ async def test_the_units_are_told_and_no_screen_keeps_the_date(stage):
     await stage.later(minutes=1)
 
     await head.send("hoãn hội nghị tổng kết, ngày họp báo sau")
-    await head.tap("Hủy, hoặc báo ngày sau")
-    await head.tap("Hủy lịch hội nghị")
+    await head.tap("Hoãn chưa có ngày, hoặc hủy")
+    await head.tap("Hoãn hoặc hủy lịch họp")
     await stage.later(minutes=1)
 
     assert count_texts(member, NEWS) == 1
@@ -59,10 +59,25 @@ async def test_an_order_in_zalo_is_read_back_first(stage, order):
     assert "04/12/2026" in await head.send(order)
     assert not Year(stage, 2026).state(REVIEW).is_called_off
 
-    await head.send(head.key("Hủy lịch hội nghị"))
     await head.send("chốt")
     await notified(stage)
     assert NEWS in member.last
+
+
+async def test_the_question_for_a_date_in_zalo_offers_to_postpone_without_one(stage):
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    set_conference(stage, FRIDAY)
+    await notified(stage)
+    assert "chưa có ngày" not in await member.send("thế bao giờ họp?")
+
+    assert "A. Hoãn chưa có ngày" in await head.send("hoãn hội nghị tổng kết")
+    question = await head.send("A")
+    assert "CHỐT để hoãn hoặc hủy" in question
+    assert "A. Đổi ngày" in question
+    assert "A. 📅 Chọn ngày hội nghị" in await head.send("chốt")
+
+    await notified(stage)
+    assert "tổng kết năm 2026 chưa có ngày" in await member.send("thế bao giờ họp?")
 
 
 async def test_after_its_day_it_revives_nothing_and_a_new_date_keeps_the_year(stage):

@@ -68,7 +68,7 @@ def test_each_field_of_a_meeting_is_copied_to_its_repetition_or_left_out_on_purp
     fresh = (
         "id made_by made_at called_at version time_version cancelled_at cancelled_why closed_at"
         " roll_opened_at roll_until discussion conclusion minutes_no step_order skipped_steps"
-        " held_steps"
+        " held_steps is_held_on_paper postponed_at"
     )
 
     assert set(Meeting.model_fields) == {*COPIED_FIELDS, *derived.split(), *fresh.split()}
@@ -82,6 +82,7 @@ async def test_a_meeting_like_the_last_one_is_called_by_three_presses(stage):
     kept = {"year": 2025, "starts_at": year_before, "ends_at": year_before + timedelta(hours=3)}
     kept |= {"title": "Hội nghị tổng kết năm 2025", "place": "Hội trường A", "quorum": "3/4"}
     kept |= {"programme": "Tổng kết năm 2025, phương hướng năm 2026\nNghị định 152/2025/NĐ-CP"}
+    kept |= {"is_held_on_paper": True, "postponed_at": year_before - timedelta(days=7)}
     left_out = last.unit("Bảo hiểm")
 
     def a_year_ago(session):
@@ -104,6 +105,7 @@ async def test_a_meeting_like_the_last_one_is_called_by_three_presses(stage):
     made = stage.rows(Meeting)[-1]
 
     assert (made.place, made.quorum, made.year) == ("Hội trường A", "3/4", 2026)
+    assert (made.is_held_on_paper, made.postponed_at) == (False, None)
     assert made.called_at is not None
     assert "Hội trường A" in unit.texts[-1]
     await to_meetings(head)

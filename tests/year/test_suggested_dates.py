@@ -64,17 +64,20 @@ async def test_ignored_defaults_are_neither_overdue_nor_done(empty_url, tmp_path
         assert "Không nhắc nữa: Báo cáo sơ kết" in text
 
 
-async def test_a_default_binds_once_the_head_has_moved_it(empty_url, tmp_path):
+@pytest.mark.parametrize(("step", "binds"), [("registration", True), ("signing", False)])
+async def test_a_default_binds_once_the_head_has_moved_it(empty_url, tmp_path, step, binds):
+    """The day of the launch is no deadline: it lapses."""
     async with open_cluster(PLAN, empty_url, tmp_path) as cluster:
         head = cluster.users[0]
-        await head.browser.open("/s/calendar.step:1:2026:signing")
+        await head.browser.open(f"/s/calendar.step:1:2026:{step}")
         await head.tap("Đổi ngày")
-        await head.send("10/03")
+        await head.send("17/03")
         await head.press(head.browser.main_button)
-        await wait_until(cluster, date(2026, 3, 12))
-        await head.browser.open("/s/calendar.step:1:2026:signing")
+        await wait_until(cluster, date(2026, 3, 19))
+        await head.browser.open(f"/s/calendar.step:1:2026:{step}")
 
-        assert "quá hạn 2 ngày" in head.browser.text
+        assert ("quá hạn 2 ngày" in head.browser.text) is binds
+        assert ("Đã qua" in head.browser.text) is not binds
 
 
 async def test_the_entered_conference_is_shown_by_name_and_can_be_changed(empty_url, tmp_path):

@@ -23,7 +23,7 @@ from models.year.queries.calendar import year_calendar
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.named_reviews import find_coming_review
 from models.year.queries.review_deadlines import REVIEW_OF
-from models.year.rules.steps import DateSource
+from models.year.rules.steps import DateSource, YearStep
 
 Answer = tuple[Markup, Button]
 MAX_NAMED = 8
@@ -97,8 +97,7 @@ def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
 
     link = button(t("Calendar"), "calendar.show", facts.cluster, year)
     if state.is_called_off:
-        name = name_calendar_step(step, t)
-        return t("%(conference)s %(year)s has no date yet", conference=name, year=year), link
+        return _say_undated(step, year, t), link
 
     sentence = t(
         "Planned: %(what)s, <b>%(when)s</b>",
@@ -107,6 +106,11 @@ def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
     )
     caveat = state.is_suggested and t("This date is provisional; the invitation will confirm it.")
     return join_lines(sentence, caveat), link
+
+
+def _say_undated(step: YearStep, year: int, t: Translator) -> Markup:
+    name = name_calendar_step(step, t)
+    return t("%(conference)s %(year)s has no date yet", conference=name, year=year)
 
 
 def _tell_plans(facts: Facts) -> Answer:
@@ -124,9 +128,13 @@ def _tell_plans(facts: Facts) -> Answer:
         if state.source is not DateSource.USUAL
         if calendar.is_ahead(state.step, turn.now)
     ]
-    sentence = join_lines(
-        t("No meeting has been called."), join_lines(*planned) or describe_next_calendar_step(here)
-    )
+    undated = [
+        _say_undated(state.step, calendar.year, t)
+        for state in calendar.conferences
+        if state.is_called_off and not state.is_settled
+    ]
+    plans = join_lines(*planned, *undated) or describe_next_calendar_step(here)
+    sentence = join_lines(t("No meeting has been called."), plans)
     return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
 
 

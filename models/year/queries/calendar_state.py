@@ -357,10 +357,28 @@ class YearCalendar:
             followed = followed or (review.link is not None and review.at <= now)
         return state.at <= (self.planned_at or now) or (followed and state.at <= now)
 
+    def waits_for_sheets(self, state: StepState) -> bool:
+        """Say whether the sheets are due so late that their appraisal cannot begin by its date.
+
+        It is then neither next nor overdue, and gets a new date when the scoring is closed.
+        """
+        if state.step is not YearStep.APPRAISAL:
+            return False
+        sheets = self.state(YearStep.YEAR_REPORT)
+        return not sheets.done and state.at <= sheets.at
+
+    def is_coming(self, state: StepState, now: datetime) -> bool:
+        """Say whether a step is required and can be done by a date that is still ahead."""
+        if state.done or state.at <= now:
+            return False
+        return not (self.is_optional(state) or self.waits_for_sheets(state))
+
     def present(self, now: datetime) -> StepState | None:
         """Return the current step: the first one that is under way or still ahead."""
         waiting = (
-            state for state in self.steps if not (state.is_settled or self.passed(state, now))
+            state
+            for state in self.steps
+            if not (state.is_settled or self.passed(state, now) or self.waits_for_sheets(state))
         )
         return next((state for state in waiting if state.link or state.at >= now), None)
 
@@ -374,6 +392,7 @@ class YearCalendar:
             for state in self.steps
             if state.at < now
             and state.step is not YearStep.CROSS
+            and not self.waits_for_sheets(state)
             and not (state.done or state.link or state.is_suggested or self.passed(state, now))
         )
 

@@ -1,0 +1,42 @@
+"""The head opens the scoring with a deadline that lies after the planned appraisal."""
+
+from datetime import date
+
+import pytest
+
+from models.year.queries.calendar import year_calendar
+from models.year.rules.steps import YearStep
+from tests.autopilot.calendar_helpers import set_conference
+from tests.year.following import jump_to
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+
+async def read_appraisal_line(person):
+    calendar = await person.send("lịch năm")
+    return next(line for line in calendar.splitlines() if ". Thẩm định bảng" in line)
+
+
+@pytest.mark.parametrize(("deadline", "clashes"), [("16/11", False), ("23/11", True)])
+async def test_she_is_warned_and_the_appraisal_waits_for_the_sheets(stage, deadline, clashes):
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    jump_to(stage, 2026, 11, 9)
+    set_conference(stage, date(2026, 11, 27))
+    await notified(stage)
+
+    await head.send("mở đợt tự chấm điểm")
+    await head.send(head.key("Tổng kết năm 2026"))
+    check = await head.send(deadline)
+    assert check.count("1. Hạn:") == 1
+    assert ("lấn hết thời gian của bước “Thẩm định”" in check) is clashes
+    await head.send("mở")
+
+    jump_to(stage, 2026, 11, 18)
+    await notified(stage)
+    assert ("Tiếp theo" in await read_appraisal_line(member)) is not clashes
+
+    jump_to(stage, 2026, 11, 20)
+    await notified(stage)
+    assert ("Chờ tự chấm xong" if clashes else "Quá hạn") in await read_appraisal_line(member)
+    now = stage.clock()
+    calendar = stage.do(lambda session: year_calendar(session, 1, 2026, now))
+    assert (calendar.state(YearStep.APPRAISAL) in calendar.overdue(now)) is not clashes
