@@ -22,8 +22,7 @@ _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "perio
 STATES_CHOICE = (
     rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
     r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
-    # English words may have lost the letters that are Telex keys.
-    r"|(?:my|our)(?: ow?n)? (?:vote|choice) (?:goes?|went)|i (?:voted? (?:for|against)|choo?s?e)"
+    r"|(?:my|our)(?: own)? (?:vote|choice) (?:goes?|went)|i (?:voted? (?:for|against)|choose|chose)"
 )
 _MATTERS_OF_VOTES = frozenset(
     {
@@ -40,6 +39,7 @@ _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| v�
 """A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
 _OF_DECLARATION = r"(?:khai|tự chấm)(?: \w+){0,5} (?:bao nhiêu|mấy|gì|thế nào)"
 _OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|không)"
+_IS_SEEN = r"(?:khác|ai|trưởng) (?:có )?(?:nhìn )?(?:thấy|biết)(?: \w+){0,3} không"
 _CHANGING_SHEET = "rút|thu hồi|lấy lại|hủy|sửa|chỉnh|bổ sung|nộp lại"
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
@@ -50,8 +50,23 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         return intent
     if _orders_vote(facts, sentence, intent):
         return "quick_vote"
+    intent = _choose_by_subject(facts, sentence, intent)
     choose = _choose_among_questions if grammar.is_question(sentence) else _choose_among_orders
     return _choose_by_state(facts, sentence, choose(facts, sentence, intent))
+
+
+def _choose_by_subject(facts: Facts, sentence: Sentence, intent: str) -> str:
+    """Tell the sheet from the report, and a running vote from its result or its secrecy."""
+    match intent:
+        case "report_deadline" if sentence.find("gửi|nộp") and facts.unsent:
+            return intent if "report" in _list_concepts(sentence) else "deadline"
+        case "turnout" | "run_vote" if sentence.find("kiểm phiếu xong|kết quả"):
+            return "vote_results" if facts.voted and not facts.votes else intent
+        case "ranking" if sentence.find("^results?$") and facts.voted:
+            return "vote_results"  # as `/results` does
+        case "vote" if sentence.find(_IS_SEEN) and not sentence.find(STATES_CHOICE):
+            return "rule_secrecy"
+    return intent
 
 
 def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:

@@ -12,7 +12,7 @@ from handlers.intents.commands.slot_filling import read_command
 from handlers.intents.definitions import ITEM, UNIT, IntentTarget, load_intents
 from handlers.intents.disambiguation import takes_objection_back
 from handlers.intents.facts import Facts
-from handlers.intents.fields.item_answers import link_proposal
+from handlers.intents.fields.item_answers import is_supposed, link_proposal
 from handlers.intents.follow_ups import (
     OWN_UNIT,
     LastQuestion,
@@ -21,9 +21,10 @@ from handlers.intents.follow_ups import (
 )
 from handlers.intents.parsing import grammar, names
 from handlers.intents.parsing.dates_and_times import TIMES
+from handlers.intents.parsing.english_points import find_stated_points
 from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
 from handlers.intents.parsing.sentence import Sentence
-from handlers.intents.parsing.slots import THEM
+from handlers.intents.parsing.slots import THEM, mark_slots
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.period_requests import link_named_period
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, link_rules
@@ -52,6 +53,7 @@ ANY_UNIT = "ai|(?:đơn vị|bên|bảng|xã|trường|viện) nào"
 _STAND_IN = "(?:đi|họp|dự|bỏ phiếu|biểu quyết) thay|ủy quyền"
 _SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
 """Regional endings of an order, which elsewhere end a question."""
+_ASKS_POLITELY = "^(?:please )?(?:(?:can|could|may|might|would) (?:we|you|it)|could|any chance)"
 _IF_OF_ORDER = "^nếu(?= .+ thì (?:nhắc|giục|gia hạn|trả))"
 """This “if” begins the condition of an order, and no question."""
 _ANSWERING = ("ask.answer", "ask.rule", "ask.guide")
@@ -95,6 +97,8 @@ class Request:
     """The text asks to leave the item on screen for later."""
     dictated: str = ""
     """The part of the text that is meant for the field which the first offer opens."""
+    is_likelier_remark: bool = False
+    """It gets choices, but more likely asks for nothing."""
 
     @property
     def is_understood(self) -> bool:
@@ -138,7 +142,10 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     """Read a sentence as if its intent were known. What it names is noted in `facts`."""
     plain = Request(text=sentence.typed)
     is_question = grammar.is_question(sentence)
-    if not is_question and (proposal := link_proposal(facts, sentence, last, intent)):
+    if not is_question and (
+        proposal := link_proposal(facts, sentence, last, intent)
+        or _link_stated_points(facts, sentence, last, intent)
+    ):
         return replace(plain, offers=(proposal,), is_sure=True, intents=("correct",))
     if intent not in load_intents():
         remark = Remark(intent) if intent in list(Remark) else None
@@ -160,7 +167,7 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
         offers = _offer_command(facts, command, intent)
         *_, ending = sentence.split(",|;")
         is_asked = grammar.is_question(ending.drop(_IF_OF_ORDER)) and not (
-            command.text or ending.typed.endswith(_SOFTENING)
+            command.text or ending.typed.endswith(_SOFTENING) or ending.find(_ASKS_POLITELY)
         )
         return replace(
             plain, command=command, offers=offers, is_question=is_asked, unused=(*leftovers,)
@@ -169,6 +176,22 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     if links := link_rules(facts, sentence, last, intent):
         return replace(plain, offers=links, is_sure=not links[1:], is_question=True)
     return _offer_target(facts, sentence, plain, intent, guide)
+
+
+def _link_stated_points(
+    facts: Facts, sentence: Sentence, last: LastQuestion, intent: str
+) -> Button | None:
+    """Return the button that proposes the points of a freely worded English sentence."""
+    stated = find_stated_points(sentence) if intent in ("item", "correct", "answer") else None
+    if stated is None or is_supposed(sentence) or {*sentence.list_values(UNIT)} - {facts.unit}:
+        return None
+
+    shown = last.item if intent == "answer" else 0
+    number = find_item_subject(facts, stated.clause) or shown
+    item = facts.get_item(number) if number else None
+    if item is None or not item.is_given or sentence.find(ITEM):
+        return None
+    return link_proposal(facts, mark_slots(facts, f"{item.code} {stated.points}"), last, "item")
 
 
 def _offer_target(
@@ -188,6 +211,8 @@ def _offer_target(
     if link.to.startswith("sheet.item") and sentence.find(_EDITS_ITEM):
         link = button(link.label, *link.to.split(":"), *TO_EDIT)
     dictated = _quote_after_item(sentence) if link.to.startswith(_DICTATED_TO) else ""
+    if link.to.startswith("appraisal.item") and (stated := find_stated_points(sentence)):
+        dictated = " because ".join(filter(None, (stated.points, stated.reason)))
     return replace(
         plain,
         offers=(link,),
@@ -246,8 +271,16 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     key = _add_named_review(sentence, key) if intent == "next_meeting" else key
     # In a supposed result, “hồi tháng 6” tells when it happened, and names no period.
     facts.focus(tuple(dict.fromkeys(units)), "" if intent == "what_if" else key)
+    _note_item(facts, sentence, last, intent)
+
+
+def _note_item(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str) -> None:
+    """Note the item that the sentence names by its code or in words, or points back to."""
     if codes := sentence.list_values(ITEM):
         facts.named_item = facts.find_item(codes[0], last.beside)
+    elif intent == "appraise" and sentence.is_english:
+        stated = find_stated_points(sentence)
+        facts.named_item = find_item_subject(facts, stated.clause if stated else sentence)
     elif intent in _OF_ITEM and not facts.named_item:
         is_short = intent == "item" and not sentence.tokens[_SHORT:]
         points_back = sentence.find("(?:mục|tiêu chí|vào|cái|chỗ) (?:này|đó|đấy|ấy)")

@@ -70,9 +70,8 @@ def read_as_request(facts: Facts, sentence: Sentence, last: LastQuestion) -> Req
 def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Guess]:
     """Classify a sentence, in which the own unit's name means “we”."""
     is_only_own = sentence.list_values(UNIT) == [facts.unit] and sentence.tokens[1:]
-    tokens = (
-        x._replace(word="tôi") if is_only_own and x.word == UNIT else x for x in sentence.tokens
-    )
+    we = "our" if sentence.is_english else "tôi"
+    tokens = (x._replace(word=we) if is_only_own and x.word == UNIT else x for x in sentence.tokens)
     wording = replace(sentence, tokens=tuple(tokens))
     if pause := wording.find(rf"để (?P<self>{PERSON}) .+ đã(?: nhé| ;)*$"):
         wording = wording.merge(
@@ -85,9 +84,10 @@ def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list
             () if sentence.find(f"{UNIT}|{EVERYBODY}") else ("quiet", "excuse", "later", "skip")
         )
         factors |= dict.fromkeys(("refusal", *of_self), DECISIVE_WEIGHT)
-    if (
-        sentence.find(STATES_CHOICE) and facts.votes
-    ):  # a choice must not end up in a command or a route
+    # A choice must not end up in a command or a route.
+    if sentence.find(STATES_CHOICE) and facts.votes:
+        if sentence.is_english:  # its model can be too sure for any factor
+            return [Guess("vote", 1.0), Guess(ANSWER, 0.0)]
         factors["vote"] = DECISIVE_WEIGHT
     odds = {label: x * factors.get(label, 1) for label, x in guesses}
     total = sum(odds.values())
@@ -153,5 +153,6 @@ def _offer(
         offers=tuple(offers),
         intents=tuple(intents),
         remark=None if offers or not ranked else ranked[0].remark,
+        is_likelier_remark=sum(x.certainty for x in ranked if x.remark or x.is_refusal) > 1 / 2,
         text=sentence.typed,
     )

@@ -58,7 +58,7 @@ def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
 def _is_vote_order(turn: Turn, request: Request) -> bool:
     """Say whether a text reads as an order for a vote, or only begins like one."""
     if request.intents or request.is_settled:
-        return request.intents[:1] == ("quick_vote",)
+        return request.intents[:1] == ("quick_vote",) and not request.is_likelier_remark
     # While a vote is open, it may well be the writer's choice.
     return bool(Sentence.read(turn.text).find(f"^(?:{VOTE_VERB})")) and not Facts(turn).votes
 
@@ -73,7 +73,7 @@ def serve_likely_vote_order(turn: Turn, requests: list[Request]) -> Screen | Non
         return None
     facts = Facts(turn)
     # While a vote is open, a stray sentence may well be somebody's choice.
-    if facts.votes:
+    if facts.votes or first.is_likelier_remark:
         return None
     if has_own_decisions(turn, facts.cluster):
         return render_vote_order(turn, first)

@@ -8,10 +8,18 @@ import pytest
 
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.classifier.feature_table import FeatureTable, pack_table
-from handlers.intents.classifier.models import classify, find_joint, find_parts, locate_model
+from handlers.intents.classifier.models import (
+    OWN_REMINDER,
+    UNITS_REMINDER,
+    classify,
+    find_joint,
+    find_parts,
+    locate_model,
+)
 from handlers.intents.classifier.network import Network, pack_network
 from handlers.intents.definitions import load_intents
 from handlers.intents.parsing.sentence import Sentence
+from tests.intents.training.english import load_english_examples, vary_example
 from tests.intents.training.examples import load_examples, spell_out
 
 NO_INTENT = {*Remark, "refusal", "other", "answer", "skip"}
@@ -33,6 +41,31 @@ def test_the_classifier_still_reads_the_examples_that_it_was_trained_on():
     ]
 
     assert sum(right) >= 0.95 * len(sample)
+
+
+def test_the_english_classifier_knows_todays_intents_and_reminders():
+    known = {guess.label for guess in classify(Sentence.read("when is the deadline"))}
+
+    assert known == {*load_intents(), *NO_INTENT, OWN_REMINDER, UNITS_REMINDER}
+
+
+def test_the_english_classifier_still_reads_the_examples_that_it_was_trained_on():
+    rng = Random(2)  # noqa: S311 - the same sample each time
+    sample = [vary_example(example, rng) for example in rng.sample(load_english_examples(), 200)]
+    right = [
+        classify(spell_out(example, rng)[0], example.context)[0].label == example.labels[0]
+        for example in sample
+    ]
+
+    assert sum(right) >= 0.9 * len(sample)
+
+
+def test_a_sentence_is_english_by_its_own_words_and_not_by_names_or_loans():
+    english = ["has Hải quan submitted", "I choose my own", "remind me thu 9am"]
+    vietnamese = ["deadline khi nao", "the a", "hanj noopj", "thông báo: the office is closed"]
+
+    assert [text for text in english + vietnamese if Sentence.read(text).is_english] == english
+    assert Sentence.read("I choose my own").line == "i choose my own"
 
 
 def test_a_stored_network_gives_the_probabilities_of_its_weights():

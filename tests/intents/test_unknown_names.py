@@ -34,6 +34,7 @@ RIVERSIDE = "Riverside Commune"
         ("thông báo nghỉ cho Tết Dương lịch từ 1/1", []),
         ("thông báo riêng cho Vĩnh Khang mai gửi số liệu", ["Vĩnh Khang"]),
         ("thông báo lần nữa cho Vĩnh Khang: mai gửi số liệu", ["Vĩnh Khang"]),
+        ("nhắc laggards", []),
         ("nhắc nhóm chưa nộp", []),
         ("hạn nộp của Cụm là bao giờ", []),
         ("lùi hạn nộp vì chờ số liệu của Vĩnh Khang", []),

@@ -1,4 +1,7 @@
-"""Load the trained models, and ask them for a sentence's intent, free text and second request."""
+"""Load the trained models, and ask them for a sentence's intent, free text and second request.
+
+English sentences have small models of their own, and only this module chooses between them.
+"""
 
 import math
 from collections.abc import Sequence
@@ -10,6 +13,7 @@ from operator import add
 from pathlib import Path
 from threading import Lock
 
+from handlers.intents.classifier import english_features as english
 from handlers.intents.classifier.features import (
     describe_halves,
     describe_sentence,
@@ -17,6 +21,7 @@ from handlers.intents.classifier.features import (
     list_words,
 )
 from handlers.intents.classifier.network import Guess, Network
+from handlers.intents.definitions import load_intents
 from handlers.intents.parsing.sentence import BREAKS, Sentence
 
 SECOND = "B-second"
@@ -25,10 +30,13 @@ ANSWER = "answer"
 """The label of a text that is meant for the open field, or else for nobody."""
 PAIR = "two"
 """The label of a message with two requests."""
+OWN_REMINDER, UNITS_REMINDER = "remind_me", "remind_later"
+"""The labels of English requests for a reminder at a given time."""
 SURE = 0.8
 """The probability from which a reading is served; below it, the bot offers choices."""
 _UNLIKELY = 0.02
 _DOUBTFUL = 0.2
+_LINKS = frozenset({"and", "also", "then", "plus"})
 
 
 class FreeTextKind(StrEnum):
@@ -82,6 +90,9 @@ def _load_tagger(name: str) -> Tagger:
 
 def classify(sentence: Sentence, context: str = "") -> list[Guess]:
     """Rank the labels of a sentence. `context` is the last question, or the kind of open field."""
+    if sentence.is_english:
+        return _load_network("english_intents").rank(english.describe_sentence(sentence, context))
+
     network = _load_network("intents")
     words = [word for word in list_words(sentence) if word not in BREAKS]
     if 2 * sum(map(network.knows, words)) < len(words):  # it would only guess
@@ -96,8 +107,13 @@ def is_familiar(words: str) -> bool:
 
 def find_parts(sentence: Sentence, intent: str) -> dict[FreeTextKind, list[range]]:
     """Return the runs of tokens of each kind of free text in a command."""
-    tagger = _load_tagger("parts")
-    words = describe_words(sentence, intent)
+    if sentence.is_english:
+        tagger = _load_tagger("english_parts")
+        words = english.describe_words(sentence, intent)
+    else:
+        tagger = _load_tagger("parts")
+        words = describe_words(sentence, intent)
+
     tags = tagger.tag(words)
     if not any(tag.endswith(FreeTextKind.TEXT) for tag in tags):
         # A doubtful reason is shown on the confirmation, while a dropped one goes unnoticed.
@@ -121,6 +137,9 @@ def find_joint(sentence: Sentence) -> tuple[int, float]:
 
     The tagger finds the place well; whether both halves ask for something takes all their words.
     """
+    if sentence.is_english:
+        return _find_english_joint(sentence)
+
     weights = _load_tagger("joints").weigh_tag(describe_words(sentence), SECOND)
     joint = max(range(1, len(weights)), key=weights.__getitem__)
     tagged = min(sum(weights), 0.99)
@@ -129,3 +148,24 @@ def find_joint(sentence: Sentence) -> tuple[int, float]:
     judged = dict(_load_network("pairs").rank(describe_halves(sentence, joint)))[PAIR]
     odds = math.sqrt(tagged / (1 - tagged) * judged / (1.001 - judged))
     return joint, odds / (1 + odds)
+
+
+def _find_english_joint(sentence: Sentence) -> tuple[int, float]:
+    """Find the first clause before which and from which on the words are clear requests.
+
+    Without “and” or a question before it, a clause may only give the reason for the other one.
+    """
+    is_one_request = _weigh_request(sentence) >= SURE
+    words = [token.word for token in sentence.tokens]
+    for joint in range(2, len(words) - 1):
+        is_linked = words[joint] in _LINKS or words[joint - 1] == "?"
+        if is_linked or (words[joint - 1] in BREAKS and not is_one_request):
+            halves = (sentence.cut(0, joint), sentence.cut(joint))
+            if (likelihood := min(map(_weigh_request, halves))) >= SURE:
+                return joint, likelihood
+    return 1, 0
+
+
+def _weigh_request(sentence: Sentence) -> float:
+    label, probability = classify(sentence)[0]
+    return probability if label in load_intents() else 0

@@ -75,6 +75,11 @@ _EXCEPT = (
     "(?:ngoại )?trừ|except(?: for)?|apart from|but not"
     "|(?:(?<=everyone )|(?<=everybody )|(?<=all ))but"
 )
+_SALUTATION = (
+    r"^(?:dear|hello|good morning|this is)(?: [a-z]+){1,3}(?= [,;])|[a-z]+ [a-z]+ here(?= [,;])"
+    r"|(?:regards|thanks|thank you|sincerely) [,;](?: [a-z]+){1,3}(?: ;)?$"
+)
+"""A name in these words is the reader's or the writer's, and no part of the order."""
 _NOON = 12
 _DAY_MINUTES = 24 * 60
 _ABOUT_CALLED_MEETING = (
@@ -157,7 +162,7 @@ def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str
         recognised = list_second_thoughts(frame.text) or recognised
     rest = replace(frame, tokens=tuple(x for x in frame.tokens if x.value is None))
     used = r"[0-9]\S*|không|đừng" if command.hours else "[0-9]+ (?:đơn vị|bên)|lần [0-9]"
-    return find_leftovers(rest.drop(used).list_runs(), recognised)
+    return find_leftovers(rest.drop(used).drop(_SALUTATION).list_runs(), recognised)
 
 
 def _list_unused_times(facts: Facts, command: Command, frame: Sentence) -> list[str]:
@@ -365,7 +370,8 @@ def _read_objection(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
 
 def _read_announcement(facts: Facts, wording: Wording, last: LastQuestion) -> Command | None:
     command = Command(Verb.ANNOUNCE, text=wording.quote_message())
-    command = fill_units(facts, command, wording.frame, last)
+    addressed = wording.frame.drop(f"(?<=thông báo )của {STRANGER}")  # that is its author
+    command = fill_units(facts, command, addressed, last)
     return None if command.is_blank else command
 
 

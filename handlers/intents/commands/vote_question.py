@@ -36,7 +36,8 @@ _DENIED_MANNER = r"(?:không|đừng|khỏi)(?: \w+){0,3} (?:kín|ẩn danh|côn
 _HIDDEN_NAMES = r"(?:ẩn|giấu|(?:không|đừng) \w+) tên"
 _BEFORE_MANNER = f"(?:{VOTE_VERB}|bầu|phiếu|cần|phải|để|a|need|for|to be|make it)"
 _SECRECY = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|{_SECRET}"
-_ANY_MANNER = f"{_SECRECY}|giơ tay|công khai(?: tên)?"
+_BY_NAME = "named|by name|(?:with )?names (?:shown|recorded|visible)"
+_ANY_MANNER = f"{_SECRECY}|{_BY_NAME}|giơ tay|công khai(?: tên)?"
 _ANSWERS = (
     "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?|yes(?: or)? no"
 )
@@ -48,7 +49,7 @@ _ORDER_WORDS = (
     f"{VOTE_VERB}|{_ANY_MANNER}|{_ANSWERS}|{_COURTESY}|{_USUAL_MANNER}"
     "|các (?:xã|trường|viện|thành viên)|cụm|khối|tập thể|ý kiến|phiếu|trả lời|hình thức|bằng"
     "|thời lượng|lần|nay|mở|tạo|lập|để|hỏi|coi|câu|chuyện|:"
-    "|about|whether|to|for|asking|question|among|units|cluster|named|open|(?:make |keep )?it"
+    "|about|whether|to|for|asking|question|among|units|cluster|open|(?:make |keep )?it"
     f"|in(?= {MINUTES}| {SPAN})"
 )
 _LINK = (
@@ -57,10 +58,18 @@ _LINK = (
 )
 """Where the tagger begins a question right after one of these, it is believed."""
 _PUT_TO_VOTE = r"put (?!a question)(?P<matter>\S+ [^:]+?) to (?:a|the)(?: \S+)? vote(?! :)"
-_ENGLISH_CHOICE = re.compile(
-    r"(?P<question>.+?)(?:[,.;]? (?:with )?(?:the )?(?:options|choices|candidates)(?: are:?|:)"
-    r"|(?:(?<=\?)|:)(?=[^:?]+ or (?!not?\b|more\b|less\b))) (?P<options>[^:?\n]+)\??",
-    re.IGNORECASE,
+_OPTIONS = r" (?P<options>[^:?\n]+)\??"
+_ANNOUNCED_OPTIONS = re.compile(
+    r"(?i)(?P<question>.+?)[,.;]? (?:with )?(?:the )?(?:options|choices|candidates)(?: are:?|:)"
+    + _OPTIONS
+)
+_ALTERNATIVES = re.compile(
+    r"(?i)(?P<question>.+?)(?:(?<=\?)|:|(?<=\w{4})\.| [-–])"
+    r"(?=[^:?]+ (?:or|/) (?!not?\b|more\b|less\b))" + _OPTIONS
+)
+_CANDIDATES = re.compile(
+    r"(?i)(?P<question>.*\b(?:elect|choose|pick)\b.*?)"
+    r"(?:,? (?:from|out of|among|between)|,(?=.+,.+ or ))" + _OPTIONS
 )
 _LONGEST_OPTION = 4
 """In words. A longer one may be a clause of the question."""
@@ -90,6 +99,7 @@ def widen_question(wording: Wording) -> Wording:
         is_apart = clause.stop <= start or clause.start >= end
         is_term = is_apart and mentions_majority_or_seats(words.typed)
         is_order = _ends_order(words) or words.find(_SECRECY)
+        is_order = is_order or (sentence.is_english and _gives_deadline(words))
         continues = (is_ordered_first or matter) and clause.start >= end and not is_order
         if is_term or continues:
             question.append(clause)
@@ -109,11 +119,15 @@ def quote_question(wording: Wording) -> str:
 
 def put_options_on_lines(question: str) -> str:
     """Give each option of “the venue: Hue, Vinh or Da Lat” its line; leave other texts whole."""
-    match = _ENGLISH_CHOICE.fullmatch(question)
+    matches = (x.fullmatch(question) for x in (_ANNOUNCED_OPTIONS, _ALTERNATIVES, _CANDIDATES))
+    match = next(filter(None, matches), None)
     if match is None or re.search(r"[.;] | or .*,", match["options"]):
         return question
 
-    options = re.split(",? or |, | / ", match["options"])
+    listed = match["options"]
+    if listed.count(" and ") == 1 and not re.search(" or | / ", listed):
+        listed = re.sub(",? and (?!.*,)", ", ", listed)
+    options = re.split(",? or |, | / ", listed)
     are_short = all(len(option.split()) <= _LONGEST_OPTION for option in options)
     if not (options[1:] and are_short) or " and " in options[-1]:
         return question

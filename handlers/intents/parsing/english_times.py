@@ -15,9 +15,25 @@ Readers = dict[str, Callable[[re.Match[str]], object]]
 WEEKDAY = r"(?:mon|tues|wednes|thurs|fri|satur|sun)day"
 PARTS = {"morning": "sang", "afternoon": "chieu", "evening": "toi", "tonight": "toi"}
 
-_NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten")
-_NUMBER = rf"[0-9]{{1,3}}|{'|'.join(_NUMBERS)}"
-_COUNT = rf"(?P<count>{_NUMBER}|an?|another)(?: more| extra)?"
+_SHORT_DAYS = {
+    "monday": "mon",
+    "tuesday": "tue tues",
+    "wednesday": "wed weds",
+    "thursday": "thu thur thurs",
+    "friday": "fri",
+    "saturday": "sat",
+    "sunday": "sun",
+    "tomorrow": "tmr tmrw tmw tomorow tommorow tommorrow",
+}
+FULL_DAYS = {short: day for day, forms in _SHORT_DAYS.items() for short in forms.split()}
+"""These hold only in an English sentence: “thu” and “mon” are also Vietnamese."""
+
+NUMBER_WORDS = (
+    *("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven"),
+    *("twelve", "thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen"),
+)
+_NUMBER = rf"[0-9]{{1,3}}|{'|'.join(NUMBER_WORDS)}"
+_COUNT = rf"(?P<count>{_NUMBER}|an?|another)(?: more| extra| further| additional)?"
 _LEAD = "(?:(?<=on )|(?<=by )|(?<=to )|(?<=until )|(?<=till )|(?<=before ))"
 _DATE_LEAD = re.compile(r"\b(?:on|by|to|until|before|for|is) $", re.IGNORECASE)
 _WEEKDAY_BEFORE = rf"(?:(?:this |next )?(?P<weekday>{WEEKDAY})(?: ,)? )?"
@@ -39,7 +55,7 @@ def _read_count(match: re.Match[str]) -> int:
     count = match["count"].lower()
     if count.isdecimal():
         return int(count)
-    return _NUMBERS.index(count) + 1 if count in _NUMBERS else 1
+    return NUMBER_WORDS.index(count) + 1 if count in NUMBER_WORDS else 1
 
 
 def _read_date(match: re.Match[str]) -> str | None:
@@ -57,12 +73,18 @@ def _read_clock(match: re.Match[str]) -> Hour | None:
     return read_hour(f"{hour}:{match['minute'] or '00'}" + (f" {half}m" if half else ""))
 
 
+def _read_half_past(match: re.Match[str]) -> Hour | None:
+    return read_hour(f"{_read_count(match)}:30 {match['half'] or ''}".strip())
+
+
 HOURS: Readers = {
+    f"half past (?P<count>{_NUMBER})(?: (?P<half>[ap]m))?": _read_half_past,
     # Without diacritics, the lunar “tháng 2 âm” looks like an hour.
     rf"(?<!tháng )(?<!mùng )(?<!ngày ){_CLOCK} (?P<half>[ap])(?:m(?! lịch)| \. m(?: \.)?)": (
         _read_clock
     ),
     rf"{_CLOCK} o['’]?clock": _read_clock,
+    f"{_CLOCK}(?= (?:in the|this) (?:morning|afternoon|evening)| tonight| at night)": _read_clock,
     rf"(?<=\bat ){_CLOCK}(?= (?:{_AFTER_HOUR})\b)": _read_clock,
     f"(?:{_AFTER_DAY}){_CLOCK}": _read_clock,
     "(?:12 )?(?:noon|midday)": lambda _: Hour(12),
@@ -88,7 +110,8 @@ DAYS: Readers = {
 SPANS: Readers = {
     # “a day” is left out: without diacritics it is “ạ đây”.
     f"(?!an? day){_COUNT} days?": lambda match: _read_count(match) or None,
-    f"{_COUNT} weeks?": lambda match: _read_count(match) * _WEEK_DAYS or None,
+    "a fortnight": lambda _: 2 * _WEEK_DAYS,
+    f"{_COUNT} week(?:['’]?s)?": lambda match: _read_count(match) * _WEEK_DAYS or None,
 }
 MINUTES: Readers = {
     "half an hour": lambda _: 30,

@@ -1,6 +1,7 @@
 """Split a request for a reminder into whom to remind, when, and the words to bring back.
 
 Rules read it instead of the classifier: it has one verb, and its words may be about anything.
+English has many verbs for it, so its models read what these rules cannot.
 """
 
 import re
@@ -10,6 +11,7 @@ from dataclasses import dataclass, replace
 from handlers.intents.definitions import UNIT
 from handlers.intents.parsing import dates_and_times as times
 from handlers.intents.parsing import grammar
+from handlers.intents.parsing.english_reminders import WordedReminder, split_reminder
 from handlers.intents.parsing.kinship_terms import KINSHIP_TERM, may_begin_with_name
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
 from handlers.intents.parsing.review_distances import mark_other_distances, mark_review_distances
@@ -147,7 +149,16 @@ _REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?=
 _OF_OTHER_TIME = "trước|hạn|hạn là|chậm nhất|từ|của|cho|số|by|before|until|due|is"
 _LIMIT_OF_SERIES = rf"^(?:(?:bắt đầu|kể|từ|cho|đến|tới|hết|trong) )+{_TIME_PHRASE}$"
 _MISSPELT_VERB = re.compile(r"nh(?:[aăâáấặằ]c|ắ[tk]|ắcc|aw?cs|awsc)")
-_SPLIT_VERB = re.compile(r"(?i)(?<!to )\b(?:send|give) ((?:\w+ ){0,5}\w+) a (?:reminder|nudge)\b")
+_ONLY_SPOKEN_OF = (
+    r"(?:dont|do not|never|no need)(?! let| forget| want to forget)|stop|did|didnt|why"
+)
+"""An own reminder is set at once, so these words outweigh the models."""
+_ASKS_FOR_ME = (
+    rf"(?:^|(?:[,;:?]|please|pls|you|so|and|just|{_TIME}) )[a-z]+(?<!ed)(?: at| to)? me"
+    r"|remind|(?:a|an|set) (?:reminder|alarm|alert|nudge)|^reminder|me forget|make sure|to self"
+)
+"""The form of an order. Without it, as in “Anna rang me at 9”, the bot asks before it sets one."""
+_CHANGES_ORDER = r"(?:except|apart from|but not|unless|who|whoever) [^,;]+|[0-9]\S*"
 _AT_ONCE = r"(?:(?:ngay|luôn|gấp) )?(?:ngay|luôn|gấp|bây giờ)"
 _GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: tiếp| nốt| sau)?|tiếp tục"
 _CANCEL = r"hủy|xóa|bỏ|cancel|delete|(?:dừng|ngừng|tắt)(?= lời nhắc)"
@@ -158,7 +169,55 @@ def read_reminder_request(
     text: str, load_units: Callable[[], Sequence[MemberUnit]]
 ) -> ReminderRequest | None:
     """Read a request for a reminder; None for any other text, or for the standard reminder now."""
-    parts = _split_at_verb(_read_sentence(text).drop(_REFUSAL_BEFORE_REQUEST))
+    sentence = _read_sentence(text)
+    request = _read_by_verb(sentence, load_units)
+    is_whole = request and request.when.tokens and not request.lacks_addressee
+    if is_whole or not sentence.is_english or not _mark_times(sentence).find(_TIME):
+        return request
+
+    worded = split_reminder(mark_units(sentence, load_units()))
+    return (_read_worded(worded) if worded else None) or request
+
+
+def _read_worded(worded: WordedReminder) -> ReminderRequest | None:
+    """Read the time and the addressees of a reminder that the models found; None without a time."""
+    order = _mark_times(worded.order)
+    message = _mark_times(worded.message)
+    when = order.cut(0, 0)
+    doubts = []
+    for match in compile_pattern(_TIME_PHRASE).finditer(order.line):
+        phrase = order.extract(match)
+        if order.cut(0, order.locate(match)[0]).find(f"(?:{_OF_OTHER_TIME}|till)$"):
+            continue
+        if times.adds_to_time(when, phrase):
+            when = replace(when, tokens=when.tokens + phrase.tokens)
+        else:
+            doubts.append(phrase.typed)
+    if not when.tokens or order.find(_ONLY_SPOKEN_OF):
+        return None
+
+    if unused := order.find(_CHANGES_ORDER):
+        doubts.append(order.extract(unused).typed)
+    leftovers = (*doubts, *_list_leftovers(when, order.cut(0, 0), message))
+    units = tuple(order.list_values(UNIT))
+    if worded.is_for_units and (units or order.find(f"{_EVERYBODY}|all|every|cluster")):
+        request = _address_units(order.cut(0, 0), when, message)
+        return replace(request, units=units, leftovers=leftovers)
+
+    is_own = bool(order.find(_ASKS_FOR_ME)) and not (worded.is_for_units or units)
+    return ReminderRequest(
+        when,
+        _quote_words(message),
+        is_explicit=is_own,
+        leftovers=leftovers,
+        lacks_addressee=not is_own,
+    )
+
+
+def _read_by_verb(
+    sentence: Sentence, load_units: Callable[[], Sequence[MemberUnit]]
+) -> ReminderRequest | None:
+    parts = _split_at_verb(sentence.drop(_REFUSAL_BEFORE_REQUEST))
     if parts is None:
         return None
     before, verb, after = parts
@@ -169,8 +228,7 @@ def read_reminder_request(
 
 def _read_sentence(text: str) -> Sentence:
     """Split a text into words, and mend the spelling of “nhắc tôi”."""
-    text = _SPLIT_VERB.sub(r"remind \1", _MINUTES_MARK.sub(" phút", text))
-    sentence = Sentence.read(text)
+    sentence = Sentence.read(_MINUTES_MARK.sub(" phút", text))
     if sentence.find(f"{_COULD_YOU}(?: please)? (?:{_VERB})"):  # its question mark asks nothing
         sentence = sentence.drop(r"\?$")
     tokens = list(sentence.tokens)

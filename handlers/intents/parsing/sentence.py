@@ -12,7 +12,9 @@ from itertools import pairwise
 from typing import Any, NamedTuple, Self
 from unicodedata import normalize
 
+from handlers.intents.classifier import language
 from handlers.intents.definitions import load_matcher
+from handlers.intents.parsing.english_times import FULL_DAYS
 from handlers.intents.parsing.regional_words import find_standard_words
 from models.shared.text import allow_bare_letters, fold_text
 
@@ -54,17 +56,20 @@ class Sentence:
 
     text: str
     tokens: tuple[Token, ...]
+    is_english: bool = False
+    """The language of the whole text, which decides the models that read it."""
 
     @classmethod
     def read(cls, text: str) -> Self:
         """Split a text, spelling out short forms and replacing regional words."""
         text = normalize("NFC", text)
+        is_english = language.is_english(text)
         tokens = (
             Token(word, *match.span())
             for match in _TOKEN.finditer(text)
-            for word in _normalise_token(match)
+            for word in _normalise_token(match, is_english=is_english)
         )
-        return cls(text, tuple(tokens))
+        return cls(text, tuple(tokens), is_english)
 
     @cached_property
     def line(self) -> str:
@@ -142,6 +147,8 @@ class Sentence:
         tokens = []
         for token in self.tokens:
             typed = self.text[token.start : token.end].strip().lower()
+            if self.is_english:
+                typed = FULL_DAYS.get(typed, typed)
             tokens.append(token._replace(word=typed) if typed and token.value is None else token)
         return replace(self, tokens=tuple(tokens))
 
@@ -181,12 +188,14 @@ class Sentence:
             yield self.cut(start)
 
 
-def _normalise_token(match: re.Match[str]) -> tuple[str, ...]:
+def _normalise_token(match: re.Match[str], *, is_english: bool) -> tuple[str, ...]:
     typed = match[0].lower()
     if match["sign"]:
         return (typed if typed in BREAKS else "," if typed in "-–" else ";",)
     if match["literal"]:
         return (match["literal"].lower(),)
+    if is_english and (word := language.drop_apostrophes(typed)) in language.load_english_words():
+        return (word,)  # “own” and “choose” hold no Telex keys
     if standard := find_standard_words(match):
         return standard
     spelt = load_matcher().split(typed)

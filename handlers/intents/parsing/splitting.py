@@ -122,7 +122,7 @@ def _read_dictation(facts: Facts, text: str, last: LastQuestion) -> Request:
     if len(text) > LONGEST_DICTATED:
         return Request()
     beginning = mark_slots(facts, text[: LONGEST // 2])
-    sentence = Sentence(beginning.text + text[LONGEST // 2 :], beginning.tokens)
+    sentence = replace(beginning, text=beginning.text + text[LONGEST // 2 :])
     request = read_as_request(facts, sentence, last)
     return request if request.command and request.command.verb is Verb.ANNOUNCE else Request()
 
@@ -136,7 +136,7 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
         return []
     start = sentence.cut(0, joint)
     rest = sentence.cut(joint)
-    is_list = start.find(f"{UNIT}$") and rest.find(f"^(?:và|với) {UNIT}")
+    is_list = start.find(f"{UNIT}$") and rest.find(f"^(?:và|với|and) {UNIT}")
     if is_list or (rest.find("^nếu") and not grammar.is_question(rest.cut(1))):
         return []  # a condition belongs to the request before it
     # Without the rest of the text, a dictated message ends where the second request begins.

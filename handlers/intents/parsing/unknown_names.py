@@ -4,6 +4,7 @@ import re
 from itertools import pairwise, takewhile
 
 from handlers.intents.classifier.features import list_words
+from handlers.intents.classifier.language import load_english_words
 from handlers.intents.classifier.models import is_familiar
 from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.parsing.names import STRANGER
@@ -25,7 +26,6 @@ _BEFORE_NAME = (
 _AFTER_NAME = r"^(?:$|[;?]|nộp|đã|được|đến|thêm|nhé|to|until|by|submit|submitted|sent)"
 """The words before which a name is recognised although no capital shows it."""
 _AFTER_UNIT = f"{UNIT} (?:và|and)"
-_NEVER_A_NAME = re.compile("(?:any|some|no)(?:body|one)|please|kindly")
 
 
 def mark_unknown_name(sentence: Sentence) -> Sentence:
@@ -49,7 +49,7 @@ def _list_ends(sentence: Sentence, pattern: str) -> list[int]:
 
 
 def _is_plain_word(token: Token) -> bool:
-    return token.value is None and token.word.isalpha() and not _NEVER_A_NAME.fullmatch(token.word)
+    return token.value is None and token.word.isalpha()
 
 
 def _count_capitalised(sentence: Sentence, start: int) -> int:
@@ -58,6 +58,9 @@ def _count_capitalised(sentence: Sentence, start: int) -> int:
     typed = (re.sub("['’]s$", "", sentence.text[token.start : token.end]) for token in tokens)
     length = len(list(takewhile(str.istitle, typed)))
     if length == 1 and _begins_compound(sentence, start):
+        return 0
+
+    if sentence.is_english and sentence.cut(start).find("^(?:please|kindly)"):
         return 0
 
     words = list_words(sentence)[start : start + length]
@@ -83,6 +86,10 @@ def _count_unfamiliar(sentence: Sentence, start: int) -> int:
     stop = start + length
     is_plain = sum(map(_is_plain_word, sentence.tokens[start:stop])) == length
     if not (is_plain and sentence.cut(stop).find(_AFTER_NAME)):
+        return 0
+
+    may_be_english = sentence.is_english or length == 1
+    if may_be_english and sentence.tokens[start].word in load_english_words():
         return 0
 
     # Nearly every syllable is familiar by itself, so syllables are judged beside their neighbours.

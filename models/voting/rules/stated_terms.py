@@ -35,11 +35,14 @@ _SHARE = (
 )
 _ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
 _AGREE = r"(?:số )?(?:(?:đơn vị|phiếu|thành viên) )?(?:đồng ý|tán thành|nhất trí)"
+_NEEDS = r"(?:it |we )?(?:needs?|needing|requires|requiring)"
+_TO_CARRY = (
+    r"(?:majority|(?:is )?(?:needed|required)|must agree|in favou?r|to (?:pass|carry|agree))"
+)
 _SECRECY_CLAUSE = _compile_clause(f"{_SECRECY}|kín")
 _MAJORITY_CLAUSE = _compile_clause(
-    rf"(?:cần |(?:(?:it )?(?:needs|requires) )?(?:a )?(?={_SHARE} majority))"
-    rf"(?P<share>{_ANY_SHARE}(?= {_AGREE}| majority)|quá bán)"
-    rf"(?: {_AGREE}| majority(?: needed| required)?)?"
+    rf"(?:cần (?={_ANY_SHARE} {_AGREE}|quá bán)|{_NEEDS} (?:a )?|(?:a )?(?={_SHARE} {_TO_CARRY}))"
+    rf"(?P<share>{_ANY_SHARE}|quá bán)(?: {_AGREE}|(?: {_TO_CARRY})+)?"
 )
 
 _SECRET = _compile(rf"\b(?:{_SECRECY}|giấu tên|không (?:ghi tên|công khai)|secret (?:vote|poll))\b")
@@ -47,15 +50,27 @@ _NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|
 _STATED_SHARE = _compile(_ANY_SHARE)
 _HALF = r"quá bán\b|(?:by|needs a|absolute) majority"
 _MAJORITY = _compile(
-    rf"\b(?:(?:cần|needs|requires) (?:đạt |có )?{_ANY_SHARE}|{_SHARE} majority"
+    rf"\b(?:(?:cần|{_NEEDS}) (?:đạt |có )?{_ANY_SHARE}|{_SHARE} {_TO_CARRY}"
     rf"|{_ANY_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
     rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu)|{_HALF})"
 )
-_SEATS = _compile(r"\b(?:chọn|bầu|lấy)(?: ra| tối đa)? (?P<seats>0?[2-9]|hai|ba|bốn) \w+(?: vị)?")
+_SEATS = _compile(
+    r"\b(?:chọn|bầu|lấy|elect|choose|pick)(?: ra| tối đa)?"
+    r" (?P<seats>0?[2-9]|hai|ba|bốn|two|three|four) \w+(?: vị)?"
+)
 _COURTESIES = re.compile(r"(?:\W|\b(?:xin|tran trong|cam on|nhe|a|thanks|thank you)\b)*")
 SENTENCE_BREAK = re.compile(r"[^\WA-Z][.!] +\w")
 """In the last option of a line, this begins a remark. “TP. Huế” is an abbreviation."""
-_DIGITS = {"mot": "1", "hai": "2", "ba": "3", "bon": "4", "tu": "4"}
+_DIGITS = {
+    "mot": "1",
+    "hai": "2",
+    "ba": "3",
+    "bon": "4",
+    "tu": "4",
+    "two": "2",
+    "three": "3",
+    "four": "4",
+}
 _DEADLINE = _compile(
     r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|deadline(?! for| of)"
     r"|chốt(?= (?:lúc |trước )?[0-9]+ ?[hg:])"

@@ -18,18 +18,27 @@ from handlers.intents.classifier.features import (
 )
 from handlers.intents.classifier.models import PAIR, FreeTextKind, locate_model
 from handlers.intents.parsing.sentence import BREAKS
-from tests.intents.training.examples import Example, load_examples, spell_out, vary_english_examples
-from tests.intents.training.network import train_network
+from tests.intents.training import english
+from tests.intents.training.examples import (
+    Example,
+    list_singles,
+    load_examples,
+    spell_out,
+    tag_runs,
+    vary_english_examples,
+)
+from tests.intents.training.network import Recipe, train_network
 
+MODELS = ("language", "english_intents", "english_parts", "intents", "parts", "joints", "pairs")
+"""The first is needed to read the examples of the others."""
+ENGLISH = Recipe(
+    width=88, epochs=20, features_kept=0.6, most_features=4400, steps_per_deviation=8, sharpness=1.3
+)
 NO_REQUEST = {"greeting", "thanks", "noted", "later", "chat", "answer", "skip"}
 JOINING = {"va", "roi", "voi", "ma", "con", "xong", "tien", "cho", "nho", "xin", "thi"}
 JOINERS = (", ", " và ", ", rồi ", " với lại ", "? ", ". ", " ", ", tiện thể ", " à mà ", ", với ")
 SEEN_AT_LEAST = 3
 """A feature of a single phrase, which is spelt out twice, teaches nothing."""
-
-
-def list_singles(examples):
-    return [part for example in examples for part in example.split()]
 
 
 def describe_intents(examples, rng):
@@ -52,17 +61,6 @@ def describe_parts(examples, rng):
         for is_bare in (False, True):
             sentence, parts = spell_out(example, rng, is_bare=is_bare)
             yield describe_words(sentence, example.labels[0]), tag_runs(parts, list(FreeTextKind))
-
-
-def tag_runs(parts, wanted):
-    """Tag the first word of each part B and the rest I; the others O, or A after the first part."""
-    tags, before = [], None
-    for held in parts:
-        part = next((part for part in held if part in wanted), None)
-        outside = "A" if any(tag != "O" for tag in tags) else "O"
-        tags.append(f"{'I' if part == before else 'B'}-{part}" if part else outside)
-        before = part
-    return tags
 
 
 def spell_out_messages(examples, rng):
@@ -115,20 +113,33 @@ def train_tagger(data, **parameters):
         return Path(folder, "model").read_bytes()
 
 
+def train_english_model(name, rng):
+    variants = list(english.spell_out_variants(english.load_english_examples(), rng))
+    if name == "english_parts":
+        return train_tagger(english.describe_parts(variants), c1=1.6, c2=0.3)
+    data = list(english.describe_intents(variants, rng))
+    return train_network(data, ENGLISH)
+
+
 def train_model(name, examples):
     rng = Random(1)  # noqa: S311 - the same model each time
+    if name == "language":
+        return english.weigh_english_words()
+    if name.startswith("english_"):
+        return train_english_model(name, rng)
+
     examples = [*examples, *vary_english_examples(rng)]
     if name == "intents":
-        return train_network(list(describe_intents(examples, rng)), width=112, epochs=12)
+        return train_network(list(describe_intents(examples, rng)), Recipe(width=112, epochs=12))
     if name == "pairs":
-        return train_network(list(describe_pairs(examples, rng)), width=16, epochs=4)
+        return train_network(list(describe_pairs(examples, rng)), Recipe(width=16, epochs=4))
     if name == "parts":
         return train_tagger(describe_parts(examples, rng), c1=0.05, c2=0.5)
     return train_tagger(describe_joints(examples, rng), c1=0.2, c2=1.0)
 
 
 if __name__ == "__main__":
-    for name in sys.argv[1:] or ("intents", "parts", "joints", "pairs"):
+    for name in sys.argv[1:] or MODELS:
         draft = locate_model(name).with_suffix(".new")
         size = draft.write_bytes(train_model(name, load_examples()))
         draft.replace(locate_model(name))  # a running program has mapped the old file

@@ -60,17 +60,40 @@ def parse_examples(text):
         yield Example(tuple(labels), match["text"], match["context"] or "")
 
 
-def load_examples():
-    """Return the phrases of `examples/`, and the short ones of every `requests.toml`."""
-    short = [
+def read_examples(pattern):
+    files = sorted(FOLDER.glob(pattern))
+    return [example for file in files for example in parse_examples(file.read_text("utf-8"))]
+
+
+def load_short_phrases():
+    return [
         Example((name,), phrase.replace(UNIT, "{unit}").replace(ITEM, "{item}"))
         for name, intent in load_intents().items()
         for phrase in intent.phrases
     ]
-    files = sorted(FOLDER.glob("*.txt"))
-    return short + [
-        example for file in files for example in parse_examples(file.read_text("utf-8"))
-    ]
+
+
+def load_examples():
+    """Return the Vietnamese models' phrases: those of `examples/` and of every `requests.toml`.
+
+    They include `english_*.txt`, because these models also read sentences that mix both languages.
+    """
+    return load_short_phrases() + read_examples("*.txt")
+
+
+def list_singles(examples):
+    return [part for example in examples for part in example.split()]
+
+
+def tag_runs(parts, wanted):
+    """Tag the first word of each part B and the rest I; the others O, or A after the first part."""
+    tags, before = [], None
+    for held in parts:
+        part = next((part for part in held if part in wanted), None)
+        outside = "A" if any(tag != "O" for tag in tags) else "O"
+        tags.append(f"{'I' if part == before else 'B'}-{part}" if part else outside)
+        before = part
+    return tags
 
 
 def vary_english_examples(rng):
@@ -78,10 +101,9 @@ def vary_english_examples(rng):
 
     English has few phrases, so that most of its words would be too rare to get weights.
     """
-    for file in sorted(FOLDER.glob("english_*.txt")):
-        for example in parse_examples(file.read_text("utf-8")):
-            frame = "{}" if example.context else rng.choice(_COURTESIES)
-            yield example._replace(text=frame.format(example.text.rstrip(".")))
+    for example in read_examples("english_*.txt"):
+        frame = "{}" if example.context else rng.choice(_COURTESIES)
+        yield example._replace(text=frame.format(example.text.rstrip(".")))
 
 
 @cache

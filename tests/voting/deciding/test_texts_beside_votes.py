@@ -69,7 +69,7 @@ async def test_a_question_below_an_ended_vote_is_not_taken_for_a_late_choice(sta
 
     await member.send("are the scores final?")
     assert "không thêm hay đổi phiếu nào" not in member.card
-    assert "Bảng tổng hợp điểm" in member.buttons
+    assert "Bảng tổng hợp điểm" in member.card
 
 
 async def test_a_new_question_is_kept_during_a_vote_but_no_choice_is(stage):
@@ -80,8 +80,11 @@ async def test_a_new_question_is_kept_during_a_vote_but_no_choice_is(stage):
     assert not any("Town Hall" in str(card.kept) for card in stage.rows(Card))
 
     await head.tap_data("help.show")
+    await head.send("Tell everyone that I voted for the Town Hall")
+    assert not any("Town Hall" in str(card.kept) for card in stage.rows(Card))
+
+    await head.tap_data("help.show")
     await head.send("Ask everyone where we should meet: Kho bạc, Hải quan or the Town Hall?")
-    await head.tap("Biểu quyết nhanh")
     await head.tap("Việc khác")
     assert "should meet" in head.card
     assert "Town Hall" in head.card
