@@ -39,7 +39,6 @@ _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| v�
 """A question about what an item holds: “sao … chỉ được 4 điểm”, “… đã ghi chưa”."""
 _OF_DECLARATION = r"(?:khai|tự chấm)(?: \w+){0,5} (?:bao nhiêu|mấy|gì|thế nào)"
 _OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|không)"
-_IS_SEEN = r"(?:khác|ai|trưởng) (?:có )?(?:nhìn )?(?:thấy|biết)(?: \w+){0,3} không"
 _CHANGING_SHEET = "rút|thu hồi|lấy lại|hủy|sửa|chỉnh|bổ sung|nộp lại"
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
@@ -56,7 +55,7 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
 
 
 def _choose_by_subject(facts: Facts, sentence: Sentence, intent: str) -> str:
-    """Tell the sheet from the report, and a running vote from its result or its secrecy."""
+    """Tell the sheet from the report, and a running vote from its result."""
     match intent:
         case "report_deadline" if sentence.find("gửi|nộp") and facts.unsent:
             return intent if "report" in _list_concepts(sentence) else "deadline"
@@ -64,8 +63,6 @@ def _choose_by_subject(facts: Facts, sentence: Sentence, intent: str) -> str:
             return "vote_results" if facts.voted and not facts.votes else intent
         case "ranking" if sentence.find("^results?$") and facts.voted:
             return "vote_results"  # as `/results` does
-        case "vote" if sentence.find(_IS_SEEN) and not sentence.find(STATES_CHOICE):
-            return "rule_secrecy"
     return intent
 
 
