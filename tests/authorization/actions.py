@@ -34,7 +34,7 @@ def record_actions():
         if code.co_name == "keep_decisions":  # it runs the handler, and is no action of its own
             return
         by_handler = frame.f_back.f_globals["__name__"].startswith("handlers.")
-        if by_handler and {"session", "me"} <= frame.f_locals.keys():
+        if by_handler and {"session", "me"} <= set(frame.f_locals):
             calls.append((frame.f_globals[code.co_name], dict(frame.f_locals)))
 
     before = sys.getprofile()
