@@ -235,7 +235,10 @@ class Upkeep:
     async def wait_until_idle(self) -> None:
         """Wait until background redrawing has finished."""
         while self._redraws:
-            await asyncio.gather(*self._redraws, return_exceptions=True)
+            redraws = set(self._redraws)
+            await asyncio.gather(*redraws, return_exceptions=True)
+            # Since Python 3.12, gathering finished tasks lets no callback run that would do this.
+            self._redraws -= redraws
 
     async def stop(self) -> None:
         """Cancel background redrawing."""

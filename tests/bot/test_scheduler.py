@@ -2,7 +2,7 @@
 
 import asyncio
 from datetime import timedelta
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
@@ -93,3 +93,15 @@ async def test_the_started_bot_deletes_updates_once_they_can_no_longer_repeat(st
     stage.clock.advance(timedelta(hours=2))
     await jobs["retention"]()
     assert not stage.rows(Inbox)
+
+
+async def test_stopping_ends_when_a_redraw_has_just_finished(stage):
+    upkeep = stage.app.upkeep
+    redraw = AsyncMock()
+    upkeep._start_redrawing(redraw())
+    await asyncio.sleep(0)  # it has run, and the callback that removes it has not
+
+    await upkeep.stop()
+
+    redraw.assert_awaited_once()
+    assert upkeep._redraws == set()
