@@ -46,3 +46,15 @@ async def test_a_doubtful_answer_is_settled_before_the_rest(stage, member, text)
     assert "xác nhận hoặc sửa mục này trước" in member.card
     assert route_of(stage, member) == question
     assert stage.rows(Entry) == []
+
+
+@pytest.mark.parametrize("place", ["sheet.item:5:1", "sheet.part:5:0"])
+async def test_loose_words_about_the_rest_leave_a_saved_item_alone(stage, member, place):
+    await member.send("28")
+
+    for text in ("the others are fine, full points", "các mục khác ổn cả, cho tối đa"):
+        await member.tap_data(place)
+        await member.send(text)
+
+        assert "xem các mục dưới đây rồi xác nhận" in member.card, text
+        assert [entry.code for entry in stage.rows(Entry)] == ["I.1"]

@@ -328,3 +328,20 @@ async def test_the_writers_own_office_is_no_unknown_unit(stage):
 
     assert "Không tìm thấy đơn vị" not in phone.card
     assert "Đơn vị tự chấm" in phone.card
+
+
+async def test_an_order_that_cannot_be_served_keeps_the_question_or_answers_it(stage):
+    head = await stage.head()
+    question = f"period.due:1:2026:{PeriodCode.YEAR_END.value}"
+    await head.tap_data(question)
+
+    for text in ("dời cuộc họp sang 20/11", "gia hạn cho Hải quan đến 20/11"):
+        await head.send(text)
+        assert route_of(stage, head) == question, text
+
+    for text in ("make the deadline 20 November 5pm", "đổi hạn nộp sang 17h ngày 20/11"):
+        await head.tap_data(question)
+        await head.send(text)
+        assert route_of(stage, head).startswith("period.preview"), text
+        assert "17:00" in head.card
+        assert "20/11" in head.card

@@ -9,6 +9,7 @@ from dataclasses import replace
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
+from handlers.intents.commands.confirmation import find_unmet_precondition
 from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
@@ -23,6 +24,7 @@ from handlers.intents.fields.unconfirmed_text import (
     TextProposal,
     get_kind,
     is_bare_value,
+    is_readable,
     read_draft,
     submit_text,
     try_text,
@@ -32,6 +34,7 @@ from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.open_command import may_replace_confirmation
 from handlers.intents.parsing import grammar
+from handlers.intents.parsing.dates_and_times import DAY, TIMES, mark_times
 from handlers.intents.parsing.grammar import ControlWord
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message
@@ -224,11 +227,28 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     first = requests[0]
     if first.is_skip:
         return handle_control_word(turn, place, ControlWord.SKIP)
+    if first.command and find_unmet_precondition(Facts(turn), first.command):
+        return _take_deadline(turn, place, requests) or reply_aside(turn, place, requests)
+
     may_leave = not (place.holds_input or PROPOSAL in turn.kept)
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:
         return serve_requests(turn, requests)
     return reply_aside(turn, place, requests)
+
+
+def _take_deadline(turn: Turn, place: TypingPlace, requests: list[Request]) -> Screen | None:
+    """Answer the question for a new period's deadline with the one date of an order to set it."""
+    command = requests[0].command
+    sets_deadline = command and command.verb is Verb.MOVE_DEADLINE and not command.units
+    if requests[1:] or not (sets_deadline and place.asks.startswith("period.due:")):
+        return None
+
+    sentence = mark_times(Sentence.read(turn.text))
+    answer = replace(turn, text=" ".join(sentence.list_typed(*TIMES)))
+    if len(sentence.list_values(DAY)) != 1 or not is_readable(answer, place.asks):
+        return None
+    return submit_text(answer, place.route, place.asks, is_doubtful=True)
 
 
 def _set_text_aside(turn: Turn, place: TypingPlace, request: Request) -> Screen:

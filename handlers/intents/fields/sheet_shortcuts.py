@@ -4,6 +4,8 @@ The first three only press a button that is on screen, so they claim nothing tha
 """
 
 from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.typed_confirmations import TypedPress, point_to_button
 from handlers.route import get_route_name, pack, unpack
@@ -13,7 +15,12 @@ from handlers.turn import Turn
 from models.scoring.queries.sheets.claims import list_claims
 from models.scoring.queries.sheets.sheet import SheetView, my_sheet
 from models.scoring.refusals import ItemByItemRequired
-from models.scoring.rules.sheet_shortcuts import SheetOrder, find_part_in_full, read_sheet_order
+from models.scoring.rules.sheet_shortcuts import (
+    SheetOrder,
+    find_part_in_full,
+    may_give_rest_full_marks,
+    read_sheet_order,
+)
 
 BUTTONS = {
     SheetOrder.ALL_MET: "sheet.rest",
@@ -27,7 +34,9 @@ def serve_sheet_order(turn: Turn, place: TypingPlace) -> Reply | TypedPress | No
     """Press what an order stands for, or say why not; None for any other text or screen."""
     is_on_sheet = place.is_at_sheet or get_route_name(place.route) == "sheet.check"
     if not is_on_sheet or (order := read_sheet_order(turn.text)) is None:
-        return _confirm_part(turn, place) if place.is_at_sheet else None
+        return (
+            (_confirm_part(turn, place) or _offer_rest(turn, place)) if place.is_at_sheet else None
+        )
     for action in place.actions:
         if get_route_name(action.to) == BUTTONS.get(order):
             return TypedPress(action.to)
@@ -58,6 +67,18 @@ def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
             shown = next((route for route in lists if unpack(route)[1][1] == str(index)), "")
             return TypedPress(shown) if shown else _show_claims(turn, place, sheet, part.code)
     return None
+
+
+def _offer_rest(turn: Turn, place: TypingPlace) -> Reply | None:
+    """List the rest for loose words about it, which must not change an item that is saved."""
+    if not may_give_rest_full_marks(turn.text) or grammar.is_question(Sentence.read(turn.text)):
+        return None
+
+    sheet = my_sheet(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
+    here = sheet.loaded.item_by_number(place.exchange.item)
+    if place.is_at_item and here and here.code in sheet.totals.missing:
+        return None  # the words may hold this item's answer too
+    return _show_claims(turn, place, sheet)
 
 
 def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPress:

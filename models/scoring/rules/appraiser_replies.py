@@ -97,7 +97,8 @@ _CUE = f"{_SETS_TO}|" + _any_of(
 _COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
 _FILLER = _any_of(
     "mà thôi|à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|vẫn|sẽ|nên|và|điểm"
-    "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|i|please|only|score|down"
+    "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|please|only|score|down"
+    "|let['’]?s|(?:i|we)['’]ll|i"
 )
 _BECAUSE = (
     "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
@@ -119,6 +120,10 @@ _CLAUSE_BREAK = _compile(rf"{_SIGN}|{_any_of('nên|nhưng|but|so')}|(?P<because>
 _COMPARED = "(?:out|instead) of [0-9]+"
 _TAIL = rf"(?:\s*(?:{_COURTESY}|{_COMPARED}|{_any_of('như cũ|như ban đầu|như tự chấm')}))*"
 _CLAUSE_END = _compile(rf"{_TAIL}\s*(?:$|{_SIGN}|{_BECAUSE})")
+_COUNTS_NOTHING = _compile(
+    rf"{_CLAUSE_END.pattern}| {_any_of('là|thì|is|seems|would|will|it|for|as|then|instead')}"
+)
+_ENDS_IN_LABEL = _compile(rf"{_any_of('số|ngày|tháng|quý|tuần|lần|mục|điều|khoản|item|page')} $")
 _ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{_any_of('đủ|mức')}))*\s*$")
 _PADDING = _compile(
     rf"{_any_of('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
@@ -300,13 +305,15 @@ def parse_points_and_reason(text: str, *, computed: bool = False) -> TypedReply:
     )
 
 
-def _list_closing_amounts(reply: str) -> Iterator[tuple[re.Match[str], str]]:
+def _list_closing_amounts(
+    reply: str, end: re.Pattern[str] = _CLAUSE_END
+) -> Iterator[tuple[re.Match[str], str]]:
     """Yield each figure that ends a clause in the writer's own voice, with the words before it."""
     for match in _AMOUNT.finditer(reply):
         *_, (lead, is_reason) = _split_clauses(reply[: match.start()])
         is_quoted = _REPORTED.search(lead) or _compile(rf"{_KEEP}|{_any_of('bị')}").search(lead)
         is_other = is_reason or is_quoted or _is_denied(lead) or match["percent"]
-        if not is_other and _CLAUSE_END.match(reply[match.end() :]):
+        if not is_other and end.match(reply[match.end() :]):
             yield match, lead
 
 
@@ -340,6 +347,16 @@ def may_give_points(text: str) -> bool:
         or (is_short and match[0][0].isdigit() and not _compile(_any_of("số")).search(lead))
         for match, lead in _list_closing_amounts(reply)
     )
+
+
+def list_possible_points(text: str) -> list[str]:
+    """List the figures in the writer's own voice that neither count nor number anything."""
+    reply = normalize("NFC", text).strip()[:WORDS_AT_MOST]
+    return [
+        _format_amount(match)
+        for match, lead in _list_closing_amounts(reply, _COUNTS_NOTHING)
+        if (match["unit"] or match[0][0].isdigit()) and not _ENDS_IN_LABEL.search(lead)
+    ]
 
 
 def read_spoken_verdict(text: str, *, computed: bool = False) -> TypedVerdict:

@@ -76,6 +76,10 @@ _REST_CLAUSE = re.compile(
     r"(?:ngoai tru|chi tru|tru|rieng|chi co|chi) (?=[a-z])"
     rf"|(?:^|(?<=[,;.])|(?<=[0-9%,;.] )|\b(?=and )){_REST_IS_MET}(?= ?(?:$|[,;.!]))"
 )
+_FULL_REST = re.compile(
+    rf"\b(?:{_THE_REST}|(?:cac|nhung|may) (?:muc|tieu chi) (?:con lai|khac|kia))\b"
+    rf".*\b(?:{_TOP_MARKS}|toi da|du diem)\b"
+)
 
 
 def read_sheet_order(text: str) -> SheetOrder | None:
@@ -85,6 +89,14 @@ def read_sheet_order(text: str) -> SheetOrder | None:
         return None
     words = " ".join(re.findall(r"\w+|[%=/]", fold_text(_COURTESY.sub(" ", typed))))
     return next((order for order, pattern in _ORDERS.items() if pattern.fullmatch(words)), None)
+
+
+def may_give_rest_full_marks(text: str) -> bool:
+    """Say whether a statement without a figure speaks of the other items, then of full marks."""
+    typed = normalize("NFC", text).lower()
+    if len(typed) > _LONGEST or _ASKING.search(typed) or any(map(str.isdigit, typed)):
+        return False
+    return _FULL_REST.search(fold_text(typed)) is not None
 
 
 def find_part_in_full(text: str) -> str:

@@ -25,6 +25,7 @@ from models.scoring.rules.appraiser_replies import (
     drop_same_reason,
     ends_by_keeping,
     is_confirmation,
+    list_possible_points,
     may_give_points,
     names_points,
     only_hesitates,
@@ -236,12 +237,14 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
 
 
 def _may_restore(text: str, judged: JudgedItem) -> bool:
-    """Say whether a text whose points were not read may give the unit its own points again."""
-    if judged.declared is None or judged.is_as_declared or not may_give_points(text):
+    """Say whether a text whose points were not read may grant a request, wholly or in part."""
+    if judged.points is None:
         return False
 
-    figures = [_parse_or_none(figure) for figure in re.findall(FIGURE, text)]
-    return figures == [judged.declared]
+    wanted = judged.item.max if judged.declared is None else judged.declared
+    least, most = sorted((judged.points, wanted))
+    figures = {_parse_or_none(figure) for figure in list_possible_points(text)} - {judged.points}
+    return any(figure is not None and least <= figure <= most for figure in figures)
 
 
 def _convert_percentage(reply: TypedReply, judged: JudgedItem) -> TypedReply:

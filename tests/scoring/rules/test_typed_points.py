@@ -155,3 +155,23 @@ def test_unread_words_with_the_units_own_points_are_asked_about(judged):
     assert amend_answer(Ruling(), "nộp vào tháng 6", lowered, USUAL) == Ruling(
         "", "nộp vào tháng 6"
     )
+
+
+@pytest.mark.parametrize(
+    ("text", "value", "accepts"),
+    [
+        ("OK, let's make it 17 since one report was only a day late", "17", True),
+        ("having read it again I could live with 17 since one was on time", "", True),
+        ("I think 17 is fair", "", True),
+        ("xem lại hồ sơ thì tôi thấy 17 là hợp lý", "", True),
+        ("we found that 17 reports were late", "", False),
+        ("báo cáo nộp vào ngày 17", "", False),
+        ("we cannot go up to 17", "", False),
+        ("I think 15 is fair", "", False),
+    ],
+)
+def test_a_reply_that_may_give_some_points_back_is_no_refusal(judged, text, value, accepts):
+    lowered = JudgedItem(judged.table, judged.item, Decimal(15), declared=Decimal(20))
+    ruling = amend_answer(Ruling(), text, lowered, USUAL)
+
+    assert (ruling.value, ruling.accepts) == (value, accepts)
