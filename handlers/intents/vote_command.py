@@ -29,7 +29,7 @@ from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 
-_PROPOSING = "^(?:(?:có )?(?:đồng ý|nhất trí|tán thành|thông qua)|có nên|approve|shall we) "
+_PROPOSING = r"^(?:(?:có )?(?:đồng ý|nhất trí|tán thành|thông qua)|có nên|approve|shall we) \S+ \S+"
 _SHOWING = "^(?:cho (?:tôi )?)?xem(?! xét)"
 _LONGEST_NAME = 4
 """Words in the name of a screen, or in a remark. A longer statement is a matter to vote on."""

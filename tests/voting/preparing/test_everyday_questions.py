@@ -213,7 +213,7 @@ async def test_english_words_bind_or_are_asked_about(stage):
         ("Approve the budget? (anonymous)", "Approve the budget?\n", "bỏ phiếu kín"),
         ("Which days? (multiple choice)\nMonday\nFriday", "được chọn nhiều", "công khai"),
         ('"Where shall we meet?" "Town hall" "Library"', "⚠️ “Town hall", "công khai"),
-        ("Approve the budget? Two thirds needed", "⚠️ “Two thirds needed”", "công khai"),
+        ("Approve the budget? Two thirds needed", "khi có 6/8 đơn vị đồng ý", "công khai"),
         ("Góp 2 triệu? Ai im lặng coi như đồng ý", "⚠️ “Ai im lặng", "công khai"),
         ("Góp 2 triệu? Trân trọng!", "Góp 2 triệu?", "công khai"),
         ("Shall we meet on Monday or Tuesday?", "mỗi phương án một dòng", "đồng ý hay không"),
