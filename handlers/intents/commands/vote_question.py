@@ -98,8 +98,8 @@ def widen_question(wording: Wording) -> Wording:
         words = sentence.cut(clause.start, clause.stop)
         is_apart = clause.stop <= start or clause.start >= end
         is_term = is_apart and mentions_majority_or_seats(words.typed)
-        is_order = _ends_order(words) or words.find(_SECRECY)
-        is_order = is_order or (sentence.is_english and _gives_deadline(words))
+        is_deadline = sentence.is_english and _gives_deadline(words)
+        is_order = is_deadline or _ends_order(words) or words.find(_SECRECY)
         continues = (is_ordered_first or matter) and clause.start >= end and not is_order
         if is_term or continues:
             question.append(clause)
