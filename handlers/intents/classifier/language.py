@@ -22,7 +22,7 @@ _WORD = re.compile(r"(?<![\w.])[^\W\d_]{2,}(?!\w|\.[0-9])")
 @cache
 def load_english_words() -> dict[str, int]:
     """Return the words of the English examples, each with the log odds that it is English."""
-    weights: dict[str, int] = json.loads(Path(__file__).with_name("language.model").read_bytes())
+    weights: dict[str, int] = json.loads(Path(__file__).with_suffix(".model").read_bytes())
     return weights
 
 
