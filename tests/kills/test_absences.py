@@ -1,7 +1,7 @@
 """The bot is switched off, or loses its database, while votes and deadlines run out."""
 
 import sqlite3
-from contextlib import suppress
+from contextlib import closing, suppress
 from datetime import timedelta
 from random import Random
 
@@ -241,7 +241,7 @@ async def test_a_press_that_cannot_be_stored_is_answered(stage):
 
 
 def test_the_log_names_a_full_disk(caplog):
-    with sqlite3.connect(":memory:") as connection, pytest.raises(sqlite3.Error) as full:
+    with closing(sqlite3.connect(":memory:")) as connection, pytest.raises(sqlite3.Error) as full:
         connection.executescript("PRAGMA max_page_count=1; CREATE TABLE t(x)")
     connection.close()
     log_error("polling", OperationalError("", None, full.value))

@@ -9,6 +9,7 @@ gives all of them right; guessing gives one right on average, however many there
 import re
 import sqlite3
 import struct
+from contextlib import closing
 from pathlib import Path
 
 import psycopg
@@ -46,7 +47,7 @@ def sqlite_orders(path, table, rids):
 
 
 def _open(path):
-    return sqlite3.connect(f"file:{path}?mode=ro", uri=True)
+    return closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True))
 
 
 def _by_rowid(path, table, rids):
@@ -88,7 +89,7 @@ def _by_commit(wal, rids):
 
 def _by_offset(path, rids):
     """Where in the pages a row lies: SQLite fills them from their ends, in the order of writing."""
-    with sqlite3.connect(path) as connection:
+    with closing(sqlite3.connect(path)) as connection:
         connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     content = Path(path).read_bytes()
     places = {rid: [at.start() for at in re.finditer(rid.encode(), content)] for rid in rids}
