@@ -68,6 +68,20 @@ def test_a_sentence_is_english_by_its_own_words_and_not_by_names_or_loans():
     assert Sentence.read("I choose my own").line == "i choose my own"
 
 
+def test_a_vietnamese_order_may_begin_with_a_capital_and_dictate_english():
+    words = "will be closed tomorrow because of the storm"
+
+    assert not Sentence.read(f"Thông báo the office {words}").is_english
+    assert not Sentence.read(f"thong bao the office {words}").is_english
+    assert not Sentence.read("Nhắc Hải quan submit report online").is_english
+    assert Sentence.read(f"Hải quan {words}").is_english
+
+
+def test_a_yes_in_telex_is_not_english():
+    assert Sentence.read("cos").line == "co"
+    assert Sentence.read("cos we were late").line == "cos we were late"
+
+
 def test_a_stored_network_gives_the_probabilities_of_its_weights():
     embeddings = {"a": array("b", [10, -2]).tobytes(), "b": array("b", [0, 10]).tobytes()}
     stored = Network.from_bytes(pack_network(embeddings, 0.1, {"x": [1, 0], "y": [0, 1]}))

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from handlers.intents.parsing.english_times import FULL_DAYS
 from handlers.intents.parsing.normalization import split_words
-from models.shared.text import fold_text, is_syllable
+from models.shared.text import allow_bare_letters, fold_text, is_syllable
 
 STRONGEST = 3
 """The weight of a word that only English has."""
@@ -17,6 +17,10 @@ _VIETNAMESE = -5
 _MAYBE_TELEX = -1
 _ENOUGH = 2
 _WORD = re.compile(r"(?<![\w.])[^\W\d_]{2,}(?!\w|\.[0-9])")
+_DICTATING = re.compile(allow_bare_letters("(?:thông báo|nhắc|biểu quyết|lấy ý kiến) "))
+"""The orders that take free text. Other words with a capital may begin a unit's name."""
+_IN_BOTH = frozenset({*FULL_DAYS, "cos"})
+"""Short forms that show no language: in Telex, “cos” is “có”."""
 
 
 @cache
@@ -44,6 +48,9 @@ def list_telling_words(text: str) -> list[str]:
 
 def is_english(text: str) -> bool:
     """Say whether a request is worded in English. A Vietnamese order may dictate English."""
+    if _DICTATING.match(text.lower()):
+        return False
+
     order = list_telling_words(text.partition(": ")[0])
     begins_in_vietnamese = text[:1].islower() and not "".join(order[:1]).isascii()
     if begins_in_vietnamese or sum(map(_weigh_word, order)) < 0:
@@ -54,7 +61,7 @@ def is_english(text: str) -> bool:
 def _weigh_word(word: str) -> int:
     if not word.isascii():
         return _VIETNAMESE
-    if word in FULL_DAYS:
+    if word in _IN_BOTH:
         return 0
     if word in load_english_words():
         return load_english_words()[word]
