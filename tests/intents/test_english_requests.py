@@ -32,12 +32,24 @@ async def test_each_request_stores_or_shows_what_its_writer_wants():
         ("the trip from Hue, Vinh and Da Lat", []),
         ("the fee: raise it or not", []),
         ("the fee: 2 million or more", []),
+        ("the fee: 2 million / year", []),
+        ("mức quỹ - 500 nghìn / đơn vị / năm", []),
+        ("the colour. Options: red / blue", ["Red", "Blue"]),
+        ("pick up guests from Hue and Vinh", []),
+        ("shall we choose delegates from schools and clinics?", []),
         ("the guests: Hue, Vinh", []),
         ("the rule: units that come late to meetings or leave lose a point", []),
     ],
 )
 def test_only_alternatives_become_options(question, options):
     assert put_options_on_lines(question).splitlines()[1:] == options
+
+
+async def test_a_vote_on_whether_to_choose_keeps_its_whole_question(stage):
+    head = await stage.head()
+    await head.send("start a vote on whether to choose a date between Monday and Friday")
+
+    assert "a date between Monday and Friday" in head.card
 
 
 @pytest.mark.parametrize(

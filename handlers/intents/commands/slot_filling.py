@@ -390,9 +390,10 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
     if not question:
         return None
 
+    asks_whether = bool(wording.sentence.find("whether"))
     command = Command(
         Verb.QUICK_VOTE,
-        text=capitalise(put_options_on_lines(question)),
+        text=capitalise(put_options_on_lines(question, asks_whether=asks_whether)),
         minutes=read_duration(frame),
         title="secret" if quote_secrecy(frame) else "",
     )

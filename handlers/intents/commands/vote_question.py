@@ -65,10 +65,10 @@ _ANNOUNCED_OPTIONS = re.compile(
 )
 _ALTERNATIVES = re.compile(
     r"(?i)(?P<question>.+?)(?:(?<=\?)|:|(?<=\w{4})\.| [-–])"
-    r"(?=[^:?]+ (?:or|/) (?!not?\b|more\b|less\b))" + _OPTIONS
+    r"(?=[^:?]+ or (?!not?\b|more\b|less\b))" + _OPTIONS
 )
 _CANDIDATES = re.compile(
-    r"(?i)(?P<question>.*\b(?:elect|choose|pick)\b.*?)"
+    r"(?i)(?!shall |should )(?P<question>.*\b(?:elect|choose|pick(?! up))\b.*?)"
     r"(?:,? (?:from|out of|among|between)|,(?=.+,.+ or ))" + _OPTIONS
 )
 _LONGEST_OPTION = 4
@@ -117,10 +117,11 @@ def quote_question(wording: Wording) -> str:
     return ", ".join(words.drop(r"(?:(?:nhé|ạ|,|;|:)(?: |$))+$").typed for words in parts)
 
 
-def put_options_on_lines(question: str) -> str:
+def put_options_on_lines(question: str, *, asks_whether: bool = False) -> str:
     """Give each option of “the venue: Hue, Vinh or Da Lat” its line; leave other texts whole."""
-    matches = (x.fullmatch(question) for x in (_ANNOUNCED_OPTIONS, _ALTERNATIVES, _CANDIDATES))
-    match = next(filter(None, matches), None)
+    match = _ANNOUNCED_OPTIONS.fullmatch(question) or _ALTERNATIVES.fullmatch(question)
+    if match is None and not asks_whether:
+        match = _CANDIDATES.fullmatch(question)
     if match is None or re.search(r"[.;] | or .*,", match["options"]):
         return question
 
