@@ -186,6 +186,7 @@ def _serve_text(turn: Turn, event: Event, card: Card, prompt: Prompt, reading: t
         if advice := vote and vote.explain_no_vote(None):
             return advice
         raise
+    screen = verbs.disown_old_receipt(turn, event.text, screen)
     return (vote and vote.explain_no_vote(screen)) or screen
 
 

@@ -101,6 +101,13 @@ def repeat_receipt(turn: Turn, text: str, card: Card, prompt: Prompt) -> Screen 
     return replace(screen, is_redrawn=prompt.order is None)
 
 
+def disown_old_receipt(turn: Turn, text: str, reply: Screen) -> Screen:
+    """Say that a stray verb did nothing, where the sheet's “submitted” would seem to answer it."""
+    if reply.route.startswith("sheet.show") and not reply.notice and parse_order(text):
+        return reply.with_notice(view.say_nothing_done(turn.t))
+    return reply
+
+
 def _find_receipt(text: str, prompt: Prompt) -> Receipt | None:
     """Return the receipt of the person's previous message, or of an order that names its object."""
     if (last := prompt.last_receipt) and last.is_repeated_by(text):

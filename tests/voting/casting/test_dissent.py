@@ -179,3 +179,14 @@ async def test_no_reason_is_stored_while_a_secret_ballot_is_open(stage):
     assert UNSENT in await voter.send(f"P2 vì {NO_FUNDS}")
     assert list_votes(stage) == {named: ["no"]}
     assert not any(NO_FUNDS in str((card.kept, card.screen)) for card in stage.rows(Card))
+
+
+async def test_a_stray_verb_does_not_seem_to_have_sent_an_objection(stage):
+    voter = await (await start(stage)).join(VOTER)
+    await open_table_vote(stage)
+    await voter.send("P2")
+    await voter.send("A")
+
+    assert (await voter.send("SEND")).startswith("Bot chưa làm gì.")
+    assert list_objections(stage) == []
+    assert "Bot chưa làm gì." not in await voter.send("xem bảng đã nộp")
