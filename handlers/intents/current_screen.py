@@ -25,6 +25,7 @@ from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
 HOME = "home.show"
+PROPOSING_ROUTES = ("sheet.propose", "sheet.doubt")
 _VOTING = ("ballot.tap", "ballot.pick", "ballot.toggle", "ballot.rank", "ballot.cast")
 
 Reply = str | ScreenOpening | Screen
@@ -85,7 +86,7 @@ class TypingPlace:
     @property
     def proposes_answer(self) -> bool:
         """Whether an answer to an item of the own sheet has been read back, and is not saved."""
-        return self.route.startswith(("sheet.propose", "sheet.doubt"))
+        return self.route.startswith(PROPOSING_ROUTES)
 
     @property
     def exchange(self) -> LastQuestion:
@@ -131,6 +132,11 @@ def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
     if turn.by_zalo:  # where the notice would come without the choices that it points to
         screen = replace(screen, is_redrawn=False, below=True)
     return screen.with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
+
+
+def ask_to_settle_answer(turn: Turn, proposal: Screen) -> Screen:
+    """Keep an unconfirmed answer on screen, in place of a step that would lose it."""
+    return proposal.with_notice(turn.t("Nothing was saved. Please settle this answer first."))
 
 
 def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:

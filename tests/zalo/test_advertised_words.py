@@ -3,7 +3,7 @@
 import pytest
 
 from models.scoring.tables import Submission
-from tests.zalo.zalo_chat_helpers import answered, notified, reminded
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified, reminded
 
 DETOURS = ("hello", "bao giờ hết hạn?", "menu", "/settings", "tuần sau nhắc tôi in bảng")
 FIRST_PART = "I.1.1"
@@ -65,3 +65,17 @@ async def test_on_a_ballot_the_sheet_comes_with_a_warning_that_no_vote_is_cast(s
 
     assert CHECK in reply
     assert "⚠️ Tin nhắn vừa rồi không được tính là phiếu." in reply
+
+
+@pytest.mark.parametrize(("reply", "saved"), [("A", "90.0"), ("B", "100.0")])
+async def test_a_correction_is_settled_before_the_sheet_is_submitted(stage, reply, saved):
+    chat = await at_first_item(stage)
+    for text in ("1=100", "mục 1", "sửa lại thành 90% nhé"):
+        await chat.send(text)
+
+    for order in ("nộp", "submit", "nộp bảng điểm đi"):
+        assert "xác nhận hoặc sửa mục này trước" in await chat.send(order)
+
+    await chat.send(reply)
+    assert answered(stage) == {"I.1.1": {"actual": saved}}
+    assert "Kiểm tra trước khi nộp" in await chat.send("nộp")

@@ -3,7 +3,7 @@
 The first three only press a button that is on screen, so they claim nothing that was not shown.
 """
 
-from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.current_screen import Reply, TypingPlace, ask_to_settle_answer
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
@@ -110,7 +110,7 @@ def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "
         raise ItemByItemRequired
     claims = list_claims(sheet, states)
     if _find_unconfirmed_code(place, sheet) in (claim.code for claim in claims):
-        return place.redraw().with_notice(t("Nothing was saved. Please settle this answer first."))
+        return ask_to_settle_answer(turn, place.redraw())
 
     pages = [find_page(sheet, claim.code) for claim in claims]
     own = find_page(sheet, here.code) if here else None
