@@ -1,6 +1,7 @@
 """What happens in a country in a year: rows as the actions write them, and what is owed by it."""
 
 import heapq
+import itertools
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -12,7 +13,15 @@ from models.people.tables import EmulationYear
 from models.reports.rules import PARTS
 from models.reports.tables import UnitReport
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import CrossRound, CrossTask, Period, PeriodCode, Sheet, SheetState
+from models.scoring.tables import (
+    CrossRound,
+    CrossTask,
+    Period,
+    PeriodCode,
+    Sheet,
+    SheetState,
+    Submission,
+)
 from models.year.tables import CalendarStep, StepDone
 from tests.bench.reminding.year_gatherings import YEAR, Gatherings
 from tests.bench.reminding.year_truth import closed, working_days_after
@@ -41,6 +50,7 @@ class Year(Gatherings):
         self.rng = country.rng
         self.by = country.people[0].id
         self._queue, self.count, self._ids = [], 0, FIRST
+        self._submission_numbers = itertools.count(1)
         for cluster in country.clusters:
             self._plan(cluster)
 
@@ -153,14 +163,37 @@ class Year(Gatherings):
                 due = day_end(due_on)
                 self._begin(code, cluster).owe(now, due, day_end(day) + timedelta(days=30))
 
-    def _begin(self, code, cluster):
-        return self.country.debt(
-            "document", f"begin:{YEAR}:{code}", f"{YEAR}:{code}", cluster.units[0]
+    def _begin(self, code, cluster, ref=""):
+        thing, ref = (
+            (f"begin:{ref}:{code}", ref) if ref else (f"begin:{YEAR}:{code}", f"{YEAR}:{code}")
         )
+        return self.country.debt("document", thing, ref, cluster.units[0])
 
     def _begun(self, now, cluster, code):
         cluster.begun.add(code)
         self._begin(code, cluster).done(now)
+
+    def _closable(self, now, cluster, period):
+        """Self-scoring can be closed once all is in, or nobody can hand in any more."""
+        if not period["open"]:
+            return
+        waiting = [u for u in cluster.units if period["state"].get(u) != SheetState.SUBMITTED]
+        debt = self._begin("close", cluster, period["id"])
+        debt.done(now)
+        if not waiting:
+            due = day_end(working_days_after(max(period["due"], now), 1))
+            debt.owe(now, due, due + timedelta(days=30))
+            return
+        own = [period["own"].get(u, period["due"]) for u in cluster.units if u in waiting]
+        last = grace_over(max(period["due"], *own))
+        due = day_end(working_days_after(last, 1))
+        debt.owe(last + timedelta(seconds=1), due, due + timedelta(days=30))
+
+    def _showable(self, now, cluster, period):
+        """The table can be shown once all that was handed in is appraised."""
+        if period["judged"] >= set(period["state_at_close"]):
+            due = day_end(working_days_after(period["closed"], 8))
+            self._begin("open", cluster, period["id"]).owe(now, due, due + timedelta(days=30))
 
     def _step(self, code, unit):
         return self.country.debt("document", f"step:{YEAR}:{code}", f"{YEAR}:{code}", unit)
@@ -222,6 +255,7 @@ class Year(Gatherings):
             self._sheet(period_state, unit).born(now, due, grace_over(due))
             self._later(self._submit, cluster, now, due, period_state, unit)
         self._begun(now, cluster, "year_report" if code == PeriodCode.YEAR_END else "mid_report")
+        self._closable(now, cluster, period_state)
         if self.rng.random() < 0.15:
             self.at(due - timedelta(days=2, hours=13), self._move, cluster, period_state)
         self.at(grace_over(due) + timedelta(days=9), self._close, cluster, period_state)
@@ -235,12 +269,19 @@ class Year(Gatherings):
         session.execute(update(Sheet).where(Sheet.id == period["sheets"][unit]).values(**values))
         period["state"][unit] = values["state"]
 
+    def _store_submission(self, session, now, sheet_id):
+        number = next(self._submission_numbers)
+        row = {"sheet_id": sheet_id, "number": number, "receipt": str(number), "entries": "{}"}
+        session.execute(insert(Submission).values(**row, by=self.by, at=now, points=NOTHING))
+
     def _submit(self, session, now, cluster, period, unit):
         debt = self._sheet(period, unit)
         if not period["open"] or not debt.at(now):
             return
         self._set_sheet(session, period, unit, state=SheetState.SUBMITTED)
+        self._store_submission(session, now, period["sheets"][unit])
         debt.done(now)
+        self._closable(now, cluster, period)
         if self.rng.random() < 0.1:
             day = now.date() + timedelta(days=self.rng.randint(1, 4))
             self.at(self._hour(day), self._return, cluster, period, unit)
@@ -252,6 +293,7 @@ class Year(Gatherings):
         self._set_sheet(session, period, unit, state=SheetState.RETURNED, due_at=due)
         period["own"][unit] = due
         self._sheet(period, unit).owe(now, due, grace_over(due))
+        self._closable(now, cluster, period)
         day = now.date() + timedelta(days=self.rng.randint(1, 8))
         self.at(self._hour(day), self._submit, cluster, period, unit)
 
@@ -262,15 +304,19 @@ class Year(Gatherings):
             if period["state"].get(unit) != SheetState.SUBMITTED:
                 own = max(due, period["own"].get(unit, due))
                 self._sheet(period, unit).owe(now, own, grace_over(own))
+        self._closable(now, cluster, period)
 
     def _close(self, session, now, cluster, period):
         period["open"] = False
+        self._begin("close", cluster, period["id"]).done(now)
         values = {"stage": Stage.APPRAISAL, "closed_at": now}
         session.execute(update(Period).where(Period.id == period["id"]).values(**values))
         handed = [u for u, state in period["state"].items() if state == SheetState.SUBMITTED]
         for unit in cluster.units:
             if unit not in period["state"]:
                 self._sheet(period, unit).done(now)
+        period |= {"closed": now, "state_at_close": handed, "judged": set()}
+        self._showable(now, cluster, period)
         head, deputy = cluster.units[:2]
         for judge, units in ((head, [u for u in handed if u is not head]), (deputy, [head])):
             if set(units) & set(handed):
@@ -284,10 +330,12 @@ class Year(Gatherings):
         debt.owe(now, due, due + timedelta(days=60))
         self._later(self._appraise, cluster, now, due, period, debt, units)
 
-    def _appraise(self, session, now, _cluster, period, debt, units):
+    def _appraise(self, session, now, cluster, period, debt, units):
         sheets = [period["sheets"][unit] for unit in units]
         session.execute(update(Sheet).where(Sheet.id.in_(sheets)).values(appraised_at=now))
         debt.done(now)
+        period["judged"] |= set(units)
+        self._showable(now, cluster, period)
 
     def _cross(self, session, now, cluster, period, handed):
         due = day_end(now.date() + timedelta(days=9))

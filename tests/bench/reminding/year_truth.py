@@ -92,6 +92,8 @@ def steps_of(debt, span, person):
     ):
         in_time = [step for step in debt_steps if step[1]]  # the head's own steps are thinned out
         debt_steps = sorted({in_time[0], in_time[-1], debt_steps[-1]})
+        if ":close/" in debt.key or ":open/" in debt.key:  # the vote does both, and is advised once
+            debt_steps = in_time[-1:]
     if debt.kind in ("sheet", "invitation") and until:
         call = last_call(debt.kind, until, person.zone)
         days = {step[0].astimezone(VIETNAM).date() for step in debt_steps}
