@@ -235,6 +235,15 @@ def test_an_item_that_sounds_like_a_deduction_is_asked_about_unless_the_total_co
     assert Owner(HEADINGS, rows, "| Total | 60").causes == []
 
 
+def test_a_deduction_after_a_full_100_points_is_asked_about_unless_the_total_counts_it():
+    rows = "1 | Plan | 60\n2 | Reports | 40\n3 | Late penalty | 10"
+    owner = Owner(HEADINGS, rows)
+
+    assert owner.causes == [IssueCause.EXCESS]
+    assert shape(owner.press("Điểm trừ").data) == [[60, 40]]
+    assert Owner(HEADINGS, rows, "| Total | 110").causes == []
+
+
 @pytest.mark.parametrize(("points", "causes"), [(10, [IssueCause.COLUMN]), (30, [])])
 def test_weights_beside_points_are_asked_about_if_they_differ(points, causes):
     owner = Owner(f"Criterion | Weight | Max score\nPlan | 75% | {points}\nReports | 25% | 10")

@@ -63,7 +63,7 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     review.voted("Hải quan", FLAG)
     review.by(publish_table, review.period_id)
     review.by(rollcall.end_meeting, review.meeting.id)
-    await stage.settle()  # notices of failed letters must arrive before her next screen
+    await stage.settle()  # it may stop at a batch of outdated letters; `show` sends the rest
     await show(head, f"dossier.number:{key}")
     await show(head, f"honours.sent:{key}")
     sent = await read_dossier(head, review, 1)
@@ -90,7 +90,7 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
 
     meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
     assert "điểm tại thời điểm kết thúc cuộc họp" in meeting
-    points = re.compile(r"\b9[0-9]{2}\b")
+    points = re.compile(r"\b(?:1\.000|[0-9]{3})\b")
     assert points.findall(meeting) == points.findall(sent[3]) != []
     assert meeting.count("thống nhất thông qua bảng điểm") == 1
     assert "\n2. Cụm thi đua số 10 thống nhất đề nghị tặng" in meeting

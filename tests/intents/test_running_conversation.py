@@ -322,6 +322,7 @@ async def test_the_writers_own_office_is_no_unknown_unit(stage):
     phone = await at_item(stage, 1)
     await phone.send("vậy giờ sở cô còn bao nhiêu điểm")
 
+    assert "Không tìm thấy đơn vị" not in phone.card
     assert "Điểm và thứ hạng của đơn vị" in phone.buttons
 
     await phone.send("vậy giờ sở cô được tổng bao nhiêu điểm")

@@ -51,7 +51,7 @@ async def send_dossier(stage):
         session.get_one(Meeting, review.meeting.id).closed_at = stage.clock()
 
     stage.do(close)
-    await stage.settle()  # notices of failed letters must arrive before her next screen
+    await stage.settle()  # it may stop at a batch of outdated letters; `show` sends the rest
     await show(head, f"honours.sent:{review.cluster_id}:2026")
     stage.clock.advance(timedelta(days=1))
     return review

@@ -30,6 +30,7 @@ async def test_the_read_back_says_what_opening_does_and_a_second_press_adds_noth
     assert "Đợt tự chấm sẽ đóng" in head.card
     assert "chưa thẩm định nên giữ điểm tự chấm" in head.card
     assert "xếp hạng" in head.card
+    assert "Tổng điểm sẽ được tính khi mở biểu quyết." in head.card
     assert (stage.period().stage, stage.rows(Motion)) == (Stage.SCORING, [])
 
     press = head.data(OPEN)
