@@ -142,12 +142,14 @@ def find_meeting_without_roll(
     session: Session, review: ReviewState, now: datetime
 ) -> Meeting | None:
     """Find a meeting of the review that is called for today, and whose roll is yet to be called."""
-    for meeting in list_review_meetings(session, review):
-        has_day_come = local_date(meeting.starts_at) <= local_date(now)
-        is_today = has_day_come and now < compute_roll_call_end(meeting.starts_at, meeting.ends_at)
-        if is_today and not (has_roll(meeting) or meeting.closed_at):
-            return meeting
-    return None
+    meetings = list_review_meetings(session, review)
+    return next((meeting for meeting in meetings if _awaits_roll(meeting, now)), None)
+
+
+def _awaits_roll(meeting: Meeting, now: datetime) -> bool:
+    has_day_come = local_date(meeting.starts_at) <= local_date(now)
+    is_today = has_day_come and now < compute_roll_call_end(meeting.starts_at, meeting.ends_at)
+    return is_today and not (has_roll(meeting) or meeting.closed_at)
 
 
 def has_ended_without_sheets(session: Session, review: ReviewState, now: datetime) -> bool:
@@ -317,8 +319,19 @@ def find_review_of_vote(session: Session, motion: Motion, now: datetime) -> Revi
 
 def find_roll_before_vote(session: Session, motion: Motion, now: datetime) -> Meeting | None:
     """Find today's meeting that would decide a motion's matter, if its roll is yet to be called."""
+    if classify_motion(motion.kind, motion.subject) is StepKind.CRITERIA:
+        return _find_own_roll(session, motion, now)
+
     review = find_review_of_vote(session, motion, now)
     return find_meeting_without_roll(session, review, now) if review else None
+
+
+def _find_own_roll(session: Session, motion: Motion, now: datetime) -> Meeting | None:
+    """Find the review's meeting on whose agenda a motion stands, if it awaits its roll."""
+    meeting_id = session.get_one(ReviewSession, motion.session_id).meeting_id
+    called = _list_called_meetings(session, motion.cluster_id) if meeting_id else ()
+    own = next((meeting for meeting in called if meeting.id == meeting_id), None)
+    return own if own and _awaits_roll(own, now) else None
 
 
 def is_motion_on(session: Session, motion: Motion, review: ReviewState, decision: Decision) -> bool:

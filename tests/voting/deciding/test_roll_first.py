@@ -4,13 +4,16 @@ from datetime import timedelta
 
 import pytest
 
+from bot.files.import_export import import_criteria
 from models.meetings.tables import Meeting
 from models.scoring.rules.stages import Stage
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, MotionState, ReviewSession
+from tests.databases import CLUSTER
 from tests.meetings.meetings import Gathering
+from tests.voting.conference.criteria_helpers import make_table
 from tests.voting.deciding.deciding_helpers import WHY, RemoteReview, order_vote
 from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
@@ -107,6 +110,24 @@ async def test_an_agenda_asks_once_and_then_opens_its_decision(stage, answer, pr
 
     assert votes.motion(election).state is MotionState.OPEN
     assert sum(elector.present for elector in votes.roll(election)) == present
+
+
+@pytest.mark.parametrize(
+    ("hours", "answers", "present"), [(0.5, ["Có mặt đủ"], 8), (0.5, ["từ xa"], 0), (24, [], 0)]
+)
+async def test_the_criteria_on_its_agenda_ask_only_on_the_day(stage, hours, answers, present):
+    head = await stage.head()
+    table = make_table("Bảng mới")
+    stage.do(lambda session: import_criteria(session, CLUSTER, table, stage.clock(), adopted=False))
+    votes = SessionDriver(stage, meeting_id=call_meeting(stage, hours).id)
+    criteria = votes.add(MotionKind.DOCUMENT, subject={"criteria": 2027})
+    await order_vote(head)
+    await head.tap_data(f"voting.open:{votes.id}")
+    for label in (*answers, "Mở bỏ phiếu"):
+        await head.tap(label)
+
+    assert votes.motion(criteria).state is MotionState.OPEN
+    assert sum(elector.present for elector in votes.roll(criteria)) == present
 
 
 async def test_the_held_button_of_another_agenda_leads_to_the_vote_in_the_hall(stage):
