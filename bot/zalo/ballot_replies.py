@@ -25,7 +25,6 @@ from handlers.voting.casting.ballot import resume_ballot, show_ballot
 from handlers.voting.casting.coded_ballot import Choices, CodedBallot
 from handlers.voting.casting.dissent import UnsentReason, keep_reason
 from models.people.refusals import LateReply, NoSuchChoice
-from models.reminders.requested import PendingReminder, list_pending_reminders
 from models.shared.messaging_tables import Card
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import BallotState, ballot_state
@@ -63,7 +62,6 @@ class BallotReply:
             for line in state.mine
         ]
         self._shown = next((ballot for ballot in self._ballots if ballot.is_shown), None)
-        self._earlier_reminders = self._list_reminders() if self._shown else []
 
     def serve(self, *, was_read: bool) -> Screen | None:
         """Cast a vote or say how; None if the text is about none.
@@ -97,7 +95,8 @@ class BallotReply:
     def _remind_of_vote(self, ballot: CodedBallot, reply: Screen) -> Screen:
         """Say above another reply what stands; in doubt, repeat the question with its codes."""
         if not ballot.line.voted:
-            if reply.route == self._card.route and self._tells_of_reminder(reply):
+            is_receipt = REMINDER in reply.kept or reply.notice_tone.confirms
+            if is_receipt and reply.route == self._card.route:
                 return reply.with_notice(ballot.ask_again())
             is_offer = reply.route.startswith(("ballot.", "ask."))
             if is_offer and any(button.to.startswith(_WAYS_TO_BALLOT) for button in reply.buttons):
@@ -105,14 +104,6 @@ class BallotReply:
             if reply.route.startswith("ask.offer"):  # a guess at what she wants is no answer
                 return reply.with_notice(ballot.ask_again())
         return reply.with_notice(ballot.point_to_codes())
-
-    def _tells_of_reminder(self, reply: Screen) -> bool:
-        """Say whether a reply is a reminder's receipt. No other request is carried out at once."""
-        return REMINDER in reply.kept or self._list_reminders() != self._earlier_reminders
-
-    def _list_reminders(self) -> list[PendingReminder]:
-        turn = self._turn
-        return list_pending_reminders(turn.session, turn.me.person_id, turn.now)
 
     def answer_group_message(self) -> Screen | None:
         """Put the ballot to somebody who has sent its code in the group; None without a code."""

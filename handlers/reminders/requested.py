@@ -247,7 +247,7 @@ def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
     """Cancel one of the person's reminders. A list would give its letter in Zalo to the next."""
     reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)
     notice = turn.t(
-        "The reminder at %(when)s is cancelled: %(what)s",
+        "✅ The reminder at %(when)s is cancelled: %(what)s",
         when=format_reminder_time(turn, reminder.at),
         what=_describe_matter(turn, reminder),
     )

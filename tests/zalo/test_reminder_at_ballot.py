@@ -2,6 +2,8 @@
 
 import pytest
 
+from models.reminders.requested import list_pending_reminders
+from tests.statements import record_statements
 from tests.voting.room import SparseSitting
 from tests.zalo.vote_helpers import call_vote, list_votes, seat_voter
 
@@ -25,6 +27,19 @@ async def test_zalo_tells_of_the_reminder_and_of_the_missing_vote(stage, text):
 
     await voter.send("P1")
     assert [*list_votes(stage)] == [motion]
+
+
+async def test_a_vote_loads_no_reminders(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    with record_statements(stage.database.engine) as listing:
+        stage.do(lambda session: list_pending_reminders(session, 1, stage.clock()))
+
+    with record_statements(stage.database.engine) as voting:
+        await voter.send("P1")
+
+    assert [*list_votes(stage)] == [motion]
+    assert [voting.count(statement) for statement in listing] == [0]
 
 
 @pytest.mark.by_page_too
