@@ -15,6 +15,7 @@ from handlers.voting.open_votes.opening_plan import OpeningPlan
 from handlers.voting.open_votes.opening_warnings import needs_roll_call
 from handlers.year.layout_parts import make_rows
 from models.voting.queries.due_decisions import (
+    Decision,
     classify_decision,
     find_review_of_vote,
     find_roll_before_vote,
@@ -45,7 +46,8 @@ def ask_roll_for_agenda(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen
         if meeting := find_roll_before_vote(turn.session, motion, turn.now):
             preview = pack("voting.open", state.session_id)
             # Only a meeting's own agenda knows who is absent.
-            in_hall = None if state.meeting_id == meeting.id else _find_read_back(turn, motion)
+            is_alone_elsewhere = len(chosen) == 1 and state.meeting_id != meeting.id
+            in_hall = _find_read_back(turn, motion) if is_alone_elsewhere else None
             remote = pack("voting.remote", state.session_id)
             screen = ask_roll(turn, meeting.id, in_hall or preview, remote)
             return replace(screen, route=preview, kept={**screen.kept, **plan.kept()})
@@ -53,10 +55,13 @@ def ask_roll_for_agenda(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen
 
 
 def _find_read_back(turn: Turn, motion: Motion) -> str | None:
-    """Return the route that reads a motion's decision back, unless that needs no vote."""
+    """Return the route that reads a vote on the table back, unless that needs no vote.
+
+    Any other motion has nominees or points of its own, which the read-back would lose.
+    """
     review = find_review_of_vote(turn.session, motion, turn.now)
     decision = classify_decision(motion)
-    if review and decision and is_decision_open(turn.session, review, decision):
+    if review and decision is Decision.TABLE and is_decision_open(turn.session, review, decision):
         return pack("decide.show", *review.key, decision)
     return None
 

@@ -176,3 +176,20 @@ async def test_a_revote_asks_once_and_keeps_its_reason(stage, labels, is_in_hall
     [revote] = stage.rows(Motion, state=MotionState.OPEN)
     assert revote.replaces_why == WHY
     assert find_meeting_id(stage, revote) == (meeting.id if is_in_hall else None)
+
+
+@pytest.mark.parametrize("has_table", [False, True])
+async def test_another_agenda_keeps_its_prepared_motions_over_the_roll(stage, has_table):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    review.way.close()
+    review.way.open()
+    prepared = {review.add(MotionKind.SCORE_TABLE, subject={"period": 1})} if has_table else set()
+    prepared.add(draft_election(review))
+    call_meeting(stage)
+    await order_vote(head)
+    await head.tap_data(f"voting.open:{review.id}")
+    await head.tap("Có mặt đủ")
+    await head.tap("Mở bỏ phiếu")
+
+    assert {motion.id for motion in review.running} == prepared
