@@ -39,8 +39,14 @@ _NEEDS = r"(?:it |we )?(?:needs?|needing|requires|requiring)"
 _TO_CARRY = (
     r"(?:majority|(?:is )?(?:needed|required)|must agree|in favou?r|to (?:pass|carry|agree))"
 )
+_BARE_PERCENTAGE = (
+    rf"{_NEEDS} (?:a )?[0-9]+ ?%(?! \w)"
+    r"|(?:a )?[0-9]+ ?% (?:(?:is )?(?:needed|required)|in favou?r)(?! \w)"
+)
+"""“We need 90%” may be about a target or a price, so it is asked about."""
 _SECRECY_CLAUSE = _compile_clause(f"{_SECRECY}|kín")
 _MAJORITY_CLAUSE = _compile_clause(
+    rf"(?!{_BARE_PERCENTAGE})"
     rf"(?:cần (?={_ANY_SHARE} {_AGREE}|quá bán)|{_NEEDS} (?:a )?|(?:a )?(?={_SHARE} {_TO_CARRY}))"
     rf"(?P<share>{_ANY_SHARE}|quá bán)(?: {_AGREE}|(?: {_TO_CARRY})+)?"
 )

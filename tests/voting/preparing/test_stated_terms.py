@@ -278,3 +278,21 @@ async def test_once_the_deadline_is_the_stated_one_the_verb_opens_the_vote(stage
     assert [line for line in card.splitlines() if "⚠️" in line] == warnings
     assert "Hạn: 5 phút" in card
     assert [motion.state for motion in stage.rows(Motion)] == ["open"]
+
+
+@pytest.mark.parametrize(
+    ("ending", "majority"),
+    [
+        ("We need 90%.", ""),
+        ("80% required, or no minimum", ""),
+        ("Last year, 75% in favour.", ""),
+        ("It needs 75% in favour", "75%"),
+        ("75% needed to pass", "75%"),
+        ("It needs two thirds", "2/3"),
+    ],
+)
+def test_a_percentage_binds_only_if_it_is_said_of_this_vote(ending, majority):
+    question = "Shall we raise the attendance target?"
+    text = f"{question} {ending}"
+
+    assert split_off_terms(text) == (question if majority else text, False, majority)
