@@ -40,6 +40,7 @@ from models.voting.queries.tellers import load_written_opinions
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, MotionKind, VotingForm
 from models.voting.tables import Motion, MotionState
+from models.year.queries.calendar_rows import load_records
 from tests.home.walking import list_buttons
 from tests.honours.honours_helpers import FLAG, PROVINCE, TWO, Honours
 from tests.pledges.agreement_helpers import put_up
@@ -408,3 +409,15 @@ def test_a_script_presents_a_table_although_a_sheet_is_still_in_time(flat):
     flat.do(lambda session: score_table_votes.present_table(session, way.head(session), *args))
 
     assert flat.period().stage.is_open
+
+
+def test_a_script_reads_whether_a_table_was_put_to_the_vote(flat):
+    way = PeriodDriver(flat)
+    way.submit_all()
+    way.close()
+    way.open()
+    votes = SessionDriver(flat)
+    votes.open(votes.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, subject={"period": 1}))
+    records = flat.do(lambda session: load_records(session, [1], [2026], local_date(flat.clock())))
+
+    assert [row.is_voted for row in records.periods] == [True]
