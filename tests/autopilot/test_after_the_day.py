@@ -7,7 +7,12 @@ import pytest
 from models.meetings.actions.meeting import change_meeting
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting
+from models.reminders.queries import load_snapshots
+from models.shared.duties import DutyKind
+from models.year.actions.calendar import list_step_changes, move_step
+from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep, at_hour
+from models.year.tables import CalendarStep
 from tests.autopilot.calendar_helpers import (
     call_conference,
     count_texts,
@@ -139,3 +144,52 @@ async def test_a_postponement_does_not_make_the_appraisal_overdue_again(stage, i
         lines = draw(stage, head, route).text.lower().splitlines()
         # Her unit's own report is still owed.
         assert [line for line in lines if "quá hạn" in line and "báo cáo" not in line] == []
+
+
+def move_alone(stage, step, day):
+    def move(session, head):
+        now = stage.clock()
+        calendar = year_calendar(session, 1, 2026, now)
+        shown = list_step_changes(calendar, step, at_hour(day), now, along=False)
+        move_step(session, head, 1, 2026, step, at_hour(day), shown, now)
+
+    Year(stage).does(move)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_overdue"),
+    [
+        (FRIDAY, date(2026, 12, 18), False),
+        (date(2026, 12, 24), date(2026, 12, 18), True),
+        (None, date(2026, 12, 18), True),
+        (None, date(2027, 1, 20), True),
+    ],
+)
+async def test_only_a_postponement_excuses_a_late_appraisal(stage, old, new, is_overdue):
+    await stage.head()
+    if old:
+        move_alone(stage, YearStep.YEAR_REVIEW, old)
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    move_alone(stage, YearStep.APPRAISAL, date(2026, 11, 27))
+    jump_to(stage, 2026, 11, 30)
+    move_alone(stage, YearStep.YEAR_REVIEW, new)
+
+    now = stage.clock()
+    duties = stage.do(lambda session: load_snapshots(session, [1], now)[1].duties)
+    appraisals = [duty for duty in duties if duty.kind is DutyKind.APPRAISAL]
+    assert {duty.is_overdue(now) for duty in appraisals} == {is_overdue}
+
+
+async def test_new_deadlines_note_a_postponement_and_keep_it(either_stage):
+    stage = either_stage
+    await stage.head()
+    set_conference(stage, FRIDAY)
+    assert stage.rows(CalendarStep, code="year_review")[0].postponed_at is None
+
+    put_off_at = stage.clock()
+    set_conference(stage, date(2026, 12, 24))
+    jump_to(stage, 2026, 11, 16)
+    set_conference(stage, date(2026, 12, 18))
+    assert stage.rows(CalendarStep, code="year_review")[0].postponed_at == put_off_at

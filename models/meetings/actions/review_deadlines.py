@@ -285,16 +285,20 @@ def _store_dates(
     """Write and log the dates; return False if the calendar has them all already."""
     cluster_id = calendar.cluster_id
     year = calendar.year
-    rows = (session.get(CalendarStep, (cluster_id, year, code)) for code in dates)
+    rows = [session.get(CalendarStep, (cluster_id, year, code)) for code in dates]
     before = {row.code: row.at for row in rows if row and row.source is DateSource.CALENDAR}
     is_revived = any(state.is_called_off and state.step in dates for state in calendar.steps)
     if before == dates and not is_revived:
         return False
+
+    postponed = {row.code: row.postponed_at for row in rows if row}
     for code, at in dates.items():
         row = CalendarStep(
             cluster_id=cluster_id, year=year, code=code, at=at, by=me.person_id, set_at=now
         )
         row.is_chosen = any(x.is_chosen and (x.step, x.at) == (code, at) for x in calendar.steps)
+        is_postponed = any(x.step == code and x.is_postponed_by(at, now) for x in calendar.steps)
+        row.postponed_at = now if is_postponed else postponed.get(code)
         session.merge(row)
     log_year_change(
         session,

@@ -407,6 +407,9 @@ def _write(
         cross_round.move_round(session, me, link.ref, change.new, now)
     else:
         set_date(session, me, key, change.step, change.new, now)
+        if calendar.state(change.step).is_postponed_by(change.new, now):
+            session.flush()  # its row may be new
+            session.get_one(CalendarStep, (*key, change.step.value)).postponed_at = now
     log_year_change(
         session,
         me,

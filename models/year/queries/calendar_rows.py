@@ -156,6 +156,7 @@ DATES = _select_yearly(
     CalendarStep.is_chosen,
     CalendarStep.source,
     CalendarStep.cancelled_at,
+    CalendarStep.postponed_at,
 )
 CALLED = _select_yearly(
     Meeting,

@@ -129,6 +129,11 @@ class StepState:
         """Say whether the step's day has gone by."""
         return local_date(self.at) < local_date(now)
 
+    def is_postponed_by(self, at: datetime, now: datetime) -> bool:
+        """Say whether a new date puts it off. Replacing a default that lies ahead does not."""
+        has_day = self.source is not DateSource.USUAL or self.is_past(now)
+        return has_day and local_date(at) > local_date(self.at)
+
     def is_held(self, now: datetime) -> bool:
         """Return whether the step is a meeting that has begun today and is not over."""
         is_meeting = self.link is not None and self.link.kind is LinkKind.MEETING

@@ -19,7 +19,6 @@ from models.shared.years import YearKind
 from models.year.queries.calendar_rows import CALLED, DATES, Rows, load_records
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
-    DateSource,
     YearStep,
     appraisal_due,
     compute_meeting_start,
@@ -94,8 +93,8 @@ def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedul
         for code, review in REVIEW_OF.items():
             planned = dates.get((cluster_id, year, review.conference.value))
             planned_at = planned.at if planned and not planned.cancelled_at else None
-            dated_at = planned.set_at if planned and planned.source is DateSource.CALENDAR else None
-            changes = (dated_at, postponed.get((cluster_id, year, review.kind)))
+            put_off_at = planned.postponed_at if planned else None
+            changes = (put_off_at, postponed.get((cluster_id, year, review.kind)))
             rows = {
                 milestone: dates.get((cluster_id, year, review.get_code(milestone)))
                 for milestone in Milestone

@@ -121,10 +121,10 @@ class Schedule:
     appraisal_at: datetime | None = None
     """The calendar's day for the appraisal, which counts even if no deadlines were adopted."""
     rescheduled_at: datetime | None = None
-    """When the head last dated the conference in the calendar, or put off its invitation."""
+    """When the head last put off the conference, in the calendar or by its invitation."""
 
     def has_lapsed(self, due_at: datetime) -> bool:
-        """Say whether a deadline had already passed when the conference got its present day."""
+        """Say whether a deadline had already passed when the conference was put off."""
         return self.rescheduled_at is not None and due_at < self.rescheduled_at
 
     def find_next_meeting(self, since: datetime) -> datetime | None:
