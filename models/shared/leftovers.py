@@ -56,6 +56,20 @@ def refuse_leftovers(unused: Iterable[str], recognised: Iterable[str] = ()) -> N
         raise WordsLeftOver("”, “".join(leftovers))
 
 
+def arrange_leftovers(text: str, leftovers: Iterable[str]) -> list[str]:
+    """Put leftovers in their text's order, and join adjacent ones. Reworded ones come last."""
+    matches = {x: re.search(rf"(?<!\w){re.escape(x)}(?!\w)", text) for x in leftovers}
+    spans: list[tuple[int, int]] = []
+    for start, end in sorted(match.span() for match in matches.values() if match):
+        if spans and not text[spans[-1][1] : start].strip(" "):
+            first, last = spans.pop()
+            spans.append((first, max(last, end)))
+        else:
+            spans.append((start, end))
+    reworded = [words for words, match in matches.items() if match is None]
+    return [*(text[start:end] for start, end in spans), *reworded]
+
+
 def list_second_thoughts(text: str) -> list[str]:
     """Return the “à không, …” with which a text takes back its own earlier words."""
     return re.findall(_SECOND_THOUGHT, text)

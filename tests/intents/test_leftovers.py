@@ -23,7 +23,7 @@ from models.people.queries.members import MemberUnit
 from models.scoring.rules.clauses import read_clauses
 from models.scoring.rules.typed_points import JudgedItem
 from models.scoring.tables import Entry
-from models.shared.leftovers import find_leftovers, list_second_thoughts
+from models.shared.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import Refusal, WordsLeftOver
 from models.shared.text import strip_courtesies
@@ -330,12 +330,19 @@ async def test_neither_this_year_nor_too_many_points_are_called_unused(stage, pe
     assert "vượt mức tối đa cho phép (10)" in member.card
 
 
+def test_leftovers_are_quoted_in_their_order_and_adjacent_ones_as_one():
+    leftovers = ["Kho bạc", "9", "19/11", "nếu đến", "đến"]
+
+    arranged = arrange_leftovers("nếu đến 19/11 thì cho KB 9 điểm", leftovers)
+
+    assert arranged == ["nếu đến 19/11", "9", "Kho bạc"]
+
+
 async def test_a_command_waits_for_a_second_request_but_not_for_a_condition(stage, period):
     head = await stage.head()
     await head.tap_data("help.show")
     for text, leftover in (
-        ("Nếu đến 19/11 mà Kho bạc chưa nộp thì nhắc chị gọi điện cho họ", "19/11"),
-        ("Nếu đến 19/11 mà Kho bạc chưa nộp thì nhắc chị gọi điện cho họ", "Nếu đến"),
+        ("Nếu đến 19/11 mà Kho bạc chưa nộp thì nhắc chị gọi điện cho họ", "Nếu đến 19/11"),
         ("gia han den 24/11 a thoi 25/11 cho du ngay", "a thoi 25/11 cho du ngay"),
         ("mời họp 14h 20/11 à nhầm 15h", "à nhầm 15h"),
     ):

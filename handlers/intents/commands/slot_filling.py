@@ -40,7 +40,7 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.rules import choose_start
 from models.shared.dates import local_date, to_local_time
-from models.shared.leftovers import find_leftovers, list_second_thoughts
+from models.shared.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
@@ -113,6 +113,7 @@ def read_command(
     leftovers = _list_leftovers(facts, command, wording.frame)
     if command.verb is Verb.QUICK_VOTE:
         leftovers = find_leftovers((), [*leftovers, *list_unused_terms(wording.frame)])
+    leftovers = arrange_leftovers(sentence.text, leftovers)
     return command, leftovers or _list_other_subjects(facts, command, sentence)
 
 
