@@ -318,10 +318,10 @@ def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup
 
 def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     """Format a duty's deadline and the time left; for a meeting, its start."""
-    if duty.is_expected and duty.is_suggested:
-        return format_deadline(duty.due_at, now, t, is_suggested=True)
+    if duty.is_late_advice(now):
+        return Markup()
     if duty.is_expected:
-        return t("Scheduled for %(day)s", day=format_short_date(duty.about["at"], t, now))
+        return _format_conference_day(duty, now, t)
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
     if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:
@@ -329,6 +329,12 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     if now > duty.due_at and not (duty.is_overdue(now) or duty.is_suggested):
         return t("Due: %(when)s", when=t.moment(duty.due_at))
     return format_deadline(duty.due_at, now, t, is_suggested=duty.is_suggested)
+
+
+def _format_conference_day(duty: Duty, now: datetime, t: Translator) -> Markup:
+    if duty.is_suggested:
+        return format_deadline(duty.due_at, now, t, is_suggested=True)
+    return t("Scheduled for %(day)s", day=format_short_date(duty.about["at"], t, now))
 
 
 def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Button:

@@ -79,7 +79,7 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     state = replace(state, items=sort_by_urgency(state.items, now))
     own = state.own
     late = state.late
-    if late and not any(late < duty.due_at < now for duty in own):
+    if late and not any(late < duty.due_at < now for duty in own if not duty.is_done_by_vote):
         late = None  # the delay has cost her no deadline
     entries = [_make_entry(duty, state.names, now, t) for duty in own[:MAX_BUTTONS]]
     behind = [_lay_out_behind(duties, state, now, t) for duties in state.behind.values()]

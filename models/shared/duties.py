@@ -67,6 +67,10 @@ class Duty:
         is_binding = not (self.is_done_by_vote or self.is_suggested or self.is_left_over)
         return is_binding and now > self.due_at
 
+    def is_late_advice(self, now: datetime) -> bool:
+        """Say whether it is the advice to hold a vote, and the day for giving it has passed."""
+        return self.is_done_by_vote and self.is_suggested and now > self.due_at
+
     @property
     def is_expected(self) -> bool:
         """Whether it is about a conference that stands in the calendar, and was not called."""

@@ -205,6 +205,27 @@ async def test_once_the_sheets_are_in_the_head_is_reminded_once_of_the_vote(stag
     assert "Chốt tự chấm" not in reminder
 
 
+@pytest.mark.parametrize("days_off", [0, 1, 7])
+async def test_the_advice_to_vote_outlasts_an_outage_and_is_not_repeated(stage, days_off):
+    head = await stage.head()
+    set_conference(stage, date(2026, 12, 18))
+    PeriodDriver(stage).submit_all()
+    [duty] = Year(stage, 2026).rung_for("close")
+    for days in (-1, days_off):
+        await run_on(stage, *(local_date(duty.due_at) + timedelta(days=days)).timetuple()[:3])
+        await stage.later(minutes=1)
+    [advice] = [x for text in head.texts for x in text.splitlines() if "Biểu quyết bảng điểm" in x]
+    when = "Cần làm" if days_off else "hôm nay · Dự kiến: thứ Tư 25/11"
+    assert advice == f"Biểu quyết bảng điểm Tổng kết năm 2026 · ⏳ {when}"
+
+    told = len(head.texts)
+    await run_on(stage, 2026, 12, 17)
+    await stage.later(minutes=1)
+    [later] = [text for text in head.texts[told:] if "Kính nhắc" in text]
+    assert Year(stage, 2026).rung_for("close") == [duty]
+    assert "Biểu quyết bảng điểm" not in later
+
+
 def test_no_vote_is_advised_if_no_unit_has_submitted(stage):
     PeriodDriver(stage)
     jump_to(stage, 2026, 12, 4)

@@ -193,7 +193,7 @@ def _add_late_steps(
 
 
 def _find_present(duty: Duty, steps: Sequence[ReminderTime], now: datetime) -> ReminderTime | None:
-    if duty.is_suggested and now > duty.due_at:
+    if duty.is_suggested and now > duty.due_at and not duty.is_done_by_vote:
         return None
     return find_last_due_reminder(steps, now)
 
@@ -202,9 +202,10 @@ def _find_due_step(
     duty: Duty, steps: Sequence[ReminderTime], since: datetime, now: datetime
 ) -> ReminderTime | None:
     slot = _find_present(duty, steps, now)
-    if slot is None or slot.at <= since or (now > duty.due_at and slot.days >= 0):
+    if slot is None or slot.at <= since:
         return None
-    return slot
+    is_outdated = now > duty.due_at and slot.days >= 0 and not duty.is_done_by_vote
+    return None if is_outdated else slot
 
 
 def list_reminder_items(
@@ -248,7 +249,7 @@ def find_latest_reminders(
     """Map each person to the time of their latest reminder slot that has come after `since`.
 
     Of several slots of one duty, only the last counts. A slot before a deadline is skipped once the
-    deadline has passed.
+    deadline has passed, except the advice to hold a vote, which no later slot repeats.
     """
     moments: dict[Recipient, datetime] = {}
     for duty in book.duties:
@@ -483,6 +484,10 @@ def pick_example_recipient(
     """Pick one reader of a planned reminder, and return them with their items in this cluster."""
     told = planned.own or planned.desk
     reader = next(person for person in book.people if person.person_id in told)
-    still = tuple(duty for duty in book.duties if not _is_over(duty, planned.at))
+    still = tuple(
+        duty
+        for duty in book.duties
+        if not (_is_over(duty, planned.at) or duty.is_late_advice(planned.at))
+    )
     then = replace(book, duties=still, held=book.held - {(planned.thing, planned.at)})
     return reader, list_reminder_items([then], reader.person_id, planned.at)

@@ -83,6 +83,11 @@ def last_call(kind, until, zone):
     return datetime.combine(day, time(9), there).astimezone(UTC)
 
 
+def is_advice(debt):
+    """Whether the vote does it. The vote is advised once, even after the day for it."""
+    return ":close/" in debt.key or ":open/" in debt.key
+
+
 def steps_of(debt, span, person):
     """The steps of a debt for a span's deadline, by the person's clock."""
     _, due, until = span
@@ -92,7 +97,7 @@ def steps_of(debt, span, person):
     ):
         in_time = [step for step in debt_steps if step[1]]  # the head's own steps are thinned out
         debt_steps = sorted({in_time[0], in_time[-1], debt_steps[-1]})
-        if ":close/" in debt.key or ":open/" in debt.key:  # the vote does both, and is advised once
+        if is_advice(debt):
             debt_steps = in_time[-1:]
     if debt.kind in ("sheet", "invitation") and until:
         call = last_call(debt.kind, until, person.zone)
@@ -189,17 +194,17 @@ class Oracle:
             for span, over in zip(debt.spans, [*debt.spans[1:], (self.until,)], strict=True)
             if span[1] is not None
             for moment, before, audience in steps_of(debt, span, person)
-            if self._rings(span, over[0], moment, before)
+            if self._rings(span, over[0], moment, before and not is_advice(debt))
             and self._concerns(person, debt, audience, moment)
         ]
         return sorted(candidates, key=lambda candidate: candidate[0])
 
-    def _rings(self, span, over, moment, before):
+    def _rings(self, span, over, moment, lapses):
         """Whether a step of a debt's span comes while it is owed, and the bot can still tell."""
         since, due, until = span
         step = self.up(moment)
         in_time = since < moment and step < over and not (until and step > until)
-        return in_time and not (before and step > due)
+        return in_time and not (lapses and step > due)
 
     def _latest(self, person, debt, span, moment):
         """The step of the ladder at which the debt stands."""
@@ -264,7 +269,8 @@ class Oracle:
             return
         if step[0] != moment or not self._still(person, debt, span, limit + SLACK):
             return
-        if (step[1] and limit > span[1]) or (span[2] and limit > span[2]):
+        lapses = step[1] and not is_advice(debt)
+        if (lapses and limit > span[1]) or (span[2] and limit > span[2]):
             return
         self.counts["due"] += 1
         place = bisect_left(moments, moment)
