@@ -45,11 +45,12 @@ from handlers.reply_words import Word
 from handlers.route import get_route_name, pack, unpack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
+from handlers.voting.casting.dissent import VOTE_REASON
 from models.shared.messaging_tables import Card, Letter
 from models.voting.queries.motion import motion_for
 from models.voting.queries.score_table_votes import find_voted_period
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import Motion
+from models.voting.tables import Motion, MotionState
 
 AT_WORK = timedelta(minutes=10)
 """A reminder does not close the open question of a person who has written within this time."""
@@ -180,7 +181,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
     if step := _render_chair_screen(turn, card, news):
         is_told = all(x.letter and "voting.count" in _find_main_route(x.letter) for x in news)
         return _take_card(turn, card, before, step if is_told else step.with_notice(text))
-    if _keeps_screen(card, before, news, turn.now):
+    if _keeps_screen(card, before, news, turn.now) and not _outdates_receipt(turn, card, news[-1]):
         text = join_lines(
             text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
         )
@@ -322,6 +323,19 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
     keeps_menu = (asks_nothing or not news[-1].letter) and not is_resting
     is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
     return bool(is_open or is_at_chair_screen(card)) and _is_recent(card, now)
+
+
+def _outdates_receipt(turn: Turn, card: Card, item: News) -> bool:
+    """Say whether news give the result of the vote on screen, and she has left nothing unsent."""
+    if get_route_name(card.route) != "ballot.show" or card.asks or VOTE_REASON in card.kept:
+        return False
+    motion = turn.session.get(Motion, int(unpack(card.route)[1][0]))
+    if motion is None or motion.state is MotionState.OPEN:
+        return False
+    return item.route in (
+        pack("results.show", motion.id),
+        pack("results.list", motion.session_id, 0),
+    )
 
 
 def _asks_nothing(item: News) -> bool:

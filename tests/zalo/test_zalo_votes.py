@@ -75,6 +75,22 @@ async def test_a_code_casts_and_changes_a_vote_and_the_receipt_begins_with_the_c
     assert (list_votes(either_stage), list_doubted(either_stage)) == ({motion: ["yes"]}, [])
 
 
+@pytest.mark.parametrize("reason", ["", " vì kinh phí quá cao"])
+async def test_a_result_replaces_the_receipt_of_a_no_unless_its_reason_is_unsent(stage, reason):
+    voter, _ = await seat_voter(stage)
+    sitting = SessionDriver(stage)
+    motion = await call_vote(sitting)
+    await voter.send(f"P2{reason}")
+    await count_with_the_others(sitting, motion)
+
+    assert ("A. 📊 Xem kết quả" in voter.last) is (not reason)
+
+    await voter.send("A")
+
+    opened = "ask.reason" if reason else "results.show"
+    assert [card.route.partition(":")[0] for card in stage.rows(Card)].count(opened) == 1
+
+
 async def test_a_code_with_a_doubt_or_without_a_choice_casts_nothing(stage):
     voter, sitting = await seat_voter(stage)
     await call_vote(sitting)
