@@ -59,6 +59,8 @@ def test_each_test_of_a_subject_is_in_exactly_one_tier():
         ("voting/casting/test_ballot.py", "[postgresql]", "", "ci"),
         ("test_docs.py", "", "", "ci"),
         ("voting/test_not_listed.py", "", "", "release"),
+        ("voting/test_not_listed.py", "", "in_ci", "ci"),
+        ("voting/test_not_listed.py", "[postgresql]", "in_ci", "release"),
         ("page/test_crawl.py", "", "", "release"),
         ("page/test_crawl.py", "", "postgresql_url", "release"),
     ],
@@ -72,6 +74,13 @@ def test_ci_runs_the_listed_files_without_marked_tests_and_repeats(path, variant
     )
 
     assert find_tier(item) == tier
+
+
+def test_ci_imports_an_unlisted_file_only_for_a_marked_test():
+    files = list_collected_files(tier="ci")
+
+    assert TESTS / "reminders/test_standing.py" in files
+    assert TESTS / "page/test_crawl.py" not in files
 
 
 def test_the_files_of_ci_exist():

@@ -1,7 +1,8 @@
 """A pytest plugin that selects tests by `--tier`, `--subject`, `--without` and `--shard`.
 
 Each test is in one tier. `quick` and `ci` are listed here, and `release` is the rest. So a new file
-makes neither `make test` nor CI longer until somebody decides that it should.
+makes neither `make test` nor CI longer until somebody decides that it should. Of a file that is not
+listed, CI runs the tests that are marked `in_ci`.
 """
 
 import re
@@ -167,7 +168,8 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     config.addinivalue_line("markers", "slow: not in the quick tier, although its file is")
     config.addinivalue_line("markers", "before_release: waits, although its file runs in CI")
-    config.addinivalue_line("markers", "race: if CI runs its file, it does so on both databases")
+    config.addinivalue_line("markers", "in_ci: runs in CI, although its file is not listed")
+    config.addinivalue_line("markers", "race: if CI runs it, it does so on both databases")
 
 
 def pytest_ignore_collect(collection_path, config):
@@ -210,12 +212,16 @@ def is_quick_file(name):
     return any(fnmatch(name, pattern) for pattern in QUICK_FILES)
 
 
+def is_listed_file(name):
+    return is_quick_file(name) or name in CI_FILES
+
+
 def may_hold_tier(name, tier):
     """Say whether a file can have tests of a tier."""
     if tier == "quick":
         return is_quick_file(name) or name in QUICK_TESTS
     if tier == "ci":
-        return is_quick_file(name) or name in CI_FILES
+        return is_listed_file(name) or "pytest.mark.in_ci" in (TESTS / name).read_text("utf-8")
     return True
 
 
@@ -234,4 +240,4 @@ def find_tier(item):
     needs_postgresql = is_repeat or "postgresql_template" in item.fixturenames
     if is_listed_as_quick and not (needs_postgresql or item.get_closest_marker("slow")):
         return "quick"
-    return "ci" if may_hold_tier(name, "ci") else "release"
+    return "ci" if is_listed_file(name) or item.get_closest_marker("in_ci") else "release"

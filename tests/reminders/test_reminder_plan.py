@@ -1,5 +1,7 @@
 """Talks about what is to come: read it, hold it back, send it now; and the head's Monday."""
 
+import pytest
+
 from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Role
 from models.reminders.rules.plan import hash_duty_subject
@@ -100,6 +102,7 @@ async def test_a_held_back_reminder_is_sent_only_if_it_is_released(either_stage)
     assert [len(reminded(officer)) for officer in officers] == [count + 1 for count in before]
 
 
+@pytest.mark.in_ci
 async def test_a_reminder_that_has_gone_out_is_not_held_back(stage):
     head, _ = await begun(stage)
     await head.tap("16/11")
@@ -162,6 +165,7 @@ async def test_reminding_now_waits_for_the_end_of_quiet_hours(stage):
     assert len(reminded(officers[0])) == before + 1
 
 
+@pytest.mark.in_ci
 async def test_nobody_is_reminded_of_what_nobody_owes(stage):
     head, _ = await begun(stage)
     await presses(

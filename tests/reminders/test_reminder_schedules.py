@@ -75,6 +75,7 @@ async def test_days_beyond_the_limits_are_refused_and_nothing_changes(stage):
     assert not stage.rows(ScheduleSetting)
 
 
+@pytest.mark.in_ci
 async def test_a_steps_tone_and_readers_are_toggled(stage):
     head = await at_sheets(stage)
     await head.tap("Trước hạn 7 ngày")
@@ -97,6 +98,7 @@ async def test_a_steps_tone_and_readers_are_toggled(stage):
     assert stored(stage).steps[1].audience == {Audience.OFFICER}
 
 
+@pytest.mark.in_ci
 async def test_hour_and_days_after_are_chosen_and_the_usual_steps_come_back(stage):
     head = await at_sheets(stage)
     await head.tap("Đổi giờ")

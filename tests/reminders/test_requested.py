@@ -230,6 +230,7 @@ async def test_the_head_sends_her_own_words_now_after_a_press(stage):
     assert sum("mai mang con dấu" in text for text in member.texts) == 1
 
 
+@pytest.mark.in_ci
 async def test_limits_rights_and_erasure(stage):
     head, member = actor(await stage.head()), actor(await stage.joins("Kho bạc"))
     now = stage.clock()

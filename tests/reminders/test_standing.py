@@ -71,6 +71,7 @@ async def test_a_monthly_series_is_set_delivered_and_stopped_in_zalo(stage):
     assert sum("Kính nhắc: gửi báo cáo" in text for text in member.received) == 2
 
 
+@pytest.mark.in_ci
 async def test_an_own_series_is_stored_once_and_stopped_from_its_first_receipt(either_stage):
     stage = either_stage
     member = await stage.joins("Kho bạc")
@@ -122,6 +123,7 @@ async def test_another_rhythm_stores_nothing_until_one_is_named_that_there_is(st
     assert f"09:00 thứ Ba 10/11{only_here}. “xem sổ”" in member.card
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("back_at", "day"), [("2026-12-06 10:00", "07/12"), ("2026-12-08 08:00", "08/12")]
 )
@@ -134,6 +136,7 @@ async def test_after_an_absence_a_series_comes_once_and_on_a_working_day(stage, 
     assert list_announced_days(stage) == [day]
 
 
+@pytest.mark.in_ci
 async def test_a_series_passes_to_the_next_head(either_stage):
     stage = either_stage
     head = await stage.head()
@@ -172,6 +175,7 @@ async def test_a_series_passes_to_the_next_head(either_stage):
     assert list_due(stage) == []
 
 
+@pytest.mark.in_ci
 async def test_a_series_for_the_missing_units_finds_them_anew_each_time(stage):
     head = await stage.head()
     late = await stage.joins("Kho bạc")
@@ -188,6 +192,7 @@ async def test_a_series_for_the_missing_units_finds_them_anew_each_time(stage):
     assert counts == [1, 0]
 
 
+@pytest.mark.in_ci
 async def test_a_reminder_moves_with_its_review(either_stage):
     stage = either_stage
     head = await stage.head()
@@ -217,6 +222,7 @@ async def test_a_review_that_moves_near_brings_its_reminder_at_once(stage):
     assert list_announced_days(stage) == ["09/11"]
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(("back_on", "days"), [("2026-12-14", ["14/12"]), ("2026-12-21", [])])
 async def test_a_late_reminder_goes_out_only_before_its_review(stage, back_on, days):
     head = await stage.head()

@@ -248,6 +248,7 @@ async def test_at_a_meeting_raised_hands_answer_it(stage):
     assert "ĐẠT" in checked(stage)
 
 
+@pytest.mark.in_ci
 async def test_a_draft_takes_another_title_but_no_majority_or_secrecy(stage):
     await stage.head()
     sitting = SessionDriver(stage)

@@ -197,6 +197,7 @@ async def test_a_further_round_without_a_quorum_is_held_again(stage):
     assert head.data("▶️ Kiểm tra và mở bỏ phiếu") == f"voting.open:{sitting.id}"
 
 
+@pytest.mark.in_ci
 def test_only_the_head_repeats_and_only_what_is_void(flat):
     sitting = SessionDriver(flat)
     motion = sitting.add()

@@ -142,6 +142,7 @@ async def test_the_request_is_the_main_button_of_home(stage):
     assert hall.treasury.buttons[0] == "Xác nhận giơ tay"
 
 
+@pytest.mark.in_ci
 async def test_only_the_voter_of_another_unit_is_a_witness(stage):
     await stage.joins("Kho bạc", Role.OFFICER)
     hall = await Hall.open(stage)
@@ -313,6 +314,7 @@ async def test_a_choice_survives_a_hand_and_holds_the_count_for_a_minute(stage):
     assert hall.room.list_marks(hall.motion)[unit] == ["no"]
 
 
+@pytest.mark.in_ci
 @pytest.mark.by_page_too
 async def test_a_unit_disputes_its_hand_until_the_minutes_are_issued(either_stage):
     stage = either_stage
@@ -376,6 +378,7 @@ async def test_a_unit_struck_from_the_roll_call_loses_its_hands(either_stage):
     assert room.motion(hall.motion).result["sizes"] == {"entitled": 8, "present": 7, "cast": 7}
 
 
+@pytest.mark.in_ci
 async def test_a_struck_unit_that_has_joined_is_led_to_its_ballot(stage):
     hall = await Hall.open(stage)
     await hall.ask_for_count()

@@ -120,6 +120,7 @@ def test_the_vote_prevails_over_a_table_adopted_meanwhile(stage):
     assert approval is CriteriaApproval.PASSED
 
 
+@pytest.mark.in_ci
 async def test_annulled_hands_adopt_nothing_and_the_repetition_takes_the_new_draft(stage):
     await stage.head()
     await stage.joins("Kho bạc")
@@ -173,6 +174,7 @@ async def test_a_number_of_the_voted_criteria_is_mended_within_five_taps(stage):
     assert list_states(stage) == ["retired", "adopted"]
 
 
+@pytest.mark.in_ci
 async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
     head, deputy = await stage.head(), await join_deputy(stage)
     votes, table = SessionDriver(stage), make_table("Bảng khác")
@@ -192,6 +194,7 @@ async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
     assert "1/10" in living(deputy)
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("is_revised", [True, False])
 def test_voted_criteria_stay_guarded_after_a_new_vote_fails(either_stage, is_revised):
     votes = SessionDriver(either_stage)
@@ -253,6 +256,7 @@ async def test_a_draft_is_put_to_the_vote_without_a_preparatory_meeting(stage, i
     assert list_states(stage) == ["adopted"]
 
 
+@pytest.mark.in_ci
 async def test_the_criteria_are_added_to_an_agenda_once(stage):
     hall = Hall(stage, await stage.head())
     for _ in range(2):

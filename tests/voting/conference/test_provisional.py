@@ -189,6 +189,7 @@ async def test_a_unit_annuls_a_provisional_result_by_denying_its_own_hand(stage)
     assert checked(stage).startswith("ĐẠT")
 
 
+@pytest.mark.in_ci
 async def test_the_office_cannot_annul_its_own_count(stage):
     room, *_ = await open_room(stage)
     motion = count_by_hands(room)
@@ -271,6 +272,7 @@ async def test_a_lot_waits_for_the_witness(stage):
     assert checked(stage).startswith("ĐẠT")
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("is_opened", [False, True])
 async def test_a_further_round_falls_with_its_first(stage, is_opened):
     room, *_ = await open_room(stage)

@@ -231,6 +231,7 @@ def test_the_head_alone_cuts_no_rival_down_to_her_own_rank(stage, points):
     assert list_agreed(stage) == [99]
 
 
+@pytest.mark.in_ci
 def test_only_present_units_object_after_the_deadline(stage):
     room = Sitting(stage, "Hải quan")
     room.by(end_timer, room.way.period_id, Timer.OBJECTIONS)
@@ -258,6 +259,7 @@ def test_a_declined_change_is_not_made_by_the_head_alone(stage):
         room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
 
 
+@pytest.mark.in_ci
 def test_a_motion_is_drafted_once_and_keeps_its_words(stage):
     room = Sitting(stage)
     motion = room.draft("95")
@@ -270,6 +272,7 @@ def test_a_motion_is_drafted_once_and_keeps_its_words(stage):
         room.draft("94")
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("is_computed", [False, True])
 def test_denied_hands_undo_the_change_and_the_approval_that_followed(either_stage, is_computed):
     stage, room = either_stage, Sitting(either_stage)
@@ -328,6 +331,7 @@ def test_a_change_is_voted_as_strictly_as_what_it_overturns(either_stage, first)
     assert other.form is (VotingForm.SECRET if is_table else VotingForm.OPEN)
 
 
+@pytest.mark.in_ci
 def test_a_kept_draft_opens_neither_with_old_points_nor_beside_another(stage):
     room = Sitting(stage)
     outdated = room.draft("95")
@@ -456,6 +460,7 @@ def test_an_item_is_not_changed_alone_while_its_vote_is_open(either_stage):
     assert list_agreed(either_stage) == [99]
 
 
+@pytest.mark.in_ci
 def test_a_passed_change_that_the_item_has_already_counts_as_applied(stage):
     room = Sitting(stage)
     motion = room.draft("99")

@@ -21,6 +21,7 @@ async def present_table(stage, **options):
     return hall
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("rules", "from_file", "forms"),
     [

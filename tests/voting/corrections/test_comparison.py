@@ -193,6 +193,7 @@ async def test_the_clock_closes_an_agreed_paper_count_and_records_the_term(eithe
     assert checked(stage)
 
 
+@pytest.mark.in_ci
 async def test_the_clock_leaves_a_count_on_which_the_tellers_differ(stage):
     sitting = SessionDriver(stage)
     motion = elect_on_paper(sitting, "Kho bạc")
@@ -213,6 +214,7 @@ async def elect_by_hands(stage):
     return head, member, room, count_hands(room, motion)
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("is_answered", [True, False])
 async def test_the_clock_asks_for_the_witness_and_records_the_term(either_stage, is_answered):
     stage = either_stage
@@ -284,6 +286,7 @@ def test_the_head_alone_keeps_the_old_criteria_after_a_rejected_revision(stage):
     assert list_states(stage)[-1] == "adopted"
 
 
+@pytest.mark.in_ci
 async def test_unwitnessed_hands_do_not_pass_rejected_criteria(stage):
     review = Review(stage)
     reject_criteria(stage, review)
@@ -387,6 +390,7 @@ async def test_the_operator_sees_and_confirms_a_correction(stage, monkeypatch):
     assert sees(member, "quản trị viên")
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("was_open_at_upgrade", [False, True])
 def test_a_scripts_second_vote_replaces_the_first(stage, was_open_at_upgrade):
     year = Honours(stage, TWO)

@@ -139,6 +139,7 @@ async def test_an_absent_leaders_dispute_is_noted_and_annuls_nothing(either_stag
     assert "mới có kết quả tạm thời" in checked(either_stage)
 
 
+@pytest.mark.in_ci
 async def test_renaming_the_attendee_afterwards_does_not_silence_the_voter(either_stage):
     room, _ = await open_room(either_stage, "Kho bạc")
     room.by(mark_unit_present, room.meeting.id, room.unit("Kho bạc"), 0)

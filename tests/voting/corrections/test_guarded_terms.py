@@ -123,6 +123,7 @@ async def test_a_request_that_no_longer_makes_the_shown_change_is_refused(stage)
     assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[1]]
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("is_overtaken", [False, True])
 def test_a_scripts_request_for_a_short_term_is_carried_out_once(stage, is_overtaken):
     sitting, day = Elections(stage), (USUAL[0], USUAL[0])

@@ -63,6 +63,7 @@ def test_a_ground_needs_a_second_office_only_if_it_favours_the_head(either_stage
     assert len(stage.rows(Ineligible)) == 2
 
 
+@pytest.mark.in_ci
 def test_a_request_lapses_with_the_version_that_it_was_weighed_on(stage):
     room = Sitting(stage)
     request = ask(stage, lambda: record_ground(room, "Kho bạc", "K.1"))
@@ -94,6 +95,7 @@ async def test_the_minutes_name_a_ground_and_who_confirmed_it(stage):
     assert "Lý do: ghi nhầm." in lifted
 
 
+@pytest.mark.in_ci
 async def test_a_rival_that_never_joined_loses_its_rank_only_with_a_second_office(stage):
     await stage.head()
     deputy, way = await join_deputy(stage), score_units(stage)
@@ -117,6 +119,7 @@ def change_paper(room, step, total=949):
         room.by(guarded.remove_paper_sheet, way.sheet_id, 1)
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(("step", "points"), [("enter", 949), ("remove", None)])
 def test_a_paper_sheet_undoes_a_vote_only_with_a_second_office(either_stage, step, points):
     stage, room = either_stage, Review(either_stage)
@@ -132,6 +135,7 @@ def test_a_paper_sheet_undoes_a_vote_only_with_a_second_office(either_stage, ste
     assert [(x.old_points, x.new_points) for x in changes] == [(950, 951), (951, points)]
 
 
+@pytest.mark.in_ci
 def test_a_paper_sheet_is_corrected_alone_unless_that_favours_the_head(stage):
     room = Review(stage)
     way = room.way

@@ -46,6 +46,7 @@ def test_an_outcome_can_be_foreseen_once_the_votes_could_decide(num, den, op, fi
     assert [n for n in range(9) if can_be_foreseen(terms, 8, n)] == [*range(first_foreseeable, 9)]
 
 
+@pytest.mark.in_ci
 def test_a_vote_is_held_again_once_at_a_time_and_under_its_own_rules(stage):
     sitting = SessionDriver(stage)
     first = sitting.add()
@@ -71,6 +72,7 @@ def test_a_vote_is_held_again_once_at_a_time_and_under_its_own_rules(stage):
         draft()
 
 
+@pytest.mark.in_ci
 def test_only_a_second_office_confirms_a_withdrawal_and_the_head_can_restore_it(stage):
     year = Honours(stage, TWO).all_voted()
     proposal = year.proposal("Kho bạc")
@@ -109,6 +111,7 @@ async def test_a_later_vote_in_which_few_take_part_withdraws_no_honour(stage):
     assert year.proposal("Kho bạc").state is HonourState.PROPOSED
 
 
+@pytest.mark.in_ci
 def test_an_election_drafted_by_hand_replaces_the_one_before_it(stage):
     sitting, motions = Elections(stage), []
     for unit in ("Kho bạc", "Ngân hàng"):

@@ -137,6 +137,7 @@ async def replace_third_honour(stage):
     return hall
 
 
+@pytest.mark.in_ci
 async def test_a_spelling_is_corrected_in_the_vote_that_replaced_the_unit(stage):
     hall = await replace_third_honour(stage)
     await close(hall)
@@ -312,6 +313,7 @@ async def test_a_tie_in_a_new_election_is_run_off_before_the_first_result_is_rep
     assert list_elected_heads(stage) == [winner]
 
 
+@pytest.mark.in_ci
 async def test_a_new_election_after_the_meeting_moves_the_term_and_the_handover(stage):
     hall = await begin_election(stage)
     await elect(hall, "Kho bạc")

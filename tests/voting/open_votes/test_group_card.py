@@ -271,6 +271,7 @@ async def test_a_card_under_way_is_edited_later_and_a_released_notice_never(stag
     assert stage.rows(Letter, id=call.id)[0].state is LetterState.SENT
 
 
+@pytest.mark.in_ci
 async def test_the_pointer_to_the_preview_gives_way_to_the_call(either_stage):
     head, group = await linked(either_stage)
     SessionDriver(either_stage)

@@ -37,6 +37,7 @@ async def open_without_late_unit(stage, *forms):
     return head, sitting, motions
 
 
+@pytest.mark.in_ci
 @pytest.mark.by_page_too
 async def test_a_late_leader_votes_in_a_named_vote_and_everybody_can_see_that(stage):
     head, sitting, (named, secret) = await open_without_late_unit(
@@ -92,6 +93,7 @@ async def test_a_leader_who_needs_consent_is_admitted_with_it_and_only_the_first
     assert len(stage.rows(RecordEntry, kind="voter-admitted")) == 1
 
 
+@pytest.mark.in_ci
 async def test_a_voter_who_takes_a_second_seat_gets_no_second_vote(stage):
     head, _, _ = await open_without_late_unit(stage, VotingForm.OPEN)
     await use(head, invite(head, mandate_of(stage, "Phạm Anh Toàn")))
@@ -118,6 +120,7 @@ async def enter_all_hands(stage, *joined):
     return room, motion
 
 
+@pytest.mark.in_ci
 @pytest.mark.by_page_too
 async def test_a_hand_becomes_provisional_when_its_leader_joins_and_they_are_told(stage):
     room, motion = await enter_all_hands(stage)

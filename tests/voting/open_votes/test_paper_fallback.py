@@ -51,6 +51,7 @@ async def test_paper_is_offered_only_while_too_few_units_have_joined(stage, join
     assert ("Chuyển sang phiếu giấy" in head.buttons[0]) is offered
 
 
+@pytest.mark.in_ci
 async def test_only_the_head_moves_motions_to_paper_and_a_ranking_stays(stage):
     head, member, sitting = await stage.head(), await stage.joins("Kho bạc"), SparseSitting(stage)
     sitting.add()
@@ -203,6 +204,7 @@ async def test_a_units_qr_code_leaves_the_page_once_its_leader_has_joined(stage)
     assert re.search("Kho bạc.* đã tham gia", living(head))
 
 
+@pytest.mark.in_ci
 async def test_a_roster_ends_a_unit_only_after_its_open_vote(either_stage):
     stage, sitting = either_stage, SessionDriver(either_stage)
     sitting.open(sitting.add(), minutes=2 * 24 * 60)
@@ -222,6 +224,7 @@ async def test_a_roster_ends_a_unit_only_after_its_open_vote(either_stage):
         sitting.open(sitting.add(), minutes=3 * 24 * 60)
 
 
+@pytest.mark.in_ci
 async def test_too_few_paper_ballots_get_no_tick_before_or_after_the_end(stage):
     head, member, room = await stage.head(), await stage.joins("Kho bạc"), Room(stage)
     motion = room.add(form=VotingForm.PAPER)

@@ -113,6 +113,7 @@ async def test_a_stranger_is_invited_from_the_roll_call_confirmed_and_votes(eith
     assert "CHÚ Ý" not in checked(stage)
 
 
+@pytest.mark.in_ci
 async def test_the_request_is_found_for_a_members_screen_and_not_for_the_chairs(stage):
     hall, _, member = await begin(stage)
     await consents.use(stage.stranger(), await invite(hall))
@@ -207,6 +208,7 @@ async def test_a_person_who_is_admitted_during_a_named_vote_raises_her_hand(eith
     assert "Đã ghi đơn vị mình giơ tay: Không đồng ý." in living(guest)
 
 
+@pytest.mark.in_ci
 async def test_a_mistyped_name_is_corrected_below_its_code(stage):
     hall, *_ = await begin(stage)
     await invite(hall, "Lê Thị Hnah")

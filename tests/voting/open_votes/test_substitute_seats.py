@@ -101,6 +101,7 @@ async def test_a_seat_with_another_use_stays_but_has_no_say_in_the_next(stage, u
     assert [consents.seat(phone).role for phone in (first, second)] == [Role.SUBSTITUTE] * 2
 
 
+@pytest.mark.in_ci
 async def test_an_older_seat_stays_and_so_does_one_that_is_named_again(stage):
     await stage.joins(UNIT)
     meeting = Gathering(stage)
@@ -166,6 +167,7 @@ async def test_the_leader_corrects_the_name_and_the_code_stays_good(stage):
     assert stage.rows(Person, id=person_id)[0].name == "Lê Văn Anh"
 
 
+@pytest.mark.in_ci
 async def test_only_the_leader_renames_and_only_an_unclaimed_seat(stage):
     await stage.joins(UNIT)
     officer, meeting = await stage.joins(UNIT, Role.OFFICER), Gathering(stage)

@@ -93,6 +93,7 @@ async def test_a_leader_is_told_of_her_officers_answer_and_may_keep_the_vote(sta
     assert find_voter(meeting) is Role.OFFICER
 
 
+@pytest.mark.in_ci
 async def test_only_the_leader_of_a_unit_that_sends_somebody_keeps_the_vote(stage):
     meeting, *_ = await invite(stage)
 
@@ -166,6 +167,7 @@ async def test_a_substitute_without_an_account_gets_a_code_and_the_vote(stage, i
     assert "CHÚ Ý" not in checked(stage)
 
 
+@pytest.mark.in_ci
 async def test_a_code_is_only_for_a_named_substitute_who_has_not_joined(stage):
     meeting, *_ = await invite(stage)
 

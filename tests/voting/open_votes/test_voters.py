@@ -42,6 +42,7 @@ async def test_a_person_who_leads_two_units_votes_for_the_one_they_led_first(eit
         sitting.cast(motion, "Kho bạc", "yes")
 
 
+@pytest.mark.in_ci
 async def test_a_second_vote_needs_a_confirmed_proxy_and_is_announced(either_stage):
     stage = either_stage
     head, deputy = await stage.head(), await stage.joins(DEPUTY)
@@ -111,6 +112,7 @@ async def test_results_carry_a_checkpoint_by_mail_and_in_the_text_to_paste(stage
         assert "ĐẠT" in checked(stage, mark)
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(("blank", "elected"), [(5, ["a", "b"]), (2, [])])
 async def test_blank_paper_ballots_for_several_seats_are_counted(stage, blank, elected):
     sitting = SessionDriver(stage)

@@ -109,6 +109,7 @@ def test_typed_lines_are_read_as_written_or_refused(seed):
         parse_lines(f"{text} {rng.choice(['-1', '2,5', 'x', '²'])}")
 
 
+@pytest.mark.in_ci
 def test_only_the_last_numbers_of_a_line_may_be_left_out():
     assert name_numbers("abc", [7], 1) == {"a": 7, "b": 0, "c": 0}
     for numbers in ([7], [7, 1, 0, 0]):

@@ -140,6 +140,7 @@ async def test_the_group_is_told_before_and_after(stage):
 # -- what is refused ------------------------------------------------------------------------------
 
 
+@pytest.mark.in_ci
 async def test_a_lot_is_not_drawn_before_it_is_announced(stage):
     sitting = SessionDriver(stage)
     with_offices(sitting, deputy=DEPUTY)
@@ -156,6 +157,7 @@ async def test_a_lot_is_not_drawn_before_it_is_announced(stage):
         stage.do(lambda s: draft_next_round(s, sitting.actor(s, "Cục Thuế"), motion))
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("source", "refusal"),
     [("", LotSourceNeeded), ("   \n ", LotSourceNeeded), ("xổ số", LotSourceNeeded),
@@ -170,6 +172,7 @@ async def test_a_lot_needs_a_source_that_says_something(stage, source, refusal):
     assert not stage.rows(LotDraw)
 
 
+@pytest.mark.in_ci
 async def test_an_announced_source_cannot_be_changed(stage):
     sitting = SessionDriver(stage)
     motion = await tied(sitting)
@@ -182,6 +185,7 @@ async def test_an_announced_source_cannot_be_changed(stage):
     assert len(entries(sitting, "lot-committed")) == 1
 
 
+@pytest.mark.in_ci
 async def test_a_result_without_a_tie_has_no_lot(stage):
     sitting = SessionDriver(stage)
     motion = sitting.add()
@@ -231,6 +235,7 @@ async def test_an_empty_or_overlong_drawn_number_is_refused(stage, text, refusal
         sitting.by(tie_break_lots.enter_drawn_number, motion, text)
 
 
+@pytest.mark.in_ci
 async def test_a_second_person_of_another_unit_confirms_what_was_on_screen(stage):
     sitting = SessionDriver(stage)
     with_offices(sitting, deputy=DEPUTY, secretary="Cục Thuế")

@@ -109,6 +109,7 @@ async def test_without_a_witness_it_takes_five_minutes_and_can_be_disputed(stage
     assert "trước hạn, không ai xác nhận phiếu giơ tay, ghi theo văn bản" in checked(stage)
 
 
+@pytest.mark.in_ci
 async def test_an_opinion_of_the_last_second_moves_the_deadline(stage):
     room, motion, *_ = await open_vote(stage, minutes=5)
     await stage.later(minutes=4, seconds=55)
@@ -131,6 +132,7 @@ async def test_an_answer_in_words_is_witnessed_and_recorded_by_its_hash(stage):
     assert "CHÚ Ý" not in checked(stage)
 
 
+@pytest.mark.in_ci
 async def test_the_opinion_of_a_unit_that_never_joined_needs_no_witness(stage):
     await stage.head()
     room = Room(stage, ABSENT)

@@ -184,6 +184,7 @@ async def test_a_motion_that_waited_for_a_result_is_added_after_it(stage):
     assert all(motion.kind is not MotionKind.HONOUR for motion in motions(stage)), "voted already"
 
 
+@pytest.mark.in_ci
 async def test_without_an_agreed_table_there_are_the_elections_and_a_clear_sentence(stage):
     head = await stage.head()
     await presses(head, "agenda.make:1:0:1:20261109013000000001")
@@ -234,6 +235,7 @@ async def test_a_candidate_is_nominated_with_one_tap(stage, label, heads, deputi
     assert (nominees[MotionKind.HEAD], nominees[MotionKind.DEPUTY]) == (heads, deputies)
 
 
+@pytest.mark.in_ci
 async def test_the_elected_head_does_not_stand_for_deputy(stage):
     sitting = SessionDriver(stage)
     units = sitting.unit_options("Cục Hải quan", "Kho bạc")
@@ -288,6 +290,7 @@ async def test_the_elected_head_is_taken_from_the_deputys_list_before_it_is_open
 # -- the session --------------------------------------------------------------------------------
 
 
+@pytest.mark.in_ci
 async def test_a_session_is_named_and_given_up_once(either_stage):
     stage = either_stage
     head = await stage.head()
@@ -319,6 +322,7 @@ async def test_a_session_is_named_and_given_up_once(either_stage):
         SessionDriver(stage).by(act.rename_session, 1, "Phiên khác")
 
 
+@pytest.mark.in_ci
 async def test_a_session_with_opened_votes_cannot_be_cancelled(stage):
     sitting = SessionDriver(stage)
     sitting.add()
@@ -413,6 +417,7 @@ async def test_the_list_is_reached_from_home_and_leads_on(stage):
 # -- who votes ------------------------------------------------------------------------------------
 
 
+@pytest.mark.in_ci
 async def test_a_leader_registers_a_substitute_and_takes_it_back(either_stage):
     stage = either_stage
     sitting = SessionDriver(stage)
@@ -448,6 +453,7 @@ async def test_a_leader_registers_a_substitute_and_takes_it_back(either_stage):
     assert "người bỏ phiếu của đơn vị đã được chốt" in leader.card
 
 
+@pytest.mark.in_ci
 async def test_only_people_of_the_unit_vote_for_it_and_only_leader_and_head_say_who(stage):
     sitting = SessionDriver(stage)
     sitting.add()
@@ -535,6 +541,7 @@ async def test_few_units_in_a_secret_ballot_and_rules_out_of_force_are_warned_ab
     assert warned(stage, sitting).few == 6
 
 
+@pytest.mark.in_ci
 async def test_a_stamp_of_two_people_makes_two_sessions(stage):
     becomes_secretary(stage)
     sitting = SessionDriver(stage)

@@ -53,6 +53,7 @@ def test_two_who_add_an_item_at_once_add_one(stage):
     assert len(stage.rows(Motion)) == 1
 
 
+@pytest.mark.in_ci
 def test_a_motion_that_is_being_opened_is_not_changed_under_way(stage):
     sitting = SessionDriver(stage)
     number = sitting.add(MotionKind.DOCUMENT)

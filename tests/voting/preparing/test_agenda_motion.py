@@ -256,6 +256,7 @@ async def test_one_candidate_is_approved_or_not_and_one_option_is_no_choice(stag
     assert "Đồng ý hoặc không đồng ý" in phone.card
 
 
+@pytest.mark.in_ci
 async def test_a_button_of_an_older_card_changes_nothing(stage):
     head = await begins(stage, "Văn bản")
     await head.tap("Hình thức")
@@ -272,6 +273,7 @@ async def test_a_button_of_an_older_card_changes_nothing(stage):
         SessionDriver(stage).by(act.change_motion, 1, 1, MotionPart.TITLE, "Khác")
 
 
+@pytest.mark.in_ci
 async def test_an_item_is_added_once_however_often_it_is_pressed(stage):
     sitting = SessionDriver(stage)
     head = await stage.head()
@@ -283,6 +285,7 @@ async def test_an_item_is_added_once_however_often_it_is_pressed(stage):
         sitting.by(act.add_motion, sitting.id, MotionKind.HEAD, 0, "", str)
 
 
+@pytest.mark.in_ci
 async def test_items_change_places_and_are_deleted_once(either_stage):
     stage = either_stage
     sitting = SessionDriver(stage)
@@ -344,6 +347,7 @@ async def test_an_opened_motion_cannot_be_changed(stage):
     assert motion(stage, number).form is VotingForm.SECRET
 
 
+@pytest.mark.in_ci
 async def test_a_cancelled_session_takes_no_motions_or_edits(stage):
     sitting = SessionDriver(stage)
     number = sitting.add()
@@ -368,6 +372,7 @@ async def test_members_and_other_clusters_change_nothing(stage):
         sitting.by(act.change_motion, 999, 1, MotionPart.TITLE, "Khác")
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("part", "value", "refusal"),
     [
@@ -404,6 +409,7 @@ async def test_an_invalid_edit_of_a_motion_is_refused(stage, part, value, refusa
     assert motion(stage, number).version == 1
 
 
+@pytest.mark.in_ci
 async def test_forged_options_are_refused(stage):
     sitting = SessionDriver(stage)
     number = sitting.add(MotionKind.CHOICE)
@@ -434,6 +440,7 @@ async def test_forged_options_are_refused(stage):
         assert motion(stage).version == motion(stage, 2).version == 1
 
 
+@pytest.mark.in_ci
 async def test_a_title_for_an_honour_needs_its_unit_first(stage):
     sitting = SessionDriver(stage)
     number = sitting.add(MotionKind.HONOUR)
@@ -463,6 +470,7 @@ async def test_merits_follow_the_options_that_are_chosen(stage):
     assert terms(stage, number)["merits"] == {}, "words have no points: nothing is compared"
 
 
+@pytest.mark.in_ci
 async def test_leaving_the_open_form_takes_back_that_the_own_vote_is_named(stage):
     sitting = SessionDriver(stage)
     number = sitting.add(MotionKind.HONOUR, VotingForm.OPEN, subject={"unit": 1})
@@ -472,6 +480,7 @@ async def test_leaving_the_open_form_takes_back_that_the_own_vote_is_named(stage
     assert terms(stage, number)["own_unit"] == "allowed"
 
 
+@pytest.mark.in_ci
 async def test_a_unit_stands_among_the_options_once(stage):
     sitting = SessionDriver(stage)
     number = sitting.add(MotionKind.CHOICE, options=[Option("u1", "Cục Thuế Thanh Hóa", 1)])
@@ -531,6 +540,7 @@ def test_thirty_one_units_are_picked_from_page_by_page():
     assert sum(label.startswith("☑️ Đ") for label in seen) >= 30
 
 
+@pytest.mark.in_ci
 async def test_a_payload_with_every_tie_rule_still_fits_its_button(stage):
     sitting = SessionDriver(stage)
     number = sitting.add(MotionKind.CHOICE, options=sitting.unit_options("Kho bạc", "Cục Thuế"))

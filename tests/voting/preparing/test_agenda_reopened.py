@@ -95,6 +95,7 @@ def test_a_tie_is_told_apart_by_the_points_that_were_agreed_last(stage):
     assert after != before
 
 
+@pytest.mark.in_ci
 def test_an_election_that_was_prepared_first_learns_the_points(stage):
     way = locked(stage, answers=in_order(8))
     sitting = SessionDriver(stage)
@@ -109,6 +110,7 @@ def test_an_election_that_was_prepared_first_learns_the_points(stage):
     assert len(sitting.motion(motion.id).terms["merits"]) == len(motion.options)
 
 
+@pytest.mark.in_ci
 def test_a_vote_that_was_void_can_be_taken_from_the_usual_items_again(stage):
     prepared = Prepared(stage)
     motion = prepared.first(MotionKind.SCORE_TABLE)

@@ -52,6 +52,7 @@ def act_on_step(room, action, kind):
     room.by(act)
 
 
+@pytest.mark.in_ci
 def test_a_person_who_leads_two_clusters_cannot_give_one_the_meeting_of_the_other(flat):
     own, other = Gathering(flat), Gathering(flat, cluster=OTHER_CLUSTER, head=OTHER_HEAD)
     seat = {"cluster_id": other.cluster_id, "unit_id": other.unit(OTHER_HEAD), "role": Role.LEADER}
@@ -66,6 +67,7 @@ def test_a_person_who_leads_two_clusters_cannot_give_one_the_meeting_of_the_othe
     assert [row.meeting_id for row in flat.rows(ReviewSession)] == [other.id]
 
 
+@pytest.mark.in_ci
 def test_only_a_question_is_answered_in_words(flat):
     sitting = SessionDriver(flat)
     document = sitting.add(MotionKind.DOCUMENT, VotingForm.OPEN)
@@ -79,6 +81,7 @@ def test_only_a_question_is_answered_in_words(flat):
     assert [vote.unit_id for vote in sitting.open_votes(question)] == [sitting.unit(HEAD)]
 
 
+@pytest.mark.in_ci
 def test_only_a_motion_on_a_document_takes_a_file(flat):
     sitting = SessionDriver(flat)
     question, document = sitting.add(MotionKind.QUESTION, VotingForm.OPEN), sitting.add()
@@ -90,6 +93,7 @@ def test_only_a_motion_on_a_document_takes_a_file(flat):
     assert sitting.motion(document).sha256 == SHA256
 
 
+@pytest.mark.in_ci
 def test_a_draft_that_has_changed_since_it_was_shown_is_not_moved(flat):
     sitting = SessionDriver(flat)
     first, second = sitting.add(), sitting.add()
@@ -102,6 +106,7 @@ def test_a_draft_that_has_changed_since_it_was_shown_is_not_moved(flat):
     assert (sitting.motion(first).place, sitting.motion(second).place) == (2, 1)
 
 
+@pytest.mark.in_ci
 def test_a_draft_that_has_changed_since_it_was_shown_is_not_deleted(flat):
     sitting = SessionDriver(flat)
     draft = sitting.add()
@@ -114,6 +119,7 @@ def test_a_draft_that_has_changed_since_it_was_shown_is_not_deleted(flat):
     assert not flat.rows(Motion)
 
 
+@pytest.mark.in_ci
 def test_one_changed_draft_keeps_all_from_being_put_on_paper(flat):
     room = Room(flat)
     room.add()
@@ -127,6 +133,7 @@ def test_one_changed_draft_keeps_all_from_being_put_on_paper(flat):
     assert [row.form for row in flat.rows(Motion)] == [VotingForm.PAPER, VotingForm.PAPER]
 
 
+@pytest.mark.in_ci
 def test_a_question_is_not_put_to_a_show_of_hands(flat):
     room = Room(flat)
     document, question = room.add(), room.add(MotionKind.QUESTION, VotingForm.OPEN)
@@ -138,6 +145,7 @@ def test_a_question_is_not_put_to_a_show_of_hands(flat):
     assert room.motion(document).form is VotingForm.OPEN
 
 
+@pytest.mark.in_ci
 def test_a_further_round_waits_for_the_count(flat):
     sitting = SessionDriver(flat)
     vote = sitting.add(form=VotingForm.OPEN)
@@ -147,6 +155,7 @@ def test_a_further_round_waits_for_the_count(flat):
         sitting.by(lambda session, me, _now: draft_next_round(session, me, vote))
 
 
+@pytest.mark.in_ci
 def test_a_void_vote_has_no_lot(flat):
     sitting = SessionDriver(flat)
     vote = sitting.add(form=VotingForm.OPEN)
@@ -157,6 +166,7 @@ def test_a_void_vote_has_no_lot(flat):
         require_count_needing_lot(sitting.motion(vote))
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("action", [skip_step, take_step_next])
 def test_roll_call_and_closing_keep_their_places(flat, action):
     room = Room(flat)
@@ -166,6 +176,7 @@ def test_roll_call_and_closing_keep_their_places(flat, action):
             act_on_step(room, action, kind)
 
 
+@pytest.mark.in_ci
 def test_a_step_is_not_skipped_while_its_vote_is_open(flat):
     room = Room(flat)
     SessionDriver.everybody_joins(room)
@@ -180,6 +191,7 @@ def test_a_step_is_not_skipped_while_its_vote_is_open(flat):
     assert room.meeting.row.skipped_steps == [StepKind.ELECTION]
 
 
+@pytest.mark.in_ci
 def test_comments_of_an_ended_consultation_are_not_put_to_the_vote(flat):
     sitting = SessionDriver(flat)
     key = sitting.by(

@@ -41,6 +41,7 @@ def test_a_clause_binds_wherever_it_stands():
         assert terms.majority == ("2/3" if "cần 2/3 đồng ý" in clauses else ""), text
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("text", "words"),
     [
@@ -61,6 +62,7 @@ def test_other_words_about_the_vote_are_pointed_out(text, words):
     assert list_unbound_terms(parse(text), is_secret=False) == words
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("text", "is_unclear"),
     [
@@ -119,6 +121,7 @@ async def test_the_main_button_first_applies_the_majority_of_a_title(stage, ques
     assert threshold.needed(8) == votes
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("words", "main"),
     [
@@ -141,6 +144,7 @@ async def test_an_order_does_not_lose_the_majority_that_follows_its_question(sta
     assert read_terms(motion.terms).thresholds[0].needed(8) == 6
 
 
+@pytest.mark.in_ci
 async def test_a_majority_is_chosen_by_button_and_one_against_the_title_is_asked_about(stage):
     head = await stage.head()
     SessionDriver(stage)
@@ -241,6 +245,7 @@ async def test_a_past_deadline_is_asked_for_again(stage, text):
     assert f"{to_local_time(motion.closes_at):%d/%m %H:%M}" == "13/11 17:00"
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("words", "minutes", "is_same"),
     [
