@@ -71,6 +71,7 @@ def test_an_unranked_unit_leaves_its_rank_and_honour_to_the_next(either_stage):
         units.undo(change)
 
 
+@pytest.mark.in_ci
 def test_undoing_gives_the_rank_back(flat):
     (_, best), units = open_table(flat), Units(flat)
     units.undo(units.change(END, best.name, unranked=True))

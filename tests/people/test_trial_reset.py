@@ -103,6 +103,7 @@ def test_the_set_up_goes_on_without_the_work_and_both_records_verify(either_stag
         verify.verify(exported(stage, code=code))
 
 
+@pytest.mark.in_ci
 def test_after_a_vote_it_takes_a_second_office_or_every_unit(flat):
     units, (sitting, motion_id) = Units(flat), hold_vote(flat)
     with pytest.raises(TrialIsVoting):
@@ -148,6 +149,7 @@ def test_only_the_head_starts_again_once_and_only_in_the_first_year(flat):
         flat.do(restart(units))
 
 
+@pytest.mark.in_ci
 def test_the_head_that_a_trial_elected_does_not_take_office(flat):
     units, elections = Units(flat), Elections(flat)
     elections.records(elections.elected(MotionKind.HEAD, "Hải quan"))

@@ -6,6 +6,8 @@ import pytest
 
 from models.meetings.actions.rollcall import mark_unit_present, open_roll
 from models.meetings.queries.rollcall import load_roll_call
+from models.meetings.tables import Invitee
+from models.people.actions.mandates import create_seat
 from models.people.refusals import (
     ChangeBuiltOn,
     DayOutOfRange,
@@ -19,7 +21,7 @@ from models.people.refusals import (
 )
 from models.people.rules.roster_check import check_roster
 from models.people.rules.unit_change import read_effective_day
-from models.people.tables import Membership, Office, Unit, UnitChange
+from models.people.tables import Cluster, ConsentRequest, Membership, Office, Role, Unit, UnitChange
 from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.queries.agreement import agreement_for
 from models.pledges.tables import Agreement
@@ -146,6 +148,7 @@ async def test_a_unit_on_an_open_roll_casts_its_one_vote_before_it_merges(stage)
     assert len(stage.rows(Ballot)) == len(stage.rows(Elector)) == 8
 
 
+@pytest.mark.in_ci
 def test_a_change_that_something_rests_on_is_not_undone(flat):
     units = Units(flat)
     first, second = units.change(ADD, name=NEW), units.change(END, "Hải quan")
@@ -214,6 +217,7 @@ def test_an_old_roster_file_does_not_undo_a_change(flat, kind, name):
         units.take(old)
 
 
+@pytest.mark.in_ci
 def test_a_new_unit_is_overdue_for_nothing_and_an_ended_one_owes_nothing(flat):
     units = Units(flat)
     units.in_force()
@@ -282,3 +286,49 @@ def test_no_vote_is_opened_that_outlasts_a_unit_on_its_roll(flat):
     sitting.open(minutes=60)
 
     assert len(flat.rows(Elector)) == 8
+
+
+@pytest.mark.in_ci
+def test_a_repeated_change_adds_one_unit_and_a_repeated_undo_removes_one(flat):
+    units = Units(flat)
+    change = units.change(ADD, name=NEW)
+    assert units.change(ADD, name=NEW).id == change.id
+    assert len(units.list_members()) == 9
+
+    units.undo(change)
+    units.undo(change)
+
+    assert len(units.list_members()) == 8
+
+
+@pytest.mark.in_ci
+def test_a_unit_that_was_ended_by_consent_comes_back_with_its_one_invitation(flat):
+    units = Units(flat)
+    SessionDriver(flat).everybody_joins()
+    Gathering(flat)
+    change = units.change(END, "Hải quan")
+    assert [request.state for request in flat.rows(ConsentRequest)] == ["given"]
+    assert len(units.list_members()) == 7
+
+    units.undo(change)
+
+    assert len(units.list_members()) == 8
+    assert len(flat.rows(Invitee, unit_id=units.find("Hải quan"))) == 1
+
+
+@pytest.mark.in_ci
+def test_a_new_unit_is_not_taken_back_once_its_voter_has_joined(flat):
+    units = Units(flat)
+    change = units.change(ADD, name=NEW)
+
+    def name_leader(session, head):
+        cluster = session.get_one(Cluster, units.cluster_id)
+        seat = (change.unit_id, "Lê Thị Lan", Role.LEADER)
+        create_seat(session, head, cluster, *seat, flat.clock(), units.today)
+
+    units.does(name_leader)
+    SessionDriver(flat).everybody_joins()
+
+    with pytest.raises(ChangeBuiltOn):
+        units.undo(change)
+    assert len(units.list_members()) == 9
