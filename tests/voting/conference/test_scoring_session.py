@@ -22,6 +22,7 @@ from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import list_changes
+from models.scoring.queries.score_table.reopening import waiting_reopening
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import AnsweredAlready, ChangeNeedsApproval, ObjectionLate
 from models.scoring.rules.appraiser_replies import asks_for_vote
@@ -41,6 +42,7 @@ from models.voting.actions.corrections.table_corrections import confirm_correcti
 from models.voting.actions.motion import change_motion
 from models.voting.actions.open_votes import void_vote
 from models.voting.actions.score_table_votes import lock_table
+from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.scoring_session import list_meeting_changes
 from models.voting.queries.open_votes import list_open_vote_progress
@@ -535,3 +537,30 @@ async def test_units_that_share_a_place_stand_under_its_number(stage):
     buttons = [button for row in hall.card.screen["rows"] for button in row]
     units = [button["label"] for button in buttons if button["to"].startswith("ranking.unit:")]
     assert [re.search(r"\d", label)[0] for label in units[:4]] == ["1", "2", "3", "3"]
+
+
+@pytest.mark.in_ci
+def test_a_vote_on_an_item_ends_the_request_that_waited_to_change_it(flat):
+    room = Sitting(flat)
+    room.by(ask_correction, room.sheet_id, "I.1.1", "80", WHY)
+
+    room.decide(room.draft("95"), "no")
+
+    assert flat.do(lambda session: waiting_reopening(session, room.way.period_id)) is None
+    assert list_agreed(flat) == []
+
+
+@pytest.mark.in_ci
+def test_denied_hands_against_a_change_leave_the_points_and_free_the_item(flat):
+    room = Sitting(flat)
+    before = room.read_units()
+    motion = room.draft("99")
+    room.open(motion)
+    room.by(enter_remaining_hands, motion, ["no"])
+    room.count_or_ask(motion)
+    assert [change.motion_id for change in flat.rows(ScoreChange)] == [motion]
+
+    deny(room, motion, "Hải quan")
+
+    assert room.read_units() == before
+    assert flat.rows(ScoreChange) == []

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from functools import partial
+from types import SimpleNamespace
 
 import pytest
 
@@ -17,12 +18,13 @@ from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.record.tables import RecordEntry
 from models.released.year_start import carry_over, plan_carry_over
+from models.scoring.actions.cancelling import cancel_period
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import ApprovalOutdated, OtherOfficeNeeded
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import Agreed, Reopening
+from models.scoring.tables import Agreed, Period, Reopening
 from models.voting.actions.corrections import comparison
 from models.voting.actions.corrections.comparison import keep_decisions
 from models.voting.actions.corrections.table_corrections import confirm_correction
@@ -427,3 +429,46 @@ async def test_a_member_sees_who_joined_for_another_unit_and_who_invited_them(st
     (line,) = (x for x in living(member).split("\n\n") if DEPUTY in x)
     assert actor(deputy).name in line
     assert "mời" in line
+
+
+def cancel_period_among_other_changes(stage, monkeypatch, changes):
+    """Cancel a period while somebody else changes the facts during so many attempts."""
+    sitting = SessionDriver(stage)
+    period_id = stage.open_period()
+    attempts = []
+
+    def read_facts(*_):
+        version = min(len(attempts), changes)
+        return SimpleNamespace(cluster_id=1, version=version, list_changed_kinds=list_no_kinds)
+
+    def list_no_kinds(_facts):
+        return set()
+
+    def list_differences(_session, _me, old, new, _today):
+        return [] if old == new else [{"kind": "table"}]
+
+    def cancel(session, me, now):
+        def work():
+            attempts.append(now)
+            cancel_period(session, me, period_id, now)
+
+        keep_decisions(session, me, [1], now, work)
+
+    monkeypatch.setattr(comparison, "read_decided_facts", read_facts)
+    monkeypatch.setattr(comparison, "list_differences", list_differences)
+    sitting.by(cancel)
+
+
+@pytest.mark.in_ci
+def test_work_is_tried_again_if_the_difference_was_somebody_elses(flat, monkeypatch):
+    cancel_period_among_other_changes(flat, monkeypatch, changes=2)
+
+    assert [period.stage for period in flat.rows(Period)] == [Stage.CANCELLED]
+
+
+@pytest.mark.in_ci
+def test_work_is_refused_if_the_facts_change_during_every_attempt(flat, monkeypatch):
+    with pytest.raises(DecisionDiffers):
+        cancel_period_among_other_changes(flat, monkeypatch, changes=3)
+
+    assert [period.stage for period in flat.rows(Period)] == [Stage.SCORING]
