@@ -136,6 +136,7 @@ async def test_work_that_is_begun_by_an_old_button_switches_its_feature_on(stage
     assert read_switches(stage) == {Feature.MOVEMENTS, Feature.CROSS}
 
 
+@pytest.mark.in_ci
 async def test_cross_scoring_is_closed_before_it_is_switched_off(stage):
     head, crossing = await stage.head(), Round(stage)
     await switch(head, "cross", "Tắt")
@@ -150,6 +151,7 @@ async def test_cross_scoring_is_closed_before_it_is_switched_off(stage):
     assert Feature.CROSS not in read_switches(stage)
 
 
+@pytest.mark.in_ci
 async def test_a_draft_that_is_out_for_comments_keeps_consultation_on(stage):
     head = await stage.head()
     await switch(head, "consultation", "Tắt")

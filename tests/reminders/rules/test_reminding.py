@@ -14,7 +14,7 @@ from models.reminders.rules.plan import (
     find_next_check_time,
     list_reminder_items,
 )
-from models.reminders.rules.schedule import Tone
+from models.reminders.rules.schedule import Audience, ReminderTime, Tone
 from models.shared.dates import ZONE
 from models.shared.duties import Duty, DutyKind
 from tests.reminders.rules.reminding_helpers import (
@@ -190,3 +190,13 @@ def test_a_weekly_sheet_has_one_reminder():
     weekly = replace(sheet(UNIT), about={"code": "W12", "year": 2026, "done": 0, "all": 42})
 
     assert [slot.days for slot in book(weekly).steps(weekly, ZONE.key)] == [0]
+
+
+@pytest.mark.slow
+def test_an_officers_personal_duty_reaches_her_at_a_step_for_leaders():
+    duty = replace(sheet(UNIT), person_id=OFFICER.person_id)
+    for_leaders = ReminderTime(at(10, 9), 3, Tone.PLAIN, frozenset({Audience.LEADER}))
+    for_head = replace(for_leaders, audience=frozenset({Audience.HEAD}))
+
+    assert list(book(duty).addressed(duty, for_leaders)) == [(OFFICER, True)]
+    assert list(book(duty).addressed(duty, for_head)) == [(HEAD_OFFICER, False)]

@@ -6,8 +6,10 @@ from random import Random
 
 import pytest
 
-from models.reminders.rules.timing import Frequency, Rhythm
+from models.reminders.rules.timing import Frequency, ReviewOffset, Rhythm
 from models.shared.dates import ZONE, is_working, local_date
+from models.year.rules.steps import YearStep
+from tests.reminders.rules.reminding_helpers import at
 
 WEEKLY, MONTHLY, QUARTERLY = Frequency
 NINE = time(9)
@@ -68,3 +70,13 @@ def test_a_monthly_series_has_one_working_day_in_every_month(number):
     days = list_days(Rhythm(MONTHLY, number, NINE), start, 36, on_working_days=True)
 
     assert [day.month for day in days if is_working(day)] == [*range(1, 13)] * 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("minutes", "moment"), [(120, at(13, 12)), (-60, at(13, 15)), (0, at(10, 9))]
+)
+def test_minutes_from_a_review_count_instead_of_days(minutes, moment):
+    offset = ReviewOffset(1, 2026, YearStep.YEAR_REVIEW, 3, NINE, minutes)
+
+    assert offset.count_from(at(13, 14)) == moment
