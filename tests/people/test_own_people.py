@@ -205,6 +205,7 @@ async def test_a_handover_waits_no_longer_than_the_vote(stage):
     assert seat(await use(stage.stranger(), code))
 
 
+@pytest.mark.in_ci
 async def test_a_voter_is_told_once_that_her_successor_waits(stage):
     people = await gather(stage)
     code = await hand_on(people.leader)

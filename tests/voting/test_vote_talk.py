@@ -180,6 +180,7 @@ async def test_a_vote_without_a_result_is_put_to_the_vote_again(stage):
     assert "3. " in living(head)
 
 
+@pytest.mark.in_ci
 async def test_a_further_round_without_a_quorum_is_held_again(stage):
     head, sitting = await stage.head(), SessionDriver(stage)
     options = sitting.unit_options("Kho bạc", "Ngân hàng", "Hải quan")

@@ -311,6 +311,7 @@ async def test_the_series_goes_on_and_begins_anew_each_year(stage):
     assert rows == [(2026, 1), (2026, 2), (2027, 1)]
 
 
+@pytest.mark.in_ci
 async def test_minutes_are_not_numbered_until_the_votes_have_ended(stage):
     sitting = SessionDriver(stage)
     with pytest.raises(NotClosed):

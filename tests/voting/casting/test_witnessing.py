@@ -298,6 +298,7 @@ async def test_all_remaining_spares_a_ballot_that_is_being_marked(either_stage):
     assert hall.room.list_marks(hall.motion)[hall.room.unit("Hải quan")] == ["no"]
 
 
+@pytest.mark.in_ci
 async def test_a_choice_survives_a_hand_and_holds_the_count_for_a_minute(stage):
     hall = await Hall.open(stage)
     unit = hall.room.unit("Hải quan")

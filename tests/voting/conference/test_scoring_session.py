@@ -41,7 +41,7 @@ from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.actions.motion import change_motion
 from models.voting.actions.open_votes import void_vote
-from models.voting.actions.score_table_votes import lock_table
+from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.scoring_session import list_meeting_changes
@@ -294,7 +294,9 @@ def test_denied_hands_undo_the_change_and_the_approval_that_followed(either_stag
     assert room.read_units() == before
     assert (stage.period().stage, room.motion(approval).state) == (Stage.REVIEW, MotionState.VOID)
     assert [row.why for row in stage.rows(ScoreChange)] == ["cộng nhầm"]
-    assert stage.rows(Exchange)[0].accepted is None
+    [objection] = stage.rows(Exchange)
+    assert (objection.accepted, objection.answer) == (None, "")
+    assert (objection.answered_by, objection.answered_at) == (None, None)
     assert "bị hủy" in checked(stage)
 
 
@@ -564,3 +566,16 @@ def test_denied_hands_against_a_change_leave_the_points_and_free_the_item(flat):
 
     assert room.read_units() == before
     assert flat.rows(ScoreChange) == []
+
+
+@pytest.mark.in_ci
+def test_a_published_table_is_published_again_once_its_change_is_approved(flat):
+    room = Sitting(flat)
+    room.decide(room.add(MotionKind.SCORE_TABLE, VotingForm.OPEN), "yes")
+    room.by(publish_table, room.way.period_id)
+    room.decide(room.draft("95"), "yes")
+    assert flat.period().stage is Stage.LOCKED
+
+    room.decide(room.add(MotionKind.SCORE_TABLE, VotingForm.OPEN), "yes")
+
+    assert flat.period().stage is Stage.PUBLISHED

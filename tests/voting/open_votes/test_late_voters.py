@@ -10,6 +10,7 @@ from handlers.voting.voters_view import describe_voter_exceptions
 from models.people.tables import Account, Mandate, Role
 from models.record.tables import RecordEntry
 from models.voting.actions.show_of_hands import enter_remaining_hands
+from models.voting.actions.voters.late_voters import admit_late_voter
 from models.voting.queries.voters import read_notes
 from models.voting.refusals import OtherVotes, VotesMissing, WitnessNeeded
 from models.voting.rules.motion import VotingForm
@@ -175,3 +176,20 @@ async def test_a_person_who_replaces_a_voter_reads_why_the_unit_cannot_vote_unle
 
     assert "Danh sách người bỏ phiếu đã chốt lúc mở" in late.card
     assert "hủy và mở lại" not in other.card
+
+
+@pytest.mark.in_ci
+async def test_a_voter_who_moves_to_another_unit_is_not_on_the_roll_twice(stage):
+    _, sitting, (motion,) = await open_without_late_unit(stage, VotingForm.OPEN)
+    mover, old_seat = sitting.voter("Hải quan")
+    absentee, new_seat = sitting.voter(LATE)
+
+    def swap_seats(session):
+        session.get_one(Mandate, old_seat.id).person_id = absentee.id
+        session.get_one(Mandate, new_seat.id).person_id = mover.id
+        admit_late_voter(session, new_seat.cluster_id, mover.id, stage.clock())
+
+    stage.do(swap_seats)
+
+    voters = {elector.unit_id: elector.person_id for elector in sitting.roll(motion)}
+    assert (voters[old_seat.unit_id], voters[new_seat.unit_id]) == (mover.id, None)

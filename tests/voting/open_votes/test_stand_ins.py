@@ -436,6 +436,7 @@ async def test_the_leader_of_a_unit_ticked_in_without_a_name_is_not_called_absen
     assert get_stay(hall, UNIT).name == GUEST
 
 
+@pytest.mark.in_ci
 async def test_the_outgoing_head_brings_in_a_substitute_but_no_leader(stage):
     hall, leader, _ = await begin(stage)
     hand_over(hall.votes, local_date(stage.clock()))

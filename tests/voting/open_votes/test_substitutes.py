@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from functools import partial
 from random import SystemRandom
 
 import pytest
@@ -14,8 +15,10 @@ from models.meetings.tables import Meeting, Presence, Reply
 from models.people.refusals import NotForYou
 from models.people.tables import Mandate, Role
 from models.shared.dates import local_date
+from models.shared.messaging_tables import Letter
 from models.voting.actions import open_votes
 from models.voting.actions.agenda import appoint_proxy
+from models.voting.actions.stand_ins import invite_stand_in
 from models.voting.actions.voters.substitutes import (
     answer_invitation,
     invite_delegate,
@@ -392,3 +395,26 @@ async def test_a_member_is_told_who_has_not_voted_and_goes_from_home_to_her_ball
 
     await member.send("/start")
     assert member.data("Bỏ phiếu") == f"ballot.show:{second}"
+
+
+@pytest.mark.in_ci
+async def test_a_repeated_answer_leaves_the_vote_with_the_substitute_and_tells_nobody(stage):
+    meeting, *_ = await invite(stage)
+    answer(meeting)
+    letters = len(stage.rows(Letter))
+
+    answer(meeting)
+    meeting.by(partial(keep_or_give_vote, keeps=False), meeting.id, meeting.unit(UNIT), who=UNIT)
+
+    assert find_voter(meeting) is Role.OFFICER
+    assert len(stage.rows(Letter)) == letters
+
+
+@pytest.mark.in_ci
+def test_the_chair_gets_no_code_for_the_seat_of_somebody_who_has_joined(flat):
+    room = Room(flat)
+    SessionDriver.everybody_joins(room)
+    _, seat = room.voter(UNIT)
+    bring_in = partial(invite_stand_in, rng=flat.rng)
+
+    assert room.by(bring_in, room.meeting.id, seat.unit_id, LEADER) == (seat.id, "")

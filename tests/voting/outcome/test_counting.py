@@ -2,6 +2,7 @@
 
 import json
 from collections import Counter
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import psycopg
@@ -12,14 +13,18 @@ from sqlalchemy.exc import DBAPIError
 from bot.jobs.vote_counting import RETRY_AFTER, VoteCounter
 from models.record.tables import RecordEntry
 from models.shared.messaging_tables import Inbox, Letter
+from models.voting.actions.counting import close_due
 from models.voting.actions.open_votes import extend_vote
+from models.voting.actions.restored_votes import stop_restored_votes
 from models.voting.queries import open_votes
 from models.voting.refusals import KeysUnavailable, VoteClosed, VotesMissing
 from models.voting.rules.motion import Absent, MotionKind, MotionTerms, QuorumOn, VotingForm
-from models.voting.tables import Ballot, Elector, Envelope, MotionState, Turnout
+from models.voting.tables import RESTORED, Ballot, Elector, Envelope, MotionState, Turnout
 from tests.databases import POSTGRES
 from tests.secrecy.processes import at_once
 from tests.secrecy.town import HALF, MORNING, VotingInstallation, letters
+from tests.voting.room import Room
+from tests.voting.sessions import USUAL, SessionDriver
 
 UNITS = 9
 TWO_THIRDS = MotionTerms(HALF.thresholds, quorum=(2, 3), quorum_on=QuorumOn.CAST)
@@ -404,3 +409,29 @@ def test_a_named_vote_is_counted_by_name(town):
     assert town.count(motion_id)
     facts = json.loads(entries(town, "closed")[0].body)["facts"]
     assert [vote["marks"] for vote in facts["votes"].values()].count(["no"]) == 1
+
+
+def test_a_vote_from_a_backup_is_void_although_every_unit_has_voted(flat):
+    sitting = SessionDriver(flat)
+    motion_id = sitting.add(form=VotingForm.OPEN)
+    sitting.open()
+    sitting.cast_all(motion_id, *["yes"] * 8)
+    closes_at = sitting.motion(motion_id).closes_at
+    flat.do(lambda session: stop_restored_votes(session, flat.clock()))
+
+    flat.do(lambda session: close_due(session, flat.keys, motion_id, closes_at))
+
+    motion = sitting.motion(motion_id)
+    assert (motion.state, motion.void_why, motion.result) == (MotionState.VOID, RESTORED, {})
+
+
+async def test_a_secret_vote_in_a_full_room_is_counted_without_a_single_ballot(flat):
+    room = Room(flat)
+    SessionDriver.everybody_joins(room)
+    motion_id = room.add(terms=replace(USUAL, quorum_on=QuorumOn.PRESENCE))
+    room.open()
+
+    motion = await room.run_out(motion_id)
+
+    assert motion.state is MotionState.CLOSED
+    assert motion.result["votes"] == {"yes": 0, "no": 0, "abstain": 0}

@@ -8,7 +8,7 @@ import pytest
 from models.criteria.refusals import CountsNeeded
 from models.honours.tables import HonourProposal
 from models.shared.messaging_tables import Letter
-from models.shared.refusals import Refusal
+from models.shared.refusals import NothingTyped, Refusal
 from models.voting.rules.motion import Absent, MotionKind, OwnUnitRule, VotingForm
 from models.voting.rules.slip_count import name_numbers, parse_lines
 from models.voting.tables import Motion, PaperCount
@@ -115,3 +115,10 @@ def test_only_the_last_numbers_of_a_line_may_be_left_out():
     for numbers in ([7], [7, 1, 0, 0]):
         with pytest.raises(CountsNeeded):
             name_numbers("abc", numbers, 2)
+
+
+@pytest.mark.in_ci
+def test_empty_lines_are_no_count():
+    assert parse_lines("8 8;\n7 1") == [[8, 8], [7, 1]]
+    with pytest.raises(NothingTyped):
+        parse_lines(" ;\n")

@@ -12,9 +12,11 @@ from models.schema import known_files
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.audit import Audit
+from models.shared.messaging_tables import Letter
 from models.shared.refusals import NothingTyped, TextTooLong
 from models.voting.actions import tellers as act
-from models.voting.actions.open_votes import void_vote
+from models.voting.actions.counting import close_agreed_count
+from models.voting.actions.open_votes import tell_of_extension, void_vote
 from models.voting.queries.tellers import paper_counts
 from models.voting.refusals import (
     CountsDiffer,
@@ -39,12 +41,13 @@ from models.voting.rules.paper_count_and_lots import (
     list_eligible_tellers,
     normalize_numbers,
 )
-from models.voting.tables import MotionState, OpenVote, PaperCount
+from models.voting.tables import Motion, MotionState, OpenVote, PaperCount
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import pdf
 from tests.meetings.meetings import Gathering, living
 from tests.voting.open_votes.voting_helpers import buttons, primary
 from tests.voting.outcome.tellers_helpers import put
+from tests.voting.refusing import read_database
 from tests.voting.sessions import USUAL, SessionDriver
 
 EIGHT = datetime(2026, 11, 10, 1, tzinfo=UTC)
@@ -633,3 +636,46 @@ def test_where_absent_units_write_those_present_do_not(flat):
     write(sitting, motion, "Thống kê")
 
     assert len(flat.rows(OpenVote)) == 1
+
+
+def test_the_same_count_again_changes_nothing(flat):
+    sitting = SessionDriver(flat)
+    motion = sitting.add(form=VotingForm.PAPER)
+    sitting.open()
+    put(sitting, motion, "Kho bạc", GOOD)
+    counted = read_database(flat)
+
+    put(sitting, motion, "Kho bạc", GOOD)
+
+    assert [row.numbers for row in flat.rows(PaperCount)] == [GOOD | {"written": 0}]
+    assert read_database(flat) == counted
+
+
+def test_the_clock_ends_an_agreed_count_only_at_the_closing_time(flat):
+    sitting = SessionDriver(flat)
+    motion = sitting.add(form=VotingForm.PAPER)
+    sitting.open()
+    put(sitting, motion, "Kho bạc", GOOD)
+    put(sitting, motion, "Hải quan", GOOD)
+    closes_at = sitting.motion(motion).closes_at
+
+    flat.do(lambda session: close_agreed_count(session, motion, closes_at - timedelta(seconds=1)))
+    assert sitting.motion(motion).state is MotionState.OPEN
+
+    flat.do(lambda session: close_agreed_count(session, motion, closes_at))
+    assert sitting.motion(motion).state is MotionState.CLOSED
+
+
+@pytest.mark.parametrize(("form", "reminded"), [(VotingForm.PAPER, 0), (VotingForm.OPEN, 7)])
+def test_an_extension_reminds_nobody_of_a_paper_ballot(flat, form, reminded):
+    sitting = SessionDriver(flat)
+    motion_id = sitting.add(form=form)
+    sitting.open()
+
+    def tell(session, me, now):
+        motion = session.get_one(Motion, motion_id)
+        tell_of_extension(session, me, motion, motion.closes_at, now)
+
+    sitting.by(tell)
+
+    assert len(flat.rows(Letter, kind="ballot-remind")) == reminded

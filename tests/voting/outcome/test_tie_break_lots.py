@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+from datetime import timedelta
 
 import pytest
 
@@ -44,6 +45,7 @@ from tests.voting.outcome.lots_helpers import (
     tied,
     with_offices,
 )
+from tests.voting.refusing import read_database
 from tests.voting.sessions import SessionDriver
 
 VI = translator("vi")
@@ -316,3 +318,18 @@ async def test_the_record_of_a_lot_passes_the_verifier(stage, tmp_path, capsys):
 
     assert verify.main(["verify", str(path)]) == 0, capsys.readouterr()
     assert len(whole["entries"]) == 5
+
+
+@pytest.mark.in_ci
+async def test_the_same_drawn_number_again_changes_nothing(flat):
+    sitting = SessionDriver(flat)
+    motion = await tied(sitting)
+    sitting.by(tie_break_lots.announce_lot, motion, SOURCE)
+    sitting.by(tie_break_lots.enter_drawn_number, motion, "12345")
+    entered = read_database(flat)
+
+    flat.clock.advance(timedelta(minutes=1))
+    sitting.by(tie_break_lots.enter_drawn_number, motion, "12345")
+
+    assert [lot.drawn for lot in flat.rows(LotDraw)] == ["12345"]
+    assert read_database(flat) == entered

@@ -16,6 +16,8 @@ from models.shared.refusals import (
 )
 from models.voting.actions import agenda as session_act
 from models.voting.actions import motion as act
+from models.voting.actions.agenda import add_criteria_motion
+from models.voting.actions.review_votes import set_nominees
 from models.voting.queries.agenda import MotionItem, motion_item
 from models.voting.refusals import (
     MotionChanged,
@@ -553,3 +555,27 @@ async def test_a_payload_with_every_tie_rule_still_fits_its_button(stage):
         await head.tap(label)
 
     assert terms(stage, number)["ties"] == ["criteria", "lot", "run_off", "share"]
+
+
+@pytest.mark.in_ci
+def test_nominees_replace_the_units_on_the_ballot(flat):
+    sitting = SessionDriver(flat)
+    draft = sitting.add(MotionKind.HEAD, options=sitting.unit_options("Kho bạc", "Hải quan"))
+    nominees = [sitting.unit("Hải quan"), sitting.unit("Thống kê")]
+
+    def nominate(session, me, now):
+        set_nominees(session, me, session.get_one(Motion, draft), nominees, now)
+
+    sitting.by(nominate)
+
+    assert [option["unit_id"] for option in sitting.motion(draft).options] == nominees
+
+
+@pytest.mark.in_ci
+def test_the_criteria_of_each_year_get_one_motion(flat):
+    sitting = SessionDriver(flat)
+
+    for year in (2026, 2027, 2027):
+        sitting.by(add_criteria_motion, sitting.id, year, "", lambda _: "Bảng tiêu chí")
+
+    assert [row.subject for row in flat.rows(Motion)] == [{"criteria": 2026}, {"criteria": 2027}]

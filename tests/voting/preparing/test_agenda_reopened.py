@@ -124,3 +124,17 @@ def test_a_vote_that_was_void_can_be_taken_from_the_usual_items_again(stage):
     assert (
         prepared.by(act.add_usual_motions, prepared.id, "", lambda draft: draft.kind.value)[0] == 0
     )
+
+
+@pytest.mark.in_ci
+def test_the_usual_items_update_the_tables_draft_and_add_no_second_one(flat):
+    prepared = Prepared(flat)
+    before = prepared.first(MotionKind.SCORE_TABLE)
+    prepared.reopens()
+    prepared.agrees_anew()
+
+    prepared.by(act.add_usual_motions, prepared.id, "", lambda draft: draft.kind.value)
+
+    [after] = flat.rows(Motion, kind=MotionKind.SCORE_TABLE)
+    assert after.subject["version"] == flat.period().version
+    assert after.version == before.version + 1

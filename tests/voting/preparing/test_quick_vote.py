@@ -7,6 +7,7 @@ import pytest
 
 from models.shared.dates import ZONE
 from models.shared.refusals import NothingTyped, Refusal, TextTooLong
+from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.refusals import OptionsNeeded, OptionTwice, SingleOption
 from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm, check_motion
 from models.voting.rules.quick_vote import (
@@ -416,3 +417,29 @@ async def test_giving_up_drops_the_draft(stage, text):
     await head.tap_data("quick.new:1")
 
     assert head.card.startswith("Cần biểu quyết việc gì?")
+
+
+@pytest.mark.slow
+def test_the_same_request_adds_one_quick_vote(flat):
+    sitting = SessionDriver(flat)
+    request = (sitting.cluster_id, parse("Góp 2 triệu?"), "Biểu quyết nhanh")
+
+    def add(session, me, key, now):
+        return add_quick_vote(session, me, *request, key, now).id
+
+    first, repeated, second = (sitting.by(add, key) for key in ("first", "first", "second"))
+
+    assert repeated == first
+    assert [motion.id for motion in flat.rows(Motion)] == [first, second]
+
+
+@pytest.mark.slow
+def test_a_correction_that_is_a_question_replaces_the_earlier_one():
+    assert amend_question("Góp 2 triệu?", "à nhầm, Họp ở Huế?") == "Họp ở Huế?"
+
+
+@pytest.mark.slow
+def test_a_closing_courtesy_is_no_option():
+    content = parse("Họp ở đâu?\nHuế\nVinh\nTrân trọng!")
+
+    assert [option.label for option in content.options] == ["Huế", "Vinh"]

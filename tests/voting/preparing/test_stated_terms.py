@@ -1,5 +1,6 @@
 """A quick vote follows the terms in its question, or asks. The questions are model-written."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
 from random import Random
 
@@ -12,13 +13,14 @@ from models.shared.text import fold_text
 from models.voting.rules.motion import USUAL_BALLOT, VotingForm, read_terms
 from models.voting.rules.quick_vote import add_alternatives, has_unclear_options, parse_question
 from models.voting.rules.stated_terms import (
+    find_wanted_majority,
     list_unbound_terms,
     names_deadline,
     split_off_terms,
 )
 from models.voting.tables import Motion
 from tests.record.record_helpers import checked
-from tests.voting.sessions import SessionDriver
+from tests.voting.sessions import USUAL, SessionDriver
 from tests.zalo.vote_helpers import list_votes
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
@@ -301,3 +303,11 @@ def test_a_percentage_binds_only_if_it_is_said_of_this_vote(ending, majority):
     text = f"{question} {ending}"
 
     assert split_off_terms(text) == (question if majority else text, False, majority)
+
+
+@pytest.mark.in_ci
+def test_an_absolute_majority_in_a_title_means_five_of_eight_votes():
+    content = parse_question("Góp 2 triệu?", VotingForm.OPEN, USUAL_BALLOT, at_meeting=False)
+    content = replace(content, title="Góp 2 triệu nếu quá bán?", terms=USUAL)
+
+    assert find_wanted_majority(content, 8).needed(8) == 5

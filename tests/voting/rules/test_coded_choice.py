@@ -149,3 +149,9 @@ def test_a_question_is_named_only_by_words_that_no_other_has():
     assert find_named_title("hội thao thì đồng ý", titles) == 1
     assert find_named_title("đồng ý tổ chức tham quan và hội thao", titles) is None
     assert find_named_title("nên tổ chức", titles) is None
+
+
+@pytest.mark.slow
+def test_a_shortened_name_chooses_its_option_unless_it_drops_a_denial():
+    assert read_whole_choice("tôi chọn Hạ Long", PLACES) == "o1"
+    assert read_whole_choice("tổ chức", PLACES) is None

@@ -1,4 +1,5 @@
 import json
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -6,6 +7,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.record.rules import to_canonical_json
+from models.voting.refusals import (
+    OfficeShared,
+    OptionTwice,
+    SeatsBeyond,
+    ShareNeeded,
+    SubjectNeeded,
+)
 from models.voting.rules.motion import (
     ANSWERS,
     PRESETS,
@@ -21,6 +29,8 @@ from models.voting.rules.motion import (
     QuorumOn,
     Threshold,
     TieStep,
+    VotingForm,
+    check_motion,
     choose_method,
     is_valid,
     list_choices,
@@ -195,3 +205,33 @@ def test_presets_are_shares_of_the_roll_under_their_own_codes():
 )
 def test_presets_of_fifteen(code, needed):
     assert PRESETS[code].threshold.needed(15) == needed
+
+
+ELECTION_TERMS = MotionTerms((PRESETS["70"].threshold,), ties=(TieStep.LOT,))
+CANDIDATES = (Option("a", "Kho bạc"), Option("b", "Hải quan"))
+
+
+def check_election(title="Bầu cụm trưởng", options=CANDIDATES, **changes):
+    terms = replace(ELECTION_TERMS, **changes)
+    check_motion(MotionKind.HEAD, VotingForm.SECRET, title, options, terms)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("fault", "refusal"),
+    [
+        ({"title": " "}, SubjectNeeded),
+        ({"seats": 0}, SeatsBeyond),
+        ({"seats": 2}, SeatsBeyond),
+        ({"options": (*CANDIDATES, Option("a", "Thống kê"))}, OptionTwice),
+        ({"options": (*CANDIDATES, Option("c", "KHO BẠC"))}, OptionTwice),
+        ({"thresholds": (Threshold(Op.AT_LEAST, 3, 2, Base.ENTITLED),)}, ShareNeeded),
+        ({"own_unit": OwnUnitRule.SHOWN}, SubjectNeeded),
+        ({"ties": (TieStep.SHARE,)}, OfficeShared),
+    ],
+)
+def test_one_fault_keeps_a_secret_election_from_opening(fault, refusal):
+    check_election()
+
+    with pytest.raises(refusal):
+        check_election(**fault)

@@ -1,5 +1,6 @@
 """A motion's parts as people change them, and majorities as they type them."""
 
+from dataclasses import replace
 from fractions import Fraction
 
 import pytest
@@ -154,3 +155,19 @@ def test_thirty_are_the_most():
 
     with pytest.raises(OptionsNeeded):
         with_unit(many, Option("u1", "Cục Thuế", 1), wanted=True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("part", "value", "bases"),
+    [
+        (MotionPart.BASE, "present", [Base.PRESENT]),
+        (MotionPart.SECOND, "70-present", [Base.ENTITLED, Base.PRESENT]),
+    ],
+)
+def test_a_base_or_a_second_majority_needs_a_first_majority(part, value, bases):
+    with pytest.raises(ShareNeeded):
+        edit_content(replace(SIMPLE, terms=MotionTerms(())), part, value)
+
+    terms = edit_content(SIMPLE, part, value).terms
+    assert [threshold.base for threshold in terms.thresholds] == bases

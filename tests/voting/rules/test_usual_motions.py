@@ -325,3 +325,13 @@ def test_a_unit_without_points_leaves_nothing_to_compare():
     assert map_merits(TABLE, units, options(1, 2)) == {}
     assert map_merits(TABLE, units, options(1, 9)) == {}
     assert map_merits(TABLE, units, []) == {}
+
+
+@pytest.mark.slow
+def test_an_undecided_honour_without_a_free_unit_is_not_put_to_the_vote():
+    table = agreed(unit(3, "990", 1, "CTD_CP"), undecided=("CTD_TINH",))
+
+    agenda = draft_usual_motions(table, members(), SAMPLE_BALLOT, 2026)
+
+    assert kinds(agenda) == ["score_table", "honour", "head", "deputy"]
+    assert [honour.code for honour in agenda.waiting] == ["CTD_TINH"]
