@@ -31,6 +31,7 @@ def act(way, action, *args, unit_id=None):
     return way.stage.do(work)
 
 
+@pytest.mark.in_ci
 def test_a_workbook_compared_before_a_newer_answer_overwrites_nothing(flat):
     way = PeriodDriver(flat)
     sheet = flat.rows(Sheet, id=way.sheet_of("Kho bạc"))[0]
@@ -56,6 +57,7 @@ def test_a_workbook_compared_before_a_newer_answer_overwrites_nothing(flat):
     assert apply(80, act(way, read_stamp, unit_id=sheet.unit_id)) == 1
 
 
+@pytest.mark.in_ci
 def test_a_conflict_is_lifted_only_before_the_round_opens(flat):
     crossing = Round(flat, pairs=())
     lifted, kept = ((crossing.unit_id(0), crossing.unit_id(place)) for place in (3, 4))
@@ -70,6 +72,7 @@ def test_a_conflict_is_lifted_only_before_the_round_opens(flat):
     assert len(flat.rows(CrossConflict)) == 1
 
 
+@pytest.mark.in_ci
 def test_only_an_objection_is_answered_as_one(flat):
     way = Round(flat, pairs=()).way
     way.appraise_all()

@@ -80,6 +80,7 @@ async def test_each_of_several_rewordings_can_get_its_own_answer(stage):
     assert [len(stage.rows(Entry, code=code)) for code in ("I.1.1", "I.1.2")] == [0, 8]
 
 
+@pytest.mark.in_ci
 def test_a_lengthened_item_is_asked_about_wherever_it_moves_and_another_table_is_not():
     old, document = read_table(sample_document()), sample_document()
     items = document["sections"][0]["children"][0]["children"]
@@ -114,6 +115,7 @@ async def test_a_paper_sheet_moves_to_the_right_unit_in_four_taps(stage):
     assert way.sheet.state is SheetState.DRAFT
 
 
+@pytest.mark.in_ci
 def test_two_mixed_up_paper_sheets_are_exchanged_but_none_becomes_the_heads_own(stage):
     way = Absent(stage)
     first, second = way.sheet_id, way.sheet_of("Kho bạc")

@@ -111,6 +111,7 @@ async def test_an_explanation_of_a_sheet_that_never_comes_back_needs_no_answer(s
     assert stage.period().stage is Stage.REVIEW
 
 
+@pytest.mark.in_ci
 async def test_an_item_is_appraised_anew_when_its_proof_comes_with_the_returned_sheet(stage):
     way = in_appraisal(stage)
     way.appraise_all()
@@ -152,6 +153,7 @@ def agrees_points(stage, way, place, code, typed, why=WHY):
     stage.do(work)
 
 
+@pytest.mark.in_ci
 async def test_points_are_not_agreed_where_they_would_count_nothing(stage):
     way = in_appraisal(stage)
 
@@ -167,6 +169,7 @@ async def test_points_are_not_agreed_where_they_would_count_nothing(stage):
         agrees_points(stage, way, 1, "I.1.1", "80")
 
 
+@pytest.mark.in_ci
 async def test_points_are_not_agreed_for_a_unit_without_a_sheet(stage):
     way = PeriodDriver(stage)
     way.submit_all(but=(1,))
@@ -183,6 +186,7 @@ def sheet_period(session, way):
     return session.get_one(Period, way.period_id)
 
 
+@pytest.mark.in_ci
 async def test_the_same_result_recognised_twice_is_one_version(stage):
     way = under_review(stage)
     before = stage.period().version
@@ -209,6 +213,7 @@ async def test_a_result_agreed_alone_is_measured_by_the_target_that_the_unit_sta
     assert standing[2] == Decimal("40.00")
 
 
+@pytest.mark.in_ci
 def test_an_item_has_its_own_units_final_points_once_no_layer_is_missing(flat):
     table = make_criteria()
     table["final_score"] = {"method": "weighted", "weights": {"self": "0.5", "standing": "0.5"}}
@@ -370,6 +375,7 @@ async def test_an_explanation_reaches_the_head_when_its_appraiser_has_been_dismi
     assert any("giải trình" in text for text in head.texts)
 
 
+@pytest.mark.in_ci
 async def test_every_objection_can_be_reached_however_many_there_are(stage):
     head = await stage.head()
     way = under_review(stage)

@@ -108,6 +108,7 @@ def _accepts(session, way, now):
     review.accept_objection(session, way.head(session), objection.id, "97", reason, now)
 
 
+@pytest.mark.in_ci
 async def test_the_departments_bloc_ends_as_its_news_of_2019_says(stage):
     """Ten units: a first, a second and two that share the third place, none told apart."""
     way = PeriodDriver(stage, OTHER_CLUSTER)

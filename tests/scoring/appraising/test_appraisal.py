@@ -104,6 +104,7 @@ async def test_points_as_declared_need_no_reason(stage):
     assert (row.points, row.reason, row.version) == (Decimal(95), "", 3)
 
 
+@pytest.mark.in_ci
 async def test_points_that_the_item_cannot_have_are_refused(stage):
     head, way = await closed(stage)
     await to_item(head)
@@ -316,6 +317,7 @@ async def test_the_second_of_two_appraisers_learns_what_the_first_has_done(eithe
     assert rows(either_stage, way)["I.1.1"].points == Decimal(91)
 
 
+@pytest.mark.in_ci
 @pytest.mark.race
 async def test_two_appraisers_in_the_same_moment_follow_each_other(either_stage):
     head, way = await closed(either_stage)
@@ -455,6 +457,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
     assert rows(stage, way)["I.1.1"].points == Decimal(80)
 
 
+@pytest.mark.in_ci
 async def test_a_unit_that_has_not_submitted_is_not_appraised(stage):
     head = await stage.head()
     way = PeriodDriver(stage)
@@ -473,6 +476,7 @@ async def test_a_unit_that_has_not_submitted_is_not_appraised(stage):
     assert not rows(stage, way)
 
 
+@pytest.mark.in_ci
 async def test_of_a_computed_item_the_result_is_recognised_and_points_follow(stage):
     head, way = await closed(stage)
     await to_item(head, "I.1.2")
@@ -709,6 +713,7 @@ async def test_points_typed_at_a_whole_sheet_lead_back_to_it(stage):
     assert head.data("Sang bảng tiếp theo").startswith("appraisal.sheet:")
 
 
+@pytest.mark.in_ci
 async def test_every_screen_counts_the_same_items(stage):
     unit, head, way = await stage.joins("Hải quan"), await stage.head(), PeriodDriver(stage)
     sheet_id = way.sheet_of("Hải quan")

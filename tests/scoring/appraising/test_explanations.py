@@ -151,6 +151,7 @@ async def test_other_points_without_a_reason_are_asked_for_it(stage):
     assert stage.rows(Exchange)[0].answer == "Đã bổ sung đủ minh chứng"
 
 
+@pytest.mark.in_ci
 async def test_an_explanation_is_answered_once_whoever_comes_second(stage):
     head, unit, way = await told(stage)
     colleague = await stage.joins("Cục Thuế", Role.OFFICER)
@@ -168,6 +169,7 @@ async def test_an_explanation_is_answered_once_whoever_comes_second(stage):
     assert stage.rows(Exchange)[0].accepted is True
 
 
+@pytest.mark.in_ci
 async def test_an_item_is_explained_once(stage):
     _, unit, _ = await told(stage)
     colleague = await stage.joins(UNIT, Role.OFFICER)
@@ -263,6 +265,7 @@ async def test_another_unit_neither_explains_nor_reads(stage):
     assert len(stage.rows(Exchange)) == 1
 
 
+@pytest.mark.in_ci
 async def test_before_it_is_told_a_unit_knows_nothing_and_cannot_explain(stage):
     unit = await stage.joins(UNIT)
     head, way = await closed(stage)
@@ -320,6 +323,7 @@ async def test_a_question_is_answered_before_the_result_and_gives_nothing_away(s
     assert way.sheet_of(UNIT) == exchange.sheet_id
 
 
+@pytest.mark.in_ci
 async def test_a_unit_agrees_without_explaining(stage):
     head, unit, _ = await told(stage)
     await unit.tap(RESULT)
@@ -366,6 +370,7 @@ async def test_a_file_that_comes_while_the_text_is_confirmed_keeps_the_text(stag
     assert len(stage.rows(Evidence)) == 1
 
 
+@pytest.mark.in_ci
 async def test_an_item_that_is_recognised_as_declared_is_not_explained(stage):
     _, unit, way = await told(stage)
     await presses(unit, f"explaining.send:{way.sheet_of(UNIT)}:5")
@@ -374,6 +379,7 @@ async def test_an_item_that_is_recognised_as_declared_is_not_explained(stage):
     assert "⚠️" in unit.card
 
 
+@pytest.mark.in_ci
 async def test_several_explanations_in_a_row_make_one_letter(stage):
     head, unit, way = await told(stage)
     await explains(unit)

@@ -53,6 +53,7 @@ def scorer(request, flat):
     return Scorer(flat, request.param)
 
 
+@pytest.mark.in_ci
 def test_a_cut_is_stored_only_with_its_reason(scorer, flat):
     with pytest.raises(ChangeNeedsReason if scorer.actions is appraisal else CommentNeeded):
         scorer.gives_no_points("")
@@ -63,6 +64,7 @@ def test_a_cut_is_stored_only_with_its_reason(scorer, flat):
     assert [(row.code, row.points) for row in flat.rows(scorer.table)] == [(CODE, 0)]
 
 
+@pytest.mark.in_ci
 def test_cards_are_marked_as_for_one_item_and_not_again_by_a_second_press(scorer):
     for_one = scorer.marked_by(scorer.agrees_with_one)
 

@@ -53,6 +53,7 @@ async def test_a_second_thought_corrects_the_item_just_saved_and_never_the_next(
     assert list_points(stage, way) == {"I.1.1": (23, "thiếu một biên bản")}
 
 
+@pytest.mark.in_ci
 async def test_a_sheet_is_appraised_in_sentences(stage):
     head, way = await closed(stage)
     await head.send("thẩm định Cục Hải quan")

@@ -132,6 +132,7 @@ async def test_an_album_of_five_leaves_one_card_with_five_pieces(stage):
     assert len(phone.posts) == cards
 
 
+@pytest.mark.in_ci
 async def test_the_same_file_on_the_same_item_is_nothing_new(stage):
     phone = await proven(stage)
     await phone.send_file("ten-khac.pdf", sample.pdf())
@@ -178,6 +179,7 @@ async def test_a_name_of_a_thousand_characters_is_cut_and_keeps_its_ending(stage
     assert "Quyết định Quyết định" in phone.card
 
 
+@pytest.mark.in_ci
 async def test_an_item_takes_twenty_documents_and_no_more(stage):
     phone = await at_evidence(stage, B4)
     for number in range(PIECES_AT_MOST):
@@ -326,6 +328,7 @@ async def test_the_submission_and_its_receipt_cover_the_evidence(stage):
 # -- the decision -----------------------------------------------------------------------------
 
 
+@pytest.mark.in_ci
 async def test_a_decision_is_asked_for_and_named_in_one_message(stage):
     phone = await proven(stage)
 
@@ -639,6 +642,7 @@ async def test_a_sheet_handed_in_lets_its_evidence_be_seen_and_not_be_changed(st
     assert [(row.removed_at, row.doc_number) for row in rows(stage)] == [(None, "")]
 
 
+@pytest.mark.in_ci
 async def test_later_evidence_does_not_prove_the_submitted_sheet(stage):
     phone = await at_item(stage, B4)
     await phone.send("2")

@@ -59,6 +59,7 @@ async def test_only_what_was_just_sent_is_removed(either_stage):
     assert not any("vừa gửi" in label for label in phone.buttons)
 
 
+@pytest.mark.in_ci
 async def test_pages_move_together_to_an_item_that_is_typed(stage):
     phone = await at_evidence(stage, 1)
     for page in PAGES[:2]:

@@ -160,6 +160,7 @@ async def test_invalid_points_are_refused_and_change_nothing(stage, typed, said)
     assert "I.2.2. " in phone.card, "the way goes on from here"
 
 
+@pytest.mark.in_ci
 def test_a_task_is_opened_only_while_the_period_is_appraised(flat):
     crossing = Round(flat)
     rater, task_id = crossing.actor(2), crossing.task(2, 3).id
@@ -200,6 +201,7 @@ async def test_several_lines_are_taken_together_or_not_at_all(stage):
     }  # fmt: skip
 
 
+@pytest.mark.in_ci
 async def test_a_missing_score_is_named_and_never_a_zero(stage):
     phone, crossing = await given(stage)
     task = crossing.task(2, 3)
@@ -235,6 +237,7 @@ async def test_submitting_is_refused_if_scores_changed_since_they_were_shown(sta
     assert crossing.task(2, 3).submitted_at is not None
 
 
+@pytest.mark.in_ci
 async def test_a_submitted_task_is_withdrawn_before_it_is_changed(stage):
     phone, crossing = await given(stage)
     crossing.score(2, 3)
@@ -258,6 +261,7 @@ async def test_a_submitted_task_is_withdrawn_before_it_is_changed(stage):
     ]  # fmt: skip
 
 
+@pytest.mark.in_ci
 async def test_after_the_deadline_nothing_is_taken_unless_the_head_moves_it(stage):
     phone, crossing = await at_item(stage)
     await stage.later(days=8)
@@ -286,6 +290,7 @@ async def test_after_the_deadline_nothing_is_taken_unless_the_head_moves_it(stag
     assert len(scores(stage, crossing)) == ASKED
 
 
+@pytest.mark.in_ci
 async def test_updates_that_come_twice_change_nothing_twice(either_stage):
     phone, crossing = await at_item(either_stage)
     for _ in range(2):
@@ -411,6 +416,7 @@ async def test_a_person_who_speaks_for_two_units_scores_neither_for_the_other(st
     assert len(scores(stage, crossing)) == ASKED
 
 
+@pytest.mark.in_ci
 async def test_a_sheet_with_its_unit_for_correction_is_hidden_and_scored_again(stage):
     phone, crossing = await given(stage)
     crossing.score(2, 3, submit=False)

@@ -191,6 +191,7 @@ async def test_only_units_that_have_handed_in_take_part(stage):
     assert not {4, 5} & {n for pair in stored(stage, around) for n in pair}
 
 
+@pytest.mark.in_ci
 async def test_fewer_than_three_units_cannot_cross_score(stage):
     head = await stage.head()
     around = Round(stage, pairs=None, but=range(2, 8))
@@ -206,6 +207,7 @@ async def test_fewer_than_three_units_cannot_cross_score(stage):
         does(stage, around, cross_round.open_round, 1, due_at, pair)
 
 
+@pytest.mark.in_ci
 async def test_a_preview_that_fits_no_more_is_drawn_anew_not_opened(stage):
     head, around = await at_setup(stage)
 
@@ -240,6 +242,7 @@ async def test_no_assignment_against_the_rules_is_opened(stage, pairs):
     assert stage.rows(CrossTask) == []
 
 
+@pytest.mark.in_ci
 async def test_a_round_is_opened_once_ahead_of_its_deadline(stage):
     around = Round(stage)
     pairs = [(around.unit_id(0), around.unit_id(2))]
@@ -446,6 +449,7 @@ async def test_a_head_whose_unit_has_not_scored_stays_blind(stage):
         assert "Điểm chấm chéo chỉ hiển thị" in head.card
 
 
+@pytest.mark.in_ci
 async def test_a_conflict_found_later_ends_the_pairs_tasks_and_keeps_the_record(either_stage):
     rater = await either_stage.joins("Kho bạc")
     head = await either_stage.head()
@@ -489,6 +493,7 @@ async def test_a_conflict_found_later_ends_the_pairs_tasks_and_keeps_the_record(
     assert "chấm chéo 40 (1/1 phiếu)" in head.card, "nobody waits for what was taken away"
 
 
+@pytest.mark.in_ci
 async def test_the_period_goes_on_only_when_the_round_is_closed(stage):
     around = Round(stage)
     around.way.appraise_all()

@@ -69,6 +69,7 @@ async def test_the_head_alone_cancels_a_period_in_which_only_she_has_answered(st
     assert stage.period() is None
 
 
+@pytest.mark.in_ci
 async def test_buttons_of_a_cancelled_period_touch_neither_it_nor_its_successor(stage):
     head, way = await stage.head(), PeriodDriver(stage)
     as_head(way, cancel_period, way.period_id)

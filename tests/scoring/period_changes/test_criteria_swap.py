@@ -72,6 +72,7 @@ def score_and_appraise(stage):
     return way
 
 
+@pytest.mark.in_ci
 @pytest.mark.by_page_too
 async def test_all_work_follows_an_item_to_its_new_code(either_stage):
     stage = either_stage
@@ -90,6 +91,7 @@ async def test_all_work_follows_an_item_to_its_new_code(either_stage):
     assert was_told(unit, "vẫn được tính là đã nộp")
 
 
+@pytest.mark.in_ci
 async def test_another_item_under_the_same_code_inherits_nothing(stage):
     head, unit, way = await stage.head(), await stage.joins(UNIT), score_and_appraise(stage)
     adopt_table(stage, replace_first)
@@ -115,6 +117,7 @@ async def test_another_item_under_the_same_code_inherits_nothing(stage):
     assert (stage.period().stage, read_sheet(way).late_days) == (Stage.REVIEW, 0)
 
 
+@pytest.mark.in_ci
 async def test_only_the_head_swaps_once_and_never_over_work_she_has_not_seen(stage):
     head, unit, way = await stage.head(), await stage.joins(UNIT), PeriodDriver(stage)
     old, new = stage.period().criteria_set_id, adopt_table(stage, replace_first)

@@ -75,6 +75,7 @@ async def test_the_head_lets_one_unit_hand_in_after_self_scoring_is_closed(stage
     assert (read_sheet(way).state, read_sheet(way).late_days) == (SheetState.SUBMITTED, 0)
 
 
+@pytest.mark.in_ci
 async def test_a_request_comes_once_from_the_unit_and_is_declined_once_by_the_head(stage):
     head, unit, way = await stage.head(), await stage.joins(UNIT), PeriodDriver(stage)
     before = read_sheet(way)
@@ -94,6 +95,7 @@ async def test_a_request_comes_once_from_the_unit_and_is_declined_once_by_the_he
         as_head(way, decline_time, before.id)
 
 
+@pytest.mark.in_ci
 async def test_a_grant_needs_the_head_a_reason_a_later_time_and_a_missing_sheet(stage):
     way = PeriodDriver(stage)
     way.submit_all(but=(find_place(way),))

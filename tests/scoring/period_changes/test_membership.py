@@ -2,6 +2,7 @@
 
 from datetime import date
 
+import pytest
 from sqlmodel import select
 
 from models.people.tables import Membership, Unit, UnitName
@@ -51,6 +52,7 @@ def add_member(stage, first_day):
     return stage.do(work)
 
 
+@pytest.mark.in_ci
 async def test_a_merger_entered_ahead_takes_effect_on_its_day(either_stage):
     stage = either_stage
     head, way = await stage.head(), PeriodDriver(stage)
@@ -97,6 +99,7 @@ async def test_a_unit_that_was_ended_by_mistake_has_its_work_back(stage):
     assert read_sheet(way) == before
 
 
+@pytest.mark.in_ci
 async def test_a_unit_that_joins_after_self_scoring_was_closed_owes_no_sheet(stage):
     way = PeriodDriver(stage)
     way.submit_all()

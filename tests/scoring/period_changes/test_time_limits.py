@@ -98,6 +98,7 @@ async def test_late_days_end_at_a_typed_time_and_stay_late_days(stage):
     assert refused.value.at == november(25, 10)
 
 
+@pytest.mark.in_ci
 async def test_only_the_head_ends_a_timer_and_only_at_its_stage(stage):
     way = PeriodDriver(stage)
     before = stage.period()
@@ -116,6 +117,7 @@ async def test_only_the_head_ends_a_timer_and_only_at_its_stage(stage):
     assert len(stage.rows(Audit, verb="set-timer")) == 1
 
 
+@pytest.mark.in_ci
 async def test_the_end_of_explanations_binds_later_results_too_and_can_be_moved_again(stage):
     way = PeriodDriver(stage)
     way.submit_all()

@@ -150,6 +150,7 @@ async def test_a_forged_grace_is_refused(stage, grace):
     assert not stage.rows(Period)
 
 
+@pytest.mark.in_ci
 async def test_opening_twice_opens_once_and_writes_once(either_stage):
     member = await either_stage.joins("Cục Hải quan")
     head = await choosing(either_stage)
@@ -266,6 +267,7 @@ async def test_moving_there_and_back_and_there_again_tells_of_each(stage):
     assert sum("Đã thay đổi hạn nộp" in text for text in member.texts) == 3
 
 
+@pytest.mark.in_ci
 async def test_moving_twice_to_the_same_day_tells_once(stage):
     head = await opens(stage)
     await move(head, "20/11")
@@ -305,6 +307,7 @@ async def test_a_period_is_nothing_to_another_cluster(stage):
     assert len(other.texts) == len([text for text in other.texts if "Đã mở đợt" not in text])
 
 
+@pytest.mark.in_ci
 async def test_the_year_can_come_of_its_quarters(stage):
     codes = (PeriodCode.Q3, PeriodCode.Q4)
     named = [{"code": code.value, "name_vi": code.value} for code in codes]

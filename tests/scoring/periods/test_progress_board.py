@@ -60,6 +60,7 @@ async def test_the_open_board_follows_by_itself(stage):
     assert head.card_id == card, "one living card"
 
 
+@pytest.mark.in_ci
 async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
     head, half = await begun(stage)
     done = stage.rows(Submission)[0].by

@@ -1,5 +1,7 @@
 """Talks about sheets that the head sends back, and about what is kept of every change."""
 
+import pytest
+
 from models.scoring.tables import Sheet, SheetState
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Letter
@@ -53,6 +55,7 @@ async def test_the_head_is_offered_only_dates_that_will_hold(stage):
     assert "23:59 ngày 23/11/2026" in phone.texts[-1]
 
 
+@pytest.mark.in_ci
 async def test_a_return_needs_a_reason_and_is_refused_twice_and_by_others(stage):
     head = await stage.head()
     phone = await submits(stage)

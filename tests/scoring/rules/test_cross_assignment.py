@@ -137,6 +137,7 @@ def test_where_nobody_has_two_conflicts_the_loads_differ_by_at_most_one(count, d
         assert count == 2 * per_unit + 1
 
 
+@pytest.mark.in_ci
 @given(SEEDS)
 def test_a_unit_with_one_partner_left_is_scored_by_it_and_spared_the_scoring(rng):
     conflicts = frozenset(map(frozenset, [(1, 3), (1, 4), (1, 5)]))
@@ -181,6 +182,7 @@ def test_at_most_half_of_the_others_can_be_reviewers(units, most):
     assert most_reviewers(units) == most
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("units", "per_unit"), [([], 1), ([1, 2], 1), ([1, 2, 2], 1), ([1, 2, 3], 0), ([1, 2, 3, 4], 2)]
 )
@@ -206,6 +208,7 @@ def test_peers_are_asked_about_what_they_verify():
     assert asked_of_peers(table) == {"plan", "B.4"}
 
 
+@pytest.mark.in_ci
 def test_peers_may_be_asked_about_all_that_is_neither_computed_nor_known_to_the_system():
     table = table_with({"report": "system", "T.1": "peer"}, items="all")
     left_out = {"leader", "report", "T.1", "T.2"}
@@ -213,6 +216,7 @@ def test_peers_may_be_asked_about_all_that_is_neither_computed_nor_known_to_the_
     assert asked_of_peers(table) == {item.code for item in table.items} - left_out
 
 
+@pytest.mark.in_ci
 def test_peers_are_asked_about_nothing_where_no_unit_has_reviewers():
     assert asked_of_peers(table_with({"plan": "peer"}, reviewers_per_unit=0)) == set()
     assert asked_of_peers(small_table()) == set()

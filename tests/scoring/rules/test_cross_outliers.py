@@ -25,6 +25,7 @@ def test_more_than_a_tenth_of_the_maximum_from_what_was_declared_needs_a_comment
     assert needs_comment(Decimal(given_points), Decimal(declared), MAX) is needed
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("scores", "expected"),
     [

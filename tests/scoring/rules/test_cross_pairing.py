@@ -1,6 +1,7 @@
 from itertools import combinations
 from random import Random
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -31,6 +32,7 @@ def best(allowed, units, most):
     return max(quality(pairs, units) for pairs in sets if max(degrees(pairs, units)) <= most)
 
 
+@pytest.mark.in_ci
 @settings(deadline=None, max_examples=60)
 @given(st.frozensets(st.sampled_from(pairs_of(range(5)))), st.sampled_from([2, 4]), SEEDS)
 def test_the_pairs_are_as_many_and_as_even_as_can_be(conflicts, most, rng):
@@ -51,6 +53,7 @@ def test_nobody_has_more_partners_than_allowed_and_partners_have_each_other(conf
     assert not pairs_in(partners) & conflicts
 
 
+@pytest.mark.in_ci
 def test_a_trail_that_would_use_a_pair_twice_is_not_walked():
     """A stem into a triangle with two leaves: a search that came back along the stem would lie."""
     allowed = {frozenset(pair) for pair in [(0, 1), (1, 2), (1, 3), (2, 3), (2, 4), (3, 5)]}

@@ -5,6 +5,7 @@ from decimal import Decimal
 from fractions import Fraction
 from functools import cache
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -76,6 +77,7 @@ def test_every_unit_that_was_scored_has_a_value(matrix):
     assert median_polish(matrix).keys() == {unit for _, unit in matrix}
 
 
+@pytest.mark.in_ci
 def test_without_scores_there_is_nothing_to_polish():
     assert median_polish({}) == {}
 
@@ -90,6 +92,7 @@ def test_with_two_raters_a_unit_severity_cannot_be_told_from_merit():
     assert not can_polish({})
 
 
+@pytest.mark.in_ci
 def test_no_sweep_more_is_done_than_asked_for():
     matrix = {(1, 2): Fraction(4), (1, 3): Fraction(8), (2, 3): Fraction(1), (3, 2): Fraction(9)}
 

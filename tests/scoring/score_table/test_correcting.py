@@ -291,6 +291,7 @@ async def test_a_corrected_result_shows_the_points_that_it_will_give(stage):
     assert change in head.texts[-1]
 
 
+@pytest.mark.in_ci
 def test_a_correction_needs_other_points_and_a_second_office(stage):
     review = Review(stage)
     own_sheet, period_id = review.way.sheet_of("Cục Thuế"), review.period_id

@@ -148,6 +148,7 @@ async def test_computed_items_are_compared_when_self_scoring_closes_and_not_type
     assert first.points == before + Decimal(60) + Decimal(first.computed["I.1.4"])
 
 
+@pytest.mark.in_ci
 async def test_a_sheet_cannot_be_withdrawn_nor_the_deadline_moved_once_closed(stage):
     phone, head = await stage.joins("Cục Hải quan"), await stage.head()
     way = PeriodDriver(stage)
@@ -358,6 +359,7 @@ async def test_agreed_points_are_exact_within_the_cap_and_need_a_reason(stage):
     assert len(stage.rows(Agreed)) == 1
 
 
+@pytest.mark.in_ci
 async def test_a_computed_item_is_agreed_by_its_result_and_all_are_compared_again(stage):
     head = await stage.head()
     far = {"I.1.2": Answer(actual=Decimal(130), target=Decimal(100))}
@@ -503,6 +505,7 @@ async def test_only_the_head_moves_the_period_on(stage, unit):
     assert stage_of(stage) is Stage.REVIEW
 
 
+@pytest.mark.in_ci
 async def test_a_step_pressed_twice_happens_once(stage):
     head = await stage.head()
     way = PeriodDriver(stage)

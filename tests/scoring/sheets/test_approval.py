@@ -108,6 +108,7 @@ async def test_only_the_leader_gives_a_sheet_back_and_only_while_it_waits(stage)
     assert state(stage, officer).handed_back_why == ""
 
 
+@pytest.mark.in_ci
 async def test_a_reason_for_a_sheet_that_does_not_wait_is_refused(stage):
     leader, officer = await wanted(stage)
     sheet_id, now = sheet_of(officer), stage.clock()

@@ -44,6 +44,7 @@ def test_a_name_is_found_in_any_spelling_but_not_inside_another():
         assert list_file_owners([CLUSTER_NAME], [file_name], NAMES, CLUSTER_NAME) == {unit}
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("heading", "owners"), [(["Phòng Tài chính"], {1, 4}), (["Gửi Phòng Tài chính", "An Hòa"], {1})]
 )
@@ -188,6 +189,7 @@ async def test_a_sheet_that_its_unit_has_handed_in_is_not_replaced(stage):
     assert not [label for label in head.buttons if "Lưu" in label]
 
 
+@pytest.mark.in_ci
 async def test_a_unit_is_asked_before_it_takes_another_units_file(stage):
     open_own_table(stage)
     unit = await stage.joins("Hải quan")

@@ -2,6 +2,7 @@
 
 from io import BytesIO
 
+import pytest
 from docx import Document
 
 from models.criteria.rules.answers import NOTE_LIMIT
@@ -40,6 +41,7 @@ def map_notes(stage):
     return {entry.code: entry.note for entry in stage.rows(Entry) if entry.note}
 
 
+@pytest.mark.in_ci
 async def test_a_units_explanations_are_shown_and_saved_as_notes(stage):
     open_own_table(stage)
     unit = await stage.joins("Hải quan")
@@ -60,6 +62,7 @@ async def test_a_units_explanations_are_shown_and_saved_as_notes(stage):
     assert map_notes(stage) == NOTES | {"I.2.1": "Trễ do mất điện"}
 
 
+@pytest.mark.in_ci
 async def test_an_explanation_that_no_note_can_hold_is_named(stage):
     open_own_table(stage)
     unit = await stage.joins("Hải quan")

@@ -179,6 +179,7 @@ async def test_a_long_filled_table_is_previewed_on_one_page(stage):
         assert "▶️" not in phone.buttons
 
 
+@pytest.mark.in_ci
 async def test_only_the_unit_attaches_and_removes_its_signed_sheet(stage):
     way = PeriodDriver(stage)
     way.submit_all()
@@ -226,6 +227,7 @@ async def test_the_head_fills_in_items_of_one_part_and_the_total_of_another(stag
     assert len(stage.rows(ProxySheet)[0].answers) == 100
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("typed", "kept"), [("4", {"Tổng"}), ("P1.1=1; P2=3", set()), ("P1=1; P2=3", {"P1", "P2"})]
 )

@@ -27,6 +27,7 @@ async def test_the_answer_is_taken_over_with_its_note_and_evidence(either_stage)
     assert (copy.code, copy.doc_number) == ("I.2.2", "15/QĐ-UBND")
 
 
+@pytest.mark.in_ci
 async def test_a_new_result_gets_the_known_target_and_may_take_the_attachments(stage):
     phone = await after_midyear(stage)
     await open_item(phone, 6)

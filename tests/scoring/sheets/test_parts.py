@@ -152,6 +152,7 @@ async def test_a_press_on_an_outdated_list_saves_nothing(stage):
     assert read_answers(stage) == {}
 
 
+@pytest.mark.in_ci
 async def test_undoing_keeps_what_a_colleague_has_answered_since(stage):
     phone = await at_first_part(stage)
     await phone.tap(FIRST_PART)
@@ -292,6 +293,7 @@ async def test_item_by_item_is_remembered_until_a_part_is_confirmed(stage):
     assert "Cả 2 mục đạt tối đa" in phone.buttons
 
 
+@pytest.mark.in_ci
 async def test_a_cluster_can_require_item_by_item(stage):
     phone, head = await at_first_part(stage), await stage.head()
     press = phone.data(FIRST_PART)

@@ -41,6 +41,7 @@ from tests.scoring.sheets.workbooks import WorkbookEditor
 WHY = "theo biên bản kiểm tra của khối"
 
 
+@pytest.mark.in_ci
 async def test_only_an_office_enters_and_only_the_unit_confirms(either_stage):
     way = Absent(either_stage)
     with pytest.raises(NotForYou):
@@ -121,6 +122,7 @@ async def test_the_units_draft_is_not_shown_and_comes_back_when_the_entry_is_rem
     assert "Đã xóa bản nhập thay" in unit.text
 
 
+@pytest.mark.in_ci
 @pytest.mark.by_page_too
 async def test_the_entry_counts_until_the_unit_submits_its_replacement(stage):
     way = Absent(stage)
@@ -266,6 +268,7 @@ async def test_only_the_parts_entered_as_totals_are_said_to_be(stage, typed, not
     assert head.card.lower().count("nhập điểm tổng") == 1
 
 
+@pytest.mark.in_ci
 async def test_an_entry_into_the_open_table_is_a_new_version_and_keeps_objections(stage):
     way = Absent(stage)
     await stage.later(days=30)
@@ -307,6 +310,7 @@ async def test_the_secretary_enters_and_the_head_is_told(stage):
     assert "nhập thay" in head.text
 
 
+@pytest.mark.in_ci
 async def test_a_bare_total_decides_no_tie(stage):
     way = Absent(stage)
     way.submit_all(but=[way.place])

@@ -127,6 +127,7 @@ def test_only_an_item_of_the_table_takes_an_answer(unit, action, value):
     assert unit.read_answers() == {ITEM: RESULT}
 
 
+@pytest.mark.in_ci
 def test_only_an_item_of_the_table_takes_a_note(unit, flat):
     with unit.expect_refusal(UnknownItem):
         unit.run_as_unit(sheet.set_note, MISSING_ITEM, "Số liệu tháng 10")
@@ -136,6 +137,7 @@ def test_only_an_item_of_the_table_takes_a_note(unit, flat):
     assert [(row.code, row.note) for row in flat.rows(Entry)] == [(ITEM, "Số liệu tháng 10")]
 
 
+@pytest.mark.in_ci
 def test_a_workbook_with_an_unknown_item_is_refused_whole(unit):
     with unit.expect_refusal(UnknownItem):
         unit.apply_workbook({ITEM: RESULT, MISSING_ITEM: RESULT})
@@ -144,6 +146,7 @@ def test_a_workbook_with_an_unknown_item_is_refused_whole(unit):
     assert unit.read_answers() == {ITEM: RESULT}
 
 
+@pytest.mark.in_ci
 def test_a_workbook_must_give_a_compared_item_a_result_and_not_points(unit):
     with unit.expect_refusal(ResultNeeded):
         unit.apply_workbook({ITEM: RESULT, COMPARED_ITEM: Answer(points=Decimal(30))})
@@ -154,6 +157,7 @@ def test_a_workbook_must_give_a_compared_item_a_result_and_not_points(unit):
     assert unit.read_answers() == {ITEM: RESULT, COMPARED_ITEM: result}
 
 
+@pytest.mark.in_ci
 async def test_an_empty_sheet_is_not_sent_to_the_leader(stage):
     await stage.joins(UNIT)  # only a leader who can be reached approves
     phone = await stage.joins(UNIT, Role.OFFICER)
@@ -170,6 +174,7 @@ async def test_an_empty_sheet_is_not_sent_to_the_leader(stage):
     assert len(stage.rows(Letter, kind="approval")) == 1
 
 
+@pytest.mark.in_ci
 def test_only_an_item_of_the_table_takes_evidence(unit, flat):
     with unit.expect_refusal(UnknownItem):
         unit.run_as_unit(evidence.attach_link, MISSING_ITEM, LINK)
@@ -179,6 +184,7 @@ def test_only_an_item_of_the_table_takes_evidence(unit, flat):
     assert [(row.code, row.url) for row in flat.rows(Evidence)] == [(ITEM, LINK)]
 
 
+@pytest.mark.in_ci
 def test_evidence_that_is_unknown_or_removed_cannot_be_removed(unit, flat):
     evidence_id = unit.run_as_unit(evidence.attach_link, ITEM, LINK).evidence_id
 
@@ -193,6 +199,7 @@ def test_evidence_that_is_unknown_or_removed_cannot_be_removed(unit, flat):
         unit.run(evidence.remove_evidence, unit.leader, evidence_id)
 
 
+@pytest.mark.in_ci
 def test_after_handing_in_only_late_evidence_can_be_removed(unit, flat):
     unit.run_as_unit(sheet.record_parsed_answer, ITEM, RESULT)
     handed_in = unit.run_as_unit(evidence.attach_link, LATE_EVIDENCE_ITEM, LINK)
@@ -207,6 +214,7 @@ def test_after_handing_in_only_late_evidence_can_be_removed(unit, flat):
     assert [row.id for row in flat.rows(Evidence, removed_at=None)] == [handed_in.evidence_id]
 
 
+@pytest.mark.in_ci
 def test_a_sheet_takes_files_up_to_the_limit(unit):
     files = {f"{page:064x}": f"trang-{page}.pdf" for page in range(sheet_files.FILES_AT_MOST)}
     unit.run_as_unit(sheet_files.attach_files, files)
@@ -217,6 +225,7 @@ def test_a_sheet_takes_files_up_to_the_limit(unit):
         unit.run_as_unit(sheet_files.attach_files, {"f" * 64: "phu-luc.pdf"})
 
 
+@pytest.mark.in_ci
 def test_the_files_of_a_sheet_are_fixed_once_the_table_is_agreed(unit, flat):
     unit.enter_by_proxy({ITEM: RESULT})
     unit.open_table()
@@ -231,6 +240,7 @@ def test_the_files_of_a_sheet_are_fixed_once_the_table_is_agreed(unit, flat):
     assert unit.list_file_names() == ["ban-ky.pdf"]
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("answers", "refusal"), [({}, SheetEmpty), ({ITEM: RESULT, MISSING_ITEM: RESULT}, UnknownItem)]
 )
@@ -243,6 +253,7 @@ def test_an_entry_by_proxy_needs_answers_to_items_of_the_table(unit, flat, answe
     assert [list(row.answers) for row in flat.rows(ProxySheet)] == [[ITEM]]
 
 
+@pytest.mark.in_ci
 def test_only_an_entry_that_exists_can_be_removed(unit, flat):
     with unit.expect_refusal(ProxyChanged):
         unit.run(proxy.remove_entry, unit.cluster_head, unit.id, 0)
@@ -253,6 +264,7 @@ def test_only_an_entry_that_exists_can_be_removed(unit, flat):
     assert flat.rows(ProxySheet) == []
 
 
+@pytest.mark.in_ci
 def test_only_an_entry_that_exists_can_be_confirmed(unit, flat):
     with unit.expect_refusal(ProxyChanged):
         unit.run_as_unit(proxy.confirm_entry, 1)
@@ -263,6 +275,7 @@ def test_only_an_entry_that_exists_can_be_confirmed(unit, flat):
     assert [row.confirmed_by for row in flat.rows(ProxySheet)] == [unit.leader.person_id]
 
 
+@pytest.mark.in_ci
 def test_an_entry_cannot_be_confirmed_once_the_table_is_agreed(unit):
     unit.enter_by_proxy({ITEM: RESULT})
     unit.open_table()
@@ -272,6 +285,7 @@ def test_an_entry_cannot_be_confirmed_once_the_table_is_agreed(unit):
         unit.run_as_unit(proxy.confirm_entry, 1)
 
 
+@pytest.mark.in_ci
 def test_no_sheet_is_entered_for_a_year_that_is_computed_from_its_quarters(flat):
     periods = [
         {"code": PeriodCode.Q4.value, "name_vi": "Quý IV"},
@@ -292,6 +306,7 @@ def test_no_sheet_is_entered_for_a_year_that_is_computed_from_its_quarters(flat)
         unit.enter_by_proxy({"a": Answer(points=Decimal(90))})
 
 
+@pytest.mark.in_ci
 def test_an_objection_names_an_item_of_the_table(unit, flat):
     unit.enter_by_proxy({ITEM: RESULT})
     unit.open_table()
@@ -304,6 +319,7 @@ def test_an_objection_names_an_item_of_the_table(unit, flat):
     assert [row.code for row in flat.rows(Exchange)] == [ITEM]
 
 
+@pytest.mark.in_ci
 def test_only_an_opened_round_of_cross_scoring_gets_another_deadline(flat):
     cross = Round(flat, pairs=())
     head, due_at = flat.do(cross.way.head), flat.clock() + timedelta(days=12)
@@ -320,6 +336,7 @@ def test_only_an_opened_round_of_cross_scoring_gets_another_deadline(flat):
     assert [row.due_at for row in flat.rows(CrossRound)] == [due_at]
 
 
+@pytest.mark.in_ci
 def test_an_entry_on_a_units_behalf_takes_no_more_files_than_its_own(unit):
     def set_pages(session, me, sheet_id, count, now):
         open_sheet = sheet_files.access.own_sheet(session, me, sheet_id, local_date(now), lock=True)

@@ -25,6 +25,7 @@ def make_period_mid_year(session):
     session.get_one(Period, 1).code = PeriodCode.MID_YEAR
 
 
+@pytest.mark.in_ci
 def test_only_a_mid_year_period_ends_with_its_self_scores_and_only_once(flat):
     PeriodDriver(flat).submit_all()
 

@@ -249,6 +249,7 @@ def test_only_present_units_object_after_the_deadline(stage):
     assert [row.typed for row in stage.rows(Exchange)] == ["95"]
 
 
+@pytest.mark.in_ci
 def test_a_declined_change_is_not_made_by_the_head_alone(stage):
     room = Sitting(stage)
     room.by(propose_change, room.sheet_id, "I.1.1", "99", WHY, who=DEPUTY)

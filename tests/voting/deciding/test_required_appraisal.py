@@ -65,6 +65,7 @@ async def test_opening_by_hand_says_who_has_no_total_and_stays_possible(stage):
     assert stage.period().stage is Stage.REVIEW
 
 
+@pytest.mark.in_ci
 async def test_both_ways_wait_for_the_appraisal_of_a_returned_sheet(stage):
     head = await stage.head()
     way = appraise_all_but_a_lapsed_return(stage)
