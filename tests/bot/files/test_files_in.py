@@ -17,12 +17,15 @@ from bot.playground.telegram.user_actions import new_group, send_file, send_user
 from bot.telegram.channel import Telegram
 from bot.turns import inbox, uploads
 from bot.turns.events import parse_event
+from handlers.i18n import translator
 from handlers.routing_tables import FILES, ROUTES
 from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen, button
+from handlers.turn import Turn
 from models.people.tables import Mandate, Role
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Inbox
+from models.shared.refusals import FileNotExpected
 from tests.documents import sample_files as sample
 
 
@@ -330,14 +333,20 @@ async def test_a_workbook_finds_its_reader_where_no_file_is_expected(stage, desk
     assert desk.taken[0][0] == ()
 
 
-async def test_only_a_real_workbook_reaches_its_reader(stage, desk, monkeypatch):
-    monkeypatch.setattr(workbook, "import_unexpected_workbook", lambda turn, _: desk.take(turn))
+async def test_only_a_real_workbook_reaches_its_reader(stage, monkeypatch):
+    parsed = []
+    monkeypatch.setattr(Turn, "parse", lambda _turn, _reader, content: parsed.append(content))
     phone = await stage.joins("Kho bạc")
     await phone.send_file("a.xlsx", sample.docx())
+    assert FileNotExpected().said(translator("vi")) in phone.text
     await phone.send_file("a.docx", sample.xlsx())
 
-    assert not desk.taken
+    assert parsed == []
     assert len(calls(stage, "getFile")) == 1
+
+    real = sample.xlsx()
+    await phone.send_file("a.xlsx", real)
+    assert set(parsed) == {real}
 
 
 async def test_a_screen_that_takes_files_gets_the_workbook_itself(stage, desk, monkeypatch):
