@@ -38,6 +38,7 @@ async def told(stage):
     return head, unit, way
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("before", "text", "after"),
     [
@@ -62,6 +63,7 @@ def test_a_correction_is_no_reason(document, before, text, after):
     assert amend_points(before, text, JudgedItem(table, table.items[-1], Decimal(5))) == after
 
 
+@pytest.mark.in_ci
 def test_a_denial_belongs_to_its_own_clause():
     assert restores_points("lỗi phần mềm thì không tính, trả lại điểm như tự chấm")
     assert not restores_points("thiếu hồ sơ, không trả lại điểm")

@@ -11,7 +11,14 @@ from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
 from models.released.item_mentions import find_other_item
 from models.scoring.rules.clauses import Clause
-from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, infer_ruling
+from models.scoring.rules.typed_points import (
+    JudgedItem,
+    Ruling,
+    amend_answer,
+    infer_ruling,
+    read_points,
+)
+from models.shared.refusals import WordsLeftOver
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import has_main_button
 from tests.scoring.appraising.appraisal_helpers import closed, rows, to_item
@@ -92,6 +99,7 @@ def test_another_item_is_named_as_the_topic_or_as_what_is_counted(table, text, c
     assert (mention and mention.item.code) == code
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("text", "value", "reason"),
     [
@@ -256,6 +264,7 @@ async def test_dictated_cuts_join_and_the_unit_asks_about_them(hospitals):
     assert "Giải trình mục II.6 chưa được trả lời" in unit.card
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("code", "text", "expected"),
     [
@@ -272,6 +281,7 @@ def test_points_follow_from_what_an_appraiser_finds(table, code, text, expected)
     assert infer_ruling(Clause((judged.item,), text, text), judged) == expected
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("text", "value"),
     [
@@ -309,3 +319,14 @@ def test_points_that_go_by_the_rate_are_proposed_for_a_share(table, text, points
     item = replace(table.item("II.5"), name_vi="Trồng cây (tính theo tỷ lệ % kế hoạch)")
 
     assert read_worded_answer(item, text) == (points, False)
+
+
+@pytest.mark.in_ci
+def test_a_recognised_count_is_priced_by_its_rule_and_never_taken_for_points(table):
+    judged = JudgedItem(table, table.item("II.4"), Decimal(8))
+    clear = Clause((judged.item,), "công nhận 3", "công nhận 3 đề tài", name="đề tài")
+    unclear = replace(clear, words="công nhận 2,5", text="công nhận 2,5 đề tài")
+
+    assert read_points(clear, judged).points == 6
+    with pytest.raises(WordsLeftOver):
+        read_points(unclear, judged)

@@ -44,6 +44,7 @@ def map_answers(stage):
     return {entry.code: from_json(entry.answer).actual for entry in stage.rows(Entry)}
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("numbering", ["letters", "repeated", "own"])
 def test_codes_are_found_in_any_order_and_spelling(numbering):
     table = load_table(numbering)
@@ -115,3 +116,11 @@ async def test_printed_codes_and_examples_are_understood(stage, numbering, enter
     for code, read_back in zip(codes, read_backs[1:], strict=True):
         assert load_table(numbering).items[code].name_vi in read_back
         assert "25 → 20" in read_back
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("text", "codes"), [("TC1 8, 3a 7", ["TC1", "3a"]), ("TC1 8, 3a/2026 đã ký", ["TC1"])]
+)
+def test_a_code_within_a_documents_number_names_no_item(text, codes):
+    assert [clause.item.code for clause in read_clauses(text, load_table("own"))] == codes

@@ -120,3 +120,45 @@ def test_the_screen_decides_what_is_left_open(table):
         ("I.1", "5", ""),
     ]
     assert read("7 vì giải ngân chậm", table, shown=shown) == [("I.3", "7", "giải ngân chậm")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("words", ["không tính", "giữ như tự chấm"])
+def test_denying_or_restoring_points_begins_a_clause(table, words):
+    assert read(f"I.3 cho 5, giải ngân {words}", table) == [
+        ("I.3", "cho 5", ""),
+        ("I.1", words, ""),
+    ]
+
+
+@pytest.mark.slow
+def test_an_item_that_is_named_again_has_one_clause(table):
+    assert read("I.1 chậm, giải ngân cho 5", table) == [("I.1", "chậm, giải ngân cho 5", "")]
+
+
+@pytest.mark.slow
+def test_another_items_name_after_a_code_is_only_a_remark(table):
+    assert read("I.3 giải ngân chậm, cho 5", table) == [("I.3", "giải ngân chậm, cho 5", "")]
+    assert read("I.1 giải ngân chậm, cho 5", table) == [("I.1", "chậm, cho 5", "")]
+
+
+@pytest.mark.slow
+def test_a_further_name_tells_which_of_two_items_was_meant(table):
+    assert read("hồ sơ có 3 đúng hạn", table) == [("I.4", "có 3 đúng hạn", "")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("text", "code"), [("giải ngân cho bệnh án đạt 5", "I.3"), ("giải ngân đạt 5", "I.1")]
+)
+def test_a_clause_that_also_names_the_shown_item_stays_with_it(table, text, code):
+    clauses = read_clauses(text, table, shown=table.items["I.3"])
+
+    assert [clause.item.code for clause in clauses] == [code]
+
+
+@pytest.mark.slow
+def test_a_list_that_begins_with_no_row_on_screen_names_no_rows(table):
+    text = "2 chưa nộp, 6 chậm 1"
+
+    assert read(text, table, nearby={"II.1", "II.2", "II.3"}) == [("", text, "")]

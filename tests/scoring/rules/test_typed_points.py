@@ -175,3 +175,57 @@ def test_a_reply_that_may_give_some_points_back_is_no_refusal(judged, text, valu
     ruling = amend_answer(Ruling(), text, lowered, USUAL)
 
     assert (ruling.value, ruling.accepts) == (value, accepts)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("đơn vị đã bổ sung, để như cũ", None),
+        ("hồ sơ lưu giữ chưa đủ", Ruling("19", "hồ sơ lưu giữ chưa đủ")),
+    ],
+)
+def test_a_closing_wish_to_keep_the_points_withdraws_the_ruling(judged, text, expected):
+    assert amend_points(PROPOSED, text, judged) == expected
+
+
+@pytest.mark.slow
+def test_points_after_a_long_remark_keep_it_as_their_reason(judged):
+    ruling = amend_points(Ruling(), "hồ sơ thiếu biên bản họp cho 18", judged)
+
+    assert ruling == Ruling("18", "hồ sơ thiếu biên bản họp")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("text", "value"), [("không giữ nguyên được", "19"), ("giữ nguyên mức trừ", "")]
+)
+def test_a_denied_wish_to_keep_the_points_does_not_decline_a_request(judged, text, value):
+    assert amend_answer(PROPOSED, text, judged, USUAL).value == value
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("present", "declared", "value"), [(0, 20, "8"), (5, 8, "8"), (5, 20, "")])
+def test_returned_points_are_the_total_if_they_cannot_mean_more(judged, present, declared, value):
+    lowered = JudgedItem(judged.table, judged.item, Decimal(present), Decimal(declared))
+
+    assert amend_answer(Ruling(), "trả lại 8 điểm cho họ", lowered, USUAL).value == value
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("points", "accepts"), [(None, False), (Decimal(15), True)])
+def test_only_an_item_with_points_can_get_some_back(judged, points, accepts):
+    item = JudgedItem(judged.table, judged.item, points, declared=Decimal(20))
+
+    assert amend_answer(Ruling(), "I think 17 is fair", item, USUAL).accepts is accepts
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("value", "reason"), [("0", "không tính"), ("5", "")])
+def test_a_reason_that_tells_the_points_is_dropped_when_they_change(judged, value, reason):
+    assert amend_points(Ruling("0", "không tính"), value, judged) == Ruling(value, reason)
+
+
+@pytest.mark.slow
+def test_agreeing_with_a_ruling_keeps_its_points_and_reason(judged):
+    assert amend_points(PROPOSED, "nhất trí", judged) == PROPOSED

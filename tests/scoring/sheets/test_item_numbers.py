@@ -225,3 +225,13 @@ async def test_the_appraiser_is_asked_about_a_line_that_fits_two_items(stage):
     await head.send("4=3 vì thiếu hồ sơ")
 
     assert "“4” có ở nhiều mục: P2.4, P1.4" in head.card
+
+
+@pytest.mark.in_ci
+def test_a_code_that_begins_with_another_names_only_its_own_item(table):
+    clauses = read_clauses("V.1-2 được 7, V.1 được 3", table)
+
+    assert [(clause.item.code, clause.value) for clause in clauses] == [
+        ("V.1-2", "được 7"),
+        ("V.1", "được 3"),
+    ]
