@@ -13,8 +13,9 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores, NotTypedPoints
+from models.scoring.rules.file_owner import read_heading
 from models.scoring.rules.filled_table import fill_with_totals, read_self_scores
-from models.scoring.rules.score_column import list_columns
+from models.scoring.rules.score_column import SKIP, list_columns, scan_rows
 from models.scoring.rules.totals_only import WHOLE
 from tests.criteria.drawn_tables import draw_table
 from tests.criteria.own_tables import HEADINGS, ROWS
@@ -320,3 +321,109 @@ def test_tables_that_continue_each_other_are_one_column():
     rows += [FileRow(row, table=2) for row in (second, *((*x[:3], "", x[3]) for x in fill()[8:]))]
 
     assert read_self_scores(rows, TABLE).answers == read(fill()).answers
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("correction", "answer"), [(("points.2", "8"), Answer(Decimal(8))), (("kind.2", SKIP), None)]
+)
+def test_a_stray_number_is_no_loss_once_its_row_is_corrected(correction, answer):
+    rows = [
+        FileRow(("TT", "Nội dung", "Tự chấm", "", "Ghi chú")),
+        FileRow(("1", ROWS[9][1], "9", "", "")),
+        FileRow(("2", ROWS[10][1], "", "8", "")),
+    ]
+
+    filled = read_self_scores(rows, TABLE, [correction])
+
+    assert (filled.answers.get("II.2"), filled.unmatched) == (answer, [])
+
+
+@pytest.mark.slow
+def test_a_skipped_row_gives_no_points():
+    expected = read(fill()).answers
+    del expected["II.2"]
+
+    filled = read_self_scores(lay_out([(*SCALE, "Tự chấm")], OWN), TABLE, [("kind.11", SKIP)])
+
+    assert filled.answers == expected
+
+
+@pytest.mark.slow
+def test_a_row_gives_its_points_to_the_item_that_the_sender_chose():
+    rows = [FileRow((*SCALE, "Tự chấm")), FileRow(("9", "Việc khác", "10", "7"))]
+
+    filled = read_self_scores(rows, TABLE, [("kind.1", "II.2")])
+
+    assert (filled.answers, filled.unmatched) == ({"II.2": Answer(Decimal(7))}, [])
+
+
+@pytest.mark.slow
+def test_the_explanation_of_an_unknown_row_goes_to_no_item():
+    rows = [
+        FileRow((*SCALE, "Tự chấm", "Giải trình")),
+        FileRow((*ROWS[9], "9", "Có báo cáo")),
+        FileRow(("9", "Việc khác", "5", "4", "Có kế hoạch")),
+    ]
+
+    filled = read_self_scores(rows, TABLE)
+
+    assert (filled.notes, filled.lost_notes) == ({"II.1": "Có báo cáo"}, ["“Việc khác”"])
+
+
+@pytest.mark.slow
+def test_a_headings_points_go_to_its_only_item():
+    document = own_document()
+    part = document["sections"][1]
+    part["children"] = [part["children"][0] | {"max": part["max"]}]
+
+    filled = read([(*ROWS[8], "17")], read_table(document))
+
+    assert filled.answers == {"II.1": Answer(Decimal(17))}
+
+
+@pytest.mark.slow
+def test_the_points_of_a_heading_over_several_blank_items_are_reported():
+    filled = read([(*ROWS[5], "17"), (*ROWS[9], "9")])
+
+    assert filled.answers == {"II.1": Answer(Decimal(9))}
+    assert filled.unmatched == [(ROWS[5][1], "17")]
+
+
+@pytest.mark.slow
+def test_without_a_choice_only_a_single_column_of_self_scores_is_scanned():
+    one = lay_out([(*SCALE, "Tự chấm")], OWN)
+    two = lay_out([(*SCALE, "Tự chấm 6 tháng", "Tự chấm cả năm")], LOWER, OWN)
+
+    assert [row.cell for row in scan_rows(one, [])] == OWN
+    assert scan_rows(two, []) == []
+
+
+@pytest.mark.slow
+def test_an_indented_name_is_found_after_its_score():
+    rows = [
+        FileRow(("Tự chấm", "Nội dung", "")),
+        FileRow(("9", ROWS[9][1], "")),
+        FileRow(("8", "", ROWS[10][1])),
+    ]
+
+    filled = read_self_scores(rows, TABLE)
+
+    assert filled.answers == {"II.1": Answer(Decimal(9)), "II.2": Answer(Decimal(8))}
+
+
+@pytest.mark.slow
+def test_a_row_that_numbers_the_columns_holds_no_points():
+    rows = fill()
+    rows.insert(8, ("(1)", "(2)", "(3)", "(4)"))
+
+    filled = read(rows)
+
+    assert (filled.answers, filled.unmatched) == (read(fill()).answers, [])
+
+
+@pytest.mark.slow
+def test_the_heading_that_names_a_sheets_owner_ends_at_the_first_criterion():
+    rows = [FileRow(("Kho bạc", "")), FileRow((ROWS[9][1], "9"))]
+
+    assert read_heading(read_self_scores(rows, TABLE, [("role.0.1", "self")])) == ["Kho bạc"]
