@@ -60,6 +60,7 @@ def test_where_places_suffice_for_all_equals_no_tie_is_broken():
     assert honours(table, [less(1, "plan"), less(2, "tasks")]) == {1: ("BK", ""), 2: ("BK", "")}
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("winner", "loser", "step"),
     [
@@ -132,6 +133,7 @@ def test_a_ballot_ends_the_steps():
     assert undecided(table, [less(1, "plan"), less(2, "tasks")]) == ("CTD",)
 
 
+@pytest.mark.in_ci
 def test_steps_are_taken_until_the_last_place_falls_between_two():
     """Three equals, two places: section I puts the first ahead, deductions the second."""
     table = with_honours(("CTD", 2), **BY_POINTS)
@@ -150,6 +152,7 @@ def test_those_who_lose_a_tie_are_next_in_line():
     assert honours(FLAGS, units) == {2: ("CTD_CP", "section:I"), 1: ("CTD_TINH", ""), 3: ("BK", "")}
 
 
+@pytest.mark.in_ci
 def test_a_ballot_over_one_honour_keeps_a_place_of_the_next_for_who_loses_it():
     units = [less(1), less(2), *(worth(unit, "190") for unit in (3, 4)), worth(5, "180")]
 
@@ -166,6 +169,7 @@ def test_a_ballot_among_three_keeps_their_places_all_the_way_down():
     assert honours(FLAGS, units)[5] == ("", "")
 
 
+@pytest.mark.in_ci
 def test_a_ballot_keeps_no_place_of_an_honour_that_who_loses_it_may_not_have():
     table = with_honours(("CTD", 1), ("BK", 1, "HTXSNV"), **BY_POINTS)
     units = [worth(1, "170"), worth(2, "170")]

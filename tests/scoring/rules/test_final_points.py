@@ -6,7 +6,13 @@ from hypothesis import strategies as st
 
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import FINAL_METHODS, Layer
-from models.scoring.rules.final_points import UnitScores, final_points, layer_total
+from models.scoring.rules.final_points import (
+    UnitScores,
+    final_points,
+    layer_total,
+    requires_appraisal,
+)
+from models.scoring.rules.totals_only import WHOLE, list_covered
 from tests.scoring.rules.cluster_scores import (
     FULL,
     LAYERS,
@@ -184,3 +190,18 @@ def test_the_peers_total_is_the_plain_sum_of_what_they_were_asked():
     partly = scored(1, {"plan": d("1.00")}, Layer.CROSS, asked_of_peers=asked)
 
     assert layer_total(SMALL, partly, Layer.CROSS) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("weights", "is_required"), [(WEIGHTS, True), ({"self": 0.5, "cross": 0.5}, False)]
+)
+def test_a_weighted_score_waits_for_an_appraisal_only_if_that_has_weight(weights, is_required):
+    assert requires_appraisal(with_method("weighted", weights=weights).final_score) is is_required
+
+
+@pytest.mark.slow
+def test_a_total_stands_for_all_the_items_below_it():
+    assert set(list_covered(SMALL, WHOLE)) == set(FULL)
+    assert set(list_covered(SMALL, "B")) == {"B.1", "B.2", "B.3", "B.4", "B.5"}
+    assert set(list_covered(SMALL, "plan")) == {"plan"}

@@ -10,7 +10,7 @@ import pytest
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Group
-from models.scoring.rules.item_matching import carry_answer, match_items
+from models.scoring.rules.item_matching import carry_answer, find_rewordings, match_items
 from tests.criteria.rules.criteria_tables import sample_table
 
 SAMPLE = sample_table()
@@ -86,3 +86,12 @@ def test_a_result_outlives_another_maximum_but_given_points_do_not():
     assert carry_answer(given, replace(given, max=Decimal(20)), answer, None) is None
     assert carry_answer(measured, given, answer, None) is None
     assert carry_answer(measured, replace(measured, unit="tỷ đồng"), answer, None) is None
+
+
+@pytest.mark.slow
+def test_of_two_rewordings_only_the_closer_is_paired():
+    one = make_table(A=[LONG])
+    two = make_table(A=[LONG.replace("tỉnh", "xã"), f"{LONG} trong năm"])
+
+    assert find_rewordings(one, two, {}) == [("A1", "A2")]
+    assert find_rewordings(two, one, {}) == [("A2", "A1")]

@@ -170,6 +170,7 @@ def test_counts_survive_a_corrected_price(words, answer, points):
     assert compute_item_points(new.items[0], carried).points == points
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("before", "after", "answer", "carried"),
     [
@@ -177,6 +178,7 @@ def test_counts_survive_a_corrected_price(words, answer, points):
         (["target"], ["shortfall", "1"], Answer(Decimal(97)), Answer(Decimal(97))),
         (["each", "1"], ["less", "Trực ban = 1"], Answer(count=2), Answer(counts={"v1": 2})),
         (["each", "1"], ["less", "Bỏ ca = 1"], Answer(count=2), None),
+        (["less", "Trực ban = 1"], ["each", "1"], Answer(counts={"v1": 2}), Answer(count=2)),
         (["less", "Trễ = 1"], ["less", "Mất sổ = 1"], Answer(counts={"v1": 0}), None),
         (["less", "Thiếu 1% = 1"], ["shortfall", "1"], Answer(counts={"v1": 3}), None),
         (["levels", "Tốt = 20\nKhá = 9"], ["binary"], Answer(tier=1), Answer(met=True)),
