@@ -8,8 +8,10 @@ from sqlmodel import select
 from models.criteria.rules.answers import Answer
 from models.people.tables import Office, OfficeTerm, Role
 from models.reminders.queries import own_duties
+from models.scoring.actions import appraisal
 from models.scoring.actions.sheets import evidence
 from models.scoring.actions.sheets.evidence import NewEvidence
+from models.scoring.refusals import LeftOut
 from models.scoring.tables import Appointment, Appraisal, EvidenceKind, Period, Sheet
 from models.shared.audit import Audit
 from models.shared.duties import DutyKind
@@ -28,9 +30,11 @@ from tests.scoring.appraising.appraisal_helpers import (
     to_item,
     to_sheet,
 )
+from tests.scoring.period_changes.steps import WHY, as_head
 from tests.scoring.periods.returning_helpers import returns
 from tests.scoring.sheets.sheet_helpers import go_to, open_overview
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.short_table_helpers import COMPUTED, PLAIN, start_appraisal, start_scoring
 from tests.scoring.way import PeriodDriver
 
 
@@ -740,3 +744,41 @@ async def test_held_buttons_of_former_screens_open_the_lists_and_accept_nothing(
 
     assert head.data(ACCEPT).startswith(f"appraisal.accept:{way.sheet_of(UNIT)}:")
     assert not stage.rows(Appraisal)
+
+
+@pytest.mark.in_ci
+def test_a_computed_item_follows_the_appraised_result_and_back_to_the_declared_one(flat):
+    way = start_appraisal(flat)
+    way.do(way.head, appraisal.agree_rest, "")
+
+    way.do(way.head, appraisal.change_item, COMPUTED, "55", WHY, None)
+    assert way.standing.points[COMPUTED] == 45, "not before the unit is told"
+    way.tell(way.place)
+    assert way.standing.points[COMPUTED] == Decimal("37.5")
+
+    way.do(way.head, appraisal.change_item, COMPUTED, "60", "", None)
+    assert way.standing.points[COMPUTED] == 45
+
+
+@pytest.mark.in_ci
+def test_only_an_assigned_item_can_be_changed(flat):
+    way = start_appraisal(flat, {COMPUTED: Answer(not_assigned=True)})
+    with pytest.raises(LeftOut):
+        way.do(way.head, appraisal.change_item, COMPUTED, "55/50", WHY, None)
+
+    way.do(way.head, appraisal.change_item, PLAIN, "20", WHY, None)
+    assert [(row.code, row.points) for row in flat.rows(Appraisal)] == [(PLAIN, 20)]
+
+
+@pytest.mark.in_ci
+def test_an_appraiser_is_appointed_once_and_dismissed_once(flat):
+    way = start_scoring(flat)
+    for _ in range(2):
+        as_head(way, appraisal.appoint_appraiser, way.period_id, way.unit_id)
+        assert len(flat.rows(Audit, verb="appointed")) == 1
+    assert [row.unit_id for row in flat.rows(Appointment)] == [way.unit_id]
+
+    for _ in range(2):
+        as_head(way, appraisal.dismiss_appraiser, way.period_id, way.unit_id)
+        assert len(flat.rows(Audit, verb="dismissed")) == 1
+    assert not flat.rows(Appointment)

@@ -34,6 +34,7 @@ from tests.scoring.period_changes.steps import (
     was_told,
 )
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.short_table_helpers import start_appraisal
 from tests.scoring.way import PeriodDriver
 from tests.voting.corrections.repair_helpers import confirm_from_home, join_deputy
 
@@ -142,3 +143,25 @@ async def test_a_return_stands_once_the_unit_has_changed_its_sheet(stage, action
     with pytest.raises(ReturnStands):
         as_head(way, undo_return, way.sheet_of(UNIT))
     assert read_sheet(way).state == SheetState.RETURNED
+
+
+@pytest.mark.in_ci
+def test_restoring_again_does_not_close_a_table_that_was_opened_since(flat):
+    way = start_appraisal(flat)
+    as_head(way, cancel_period, way.period_id)
+    as_head(way, restore_period, way.period_id)
+    way.open()
+
+    as_head(way, restore_period, way.period_id)
+    assert flat.period().stage is Stage.REVIEW
+
+
+@pytest.mark.in_ci
+def test_taking_a_return_back_twice_is_the_same_as_once(flat):
+    way = start_appraisal(flat)
+    before = way.sheet
+    way.do(way.head, return_sheet, WHY, november(30, 17))
+
+    for _ in range(2):
+        way.do(way.head, undo_return)
+        assert way.sheet == before

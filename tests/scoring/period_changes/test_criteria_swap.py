@@ -8,8 +8,11 @@ from models.criteria.actions import add_version, adopt_version
 from models.criteria.rules.answers import Answer
 from models.scoring.actions import explanations
 from models.scoring.actions.cancelling import undo_return
+from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.actions.sheets import evidence
 from models.scoring.actions.sheets import sheet as sheet_act
+from models.scoring.actions.sheets.parts import postpone_item
+from models.scoring.queries.criteria_swap import plan_swap
 from models.scoring.refusals import (
     ReturnStands,
 )
@@ -19,9 +22,12 @@ from models.scoring.tables import (
     Entry,
     Evidence,
     Exchange,
+    Period,
+    Sheet,
     SheetState,
 )
 from models.shared.audit import Audit
+from models.shared.refusals import DateInPast
 from tests.criteria.rules.criteria_tables import sample_document
 from tests.scoring.period_changes.steps import (
     UNIT,
@@ -30,6 +36,7 @@ from tests.scoring.period_changes.steps import (
     as_unit,
     find_place,
     from_board,
+    november,
     read_sheet,
     was_told,
 )
@@ -153,3 +160,46 @@ async def test_a_table_stays_once_other_units_have_worked_with_its_points(stage,
     await presses(head, press)
     assert words in head.card
     assert stage.period().criteria_set_id != new
+
+
+def swap_to_adopted(way, due_at):
+    fingerprint = way.stage.do(lambda s: plan_swap(s, s.get(Period, way.period_id)).fingerprint)
+    as_head(way, swap_table, way.period_id, fingerprint, WHY, due_at)
+
+
+@pytest.mark.in_ci
+def test_a_swap_needs_a_deadline_that_lies_ahead(flat):
+    way = PeriodDriver(flat)
+    new = adopt_table(flat, trade_places)
+    with pytest.raises(DateInPast):
+        swap_to_adopted(way, flat.clock())
+
+    swap_to_adopted(way, november(30, 17))
+    assert flat.period().criteria_set_id == new
+
+
+@pytest.mark.in_ci
+def test_a_postponed_item_stays_postponed_under_its_new_code(flat):
+    way = PeriodDriver(flat)
+    as_unit(way, postpone_item, way.sheet_of(UNIT), "I.1.1")
+    adopt_table(flat, trade_places)
+
+    swap_to_adopted(way, november(30, 17))
+    assert read_sheet(way).postponed == ["I.1.3"]
+
+
+@pytest.mark.in_ci
+def test_the_answers_of_an_excused_unit_follow_their_items_too(flat):
+    way = PeriodDriver(flat)
+    sheet_id = way.sheet_of(UNIT)
+    as_unit(way, sheet_act.record_answer, sheet_id, "I.1.1", "95", None)
+
+    def excuse(session):
+        session.get_one(Sheet, sheet_id).excused_at = flat.clock()
+
+    flat.do(excuse)
+    adopt_table(flat, trade_places)
+
+    swap_to_adopted(way, november(30, 17))
+    [entry] = flat.rows(Entry)
+    assert (entry.code, Decimal(entry.answer["actual"])) == ("I.1.3", 95)

@@ -1,5 +1,7 @@
 """A unit asks for more time; the head grants or declines it."""
 
+from datetime import timedelta
+
 import pytest
 
 from models.people.refusals import NotForYou
@@ -132,3 +134,14 @@ async def test_the_head_is_never_offered_to_ask_herself(stage):
         await head.tap_data(route)
         assert "Xin gia hạn" not in " ".join((head.card, *head.buttons))
     assert "Gia hạn đến khi nào?" in head.card
+
+
+@pytest.mark.in_ci
+def test_more_time_takes_the_deduction_for_lateness_out_of_a_drafts_total(flat):
+    way = PeriodDriver(flat)
+    flat.clock.advance(timedelta(days=16))
+    as_unit(way, sheet_act.record_answer, way.sheet_of(UNIT), "III.3.2", "0", None)
+    assert read_sheet(way).points == 17, "two late days cost 1.5 points each"
+
+    as_head(way, grant_time, way.sheet_of(UNIT), november(27, 17), WHY)
+    assert read_sheet(way).points == 20

@@ -7,8 +7,11 @@ from sqlmodel import select
 
 from models.people.tables import Membership, Unit, UnitName
 from models.scoring.actions import explanations
+from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.period import return_sheet
 from models.scoring.actions.sheets import sheet as sheet_act
+from models.scoring.actions.time_limits import set_timer
+from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     Sheet,
@@ -26,6 +29,13 @@ from tests.scoring.period_changes.steps import (
     read_sheet,
 )
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.short_table_helpers import (
+    derive_period,
+    lock_quarter,
+    start_appraisal,
+    start_quarter,
+    start_scoring,
+)
 from tests.scoring.way import PeriodDriver
 
 
@@ -126,3 +136,39 @@ async def test_a_unit_that_leaves_amid_cross_scoring_blocks_nothing(stage, caplo
     await from_board(head, "Bảng tổng hợp điểm", "Mở bảng điểm", "📂")
     assert stage.period().stage is Stage.REVIEW
     assert "trouble" not in caplog.text
+
+
+def align(stage):
+    cluster_id = stage.period().cluster_id
+    stage.do(lambda session: align_sheets(session, cluster_id, stage.clock()))
+
+
+@pytest.mark.in_ci
+def test_a_sheet_returned_during_the_appraisal_stays_when_its_unit_leaves(flat):
+    way = start_appraisal(flat)
+    way.do(way.head, return_sheet, WHY, november(30, 17))
+    end_membership(flat, way.unit_id, date(2026, 11, 8))
+
+    align(flat)
+    assert way.sheet.excused_at is None
+
+
+@pytest.mark.in_ci
+def test_a_new_member_has_no_time_beyond_the_end_that_the_head_has_set(flat):
+    way = start_scoring(flat)
+    as_head(way, set_timer, way.period_id, Timer.SHEETS, november(10, 17))
+    new = add_member(flat, date(2026, 11, 9))
+
+    align(flat)
+    assert [row.due_at for row in flat.rows(Sheet, unit_id=new)] == [november(10, 17)]
+
+
+@pytest.mark.in_ci
+def test_a_period_that_comes_of_others_asks_no_sheet_of_a_new_member(flat):
+    way = start_quarter(flat)
+    lock_quarter(way)
+    derive_period(way)
+    new = add_member(flat, date(2026, 11, 8))
+
+    align(flat)
+    assert not flat.rows(Sheet, unit_id=new)

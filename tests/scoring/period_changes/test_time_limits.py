@@ -42,6 +42,7 @@ from tests.scoring.period_changes.steps import (
 )
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.short_table_helpers import start_scoring
 from tests.scoring.way import PeriodDriver
 
 
@@ -200,3 +201,12 @@ async def test_proposed_times_to_explain_and_to_object_end_before_the_conference
     await presses(head, f"appraisal.tell:{way.sheet_of(UNIT)}")
     await from_board(head, "Bảng tổng hợp điểm", "Mở bảng điểm", "📂")
     assert read_sheet(way).explain_until < stage.period().review_due_at < november(10, 14)
+
+
+@pytest.mark.in_ci
+def test_the_same_limit_set_twice_is_set_once(flat):
+    way = start_scoring(flat)
+    for _ in range(2):
+        as_head(way, set_timer, way.period_id, Timer.SHEETS, november(25, 10))
+        assert len(flat.rows(Audit, verb="set-timer")) == 1
+    assert flat.period().late_until == november(25, 10)

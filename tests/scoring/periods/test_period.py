@@ -10,16 +10,25 @@ from sqlmodel import delete, select
 from bot.files.import_export import import_criteria
 from models.criteria.tables import CriteriaSet
 from models.people import access
-from models.scoring.actions.period import return_sheet
-from models.scoring.refusals import ComesOfPeriods
+from models.scoring.actions.deadline_extension import grant_time
+from models.scoring.actions.period import move_deadline, return_sheet
+from models.scoring.refusals import ComesOfPeriods, PeriodExists, PeriodNotInTable, PeriodsNotAgreed
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Period, PeriodCode, Sheet, SheetState, TableVersion
 from models.shared.messaging_tables import Letter
+from models.shared.refusals import DateInPast
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
 from tests.remembered import remembered_conversation
+from tests.scoring.period_changes.steps import WHY, as_head
 from tests.scoring.sheets.sheet_helpers import open_overview
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.short_table_helpers import (
+    derive_period,
+    lock_quarter,
+    start_quarter,
+    start_scoring,
+)
 
 DUE_15 = datetime(2026, 11, 15, 16, 59, 59, tzinfo=UTC)
 """23:59:59 in Vietnam."""
@@ -437,3 +446,56 @@ async def test_a_school_scores_by_weeks_and_months_come_of_them(stage):
 
     assert "Tổng kết năm 2026" in head.card
     assert "\nCục Thống kê: 165,5" in head.card
+
+
+@pytest.mark.in_ci
+def test_a_period_opens_only_with_a_deadline_that_lies_ahead(flat):
+    with pytest.raises(DateInPast):
+        flat.open_period(days=-1)
+
+    flat.open_period(days=6)
+    assert flat.period().due_at == DUE_15
+
+
+@pytest.mark.in_ci
+def test_a_deadline_moves_only_to_a_time_that_lies_ahead(flat):
+    way = start_scoring(flat)
+    with pytest.raises(DateInPast):
+        as_head(way, move_deadline, way.period_id, flat.clock())
+
+    as_head(way, move_deadline, way.period_id, DUE_15)
+    assert flat.period().due_at == DUE_15
+
+
+@pytest.mark.in_ci
+def test_the_table_says_which_periods_are_scored_and_which_are_added_up(flat):
+    way = start_quarter(flat)
+    with pytest.raises(PeriodNotInTable):
+        flat.open_period(code=PeriodCode.YEAR_END)
+    with pytest.raises(PeriodNotInTable):
+        derive_period(way, PeriodCode.Q3)
+
+    assert [row.code for row in flat.rows(Period)] == [PeriodCode.Q4]
+
+
+@pytest.mark.in_ci
+def test_the_year_is_added_up_once_and_only_from_locked_quarters(flat):
+    way = start_quarter(flat)
+    with pytest.raises(PeriodsNotAgreed):
+        derive_period(way)
+
+    lock_quarter(way)
+    year_id = derive_period(way)
+    assert [row.points for row in flat.rows(Sheet, period_id=year_id)] == [100] * 8
+    with pytest.raises(PeriodExists):
+        derive_period(way)
+
+
+@pytest.mark.in_ci
+def test_no_unit_gets_time_to_score_a_year_that_is_added_up(flat):
+    way = start_quarter(flat)
+    flat.do(lambda s: agreed(s, way.period_id, {2: "90"}))
+    [sheet] = flat.rows(Sheet, period_id=derive_period(way), unit_id=3)
+
+    with pytest.raises(ComesOfPeriods):
+        as_head(way, grant_time, sheet.id, DUE_15, WHY)

@@ -8,14 +8,17 @@ from sqlmodel import select
 from models.people import access
 from models.people.tables import Membership, Unit, UnitName
 from models.scoring.actions import period as period_act
+from models.scoring.refusals import NobodyOwes
 from models.scoring.tables import Sheet, Submission
 from models.shared.messaging_tables import Letter, LetterState
 from tests.databases import OTHER_CLUSTER
 from tests.page.phone import PagePhone
+from tests.scoring.period_changes.steps import as_head
 from tests.scoring.periods.board_helpers import POINTS, begun, everybody_submits, line, to_board
 from tests.scoring.periods.returning_helpers import to_unit
 from tests.scoring.sheets.sheet_helpers import sheet_of
 from tests.scoring.sheets.submission_helpers import SUBMIT, presses, to_check
+from tests.scoring.short_table_helpers import start_scoring
 from tests.stage import MONDAY
 
 
@@ -247,3 +250,12 @@ async def test_a_reminder_that_only_a_page_shows_is_not_called_delivered(stage):
     board = next(post for post in head.from_bot if "Đã nhắc 2 đơn vị" in post.data["text"])
     assert ("chỉ thấy khi mở trang" in board.data["text"]) == is_unreached
     assert ("zalo.text" in str(board.data["reply_markup"])) == is_unreached
+
+
+@pytest.mark.in_ci
+def test_a_reminder_is_refused_once_no_sheet_is_missing(flat):
+    way = start_scoring(flat)
+    way.submit_all()
+
+    with pytest.raises(NobodyOwes):
+        as_head(way, period_act.remind_missing_units, way.period_id, None)

@@ -2,9 +2,13 @@
 
 import pytest
 
+from models.scoring.actions.period import return_sheet
+from models.scoring.refusals import EnteredByProxy
 from models.scoring.tables import Sheet, SheetState
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Letter
+from models.shared.refusals import DateInPast
+from tests.scoring.period_changes.steps import WHY, november
 from tests.scoring.periods.returning_helpers import returns, to_unit
 from tests.scoring.sheets.sheet_helpers import at_item, go_to, sheet_of
 from tests.scoring.sheets.submission_helpers import (
@@ -15,6 +19,7 @@ from tests.scoring.sheets.submission_helpers import (
     submits,
     to_check,
 )
+from tests.scoring.short_table_helpers import start_appraisal, start_scoring
 
 
 async def test_the_head_returns_a_sheet_with_a_reason_and_the_unit_submits_again(stage):
@@ -105,3 +110,22 @@ async def test_each_change_is_kept_with_who_when_old_new_and_why(stage):
     assert returned.why == "Thiếu số liệu mục I.1.2"
     assert returned.old["state"] == "submitted"
     assert returned.new["due_at"] == "2026-11-23T16:59:59+00:00", "the date that was told"
+
+
+@pytest.mark.in_ci
+def test_a_return_needs_a_deadline_that_lies_ahead(flat):
+    way = start_appraisal(flat)
+    with pytest.raises(DateInPast):
+        way.do(way.head, return_sheet, WHY, flat.clock())
+
+    way.do(way.head, return_sheet, WHY, november(30, 17))
+    assert (way.sheet.state, way.sheet.due_at) == (SheetState.RETURNED, november(30, 17))
+
+
+@pytest.mark.in_ci
+def test_a_sheet_entered_on_a_units_behalf_is_not_returned(flat):
+    way = start_scoring(flat)
+    way.enter(I=90)
+
+    with pytest.raises(EnteredByProxy):
+        way.do(way.head, return_sheet, WHY, november(30, 17))
