@@ -14,14 +14,19 @@ from models.criteria.queries import current_set, read_table_document
 from models.criteria.rules.answers import Answer
 from models.people import access
 from models.people.actions import mandates
+from models.people.actions.outside_bodies import name_body
+from models.people.refusals import NotYourCluster
 from models.people.tables import Charge, Mandate, Role
 from models.reminders.queries import list_all_duties
+from models.scoring.actions.outside_bodies import assign_items
 from models.scoring.queries.outside_bodies import appraised_codes
 from models.scoring.tables import Appraisal, Sheet
 from models.shared.dates import local_date
 from models.shared.duties import DutyKind
+from models.shared.messaging_tables import Letter
 from models.shared.refusals import Refusal
 from tests.scoring.appraising.outsiders import comes
+from tests.scoring.period_changes.steps import as_head
 from tests.scoring.way import PeriodDriver
 
 UNIT, PLACE = "Cục Hải quan", 4
@@ -267,3 +272,42 @@ async def test_the_criteria_table_may_name_the_bodies_with_their_parts(stage):
     await head.tap("Cơ quan chuyên môn")
 
     assert "Sở Tài chính · ⏳ chưa tham gia · II" in head.buttons
+
+
+@pytest.mark.in_ci
+async def test_a_body_is_called_to_score_once_and_only_when_it_has_items(stage):
+    await comes(stage)
+    (body,) = stage.rows(Charge)
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    assert stage.rows(Letter, kind="charged") == []
+
+    for _ in range(2):
+        as_head(way, assign_items, body.cluster_id, body.year, body.unit_id, ["II"])
+        assert len(stage.rows(Letter, kind="charged")) == 1
+
+
+@pytest.mark.in_ci
+async def test_a_body_that_loses_its_items_is_not_called_to_score(stage):
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    await comes(stage, "II")
+    (body,) = stage.rows(Charge)
+    as_head(way, assign_items, body.cluster_id, body.year, body.unit_id, [])
+
+    assert [row.codes for row in stage.rows(Charge)] == [[]]
+    assert stage.rows(Letter, kind="charged") == []
+
+
+@pytest.mark.in_ci
+def test_only_a_named_body_is_given_items(flat):
+    way = PeriodDriver(flat)
+    with pytest.raises(NotYourCluster):
+        as_head(way, assign_items, 1, 2026, flat.rows(Sheet)[PLACE].unit_id, ["II"])
+
+    body_id = as_head(way, name_body, 1, 2026, "Sở Tài chính")
+    as_head(way, assign_items, 1, 2026, body_id, ["II"])
+
+    assert [(row.unit_id, row.codes) for row in flat.rows(Charge)] == [(body_id, ["II"])]
