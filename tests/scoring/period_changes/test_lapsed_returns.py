@@ -1,5 +1,7 @@
 """A returned sheet that does not come back counts as last submitted."""
 
+from datetime import timedelta
+
 import pytest
 
 from models.scoring.actions.cancelling import undo_return
@@ -91,3 +93,17 @@ def test_it_needs_no_cross_scores_if_it_missed_the_round(flat):
 
     units, _ = compute_table(way)
     assert [unit.unit_id for unit in units if not unit.asked_of_peers] == [read_sheet(way).unit_id]
+
+
+def test_only_evidence_that_was_not_submitted_counts_as_added_later(flat):
+    way = PeriodDriver(flat)
+    sheet_id = way.sheet_of(UNIT)
+    as_unit(way, attach_link, sheet_id, "I.1.1", "https://example.org/bao-cao")
+    way.submit_all()
+    flat.clock.advance(timedelta(hours=1))
+    return_and_edit(way)
+    as_unit(way, attach_link, sheet_id, "I.1.3", "https://example.org/bo-sung")
+    as_head(way, end_timer, way.period_id, Timer.SHEETS)
+    as_head(way, undo_return, sheet_id)
+
+    assert {row.code: row.later for row in flat.rows(Evidence)} == {"I.1.1": False, "I.1.3": True}

@@ -68,6 +68,7 @@ async def test_the_offer_does_not_replace_a_colleagues_answer(stage):
     assert not stage.rows(Evidence, sheet_id=sheet_of(phone))
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(("number", "submits"), [(1, True), (6, False)])
 async def test_only_what_was_submitted_is_offered(stage, number, submits):
     phone = await after_midyear(stage, submits=submits)

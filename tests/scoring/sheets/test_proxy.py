@@ -1,23 +1,29 @@
 """Sheets entered on a unit's behalf: rights, lateness, the unit's own data, totals, papers."""
 
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
 from io import BytesIO
 
 import pytest
 from openpyxl import load_workbook
 
+from models.criteria.rules.answers import Answer
 from models.people.refusals import NotForYou
 from models.people.tables import Office, OfficeTerm
-from models.scoring.actions import appraisal
+from models.scoring.actions import appraisal, explanations
 from models.scoring.actions.score_table import review
 from models.scoring.actions.sheets import proxy, submission
 from models.scoring.actions.sheets import sheet as sheet_act
 from models.scoring.queries.sheets.sheet import my_sheet
 from models.scoring.refusals import (
     EnteredByProxy,
+    ExplanationsWaiting,
     NotYourUnit,
     ObjectionsWaiting,
     ProxyChanged,
     ProxyForOwnUnit,
+    ReceivedDayNeeded,
     UnitSubmittedItself,
     WrongStage,
 )
@@ -26,6 +32,7 @@ from models.scoring.tables import (
     Appraisal,
     Entry,
     Evidence,
+    Exchange,
     ProxySheet,
     Sheet,
     SheetFile,
@@ -35,6 +42,7 @@ from tests.documents import sample_files
 from tests.documents.papers import text_of
 from tests.scoring.appraising.outsiders import comes
 from tests.scoring.one_moment_helpers import together
+from tests.scoring.period_changes.steps import as_head
 from tests.scoring.sheets.proxy_helpers import UNIT, Absent
 from tests.scoring.sheets.workbooks import WorkbookEditor
 
@@ -288,13 +296,20 @@ async def test_an_entry_into_the_open_table_is_a_new_version_and_keeps_objection
         way.do(way.unit, proxy.begin_replacing)
 
 
-async def test_the_secretary_enters_and_the_head_is_told(stage):
-    way, head = Absent(stage), await stage.head()
-    unit_id = stage.rows(Sheet, id=way.sheet_of("Kho bạc"))[0].unit_id
+def appoint_secretary(way, unit_name):
+    """Make a unit the secretary, and return its id."""
+    stage = way.stage
+    unit_id = stage.rows(Sheet, id=way.sheet_of(unit_name))[0].unit_id
     term = stage.rows(OfficeTerm, cluster_id=stage.period().cluster_id)[0].model_dump(
         exclude={"id"}
     )
     stage.do(lambda s: s.add(OfficeTerm(**term | {"unit_id": unit_id, "office": Office.SECRETARY})))
+    return unit_id
+
+
+async def test_the_secretary_enters_and_the_head_is_told(stage):
+    way, head = Absent(stage), await stage.head()
+    appoint_secretary(way, "Kho bạc")
     secretary = await stage.joins("Kho bạc")
     await secretary.tap_data(f"board.show:{way.period_id}")
     await secretary.tap("Nhập thay")
@@ -334,3 +349,85 @@ async def test_entering_is_offered_before_units_are_left_out(stage, route):
     await head.tap_data(route.format(way.period_id))
 
     assert "Nhập thay" not in str(head.buttons)
+
+
+@pytest.mark.in_ci
+def test_a_replacement_keeps_the_late_days_of_the_entry(flat):
+    way = Absent(flat)
+    flat.clock.advance(timedelta(days=16))
+    way.enter()
+    flat.clock.advance(timedelta(days=5))
+    way.do(way.unit, proxy.begin_replacing)
+    way.do(way.unit, sheet_act.record_answer, "III.3.2", "20 điểm", None)
+    way.do(way.unit, submission.submit_sheet)
+
+    assert [row.late_days for row in flat.rows(Submission)] == [2, 2]
+    assert (way.sheet.late_days, way.sheet.points, way.standing.final) == (2, 17, 17)
+
+
+@pytest.mark.in_ci
+def test_lateness_counts_to_a_day_received_between_new_year_and_today(flat):
+    way = Absent(flat)
+    flat.clock.advance(timedelta(days=20))
+    paper = way.paper()
+    for day in (date(2025, 12, 31), paper.on + timedelta(days=1)):
+        with pytest.raises(ReceivedDayNeeded):
+            way.do(way.head, proxy.enter_sheet, replace(paper, on=day), 0)
+
+    way.do(way.head, proxy.enter_sheet, replace(paper, on=date(2026, 11, 25)), 0)
+
+    assert (way.sheet.late_days, way.sheet.points) == (2, 947)
+
+
+@pytest.mark.in_ci
+def test_replacing_does_not_overwrite_the_units_draft(flat):
+    way = Absent(flat)
+    way.do(way.unit, sheet_act.record_answer, "I.1.1", "77", None)
+    way.enter(**{"I.1.1": 90, "I.1.3": 60})
+    way.do(way.unit, proxy.begin_replacing)
+    way.do(way.unit, submission.submit_sheet)
+
+    assert way.sheet.points == 77
+
+
+@pytest.mark.in_ci
+def test_an_empty_draft_takes_over_neither_totals_nor_points_of_compared_items(flat):
+    way = Absent(flat)
+    paper = way.paper(**{"I.1.1": 90, "II": 190})
+    answers = {**paper.answers, "I.1.2": Answer(points=Decimal(30))}
+    way.do(way.head, proxy.enter_sheet, replace(paper, answers=answers), 0)
+    way.do(way.unit, proxy.begin_replacing)
+
+    assert [entry.code for entry in flat.rows(Entry)] == ["I.1.1"]
+
+
+@pytest.mark.in_ci
+def test_only_an_appraisers_entry_into_the_open_table_counts_as_appraised(flat):
+    way = Absent(flat)
+    unit_id = appoint_secretary(way, "Kho bạc")
+    flat.clock.advance(timedelta(days=30))
+    way.close()
+    way.open()
+    way.do(lambda session: way.actors(session)[unit_id], proxy.enter_sheet, way.paper(), 0)
+    assert flat.rows(Appraisal) == []
+
+    way.enter(1)
+
+    assert [row.points for row in flat.rows(Appraisal, code=WHOLE)] == [950]
+
+
+@pytest.mark.in_ci
+def test_an_entry_is_removed_only_after_its_explanation_is_answered(flat):
+    way = Absent(flat)
+    way.enter()
+    flat.clock.advance(timedelta(days=30))
+    way.close()
+    way.appraise_all({way.place: {WHOLE: ("900", WHY)}})
+    way.do(way.unit, explanations.explain_item, WHOLE, WHY)
+    with pytest.raises(ExplanationsWaiting):
+        way.do(way.head, proxy.remove_entry, 1)
+
+    as_head(way, explanations.reject_explanation, flat.rows(Exchange)[0].id, WHY)
+    way.do(way.head, proxy.remove_entry, 1)
+
+    assert (way.sheet.state, flat.rows(Exchange)) == ("draft", [])

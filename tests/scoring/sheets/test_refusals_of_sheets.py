@@ -158,7 +158,7 @@ def test_a_workbook_must_give_a_compared_item_a_result_and_not_points(unit):
 
 
 @pytest.mark.in_ci
-async def test_an_empty_sheet_is_not_sent_to_the_leader(stage):
+async def test_a_sheet_is_sent_to_the_leader_once_and_never_empty(stage):
     await stage.joins(UNIT)  # only a leader who can be reached approves
     phone = await stage.joins(UNIT, Role.OFFICER)
     officer = stage.do(lambda s: access.find_actor(s, phone.user_id, local_date(stage.clock())))
@@ -171,6 +171,11 @@ async def test_an_empty_sheet_is_not_sent_to_the_leader(stage):
     unit.run(sheet.record_parsed_answer, officer, unit.id, ITEM, RESULT)
 
     assert unit.run(approval.request_leader_approval, officer, unit.id) == unit.leader.name
+    assert len(stage.rows(Letter, kind="approval")) == 1
+
+    stage.clock.advance(timedelta(minutes=1))
+    unit.run(approval.request_leader_approval, officer, unit.id)
+
     assert len(stage.rows(Letter, kind="approval")) == 1
 
 
@@ -286,7 +291,7 @@ def test_an_entry_cannot_be_confirmed_once_the_table_is_agreed(unit):
 
 
 @pytest.mark.in_ci
-def test_no_sheet_is_entered_for_a_year_that_is_computed_from_its_quarters(flat):
+def test_no_sheet_is_entered_or_cross_scored_in_a_year_that_is_computed_from_its_quarters(flat):
     periods = [
         {"code": PeriodCode.Q4.value, "name_vi": "Quý IV"},
         {"code": PeriodCode.YEAR_END.value, "name_vi": "Tổng kết", "from_periods": "average"},
@@ -304,6 +309,8 @@ def test_no_sheet_is_entered_for_a_year_that_is_computed_from_its_quarters(flat)
 
     with unit.expect_refusal(ComesOfPeriods):
         unit.enter_by_proxy({"a": Answer(points=Decimal(90))})
+    with unit.expect_refusal(ComesOfPeriods):
+        unit.cross_score()
 
 
 @pytest.mark.in_ci
