@@ -22,7 +22,8 @@ from models.shared.refusals import WordsLeftOver
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import has_main_button
 from tests.scoring.appraising.appraisal_helpers import closed, rows, to_item
-from tests.scoring.sheets.sheet_helpers import at_item, entries, go_to
+from tests.scoring.sheets.sheet_helpers import at_item, entries, go_to, sheet_of
+from tests.scoring.sheets.submission_helpers import presses
 
 HOSPITALS = """
 TT | Nội dung tiêu chí | Điểm chuẩn | Cách chấm
@@ -330,3 +331,20 @@ def test_a_recognised_count_is_priced_by_its_rule_and_never_taken_for_points(tab
     assert read_points(clear, judged).points == 6
     with pytest.raises(WordsLeftOver):
         read_points(unclear, judged)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "stays"),
+    [("en", "ten", True), ("en", "Ten.", True), ("vi", "ten", False), ("vi", "tên", False)],
+)
+async def test_a_number_word_is_no_request_in_english(hospitals, language, text, stays):
+    phone = await at_item(hospitals, 6)
+    await presses(phone, f"settings.language:{language}")
+    await presses(phone, f"sheet.item:{sheet_of(phone)}:6")
+    await phone.send("8 points")
+    read_back = phone.buttons
+    await phone.send(text)
+
+    assert (phone.buttons == read_back) is stays
+    assert ("họ và tên" in phone.card.lower()) is not stays
+    assert not entries(hospitals, phone)

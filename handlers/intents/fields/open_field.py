@@ -41,6 +41,7 @@ from handlers.intents.interpretation import Request
 from handlers.intents.open_command import may_replace_confirmation
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.dates_and_times import DAY, TIMES, mark_times
+from handlers.intents.parsing.english_times import NUMBER_WORDS
 from handlers.intents.parsing.grammar import ControlWord
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message
@@ -65,7 +66,7 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
     """Serve a text that is meant for the bot; None if it is for the open field."""
     text = turn.text.strip()
     is_structured = any(sign in text for sign in ("=", "\n", "@", "://"))
-    if is_structured or place.is_ballot or is_bare_value(turn, place.asks):
+    if is_structured or place.is_ballot or _is_number_word(turn) or is_bare_value(turn, place.asks):
         return None
     sentence = Sentence.read(text[:LONGEST])
     is_asked = len(text) <= LONGEST and _is_question(sentence)
@@ -92,6 +93,11 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         ):
             return _offer_both_items(turn, place, saved)
     return _weigh_against_field(turn, place, [first, *requests[1:]], is_asked=is_asked)
+
+
+def _is_number_word(turn: Turn) -> bool:
+    """Say whether a reader of English has spelt out a number. For others, “ten” is “tên”."""
+    return turn.t.locale == "en" and turn.text.lower().strip(" .!") in NUMBER_WORDS
 
 
 def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply | None:
