@@ -86,7 +86,8 @@ def tabulate_board(state: Board, t: Translator, own_unit_id: int | None = None) 
         to = "" if row.points is None else pack("board.unit", row.sheet_id)
         cells = (row.name, f"{MARKS[row.standing]} {progress}", points)
         rows.append(WideRow(cells, to, mine=row.unit_id == own_unit_id))
-    return WideTable(tuple(map(to_plain_text, (t("Unit"), t("State"), t("Points")))), tuple(rows))
+    columns = (t("Unit"), t("State"), t("Self-scored points"))
+    return WideTable(tuple(map(to_plain_text, columns)), tuple(rows))
 
 
 def format_progress(state: Board, now: datetime, t: Translator) -> Markup:

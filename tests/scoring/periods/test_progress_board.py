@@ -5,9 +5,12 @@ from datetime import timedelta
 import pytest
 from sqlmodel import select
 
+from handlers.i18n import translator
+from handlers.scoring.periods.progress_board_view import tabulate_board
 from models.people import access
 from models.people.tables import Membership, Unit, UnitName
 from models.scoring.actions import period as period_act
+from models.scoring.queries.progress_board import load_board
 from models.scoring.refusals import NobodyOwes
 from models.scoring.tables import Sheet, Submission
 from models.shared.messaging_tables import Letter, LetterState
@@ -259,3 +262,13 @@ def test_a_reminder_is_refused_once_no_sheet_is_missing(flat):
 
     with pytest.raises(NobodyOwes):
         as_head(way, period_act.remind_missing_units, way.period_id, None)
+
+
+def test_the_wide_table_calls_its_points_self_scored(stage):
+    stage.open_period()
+    period = stage.period()
+    now = stage.clock()
+    board = stage.do(lambda session: load_board(session, period, None, now, now.date()))
+
+    assert tabulate_board(board, translator("en")).columns[-1] == "Self-scored points"
+    assert tabulate_board(board, translator("vi")).columns[-1] == "Điểm tự chấm"
