@@ -36,6 +36,8 @@ _LONGEST = 120
 """A longer text is not about a vote merely because it has a code in it."""
 _WAYS_TO_BALLOT = ("ballot.show", "ballot.list")
 """A reply that offers one of these would cost her a message to see the codes again."""
+_GUESSES = ("ask.offer", "results.")
+"""Where agreeing words lead if they are taken for a request."""
 
 
 class BallotReply:
@@ -74,7 +76,7 @@ class BallotReply:
         """Add what stands to the reply that a text at a ballot has got, or give it as the reply."""
         is_at_ballot = self._shown and self._card.route.startswith("ballot.")
         if not (is_at_ballot or (self._codes and not self._card.asks)):
-            return reply
+            return self._answer_agreement(reply) or reply
         ballot = self._find_named_ballot() or self._shown
         if ballot is None:
             return reply
@@ -83,6 +85,21 @@ class BallotReply:
             return self._answer_remark(ballot)
         may_be_vote = ballot.letter and (self._codes or not ballot.line.voted)
         return self._remind_of_vote(ballot, reply) if may_be_vote else reply
+
+    def _answer_agreement(self, reply: Screen | None) -> Screen | None:
+        """Put an owed vote to a member whose agreeing words have led nowhere; else None."""
+        if self._card.asks or self._is_beside_secret or not typed_choice.is_agreement(self._text):
+            return None
+        if reply and self._is_served(reply):
+            return None
+
+        owed = next((ballot for ballot in self._ballots if not ballot.line.voted), None)
+        return self._ask_again(owed) if owed else None
+
+    def _is_served(self, reply: Screen) -> bool:
+        """Say whether agreeing words have got more than a guess or the same screen again."""
+        leads_on = reply.route != self._card.route and not reply.route.startswith(_GUESSES)
+        return leads_on or reply.notice_tone.confirms
 
     def _answer_remark(self, ballot: CodedBallot) -> Screen:
         """Say what stands. What she writes after a no may be its reason, which she can send on."""

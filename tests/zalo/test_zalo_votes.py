@@ -419,3 +419,24 @@ async def test_an_outage_sends_a_ballot_again_unless_that_would_end_its_letters(
     [account] = stage.rows(Account, channel="zalo")
     repeated = stage.rows(Letter, kind="ballot-again", person_id=account.person_id)
     assert len(repeated) == (0 if is_old else 1)
+
+
+@pytest.mark.parametrize("text", ["Agreed, thank you", "Approved", "Nhất trí, cảm ơn anh"])
+async def test_agreeing_words_away_from_an_owed_ballot_are_told_how_to_vote(stage, text):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    await voter.send("menu")
+    await voter.send("thank you")
+    assert "Chưa tính là phiếu" not in voter.last
+
+    await voter.send(text)
+    assert "Chưa tính là phiếu" in voter.last
+    assert "P1. Đồng ý" in voter.last
+    assert list_votes(stage) == {}
+
+    await voter.send("P1")
+    assert [*list_votes(stage)] == [motion]
+
+    await voter.send("menu")
+    await voter.send(text)
+    assert "Chưa tính là phiếu" not in voter.last

@@ -37,6 +37,8 @@ _ACKNOWLEDGING = (
     "vâng|dạ|ừ|ok|oke|được|đúng|rồi|đã rõ|đã nhận|đồng ý|nhất trí|cảm ơn|cám ơn|thanks"
     "|thống nhất|đồng chí|em|e|cháu|bot|ạ|nhé"
 )
+_AGREEING = "đồng ý|nhất trí|thống nhất|tán thành|agreed?|approved?|in favou?r"
+_BESIDE_AGREEING = "chúng|tôi|xin|hoàn toàn|anh|chị|i|we|yes|okay|fully|thank you|very much"
 _NUMBERS = re.compile(r"(?:so |phuong an )?[0-9]{1,2}(?:(?:[ ,]|va)+[0-9]{1,2})*")
 _BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
 """Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
@@ -102,6 +104,13 @@ def announces_change(text: str) -> bool:
 def is_acknowledgement(text: str) -> bool:
     """Say whether a message only thanks or agrees, as one does after a receipt."""
     return not any(map(str.isalnum, drop_words(_ACKNOWLEDGING, normalize_answer(text))))
+
+
+def is_agreement(text: str) -> bool:
+    """Say whether a message agrees, and adds nothing but courtesies."""
+    typed = normalize_answer(text)
+    rest = drop_words(_AGREEING, typed)
+    return rest != typed and is_acknowledgement(drop_words(_BESIDE_AGREEING, rest))
 
 
 def states_condition(text: str) -> bool:
