@@ -76,8 +76,9 @@ async def test_only_a_reply_to_the_open_item_answers_it(stage):
     await reply(unit, item, "8")
     await reply(unit, call, "không")
     assert "Họp ở Huế?" in unit.card
+    assert map_votes(stage) == {}
 
-    await unit.tap("Không đồng ý")
+    await unit.tap("Xác nhận: Không đồng ý")
 
     assert [entry.code for entry in stage.rows(Entry)] == ["II.1"]
     assert map_votes(stage) == {motion: ["no"]}
