@@ -518,6 +518,7 @@ async def test_a_step_pressed_twice_happens_once(stage):
     assert sum(row.verb == "closed" for row in stage.rows(Audit)) == 1
 
 
+@pytest.mark.in_ci
 async def test_without_a_deputy_the_appointed_unit_answers_about_the_heads_points(either_stage):
     stage = either_stage
     treasury, customs = await stage.joins("Kho bạc"), await stage.joins("Cục Hải quan")
