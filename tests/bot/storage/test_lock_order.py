@@ -1,4 +1,4 @@
-"""On PostgreSQL a sender holds no letter while it waits, so that a vote cannot deadlock with it."""
+"""On PostgreSQL a sender deadlocks neither with a vote nor with another sender."""
 
 import asyncio
 import time
@@ -7,9 +7,9 @@ from functools import partial
 from random import SystemRandom
 
 import pytest
-from sqlmodel import Session, select
+from sqlmodel import Session, select, text
 
-from bot.sending import outbox
+from bot.sending import cards, outbox
 from bot.sending.letter_locks import lock_letters
 from models.shared.messaging_tables import Card, Letter, LetterState
 from models.voting.actions import open_votes
@@ -157,3 +157,29 @@ def test_a_count_and_a_sender_meet_at_two_threads(postgresql_stage, monkeypatch)
 
     assert second_id in [letter.letter_id for letter in stage.do(claim)]
     assert stage.rows(Letter, id=second_id)[0].message_id == 1
+
+
+def test_burying_cards_and_recording_them_take_one_order(postgresql_stage):
+    stage = postgresql_stage
+    for chat_id in (12, 11):
+        stage.do(partial(cards.lock_or_create_card, chat_id=chat_id))
+
+    def bury(session):
+        # Without the index, the rows come in the order in which they were written.
+        session.execute(text("SET LOCAL enable_indexscan = off"))
+        cards.mark_cards_buried(session, [11, 12])
+
+    def record(session, chat_id):
+        result = cards.CardResult(chat_id, version=0, message_id=999, made=0)
+        cards.record_card_results(session, [result], stage.clock(), "sender")
+
+    with ThreadPoolExecutor(1) as outbox_sender, Session(stage.database.engine) as card_sender:
+        record(card_sender, 11)
+        burying = outbox_sender.submit(stage.database.do, bury)
+        while not (_somebody_waits(stage) or burying.done()):
+            time.sleep(0.01)
+        record(card_sender, 12)
+        card_sender.commit()
+
+    assert burying.exception() is None
+    assert {card.chat_id for card in stage.rows(Card, buried=True, message_id=999)} == {11, 12}
