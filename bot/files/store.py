@@ -41,7 +41,12 @@ class Store:
         self._make_room(len(content))
         for folder in (self.root, path.parent):
             folder.mkdir(_PRIVATE, parents=True, exist_ok=True)
-        write_durably(path, content)
+        try:
+            write_durably(path, content)
+        except PermissionError:
+            # Another writer may have been faster, and Windows cannot replace a file that is open.
+            if not _holds(path, content):
+                raise
         return name
 
     def taken(self) -> int:

@@ -142,3 +142,30 @@ def test_the_disk_report_lists_evidence_by_cluster_and_year(flat):
     assert [line[0] for line in lines] == ["3.0", "0.0", "1.0", "4.0"]
     assert lines[0][2:6] == ["cum-10-thanh-hoa,", "evidence", "of", "2026:"]
     assert "5 GB;" in " ".join(lines[-1])
+
+
+def refuse_replacing(monkeypatch, found):
+    """Act like Windows when another writer has just stored `found`, and it is being read."""
+
+    def replace(_temporary, path):
+        path.write_bytes(found)
+        raise PermissionError
+
+    monkeypatch.setattr("pathlib.Path.replace", replace)
+
+
+def test_a_file_that_another_writer_has_just_stored_counts_as_stored(tmp_path, monkeypatch):
+    store = Store(tmp_path)
+    refuse_replacing(monkeypatch, b"minutes")
+
+    name = store.put(b"minutes")
+
+    assert store.get(name) == b"minutes"
+    assert [path.name for path in store.path_of(name).parent.iterdir()] == [name]
+
+
+def test_a_damaged_file_that_cannot_be_replaced_is_an_error(tmp_path, monkeypatch):
+    refuse_replacing(monkeypatch, b"min")
+
+    with pytest.raises(PermissionError):
+        Store(tmp_path).put(b"minutes")
