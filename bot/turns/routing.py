@@ -22,7 +22,7 @@ from handlers.home.groups import telegram_group
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
-from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.current_screen import Reply, TypingPlace, keep_unsaved_answers
 from handlers.intents.disputed_proposals import mark_disputed_proposal
 from handlers.intents.fields.read_back import mark_as_guessed
 from handlers.intents.fields.unconfirmed_text import (
@@ -135,7 +135,7 @@ def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if event.kind == "added":
         return HandlerResult(telegram_group.show_group_status(turn), below=True)
     if event.kind == "command":
-        return _handle_command(turn, event)
+        return _handle_command(turn, event, card)
     if event.kind == "file":
         return _handle_file(turn, event, card)
     if event.kind == "filled":
@@ -205,12 +205,14 @@ def _is_still_offered(event: Event, card: Card) -> bool:
     return is_shown and get_route_name(event.text) == "join.accept"
 
 
-def _handle_command(turn: Turn, event: Event) -> HandlerResult:
+def _handle_command(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if not event.private:
         status = telegram_group.show_group_status(turn)
         return HandlerResult(replace(status, thread=event.thread), below=True)
     name = event.command if _has_handler(event) else "start"  # a stranger or a code can only join
-    return HandlerResult(COMMANDS[name](replace(turn, text=event.text)), below=True)
+    screen = COMMANDS[name](replace(turn, text=event.text))
+    place = _describe_place(turn, event, card)
+    return HandlerResult(keep_unsaved_answers(turn, place, screen.route) or screen, below=True)
 
 
 def _has_handler(event: Event) -> bool:
@@ -300,7 +302,7 @@ def _open_screen(
     route = target if isinstance(target, str) else target.link.to
     if unpack(route)[0] not in ROUTES:
         raise UnknownButton
-    screen = handle_event(turn, replace(event, kind="tap", text=route), card).screen
+    screen = open_typed_route(turn, event, card, route)
     if isinstance(target, ScreenOpening):
         if target.is_only_offered(screen):
             sentence = turn.t("Did you mean one of these?")
@@ -311,6 +313,15 @@ def _open_screen(
             screen = replace(screen.with_notice(target.notice), below=True)
         screen = screen if target.is_explicit else mark_as_guessed(screen)
     return HandlerResult(screen, below=True)
+
+
+def open_typed_route(turn: Turn, event: Event, card: Card, route: str) -> Screen:
+    """Show the screen that a text asks for, as a press would if the card has a button to it."""
+    screen = handle_event(turn, replace(event, kind="tap", text=route), card).screen
+    place = _describe_place(turn, event, card)
+    if any(button.to == route for button in place.buttons):
+        return screen
+    return keep_unsaved_answers(turn, place, screen.route) or screen
 
 
 def _get_screen(event: Event, card: Card) -> StoredScreen:

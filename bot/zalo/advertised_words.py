@@ -5,11 +5,9 @@ from dataclasses import replace
 from unicodedata import normalize
 
 from bot.turns.events import Event
-from bot.turns.routing import handle_event
-from bot.zalo.dialogs import ask_again
+from bot.turns.routing import handle_event, open_typed_route
 from bot.zalo.keywords import parse_control_word
 from handlers import advertised
-from handlers.intents.current_screen import PROPOSING_ROUTES, ask_to_settle_answer
 from handlers.intents.unchanged_screens import warn_of_no_vote
 from handlers.reply_words import Word
 from handlers.route import pack
@@ -46,16 +44,8 @@ def serve_advertised_word(turn: Turn, event: Event, card: Card) -> Screen | None
 
     # Of her several sheets, the one before her is meant.
     if is_on_sheet and (sheet_id := read_topic_id(card.topic, sheet_topic)):
-        return _serve_on_sheet(turn, event, card, word, sheet_id)
+        return open_typed_route(turn, event, card, pack(_ON_SHEET[word], sheet_id))
     return _run_command(turn, event, card, advertised.BY_WORD[word])
-
-
-def _serve_on_sheet(turn: Turn, event: Event, card: Card, word: Word, sheet_id: int) -> Screen:
-    if word is Word.SUBMIT and card.route.startswith(PROPOSING_ROUTES):
-        return ask_to_settle_answer(turn, ask_again(turn, card))
-
-    press = replace(event, kind="tap", text=pack(_ON_SHEET[word], sheet_id))
-    return handle_event(turn, press, card).screen
 
 
 def _run_command(turn: Turn, event: Event, card: Card, command: advertised.Advertised) -> Screen:

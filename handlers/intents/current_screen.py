@@ -19,13 +19,13 @@ from handlers.intents.reply_view import (
     explain_control_words,
 )
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import unpack
+from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets.part import postpone_item, read_field_numbers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
 HOME = "home.show"
-PROPOSING_ROUTES = ("sheet.propose", "sheet.doubt")
+_PROPOSING = ("sheet.propose", "sheet.doubt", "sheet.again", "sheet.numbers")
 _VOTING = ("ballot.tap", "ballot.pick", "ballot.toggle", "ballot.rank", "ballot.cast")
 
 Reply = str | ScreenOpening | Screen
@@ -85,8 +85,8 @@ class TypingPlace:
 
     @property
     def proposes_answer(self) -> bool:
-        """Whether an answer to an item of the own sheet has been read back, and is not saved."""
-        return self.route.startswith(PROPOSING_ROUTES)
+        """Whether answers to items of the own sheet have been read back, and are not saved."""
+        return self.route.startswith(_PROPOSING)
 
     @property
     def exchange(self) -> LastQuestion:
@@ -134,8 +134,17 @@ def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
     return screen.with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
 
 
-def ask_to_settle_answer(turn: Turn, proposal: Screen) -> Screen:
+def keep_unsaved_answers(turn: Turn, place: TypingPlace, route: str) -> Screen | None:
+    """Ask about the answers on screen, if a route would offer to submit the sheet without them."""
+    if place.proposes_answer and get_route_name(route) == "sheet.check":
+        return ask_to_settle_answer(turn, place)
+    return None
+
+
+def ask_to_settle_answer(turn: Turn, place: TypingPlace) -> Screen:
     """Keep an unconfirmed answer on screen, in place of a step that would lose it."""
+    # Of a screen that is only redrawn, Zalo would send the notice without the choices.
+    proposal = replace(place.redraw(), is_redrawn=False, below=True)
     return proposal.with_notice(turn.t("Nothing was saved. Please settle this answer first."))
 
 
@@ -151,12 +160,15 @@ def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:
 
 def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Screen:
     """Reply above a screen that stays as it is."""
+    answered = requests[0].offers[0].to if requests[0].is_sure else ""
+    if question := keep_unsaved_answers(turn, place, answered):
+        return question
+
     screen = place.redraw()
     for request in reversed(requests):
         screen = add_reply(screen, *compose_reply(turn, request))
     # “có” or “không” may now be meant for the reply, and not for the open question.
     is_asked = place.asks and any(request.is_question for request in requests)
-    answered = requests[0].offers[0].to if requests[0].is_sure else ""
     return keep_text(
         turn, replace(screen, kept={**screen.kept, ASIDE: answered}) if is_asked else screen
     )

@@ -6,6 +6,7 @@ from models.scoring.tables import Submission
 from tests.zalo.zalo_chat_helpers import answered, at_first_item, notified, reminded
 
 DETOURS = ("hello", "bao giờ hết hạn?", "menu", "/settings", "tuần sau nhắc tôi in bảng")
+ORDERS_TO_SUBMIT = ("nộp", "submit", "nộp bảng điểm đi", "/nop")
 FIRST_PART = "I.1.1"
 CHECK = "Kiểm tra trước khi nộp"
 
@@ -73,9 +74,25 @@ async def test_a_correction_is_settled_before_the_sheet_is_submitted(stage, repl
     for text in ("1=100", "mục 1", "sửa lại thành 90% nhé"):
         await chat.send(text)
 
-    for order in ("nộp", "submit", "nộp bảng điểm đi"):
+    for order in ORDERS_TO_SUBMIT:
         assert "xác nhận hoặc sửa mục này trước" in await chat.send(order)
 
     await chat.send(reply)
     assert answered(stage) == {"I.1.1": {"actual": saved}}
     assert "Kiểm tra trước khi nộp" in await chat.send("nộp")
+
+
+@pytest.mark.parametrize(
+    ("typed", "reply", "saved"), [("I.1.1 90%, I.1.3 80%", "A", "90.0"), ("1=75", "B", "75.0")]
+)
+async def test_a_list_of_answers_is_settled_before_submitting(stage, typed, reply, saved):
+    chat = await at_first_item(stage)
+    for text in ("1=100", "mục 1", typed):
+        await chat.send(text)
+
+    for order in ORDERS_TO_SUBMIT:
+        assert "xác nhận hoặc sửa mục này trước" in await chat.send(order)
+
+    await chat.send(reply)
+    assert answered(stage)["I.1.1"] == {"actual": saved}
+    assert "Kiểm tra trước khi nộp" in await chat.send("/nop")

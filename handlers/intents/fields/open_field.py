@@ -11,13 +11,7 @@ from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.confirmation import find_unmet_precondition
 from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
-from handlers.intents.current_screen import (
-    Reply,
-    TypingPlace,
-    ask_to_settle_answer,
-    handle_control_word,
-    reply_aside,
-)
+from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import (
     PROPOSING,
@@ -244,8 +238,6 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
 
     may_leave = not (place.holds_input or PROPOSAL in turn.kept)
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
-    if goes_elsewhere and place.proposes_answer and first.intents == ("hand_in",):
-        return ask_to_settle_answer(turn, place.redraw())
     if may_leave and goes_elsewhere:
         return serve_requests(turn, requests)
     return reply_aside(turn, place, requests)

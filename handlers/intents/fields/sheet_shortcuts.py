@@ -110,7 +110,7 @@ def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "
         raise ItemByItemRequired
     claims = list_claims(sheet, states)
     if _find_unconfirmed_code(place, sheet) in (claim.code for claim in claims):
-        return ask_to_settle_answer(turn, place.redraw())
+        return ask_to_settle_answer(turn, place)
 
     pages = [find_page(sheet, claim.code) for claim in claims]
     own = find_page(sheet, here.code) if here else None
