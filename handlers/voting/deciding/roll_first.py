@@ -21,8 +21,9 @@ from models.voting.queries.due_decisions import (
     find_roll_before_vote,
     is_decision_open,
 )
-from models.voting.queries.opening import Opening
+from models.voting.queries.opening import Opening, load_voting_rules
 from models.voting.rules.conference import StepKind
+from models.voting.rules.motion import VotingForm, read_terms, usual_terms
 from models.voting.tables import Motion
 
 _KEY = "after_roll"
@@ -55,15 +56,27 @@ def ask_roll_for_agenda(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen
 
 
 def _find_read_back(turn: Turn, motion: Motion) -> str | None:
-    """Return the route that reads a vote on the table back, unless that needs no vote.
+    """Return the route that reads the usual vote on the table back, unless that needs no vote.
 
-    Any other motion has nominees or points of its own, which the read-back would lose.
+    Any other motion has nominees, points or rules of its own, which the read-back would lose.
     """
     review = find_review_of_vote(turn.session, motion, turn.now)
-    decision = classify_decision(motion)
-    if review and decision is Decision.TABLE and is_decision_open(turn.session, review, decision):
-        return pack("decide.show", *review.key, decision)
+    if review is None or classify_decision(motion) is not Decision.TABLE:
+        return None
+
+    is_open = is_decision_open(turn.session, review, Decision.TABLE)
+    if is_open and _has_usual_rules(turn, motion, review.year):
+        return pack("decide.show", *review.key, Decision.TABLE)
     return None
+
+
+def _has_usual_rules(turn: Turn, motion: Motion, year: int) -> bool:
+    """Say whether a motion is a named vote with the majority and quorum of the cluster's rules."""
+    terms = read_terms(motion.terms)
+    ballot = load_voting_rules(turn.session, motion.cluster_id, year)
+    usual = usual_terms(motion.kind, ballot, terms.source)
+    is_same = terms.thresholds == usual.thresholds and terms.quorum == usual.quorum
+    return is_same and motion.form is VotingForm.OPEN
 
 
 def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Screen:

@@ -1,5 +1,6 @@
 """On the day of the review's meeting, a decision asks for the roll first."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -9,7 +10,8 @@ from models.meetings.tables import Meeting
 from models.scoring.rules.stages import Stage
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.rules.motion import MotionKind
+from models.voting.queries.opening import load_voting_rules
+from models.voting.rules.motion import PRESETS, MotionKind, VotingForm, usual_terms
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import CLUSTER
 from tests.meetings.meetings import Gathering
@@ -24,6 +26,12 @@ ROLL_FIRST = "điểm danh trước"
 
 def call_meeting(stage, hours=0.5):
     return Gathering(stage, starts_at=stage.clock() + timedelta(hours=hours))
+
+
+def draft_table_vote(review, form, **changes):
+    ballot = review.stage.do(lambda session: load_voting_rules(session, 1, 2026))
+    terms = replace(usual_terms(MotionKind.SCORE_TABLE, ballot, ""), **changes)
+    return review.add(MotionKind.SCORE_TABLE, form, terms=terms, subject={"period": 1})
 
 
 def find_meeting_id(stage, motion):
@@ -135,7 +143,7 @@ async def test_the_held_button_of_another_agenda_leads_to_the_vote_in_the_hall(s
     review = RemoteReview(stage)
     review.way.close()
     review.way.open()
-    review.add(MotionKind.SCORE_TABLE, subject={"period": 1})
+    draft_table_vote(review, VotingForm.OPEN)
     await order_vote(head)
     await head.tap_data(f"voting.open:{review.id}")
     press = head.data("Mở bỏ phiếu")
@@ -193,3 +201,26 @@ async def test_another_agenda_keeps_its_prepared_motions_over_the_roll(stage, ha
     await head.tap("Mở bỏ phiếu")
 
     assert {motion.id for motion in review.running} == prepared
+
+
+@pytest.mark.parametrize(
+    ("form", "changes"),
+    [
+        (VotingForm.SECRET, {}),
+        (VotingForm.OPEN, {"quorum": (3, 4)}),
+        (VotingForm.OPEN, {"thresholds": (PRESETS["80"].threshold,)}),
+    ],
+)
+async def test_a_vote_on_the_table_keeps_its_own_rules_over_the_roll(stage, form, changes):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    review.way.close()
+    review.way.open()
+    prepared = draft_table_vote(review, form, **changes)
+    call_meeting(stage)
+    await order_vote(head)
+    await head.tap_data(f"voting.open:{review.id}")
+    await head.tap("Có mặt đủ")
+    await head.tap("Mở bỏ phiếu")
+
+    assert [motion.id for motion in review.running] == [prepared]
