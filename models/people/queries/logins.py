@@ -245,6 +245,8 @@ _CAME_AFTER = (
         col(Account.made_at) > bindparam("moment", type_=UTCDateTime()),
     )
 )
+IS_UNPROVED = _CAME_AFTER.exists()
+"""`is_unproved` as a column of another statement, with the parameters `chat` and `moment`."""
 
 
 def is_unproved(session: Session, me: Actor, since: datetime) -> bool:
