@@ -50,6 +50,17 @@ async def voted(sitting, *choices, unit="Kho bạc", **given):
 # -- what they say --------------------------------------------------------------------------------
 
 
+async def test_a_late_count_does_not_lengthen_the_time_of_the_vote(stage):
+    sitting = SessionDriver(stage)
+    motion = sitting.add()
+    sitting.open(motion)
+    sitting.cast_all(motion, *["yes"] * 8)
+    stage.clock.advance(timedelta(hours=3))
+    await sitting.count()
+
+    assert "từ 08:30 đến 09:30 ngày 09/11/2026" in said_in(sitting, numbered(sitting))
+
+
 async def test_the_minutes_say_all_that_a_count_has_to_say(stage):
     sitting = SessionDriver(stage)
     with_offices(sitting, deputy=DEPUTY, secretary="Thống kê")
