@@ -33,7 +33,6 @@ BEGUN = {
     "mid_report": (date(YEAR, 6, 15), 14),
     "mid_review": (date(YEAR, 7, 10), 7),
     "year_report": (date(YEAR, 11, 15), 14),
-    "preparatory": (date(YEAR, 12, 10), 7),
     "year_review": (date(YEAR + 1, 1, 15), 7),
 }
 """What the head begins: the step's day, and how many days before it."""
