@@ -236,6 +236,10 @@ def _compare_terms(
             is_cut &= new.days is None or new.days[1] <= last_day or _is_short(new, today)
         else:
             is_cut = _is_short(new, today)
+        days = new.days
+        if postponed := _find_postponed_days(old, new, today):
+            is_cut = True
+            days = postponed
         rivals = sorted(new.rivals - old.rivals)
         leaves = new.has_left and not old.has_left
         if (is_cut or rivals or leaves) and new.unit_id not in own:
@@ -244,10 +248,18 @@ def _compare_terms(
                 "motion": motion_id,
                 "office": new.office.value,
                 "unit": new.unit_id,
-                "days": [day.isoformat() for day in new.days or ()] if is_cut else [],
+                "days": [day.isoformat() for day in days or ()] if is_cut else [],
                 "rivals": rivals,
                 "leaves": leaves,
             }
+
+
+def _find_postponed_days(old: Term, new: Term, today: date) -> tuple[date, date] | None:
+    """Return the days of an unrecorded term, if another kind of year delays or shortens it."""
+    if new.days or not new.unit_id:
+        return None
+    days = usual_term(new.year, today, new.year_kind)
+    return days if is_curtailed(days, usual_term(old.year, today, old.year_kind)) else None
 
 
 def _is_short(term: Term, today: date) -> bool:

@@ -13,8 +13,10 @@ from models.honours.refusals import BallotNeeded
 from models.honours.rules.honour_plan import make_honour
 from models.honours.tables import HonourState
 from models.people.refusals import ConsentNeeded
+from models.people.tables import Cluster
 from models.released.guarded_changes import guard_criteria
 from models.shared.audit import Audit
+from models.shared.years import YearKind
 from models.voting.actions.corrections.decision_guard import guard_voting_rule
 from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.motion import change_motion
@@ -300,3 +302,39 @@ async def test_a_repeated_election_drops_the_nominee_who_has_withdrawn(stage):
 
     (revote,) = stage.rows(Motion, replaces_id=election, state=MotionState.OPEN)
     assert [option["unit_id"] for option in revote.options] == [unit.unit_id for unit in others]
+
+
+async def change_to_school_years(head):
+    await head.send("/start")
+    await head.tap_data("beginning.sure:1:school-2026-start")
+    await head.tap("Đổi năm thi đua")
+
+
+def read_year_kind(stage):
+    return stage.rows(Cluster, id=1)[0].year_kind
+
+
+async def test_a_kind_of_year_that_delays_her_successor_waits_for_the_deputy(stage):
+    head = await stage.head()
+    deputy = await join_deputy(stage)
+    sitting = SessionDriver(stage)
+    hold_vote(sitting, draft_election(sitting, "Kho bạc"))
+
+    await change_to_school_years(head)
+    assert read_year_kind(stage) == YearKind.CALENDAR
+    assert "01/08/2027" in living(head)
+
+    await confirm_from_home(deputy)
+    assert read_year_kind(stage) == YearKind.SCHOOL
+
+
+@pytest.mark.parametrize(("nominee", "choices"), [("Cục Thuế", YES), ("Kho bạc", NO)])
+async def test_without_a_successor_she_changes_the_kind_of_year_alone(stage, nominee, choices):
+    head = await stage.head()
+    await join_deputy(stage)
+    sitting = SessionDriver(stage)
+    hold_vote(sitting, draft_election(sitting, nominee), choices)
+
+    await change_to_school_years(head)
+
+    assert read_year_kind(stage) == YearKind.SCHOOL
