@@ -93,7 +93,9 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
 
 @pytest.mark.parametrize(("hours", "is_delayed"), [(0, False), (14, True)])
 @pytest.mark.parametrize("is_typed", [False, True])
-async def test_a_reminders_receipt_says_if_quiet_hours_delay_it(stage, is_typed, hours, is_delayed):
+async def test_a_reminders_receipt_says_if_quiet_hours_delay_it(
+    stage, by_page, is_typed, hours, is_delayed
+):
     head, half = await begun(stage)
     stage.clock.advance(timedelta(hours=hours))
     if is_typed:
@@ -102,7 +104,8 @@ async def test_a_reminders_receipt_says_if_quiet_hours_delay_it(stage, is_typed,
 
     delay = "3 người đang trong giờ yên lặng, sẽ nhận chậm nhất lúc 07:00 ngày 10/11/2026."
     assert (delay in "".join(head.texts)) == is_delayed
-    assert ("Kính nhắc" in "".join(half.texts)) != is_delayed
+    is_held_back = is_delayed and not by_page  # the page makes no sound, and does not wait
+    assert ("Kính nhắc" in "".join(half.texts)) != is_held_back
 
 
 @pytest.mark.telegram  # a page alone reaches nobody
