@@ -92,7 +92,7 @@ def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Scre
         Button(t("No meeting, vote from afar").unescape(), remote_route),
         make_back_row(t, "decide.list", context.conference.cluster.id),
     )
-    return compose(layout, rows, route=pack("chair.show", meeting_id))
+    return compose(layout, rows, route=pack("chair.show", meeting_id), is_dialog=True)
 
 
 def get_route_after_roll(turn: Turn, meeting_id: int) -> str | None:

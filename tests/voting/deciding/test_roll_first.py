@@ -84,6 +84,7 @@ async def test_a_held_button_asks_for_the_roll_only_on_the_day(stage, hours, is_
     assert stage.rows(Meeting)[0].roll_opened_at is None
 
 
+@pytest.mark.by_page_too
 async def test_an_objection_is_put_to_the_vote_only_after_the_question(stage):
     head = await stage.head()
     review = RemoteReview(stage)
