@@ -59,7 +59,7 @@ def count_letters(phone, words):
     """Count the messages with these words, apart from home, which is redrawn in place."""
     [card] = phone.stage.rows(Card, chat_id=phone.user_id)
     assert card.route == "home.show"
-    return count_texts(phone, words) - (words in phone.at(card.message_id).data["text"])
+    return count_texts(phone, words) - (words in phone.chat.posts[card.message_id].data["text"])
 
 
 def vote_on_table(stage, choices=("yes",) * 8):

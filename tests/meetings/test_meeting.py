@@ -728,6 +728,7 @@ def test_a_started_meeting_is_neither_changed_nor_cancelled(flat):
         meeting.by(act.remind_units, meeting.id)
 
 
+@pytest.mark.telegram
 async def test_news_at_night_waits_for_the_morning_unless_the_meeting_is_near(stage):
     unit = await stage.joins("Kho bạc")
     meeting = Gathering(stage)

@@ -355,6 +355,7 @@ async def test_a_withdrawn_movement_takes_no_registration_and_is_never_announced
         by(stage, customs, act.register_unit, 1, unit_id(stage, "Hải quan"), PLEDGE)
 
 
+@pytest.mark.telegram
 async def test_at_night_a_launch_waits_for_the_morning(stage):
     customs = await stage.joins("Cục Hải quan")
     await stage.head()

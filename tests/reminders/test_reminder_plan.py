@@ -149,6 +149,7 @@ async def test_the_head_reminds_now_and_only_once_a_day(stage):
     assert len(reminded(officers[1])) == 1, "still owed: it is not said to be done"
 
 
+@pytest.mark.telegram
 async def test_reminding_now_waits_for_the_end_of_quiet_hours(stage):
     head, officers = await begun(stage)
     await until(stage, 10, 22)

@@ -141,6 +141,7 @@ async def test_a_unit_that_has_left_the_cluster_owes_nothing_and_nobody_is_told_
     assert stage.do(owing) == before - {max(before)}
 
 
+@pytest.mark.telegram
 async def test_a_manual_reminder_at_night_comes_in_the_morning(stage):
     head = await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)
