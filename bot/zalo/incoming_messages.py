@@ -3,6 +3,7 @@
 import json
 from dataclasses import dataclass
 
+from bot.zalo.emoticons import decode_emoticons
 from models.people.tables import AddressKind
 
 LONGEST_TEXT = 10_000
@@ -54,6 +55,11 @@ def read_text(value: object) -> str:
     """Return a text as any database can store it; empty for anything else."""
     text = value[:LONGEST_TEXT] if isinstance(value, str) else ""
     return text.replace("\0", "").encode(errors="replace").decode().strip()
+
+
+def read_written_text(value: object) -> str:
+    """Return what a person has written, as she sees it in Zalo."""
+    return decode_emoticons(read_text(value))
 
 
 def read_id(value: object) -> str:

@@ -40,6 +40,7 @@ from bot.zalo.incoming_messages import (
     read_json,
     read_text,
     read_time,
+    read_written_text,
 )
 from bot.zalo.photo_download import fetch_photo
 from bot.zalo.trial import ZaloTrial
@@ -281,7 +282,7 @@ def read_event(event: object) -> ZaloMessage | None:
     text = (
         ""
         if attachments and name == "user_send_file"
-        else read_text(get_json_path(message, "text"))
+        else read_written_text(get_json_path(message, "text"))
     )
     number = read_id(get_json_path(message, "msg_id"))
     sent_at = read_time(get_json_path(event, "timestamp"))

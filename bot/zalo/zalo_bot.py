@@ -47,6 +47,7 @@ from bot.zalo.incoming_messages import (
     read_json,
     read_text,
     read_time,
+    read_written_text,
 )
 from bot.zalo.ordered_worker import Submit, work_in_order
 from bot.zalo.photo_download import fetch_photo
@@ -439,7 +440,7 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
     if not is_message or place not in ("PRIVATE", "GROUP") or not address:
         return None
     photo = read_text(get_json_path(message, "photo_url") or get_json_path(message, "photo"))
-    text = read_text(get_json_path(message, "caption" if photo else "text"))
+    text = read_written_text(get_json_path(message, "caption" if photo else "text"))
     number = read_id(get_json_path(message, "message_id"))
     sent_at = read_time(get_json_path(message, "date"))
     if place == "PRIVATE":

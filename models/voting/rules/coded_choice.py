@@ -48,7 +48,7 @@ _LEAD_IN = (
 _JOINING = f"và|với|and|{_COURTESY}"
 _ENDING = f"{_COURTESY}|{_ADDRESSEE}|giúp|mới đúng|cơ|nữa|too"
 """All that may follow the last code: “P1 nhầm” or “P1 thì thôi” would take it back."""
-_HARMLESS_SIGNS = re.compile(r"""[ .,:;!()\[\]"'“”*+&>–—✅👍🙏🌹❤😊\ufe0f-]*""")
+_HARMLESS_SIGNS = re.compile(r"""[ .,:;!()\[\]"'“”*+&>–—✅👍👌👏🙏🌹❤😊😃\ufe0f-]*""")
 _TAKES_BACK = re.compile(r"(?<!\ba )\b(?:nham|thoi|doi|sua)$")
 """Right before a code, these may as well withdraw it as choose it."""
 _RANGE = re.compile(r"\s*(?:[-–—>]+|\.{2,})\s*")
