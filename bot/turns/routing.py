@@ -49,6 +49,7 @@ from handlers.routing_tables import (
 from handlers.scoring.sheets.attachments import file_targets, unassigned_files
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
+from handlers.scoring.sheets.importing.unexpected_criteria import may_send_criteria
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -444,7 +445,15 @@ def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[st
         return "", ()
     if card.route.startswith(_ITEM_ROUTES):
         return _find_item_handler(turn, file, card)
+    return _find_unassigned_handler(turn, file, card)
+
+
+def _find_unassigned_handler(turn: Turn, file: FileRef, card: Card) -> tuple[str, tuple[str, ...]]:
+    """Find the handler of a file without an item. A head's document may be a criteria table."""
     sheet_id = file_targets.find_sheet_for_file(turn, card.topic)
+    is_sheet_shown = sheet_id is not None and card.topic == sheet_topic(sheet_id)
+    if file.kind == "document" and may_send_criteria(turn) and not is_sheet_shown:
+        return WORKBOOK_HANDLER, ()
     return (UNASSIGNED_FILE_HANDLER, (str(sheet_id),)) if sheet_id else ("", ())
 
 

@@ -145,6 +145,12 @@ def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
     return list(columns.values())
 
 
+def has_self_scores(rows: Sequence[FileRow]) -> bool:
+    """Say whether a file has points in a column that is headed as self-scores."""
+    headed = (column for column in list_columns(rows) if column.is_self_score)
+    return any(cell_points(row.cell) for column in headed for row in scan_rows(rows, column.choice))
+
+
 def scan_rows(rows: Sequence[FileRow], corrections: Sequence[tuple[str, str]]) -> list[ScannedRow]:
     """Return the rows of the tables whose column is chosen, or is the only one of self-scores."""
     if not has_chosen_column(corrections):

@@ -9,7 +9,6 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers import on
-from handlers.criteria import transcript
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, WorkbookChange, compare_workbook
@@ -30,14 +29,13 @@ from handlers.scoring.sheets.importing.filled_table import (
     read_filled_table,
     sum_changed_sheet,
 )
+from handlers.scoring.sheets.importing.unexpected_criteria import try_as_criteria
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import File, Screen, to_plain_text
 from handlers.turn import Turn, Upload
-from models.criteria.refusals import NoTableFound
 from models.criteria.rules.answers import from_json, to_json
-from models.people.access import Right, has_right
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
 from models.scoring.actions.sheets.sheet_files import attach_files
@@ -90,7 +88,7 @@ def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
     book = find_workbook(turn, upload)
     if book is None:
         if sheet_id is None:
-            return _receive_other_workbook(turn, about)
+            return _receive_other_file(turn, about)
         if upload.kind != "xlsx":
             return receive_unassigned_file(turn, sheet_id)
         if screen := _preview_table(turn, sheet_id):
@@ -186,17 +184,14 @@ def correct_reading(turn: Turn, sheet_id: int, rival: int | None = None) -> Scre
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
-def _receive_other_workbook(turn: Turn, about: str) -> Screen:
-    """Read a workbook that we have not made as a filled table, the head's criteria, or evidence."""
+def _receive_other_file(turn: Turn, about: str) -> Screen:
+    """Read a file that we have not made as the head's criteria, a filled table, or evidence."""
     sheet_id = file_targets.find_sheet_for_file(turn, about)
-    if sheet_id and (screen := _preview_table(turn, sheet_id)):
+    if screen := try_as_criteria(turn, sheet_id):
         return screen
-    if has_right(turn.seat, Right.RUN) and turn.require_upload().kind == "xlsx":
-        with suppress(NoTableFound):
-            return transcript.import_file(turn, turn.seat.cluster_id)
     if sheet_id is None:
         raise file_targets.explain_unkept_file(turn, about)
-    return _ask_what_it_proves(turn, sheet_id, FileOrigin())
+    return _preview_table(turn, sheet_id) or _ask_what_it_proves(turn, sheet_id, FileOrigin())
 
 
 def _ask_what_it_proves(turn: Turn, sheet_id: int, origin: FileOrigin) -> Screen:

@@ -1,0 +1,55 @@
+"""A head's table is read as criteria from any screen, unless it is her unit's filled sheet."""
+
+import pytest
+
+from models.criteria.tables import Transcription
+from tests.criteria.own_tables import ROWS, word_file
+from tests.scoring.sheets.filled_tables import excel_file, fill, open_own_table
+
+CSV = "TT,Nội dung,Điểm\n1,Thu ngân sách,70\n2,Tiếp công dân,30\n,Tổng cộng,100\n".encode()
+FILES = {"bang.docx": word_file(), "bang.xlsx": excel_file(ROWS), "bang.csv": CSV}
+
+
+def list_imports(stage):
+    return [row.file_name for row in stage.rows(Transcription)]
+
+
+@pytest.mark.parametrize("name", FILES)
+@pytest.mark.parametrize("sheet", ["none", "open", "closed"])
+async def test_a_heads_table_is_read_as_criteria_and_a_members_is_not(stage, name, sheet):
+    way = None if sheet == "none" else open_own_table(stage)
+    if sheet == "closed":
+        way.submit_all()
+        way.close()
+    head = await stage.head()
+    member = await stage.joins("Hải quan")
+
+    await member.send_file(name, FILES[name])
+    assert list_imports(stage) == []
+
+    await head.send("/start")
+    await head.send_file(name, FILES[name])
+    assert list_imports(stage) == [name]
+    assert "100" in head.card
+
+
+async def test_an_open_review_claims_a_filled_copy(stage):
+    open_own_table(stage)
+    head = await stage.head()
+
+    await head.send("/start")
+    await head.send_file("tu-cham.docx", word_file(fill()))
+
+    assert "Bảng này của đơn vị nào?" in head.card
+    assert list_imports(stage) == []
+
+
+async def test_a_file_without_a_table_is_still_evidence(stage):
+    open_own_table(stage)
+    head = await stage.head()
+
+    await head.send("/start")
+    await head.send_file("ke-hoach.docx", word_file(rows=()))
+
+    assert "minh chứng cho nội dung nào" in head.card
+    assert list_imports(stage) == []
