@@ -87,8 +87,8 @@ def build_comments_paper(
 
 
 def _list_agreeing_units(state: ConsultationState) -> list[str]:
-    """Name the units that agree to the newest draft and have not commented on it."""
-    number = state.draft.number
+    """Name the units that agree to the last draft put to them, without a comment on it."""
+    number = state.asked_draft.number
     commenters = {comment.unit_id for comment in state.comments if comment.draft == number}
     return [unit.name for unit in state.units if unit.unit_id in state.agreed - commenters]
 

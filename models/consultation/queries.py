@@ -122,9 +122,9 @@ class ConsultationState:
     units: tuple[MemberUnit, ...]
     """The member units that are asked: all but the one whose draft it is."""
     agreed: frozenset[int]
-    """The units that agree to all of the newest draft."""
+    """The units that agree to all of `asked_draft`."""
     spoke: frozenset[int]
-    """The units that have responded to the newest draft."""
+    """The units that have responded to `asked_draft`."""
     heard: frozenset[int]
     """The units that have responded to any draft."""
     table: ConsultedTable | None = None
@@ -138,6 +138,11 @@ class ConsultationState:
         if not self.drafts:
             raise UnknownButton
         return self.drafts[0]
+
+    @property
+    def asked_draft(self) -> DraftState:
+        """The last draft that was put to the units; raises UnknownButton if there is none."""
+        return _find_asked_draft(self.drafts) or self.draft
 
     def takes(self, now: datetime) -> bool:
         """Return whether comments are accepted at `now`."""
@@ -290,10 +295,10 @@ def consultation_state(session: Session, row: Consultation, today: date) -> Cons
     drafts = [_draft(draft_row) for draft_row in list_draft_rows(session, consultation_id)]
     writing = next((draft for draft in drafts if draft.at is None), None)
     shown = tuple(draft for draft in drafts if draft.at is not None)
-    newest = shown[0] if shown else None
+    asked = _find_asked_draft(shown)
     numbers = [draft.draft_id for draft in shown]
     all_words = session.exec(select(DraftWord).where(col(DraftWord.draft_id).in_(numbers))).all()
-    words = [word for word in all_words if newest and word.draft_id == newest.draft_id]
+    words = [word for word in all_words if asked and word.draft_id == asked.draft_id]
     members = member_units(session, row.cluster_id, today)
     cluster = session.get_one(Cluster, row.cluster_id)
     state = ConsultationState(
@@ -304,7 +309,7 @@ def consultation_state(session: Session, row: Consultation, today: date) -> Cons
         writing=writing,
         comments=_comments(session, consultation_id, cluster, drafts, today),
         units=tuple(
-            member for member in members if newest is None or member.unit_id != newest.unit_id
+            member for member in members if asked is None or member.unit_id != asked.unit_id
         ),
         agreed=frozenset(word.unit_id for word in words if word.agreed),
         spoke=frozenset(word.unit_id for word in words),
@@ -313,6 +318,11 @@ def consultation_state(session: Session, row: Consultation, today: date) -> Cons
     is_criteria = row.kind is ConsultedKind.CRITERIA
     version = newest_version(session, row.cluster_id, row.year) if is_criteria else None
     return with_table(state, version) if version else state
+
+
+def _find_asked_draft(drafts: Sequence[DraftState]) -> DraftState | None:
+    """Return the newest draft that was put to the units. Nobody is asked about a final text."""
+    return next((draft for draft in drafts if draft.comment_by is not None), None)
 
 
 def with_table(state: ConsultationState, version: CriteriaSet) -> ConsultationState:

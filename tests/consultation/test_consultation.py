@@ -254,6 +254,33 @@ async def test_the_comments_and_the_text_come_on_paper(stage):
     assert "số đơn vị đã có ý kiến: 2" in words_of(head.files[-1][1]), "on whichever draft"
 
 
+async def test_the_paper_counts_by_the_last_draft_that_the_units_were_asked_about(stage):
+    unit, other = await stage.joins("Kho bạc"), await stage.joins("Hải quan")
+    head = await put_up(stage)
+    await unit.tap("Đọc và góp ý")
+    await says(unit, "Điều 2", "Gửi về Cụm trưởng trước ngày 30/11.", press="Đề nghị sửa")
+    await other.tap("Nhất trí toàn bộ")
+    await head.tap_data("consult.waiting:1")
+    await head.tap("✅")
+
+    def reword_and_end(session):
+        me = access.find_actor(session, head.user_id, local_date(stage.clock()))
+        act.start_consultation(
+            session, me, me.seat.cluster_id, 2027, ConsultedKind.REGULATION, stage.clock()
+        )
+        act.append_draft_text(session, me, 1, "Điều 4. Hiệu lực\nTừ ngày ký.")
+        act.end_consultation(session, me, 1, stage.clock(), early=True)
+
+    stage.do(reword_and_end)
+    await head.tap_data("consult.papers:1")
+    await head.tap("Giải trình, Word")
+    paper = words_of(head.files[-1][1])
+
+    assert [bool(draft.comment_by) for draft in stage.rows(ConsultedDraft)] == [True, False]
+    assert "Số đơn vị được lấy ý kiến: 7; số đơn vị đã có ý kiến: 2" in paper
+    assert "nhất trí toàn bộ: Cục Hải quan" in paper
+
+
 def changed(docx, old, new):
     """The paper as it comes back when somebody has worked on it in Word."""
     made, after = Document(BytesIO(docx)), BytesIO()
