@@ -179,7 +179,7 @@ async def test_an_honour_voted_again_after_the_dossier_is_explained_in_every_pap
     assert added.startswith(f"- Bổ sung đề nghị tặng {third.vi} cho Ngân hàng")
     assert added.endswith(f"theo kết quả biểu quyết ngày 17/12/2026. {why}")
     meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
-    assert "Cột đề nghị đã ghi theo các thay đổi sau cuộc họp" in meeting
+    assert f"Ngày 17/12/2026, rút đề nghị khen thưởng: Kho bạc Nhà nước tỉnh ({third.vi})" in note
     assert "thay cho" not in meeting
     assert "(thay cho Kho bạc Nhà nước tỉnh)" in note
     assert why in note

@@ -226,7 +226,7 @@ async def test_no_paper_presents_honours_of_after_the_meeting_as_voted(stage):
     await hall.tap("Đã thống nhất", "Đúng, ghi")
     await press(hall, f"rollcall.minutes:{hall.meeting.id}")
     minutes = [read_word(x) for name, x in hall.phone.files if name.endswith(".docx")][-1]
-    note = minutes.split("sau hội nghị, không qua biểu quyết: ")[1].split(").")[0]
+    note = minutes.split("bổ sung đề nghị khen thưởng, không qua biểu quyết: ")[1].split(").")[0]
     assert all(unit in note for unit, _ in name_proposed(stage))
 
     await press(hall, f"dossier.draft:{KEY}:submission")

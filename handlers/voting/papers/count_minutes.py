@@ -77,7 +77,7 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
         form = name_voting_form_in_sentence(result, t)
         paper.say(t("Voting method: %(form)s.", form=form), italic=True)
         paper.point(t("Numbers:"), _format_turnout(result, t), sticky=True)
-        for note in filter(None, (_explain_presence(result, t), _explain_issued(result, t))):
+        for note in filter(None, (_explain_presence(result, t), *_explain_issued(result, t))):
             paper.say(note)
         if unanimous:
             paper.point(t("Result:"), _format_unanimous_votes(result, t))
@@ -113,16 +113,21 @@ def _format_unanimous_votes(result: Result, t: Translator) -> str:
     return _join_figures([describe_option(result, YES, t), *others])
 
 
-def _explain_issued(result: Result, t: Translator) -> str:
+def _explain_issued(result: Result, t: Translator) -> list[str]:
     """Say why more or fewer ballots were issued than units were present."""
     if result.count is None or result.form is VotingForm.OPEN or result.is_remote:
-        return ""
-    surplus = result.issued - result.count.sizes.present
-    if surplus > 0:
-        return t("Ballots were also issued to units that are not counted as present.")
-    if surplus < 0 and result.form is VotingForm.SECRET:
-        return t("Ballots were issued only to units that could vote electronically.")
-    return ""
+        return []
+
+    notes: list[str] = []
+    voters = result.count.sizes.present
+    if result.is_excluded_unit_present:
+        notes.append(t("The unit that was voted on may not vote, and got no ballot."))
+        voters -= 1
+    if result.issued > voters:
+        notes.append(t("Ballots were also issued to units that are not counted as present."))
+    elif result.issued < voters and result.form is VotingForm.SECRET:
+        notes.append(t("Ballots were issued only to units that could vote electronically."))
+    return notes
 
 
 def _explain_presence(result: Result, t: Translator) -> str:

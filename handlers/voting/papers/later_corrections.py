@@ -1,8 +1,9 @@
-"""What a meeting's minutes say of the corrections and votes that came after its closing."""
+"""What a meeting's minutes say of the corrections and decisions that came after its closing."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from itertools import groupby
 
 from sqlmodel import Session
 
@@ -14,9 +15,13 @@ from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.voting.corrections import correction_words
 from handlers.voting.outcome.results_words import format_result_title
 from handlers.voting.papers.resolution import describe_votes
+from models.honours.rules.honour_plan import merge_honours
+from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.reopening import rewind_totals
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
+from models.shared.dates import local_date
+from models.voting.queries.conferences.later_decisions import ProposalChange
 from models.voting.queries.minutes import Minutes
 from models.voting.queries.results import Result
 from models.voting.rules.conference import StepKind
@@ -36,17 +41,39 @@ def find_closing_table(session: Session, state: Minutes, table: ScoreTable) -> S
     )
 
 
+def rewind_proposals(table: ScoreTable, changes: Sequence[ProposalChange]) -> ScoreTable:
+    """Return a table with the proposals as they stood before these changes."""
+    if not changes:
+        return table
+
+    proposed = {(row.unit_id, code) for row in table.rows for code in row.honours}
+    for change in reversed(changes):
+        pick = {(change.unit_id, change.honour.code)}
+        proposed = proposed - pick if change.is_added else proposed | pick
+
+    honours = merge_honours(table.table.honours, tuple(change.honour for change in changes))
+    rows = []
+    for row in table.rows:
+        codes = [honour.code for honour in honours if (row.unit_id, honour.code) in proposed]
+        rows.append(replace(row, honour=next(iter(codes), ""), further_honours=tuple(codes[1:])))
+    return replace(table, rows=tuple(rows), table=replace(table.table, honours=honours))
+
+
 def describe_corrected_totals(table: ScoreTable, t: Translator) -> str:
     """Give every unit's total and rank after the corrections, and say if they await a vote."""
+    sentences = [t("The totals after the correction: %(totals)s.", totals=_join_totals(table, t))]
+    if table.approval.needs_vote:
+        sentences.append(summarize_approval(table.approval, t))
+    return " ".join(map(to_paper_text, sentences))
+
+
+def _join_totals(table: ScoreTable, t: Translator) -> str:
     totals = []
     for row in table.rows:
         total = f"{row.name}: {format_plain_points(row.final, t)}"
         rank = to_paper_text(t("rank %(rank)s", rank=format_rank(row)))
         totals.append(f"{total} ({rank})" if table.ranked and row.rank else total)
-    sentences = [t("The totals after the correction: %(totals)s.", totals="; ".join(totals))]
-    if table.approval.needs_vote:
-        sentences.append(summarize_approval(table.approval, t))
-    return " ".join(map(to_paper_text, sentences))
+    return "; ".join(totals)
 
 
 def explain_corrected_table(
@@ -65,17 +92,13 @@ def explain_corrected_table(
         )
         if any(step.kind is StepKind.HONOURS for step in state.proceedings.steps):
             sentences.append(t("The meeting decided on honours by the earlier points and ranks."))
-    corrections = (x for result in state.results if result.honour for x in result.corrections)
-    is_changed = any(named.correction.is_after(closed_at) for named in corrections)
-    if is_changed and any(row.honour for row in table.rows):
-        sentences.append(t("The proposals in the table include the changes since the meeting."))
     return " ".join(map(to_paper_text, sentences))
 
 
 def list_later_events(
     state: Minutes, results: Sequence[Result], table: ScoreTable | None, t: Translator
 ) -> list[str]:
-    """Describe the table's corrections and the votes since the closing, in the order of time."""
+    """Describe the votes, corrections and decisions since the closing, in the order of time."""
     events = list[tuple[datetime, str]]()
     if table is not None:
         for correction in table.corrections:
@@ -88,7 +111,50 @@ def list_later_events(
     for vote in results:
         if vote.opened_at and vote.is_after_meeting:
             events.append((vote.opened_at, _describe_vote(vote, vote.opened_at, state, t)))
+    if table is not None:
+        events += _describe_later_lock(state, table, t)
+        events += _describe_proposal_changes(state.proposal_changes, table, t)
     return [sentence for _, sentence in sorted(events, key=lambda event: event[0])]
+
+
+def _describe_later_lock(
+    state: Minutes, table: ScoreTable, t: Translator
+) -> list[tuple[datetime, str]]:
+    if state.later_lock_at is None:
+        return []
+    sentence = t(
+        "The meeting did not agree the score table. It was locked on %(day)s, and now has these "
+        "totals: %(totals)s.",
+        day=t.date(state.later_lock_at),
+        totals=_join_totals(table, t),
+    )
+    return [(state.later_lock_at, to_paper_text(sentence))]
+
+
+def _describe_proposal_changes(
+    changes: Sequence[ProposalChange], table: ScoreTable, t: Translator
+) -> list[tuple[datetime, str]]:
+    """Describe the changes, with one sentence for those of one kind that followed each other."""
+    names = {row.unit_id: row.name for row in table.rows}
+    listed = (change for change in changes if change.unit_id in names)
+    events = []
+    for _, run in groupby(listed, key=lambda x: (local_date(x.at), x.is_added, x.has_vote)):
+        alike = list(run)
+        last = alike[-1]
+        units = "; ".join(f"{names[x.unit_id]} ({_name_honour(x, t)})" for x in alike)
+        params = {"day": t.date(last.at), "units": units}
+        if not last.is_added:
+            sentence = t("Proposals withdrawn on %(day)s: %(units)s.", **params)
+        elif last.has_vote:
+            sentence = t("Proposed on %(day)s, by a vote: %(units)s.", **params)
+        else:
+            sentence = t("Proposed on %(day)s, without a vote: %(units)s.", **params)
+        events.append((last.at, to_paper_text(sentence)))
+    return events
+
+
+def _name_honour(change: ProposalChange, t: Translator) -> str:
+    return strip_honour_prefix(t.pick(change.honour.vi, change.honour.en))
 
 
 def _describe_vote(vote: Result, opened_at: datetime, state: Minutes, t: Translator) -> str:

@@ -88,9 +88,9 @@ def make_minutes_files(
     if sent_on and view.get_meeting_day(state) <= sent_on:  # else these were never sent
         minutes = replace(minutes, corrected_on=corrected_on, sent_on=sent_on)
     if table and state.kind is MeetingKind.PREPARATORY:
-        table = _drop_later_decisions(turn, minutes, table)
+        minutes, table = _drop_conference_decisions(turn, minutes, table)
     closing_table = find_closing_table(turn.session, minutes, table) if table else None
-    shown = closing_table or table
+    shown = None if minutes.later_lock_at else closing_table or table
     if is_handout and shown and shown.approval is TableApproval.APPROVED and state.closed_at:
         review = Half(state.cluster_id, state.year, shown.period.code)
         is_preparatory = state.kind is MeetingKind.PREPARATORY
@@ -108,18 +108,19 @@ def make_minutes_files(
     return [make_deferred_paper_file(name(suffix), paper, turn.t, turn.now) for suffix in SUFFIXES]
 
 
-def _drop_later_decisions(turn: Turn, minutes: Minutes, table: ScoreTable) -> ScoreTable | None:
+def _drop_conference_decisions(
+    turn: Turn, minutes: Minutes, table: ScoreTable
+) -> tuple[Minutes, ScoreTable | None]:
     """Leave out the points or honours that a preparatory meeting has left to the conference."""
     roll = minutes.roll
     review = Half(roll.cluster_id, roll.year, table.period.code)
     held = {step.kind for step in minutes.proceedings.steps}
     if StepKind.HONOURS in held or not read_details(turn.session, review, turn.now).preparatory_id:
-        return table
+        return minutes, table
     if StepKind.TABLE not in held:
-        return None
-    return replace(
-        table, rows=tuple(replace(row, honour="") for row in table.rows), run_offs=frozenset()
-    )
+        return minutes, None
+    rows = tuple(replace(row, honour="", further_honours=()) for row in table.rows)
+    return replace(minutes, proposal_changes=()), replace(table, rows=rows, run_offs=frozenset())
 
 
 def find_minutes_sent_on(dossier: DossierState) -> date | None:

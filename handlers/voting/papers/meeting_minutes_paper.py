@@ -1,7 +1,7 @@
 """A meeting's minutes (*biên bản*): a short body to sign, and an annex for checking it."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from itertools import count
@@ -34,6 +34,7 @@ from handlers.voting.papers.later_corrections import (
     describe_replacement,
     explain_corrected_table,
     list_later_events,
+    rewind_proposals,
 )
 from handlers.voting.papers.preparatory_decisions import add_decisions
 from handlers.voting.papers.resolution import (
@@ -102,10 +103,10 @@ def build_minutes_paper(
     if state.score_changes or state.table_events:
         paper.heading(f"{next(parts)}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
         add_score_changes(paper, state, state.results, t)
-    if table is not None:
+    if table is not None and state.later_lock_at is None:
         explanation = explain_corrected_table(state, table, t, is_as_closed=bool(closing_table))
-        _add_agreed_points(paper, state, closing_table or table, explanation, next(parts), t)
-        _note_later_honours(paper, table, state.proceedings.later_honours, t)
+        as_closed = rewind_proposals(closing_table or table, state.proposal_changes)
+        _add_agreed_points(paper, state, as_closed, explanation, next(parts), t)
         earlier = tuple(x for x in table.corrections if not x.is_after(roll.closed_at))
         for sentence in describe_corrections(replace(table, corrections=earlier), t):
             paper.say(sentence)
@@ -315,21 +316,6 @@ def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> N
         for row in table.rows
     ]
     paper.table(columns, rows)
-
-
-def _note_later_honours(
-    paper: Official, table: ScoreTable, later: Collection[tuple[int, str]], t: Translator
-) -> None:
-    """Name the proposals in the table that the meeting did not make."""
-    names = [
-        f"{row.name} ({t.pick(honour.vi, honour.en)})"
-        for row in table.rows
-        for honour in table.table.honours
-        if row.honour and (row.unit_id, honour.code) in later
-    ]
-    if names:
-        note = t("Proposed after the meeting, without a vote: %(units)s.", units="; ".join(names))
-        paper.say(note)
 
 
 def split_programme(programme: str) -> list[str]:
