@@ -28,7 +28,7 @@ _ON_SHEET = {Word.SCORE: "sheet.next", Word.SUBMIT: "sheet.check"}
 def serve_advertised_word(turn: Turn, event: Event, card: Card) -> Screen | None:
     """Open the unit's sheet, or its read-back; None for any other text. Nothing is changed."""
     word = parse_control_word(event.text)
-    if word is None or not (turn.person and turn.person.seat):
+    if word is None or not (turn.person and (turn.person.seat or turn.person.former)):
         return None
     if card.route.startswith(_OTHER_PAPERS) or _OTHER_WORDS.search(
         normalize("NFC", event.text).lower()

@@ -29,7 +29,7 @@ _SUBJECTS: dict[str, type[Any]] = {
 
 def name_concerned_seat(turn: Turn, screen: Screen) -> Screen:
     """Add the unit or cluster to a screen that leaves it open, if its reader has several."""
-    seats = turn.person.seats if turn.person and turn.private else ()
+    seats = (*turn.person.seats, *turn.person.former) if turn.person and turn.private else ()
     # Home names the seat of each of its tasks.
     if len(seats) <= 1 or screen.secret_version or screen.route.startswith("home."):
         return screen

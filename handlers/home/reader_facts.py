@@ -139,7 +139,7 @@ class Situation:
             {unit_id: short for unit_id, (_, short) in self._unit_names.items()},
             {seat.cluster_id: seat.cluster_name for seat in others},
             {seat.cluster_id: seat.cluster_short for seat in others},
-            self.turn.me.seats,
+            (*self.turn.me.seats, *self.turn.me.former),
         )
 
     @cached_property

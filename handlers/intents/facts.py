@@ -64,6 +64,10 @@ class Facts:
         self.seat = None if turn.me.body else turn.me.seat
         self.cluster = self.seat.cluster_id if self.seat else 0
         self.unit = self.seat.unit_id if self.seat else None
+        self.places = turn.me.body.places if turn.me.body else ()
+        """A former member has no seat and no cluster here, but only these periods."""
+        if self.places:
+            self.unit = self.places[0].unit_id
         self.offers_notifications = turn.by_page and bool(turn.notifier_contacts)
         self.named_unit = self.named_item = 0
         """The id of the unit and the number of the item that the request names."""
@@ -171,10 +175,12 @@ class Facts:
         """The period that the request names, or else the one that was opened last."""
         if self.named_period:
             return choose_period(self.named_period, self._periods)
-        return latest_period(self.session, self.cluster)
+        return self._periods[0] if self.places else latest_period(self.session, self.cluster)
 
     @cached_property
     def _periods(self) -> list[Period]:
+        if self.places:
+            return [self.session.get_one(Period, x.period_id) for x in reversed(self.places)]
         return list_cluster_periods(self.session, self.cluster)
 
     @cached_property

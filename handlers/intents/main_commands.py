@@ -31,7 +31,7 @@ def check_own_sheet(turn: Turn) -> Screen:
 
 def _show_own_sheet(turn: Turn, route: str) -> Screen:
     """Show the unit's sheet. Between two periods, whoever may open the next is offered that."""
-    if not _is_in_cluster(turn):
+    if not (_is_in_cluster(turn) or _is_former_member(turn)):
         return show_home(turn)
     facts = Facts(turn)
     sheet_id = _choose_sheet(facts)
@@ -51,8 +51,10 @@ def _choose_sheet(facts: Facts) -> int | None:
     """Return the unit's latest sheet; once that is closed, another one that the unit still owes."""
     if facts.status and facts.status.editable:
         return facts.sheet
-    for duty in own_duties(facts.session, facts.turn.me, facts.turn.now):
-        if duty.kind is DutyKind.SHEET and duty.unit_id == facts.unit:
+    me = facts.turn.me
+    units = {facts.unit, *(seat.unit_id for seat in me.former)}
+    for duty in own_duties(facts.session, me, facts.turn.now):
+        if duty.kind is DutyKind.SHEET and duty.unit_id in units:
             return int(duty.ref)
     return facts.sheet
 
@@ -60,7 +62,7 @@ def _choose_sheet(facts: Facts) -> int | None:
 @on.slash_command(*advertised.RESULTS.names)
 def show_latest_results(turn: Turn) -> Screen:
     """Serve `/ketqua`: the latest count, or the ranking if there was no vote."""
-    if not _is_in_cluster(turn):
+    if not (_is_in_cluster(turn) or _is_former_member(turn)):
         return show_home(turn)
     facts = Facts(turn)
     target = facts.find_target("vote_results") or facts.find_target("ranking")
@@ -92,6 +94,10 @@ def propose_reminding(turn: Turn) -> Screen:
     else:
         return render_route(turn, pack("reminders.plan", facts.cluster))
     return confirmation.render_command(facts, command)
+
+
+def _is_former_member(turn: Turn) -> bool:
+    return bool(turn.person and turn.person.body and turn.person.body.places)
 
 
 def _is_in_cluster(turn: Turn) -> bool:

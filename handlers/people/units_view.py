@@ -6,7 +6,7 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import office_name
+from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import page_menu
@@ -25,6 +25,7 @@ from models.people.queries.members import MemberUnit
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import ClusterKind, Office, UnitChange
 from models.voting.queries.units.membership import MembershipEffects
+from models.year.queries.affected_periods import AffectedPeriod
 
 KEPT = "unit_request"
 CHANGES_SHOWN = 3
@@ -185,7 +186,7 @@ def render_preview(
     )
     args = ("units.change", cluster_id, request.fingerprint)
     confirm = button(t("✅ Make this change"), *args)
-    others = []
+    others = _offer_earlier_day(cluster_id, request, effects.periods, t)
     if effects.can_unrank:
         units = t.joined(effects.names[: len(request.leaving)])
         question = t("Is %(units)s still ranked, and considered for honours?", units=units)
@@ -223,7 +224,9 @@ def _list_notes(
         yield t("On buttons: %(name)s", name=request.short_name)
     if request.kind is ChangeKind.RENAME:
         yield t("Earlier minutes and signatures keep the old name.")
-    if request.leaving and not effects.stages:
+    periods = list(_list_period_notes(request, effects.names, effects.periods, t))
+    yield from periods
+    if request.leaving and not (effects.stages or periods):
         units = t.joined(effects.names[: len(request.leaving)])
         yield t("Nothing more is awaited from %(units)s.", units=units)
     if effects.stages:
@@ -232,12 +235,59 @@ def _list_notes(
         yield t("A locked score table keeps its ranks.")
     if effects.people:
         yield t("Representatives who lose their seats: %(count)s.", count=effects.people)
-    if request.founds_unit:
-        yield t("The new unit gets a sheet where self-scoring is still open.")
     if effects.shared:
         yield t("Membership of other clusters stays as it is.")
     if effects.voting:
         yield t("Open votes keep their rolls; a unit on a roll changes only after the vote.")
+
+
+def _list_period_notes(
+    request: UnitRequest, names: Sequence[str], periods: Sequence[AffectedPeriod], t: Translator
+) -> Iterator[Markup]:
+    """Say for which of these periods the leaving units and the new one are scored."""
+    if request.leaving:
+        units = t.joined(names[: len(request.leaving)])
+        kept = [period for period in periods if period.keeps_leaver(request.day)]
+        if kept:
+            yield t(
+                "%(periods)s: still scores %(units)s. Its representatives can submit, see the "
+                "result and object, but not vote.",
+                periods=_name_periods(kept, t),
+                units=units,
+            )
+        if dropped := [period for period in periods if period not in kept]:
+            yield t(
+                "%(periods)s: no longer awaits a sheet from %(units)s.",
+                periods=_name_periods(dropped, t),
+                units=units,
+            )
+    if request.founds_unit:
+        unit = request.short_name
+        joined = [period for period in periods if period.takes_newcomer(request.day)]
+        if missed := [period for period in periods if period not in joined]:
+            yield t(
+                "%(periods)s: does not score %(unit)s.", periods=_name_periods(missed, t), unit=unit
+            )
+        if joined:
+            yield t(
+                "%(periods)s: scores %(unit)s too.", periods=_name_periods(joined, t), unit=unit
+            )
+
+
+def _name_periods(periods: Sequence[AffectedPeriod], t: Translator) -> str:
+    return t.joined([period_name(period.code, period.year, t) for period in periods])
+
+
+def _offer_earlier_day(
+    cluster_id: int, request: UnitRequest, periods: Sequence[AffectedPeriod], t: Translator
+) -> list[Button]:
+    """Offer to take a unit that was only forgotten into the latest period that it would miss."""
+    missed = [x for x in periods if x.joining_deadline and not x.takes_newcomer(request.day)]
+    if request.kind is not ChangeKind.ADD or not missed:
+        return []
+    period = missed[-1]
+    label = t("Score it too: %(period)s", period=period_name(period.code, period.year, t))
+    return [button(label, "units.earlier", cluster_id, period.code.value, period.year)]
 
 
 def _name_offices(kind: ClusterKind, offices: Collection[str], t: Translator) -> str:
@@ -276,14 +326,19 @@ def ask_undo(change: UnitChange, t: Translator) -> Screen:
 
 
 def render_unit_change_letter(
-    cluster_name: str, change: UnitChange, t: Translator, kind: ClusterKind = ClusterKind.CUM
+    cluster_name: str,
+    change: UnitChange,
+    t: Translator,
+    kind: ClusterKind = ClusterKind.CUM,
+    periods: Sequence[AffectedPeriod] = (),
 ) -> Screen:
     """Tell the cluster's people of a change, or that it was taken back."""
     description = _describe_change(change, t)
     if change.undone_at:
         title = t("This change has been taken back:")
         return compose(Layout(title, context=cluster_name, body=description))
-    leaves = UnitRequest.from_json(change.request).leaving
+    request = UnitRequest.from_json(change.request)
+    scoring = _list_period_notes(request, change.names, periods, t)
     note = t("Representatives of a unit that ends need a new invitation to go on.")
     added = [edit["after"] for edit in change.edits if edit["before"] is None]
     gained = {x["office"] for x in added if "office" in x and x["unit_id"] == change.unit_id}
@@ -292,6 +347,6 @@ def render_unit_change_letter(
         Layout(
             t("The cluster's member units have changed"),
             context=cluster_name,
-            body=join_lines(description, *offices, note if leaves else ""),
+            body=join_lines(description, *offices, *scoring, note if request.leaving else ""),
         )
     )

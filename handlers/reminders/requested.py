@@ -189,7 +189,8 @@ def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup
     members = member_units(turn.session, cluster_id, turn.today)
     units = set(addressees.units or (unit.unit_id for unit in members))
     if addressees.things:
-        units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        owing = {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        units = owing.intersection(addressees.units or owing)
     people = [person for person in book.people if person.unit_id in units]
     unreached = units - {person.unit_id for person in people if person.has_notifications}
     ends = find_quiet_hours_ends(turn.session, [person.person_id for person in people], at)

@@ -1,7 +1,8 @@
 """Who somebody is, what they may do, and access to rows after a check of that right.
 
 A *seat* is a mandate that is valid today, with the offices that its unit holds today. People of
-outside bodies get no rights here: `models/scoring/access.py` opens their part to them.
+outside bodies and of former members get no rights here: `models/scoring/access.py` opens their part
+to them.
 
 A check about a year's meetings, votes, scores or papers names that year, and so also admits the
 outgoing head who still leads it. One without a year admits only who is in office today.
@@ -35,9 +36,11 @@ from models.people.tables import (
     ended_lately,
     has_account,
     identify_channel,
+    left_with_unit,
     not_followed,
     valid_on,
 )
+from models.people.visibility import KeptPlace, list_kept_places
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.shared.years import YearKind
 
@@ -64,6 +67,8 @@ class Seat:
     cluster_kind: ClusterKind = ClusterKind.CUM
     unit_name: str = field(default="", compare=False)
     year_kind: YearKind = YearKind.CALENDAR
+    places: tuple[KeptPlace, ...] = ()
+    """For a former member: the periods in which it still takes part, the oldest first."""
 
     def list_offices(self, year: int | None) -> frozenset[Office]:
         """Return the offices in which the unit acts for an emulation year; for None, today's."""
@@ -88,14 +93,21 @@ class Actor:
     outside: tuple[Seat, ...] = ()
     """Seats in outside bodies. They open only the part scored; all other checks use `seats`."""
     body: Seat | None = None
-    """The selected seat of `outside`; None while one of `seats` is selected."""
+    """The selected seat of `outside` or `former`; None while one of `seats` is selected."""
     item_by_item: bool = False
     """The person has chosen to be asked a sheet's items one after the other."""
+    former: tuple[Seat, ...] = ()
+    """Seats of units that have left. They count only in their periods: see `for_period`."""
 
     @property
     def everywhere(self) -> tuple[Seat, ...]:
-        """All seats, including those in outside bodies. For personal matters, never for rights."""
-        return (*self.seats, *self.outside)
+        """All seats, also the outside and former ones. For personal matters, never for rights."""
+        return (*self.seats, *self.outside, *self.former)
+
+    def for_period(self, period_id: int) -> "Actor":
+        """Return the actor with her former seats in that period among `seats`. Never for votes."""
+        kept = [seat for seat in self.former if any(x.period_id == period_id for x in seat.places)]
+        return replace(self, seats=(*kept, *self.seats)) if kept else self
 
 
 class Right(Enum):
@@ -215,6 +227,29 @@ _UNIT_NAME = (
     .correlate(Mandate)
     .scalar_subquery()
 )
+_PAST_MANDATE = aliased(Mandate)
+_HAS_LEFT = (
+    select_columns(_PAST_MANDATE.id)
+    .where(col(_PAST_MANDATE.person_id) == Person.id, left_with_unit(_PAST_MANDATE, TODAY))
+    .correlate(Person)
+    .exists()
+)
+_FORMER_SEATS = (
+    select_columns(
+        col(Mandate.id).label("mandate_id"),
+        Mandate.cluster_id,
+        col(Cluster.name).label("cluster_name"),
+        col(Cluster.short_name).label("cluster_short"),
+        col(Cluster.kind).label("cluster_kind"),
+        Cluster.year_kind,
+        _UNIT_NAME.label("unit_name"),
+        Mandate.unit_id,
+        Mandate.role,
+    )
+    .join(Cluster, col(Cluster.id) == Mandate.cluster_id)
+    .where(col(Mandate.person_id) == bindparam("person_id"), left_with_unit(Mandate, TODAY))
+    .order_by(col(Mandate.id))
+)
 _SEATS = (
     select_columns(
         Person.id,
@@ -223,6 +258,7 @@ _SEATS = (
         Person.loud,
         Person.item_by_item,
         Person.seat_id,
+        _HAS_LEFT.label("has_left"),
         col(Mandate.id).label("mandate_id"),
         Mandate.cluster_id,
         col(Cluster.name).label("cluster_name"),
@@ -290,12 +326,13 @@ def find_actor(session: Session, user_id: int, today: date) -> Actor | None:
     rows = fetch_prepared(
         session, _BY_ACCOUNT, channel=identify_channel(user_id), user_id=user_id, today=today
     )
-    return _actor(rows, today, user_id)
+    return _actor(session, rows, today, user_id)
 
 
 def load_person_as_actor(session: Session, person_id: int, today: date) -> Actor | None:
     """Load a person as an actor, for screens that are drawn without an update."""
-    return _actor(fetch_prepared(session, _BY_PERSON, person_id=person_id, today=today), today)
+    rows = fetch_prepared(session, _BY_PERSON, person_id=person_id, today=today)
+    return _actor(session, rows, today)
 
 
 def load_actor(session: Session, person_id: int, today: date) -> Actor:
@@ -315,31 +352,25 @@ def find_account(session: Session, user_id: int) -> Account | None:
     ).first()
 
 
-def _actor(rows: Sequence[Row[Any]], today: date, chat: int = 0) -> Actor | None:
+def _actor(session: Session, rows: Sequence[Row[Any]], today: date, chat: int = 0) -> Actor | None:
     """Build an actor from one row for each seat and office, or one row without a mandate."""
     if not rows:
         return None
     seats: dict[int, Seat] = {}
     for row in rows:
         if row.mandate_id is not None:
-            before = seats.get(row.mandate_id) or Seat(
-                row.mandate_id,
-                row.cluster_id,
-                row.cluster_name,
-                row.unit_id,
-                row.role,
-                cluster_short=row.cluster_short,
-                unit_name=row.unit_name or "",
-                cluster_kind=row.cluster_kind,
-                year_kind=row.year_kind,
-            )
+            before = seats.get(row.mandate_id) or _read_seat(row)
             seats[row.mandate_id] = _with_term(before, row, today)
     first = rows[0]
     member_seats = tuple(seat for seat in seats.values() if seat.role != Role.APPRAISER)
     outside = tuple(seat for seat in seats.values() if seat.role == Role.APPRAISER)
-    chosen = seats.get(first.seat_id) if first.seat_id else None
+    former = _list_former_seats(session, first.id, today) if first.has_left else ()
+    others = (*outside, *former)
+    chosen = next((x for x in (*member_seats, *others) if x.mandate_id == first.seat_id), None)
     at_hand = chosen if chosen in member_seats else next(iter(member_seats), None)
-    body = chosen if chosen in outside else None if member_seats else next(iter(outside), None)
+    body = chosen if chosen in others else None
+    if body is None and not member_seats:
+        body = next(iter(others), None)
     return Actor(
         first.id,
         first.name,
@@ -352,7 +383,34 @@ def _actor(rows: Sequence[Row[Any]], today: date, chat: int = 0) -> Actor | None
         outside=outside,
         body=body,
         item_by_item=first.item_by_item,
+        former=former,
     )
+
+
+def _read_seat(row: Row[Any]) -> Seat:
+    return Seat(
+        row.mandate_id,
+        row.cluster_id,
+        row.cluster_name,
+        row.unit_id,
+        row.role,
+        cluster_short=row.cluster_short,
+        unit_name=row.unit_name or "",
+        cluster_kind=row.cluster_kind,
+        year_kind=row.year_kind,
+    )
+
+
+def _list_former_seats(session: Session, person_id: int, today: date) -> tuple[Seat, ...]:
+    """List the person's seats in units that have left, and still take part in a period."""
+    rows = fetch_prepared(session, _FORMER_SEATS, person_id=person_id, today=today)
+    places = list_kept_places(session, [row.cluster_id for row in rows], today)
+    seats = []
+    for row in rows:
+        own = tuple(x for x in places if (x.cluster_id, x.unit_id) == (row.cluster_id, row.unit_id))
+        if own:
+            seats.append(replace(_read_seat(row), places=own))
+    return tuple(seats)
 
 
 def _with_term(seat: Seat, row: Row[Any], today: date) -> Seat:
@@ -423,8 +481,8 @@ def seat_in(me: Actor, cluster_id: int) -> Seat:
 
 def get_year_kind(me: Actor, cluster_id: int) -> YearKind:
     """Return the kind of year of a cluster in which the actor sits. Raises NotYourCluster."""
-    outside = (seat for seat in me.outside if seat.cluster_id == cluster_id)
-    return (next(outside, None) or seat_in(me, cluster_id)).year_kind
+    seats = (seat for seat in me.everywhere if seat.cluster_id == cluster_id)
+    return (next(seats, None) or seat_in(me, cluster_id)).year_kind
 
 
 def get_year_to_finish(me: Actor, cluster_id: int) -> int | None:

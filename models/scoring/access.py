@@ -55,6 +55,7 @@ from models.shared.tables import TODAY, inline, select_columns
 
 def period_for(session: Session, me: Actor, period_id: int, right: Right | None = None) -> Period:
     """Return the period if the actor has `right` in its cluster, or any seat if none is given."""
+    me = me.for_period(period_id)
     return _uncancelled(yearly_row_for(session, me, Period, period_id, right))
 
 
@@ -250,8 +251,10 @@ def forget_sheets(session: Session) -> None:
     session.info.pop("midyear", None)
 
 
-def _is_mine(me: Actor, open_sheet: OpenSheet) -> bool:
-    return speaks_for(me, open_sheet.period.cluster_id, open_sheet.sheet.unit_id)
+def is_own_sheet(me: Actor, open_sheet: OpenSheet) -> bool:
+    """Return whether the actor speaks for the sheet's unit, even if that has left since."""
+    period = open_sheet.period
+    return speaks_for(me.for_period(period.id), period.cluster_id, open_sheet.sheet.unit_id)
 
 
 def own_sheet(
@@ -259,7 +262,7 @@ def own_sheet(
 ) -> OpenSheet:
     """Return a sheet of a unit that the actor represents. Raises NotYourUnit."""
     open_sheet = _open(session, sheet_id, today, lock=lock)
-    if open_sheet is None or not _is_mine(me, open_sheet):
+    if open_sheet is None or not is_own_sheet(me, open_sheet):
         raise NotYourUnit
     return open_sheet
 
@@ -279,7 +282,7 @@ def any_sheet(session: Session, me: Actor, sheet_id: int, today: date) -> OpenSh
     open_sheet = _open(session, sheet_id, today)
     if open_sheet is None:
         raise NotYourCluster
-    seat_in(me, open_sheet.period.cluster_id)
+    seat_in(me.for_period(open_sheet.period.id), open_sheet.period.cluster_id)
     return open_sheet
 
 
@@ -344,7 +347,7 @@ def appraised_sheet(
     if open_sheet is None:
         raise NotYourCluster
     seat_in(me, open_sheet.period.cluster_id)
-    if _is_mine(me, open_sheet):
+    if is_own_sheet(me, open_sheet):
         raise OwnUnit
     if not build_reader(session, me, open_sheet.period, today).may_appraise(open_sheet.sheet):
         raise NotForYou
@@ -370,7 +373,7 @@ def proxy_sheet(
     if open_sheet is None:
         raise NotYourCluster
     require(me, open_sheet.period.cluster_id, Right.PREPARE, open_sheet.period.year)
-    if _is_mine(me, open_sheet):  # an office could otherwise backdate its own sheet
+    if is_own_sheet(me, open_sheet):  # an office could otherwise backdate its own sheet
         raise ProxyForOwnUnit
     if open_sheet.period.stage.is_fixed:
         raise WrongStage(open_sheet.period.stage)
@@ -401,8 +404,11 @@ def require_own_cross_task(
     """
     # Reread when locking: the task may have been deleted during the wait for the lock.
     task = session.get(CrossTask, task_id, with_for_update=lock, populate_existing=lock)
-    seats = [seat for seat in me.seats if task and _speaks_for(seat, task.rater_unit_id)]
-    if task is None or not seats:
+    if task is None:
+        raise NotYourTask
+    me = me.for_period(task.period_id)
+    seats = [seat for seat in me.seats if _speaks_for(seat, task.rater_unit_id)]
+    if not seats:
         raise NotYourTask
     open_sheet = any_sheet(session, me, task.sheet_id, today)
     if all(seat.cluster_id != open_sheet.period.cluster_id for seat in seats):

@@ -20,6 +20,7 @@ from models.people.tables import (
     OfficeTerm,
     PointsVisible,
     Role,
+    Unit,
     holds_office_on,
 )
 from models.scoring.rules import stages
@@ -117,10 +118,11 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
     """Build the actor's Reader for a period. Without an actor (a group chat) it sees nothing."""
     seats = tuple(
         replace(seat, offices=seat.list_offices(period.year))
-        for seat in (me.seats if me else ())
+        for seat in (me.for_period(period.id).seats if me else ())
         if seat.cluster_id == period.cluster_id
     )
     units = [seat.unit_id for seat in seats if seat.unit_id is not None]
+    members = [seat.unit_id for seat in seats if seat.unit_id is not None and not seat.places]
     cluster = session.get_one(Cluster, period.cluster_id)
     tasks = _fetch_for_units(session, _TASKS, period, units)
     crossing = session.get(CrossRound, period.id)
@@ -132,7 +134,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         peer_of=frozenset(task.sheet_id for task in tasks),
         owes_cross=any(task.submitted_at is None for task in tasks),
         appraises=any(has_right(s, Right.RUN) for s in seats)
-        or bool(_fetch_for_units(session, _NAMED, period, units)),
+        or bool(_fetch_for_units(session, _NAMED, period, members)),
         head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),
         # A member's representative is a competitor, so cannot also score for an outside body.
         charged=frozenset()
@@ -162,6 +164,9 @@ _HEADS = select_columns(OfficeTerm.unit_id).where(
     col(OfficeTerm.office) == Office.HEAD,
     holds_office_on(TODAY),
 )
+_HEADS_AND_PARTS = select_columns(Unit.id).where(
+    col(Unit.id).in_(_HEADS) | col(Unit.merged_into_id).in_(_HEADS)
+)
 
 
 def list_outside_body_items(session: Session, me: Actor, period: Period) -> frozenset[str]:
@@ -185,6 +190,6 @@ def _fetch_for_units(
 
 
 def _heads(session: Session, period: Period, today: date) -> frozenset[int]:
-    """Return the ids of the head's units, whose sheets the deputy appraises."""
-    rows = fetch_prepared(session, _HEADS, cluster_id=period.cluster_id, today=today)
-    return frozenset(row.unit_id for row in rows)
+    """Return the ids of the units whose sheets the deputy appraises: the head's, and its parts."""
+    rows = fetch_prepared(session, _HEADS_AND_PARTS, cluster_id=period.cluster_id, today=today)
+    return frozenset(row.id for row in rows)

@@ -7,7 +7,7 @@ import pytest
 from models.elections.rules.terms_of_office import is_term_due, usual_term
 from models.people.rules.year_head import find_year_head
 from models.people.tables import OfficeTerm
-from models.scoring.rules.periods import find_period_days
+from models.shared.period_days import find_period_days
 from models.shared.years import YearKind
 
 CALENDAR, SCHOOL = YearKind

@@ -24,7 +24,8 @@ from models.year.rules.review_deadlines import Milestone
 
 def read_period_state(turn: Turn, period: Period) -> PeriodState:
     """Return the period's present state, as its screens show it."""
-    return period_state(period, seat_in(turn.me, period.cluster_id).cluster_name, turn.now)
+    seat = seat_in(turn.me.for_period(period.id), period.cluster_id)
+    return period_state(period, seat.cluster_name, turn.now)
 
 
 def read_own_status(turn: Turn, sheet_id: int) -> SheetStatus:
@@ -36,7 +37,7 @@ def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """Show a page of a period's progress board; a wide page shows all units as a table."""
     period = access.period_for(turn.session, turn.me, period_id)
     state = load_board(turn.session, period, turn.me, turn.now, turn.today)
-    unit_id = find_own_unit(turn, period.cluster_id)
+    unit_id = find_own_unit(turn, period.cluster_id, period.id)
     links = _list_board_links(turn, period, state)
     screen = progress_board_view.render_board(state, page, turn.now, turn.t, unit_id, links)
     if not turn.by_page:
@@ -56,9 +57,9 @@ def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:
     return tuple(rows)
 
 
-def find_own_unit(turn: Turn, cluster_id: int) -> int | None:
-    """Return the id of the unit that the reader represents in a cluster."""
-    seats = (seat for seat in turn.me.seats if seat.cluster_id == cluster_id)
+def find_own_unit(turn: Turn, cluster_id: int, period_id: int = 0) -> int | None:
+    """Return the id of the unit that the reader represents in a cluster, or in its period."""
+    seats = (seat for seat in turn.me.for_period(period_id).seats if seat.cluster_id == cluster_id)
     return next((seat.unit_id for seat in seats if seat.unit_id is not None), None)
 
 

@@ -26,12 +26,16 @@ from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.rules.points import closes_at
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import joined_people, list_representatives, member_units
+from models.people.queries.members import (
+    list_review_speakers,
+    unit_names,
+)
 from models.scoring import access as scoring_access
 from models.scoring.actions import derived_periods
 from models.scoring.actions import period as act
 from models.scoring.queries.derived_periods import load_source_periods
 from models.scoring.queries.period import PeriodState, find_cancelled, periods_in
+from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.queries.progress_board import (
     find_sheet_id,
     latest_period,
@@ -40,9 +44,9 @@ from models.scoring.queries.progress_board import (
 )
 from models.scoring.queries.sheet_deadlines import accepted_until, sheet_closes_at, sheet_due
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
-from models.scoring.rules.periods import find_period_days
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import end_of_day, parse_moment
+from models.shared.period_days import find_period_days
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind
 from models.year.queries.calendar import planned_due
@@ -238,8 +242,11 @@ def preview_period(
     if criteria is None:
         raise NoCriteria(year)
     per_day, cap = act.late_terms(turn.session, cluster_id, criteria.year)
-    units = member_units(turn.session, cluster_id, turn.today)
-    people = list_representatives(turn.session, cluster_id, turn.today)
+    planned = PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=due_at)
+    units = list_period_units(turn.session, planned, turn.today)
+    names = unit_names(turn.session, units, turn.today)
+    people = list_review_speakers(turn.session, cluster_id, turn.today)
+    told = {x.person_id for x in people if x.reachable and x.unit_id in (None, *units)}
     joined = {person.unit_id for person in people if person.joined}
     plan = view.PeriodPlan(
         cluster_id=cluster_id,
@@ -253,8 +260,8 @@ def preview_period(
         late_cap=cap,
         criteria_title=format_table_title(criteria.title, turn.t),
         units=len(units),
-        people=len(joined_people(turn.session, cluster_id, turn.today)),
-        missing=tuple(unit.short_name for unit in units if unit.unit_id not in joined),
+        people=len(told),
+        missing=tuple(names[unit_id][1] for unit_id in units if unit_id not in joined),
         is_head=access.may(turn.me, cluster_id, Right.RUN, year),
     )
     warning = _warn_of_deadline(turn, plan, due_at, plan.closes_at)
@@ -348,7 +355,8 @@ def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int 
 
     Of several sheets it is the one that is due first.
     """
-    units = (seat.unit_id for seat in turn.me.seats if seat.cluster_id == period.cluster_id)
+    seats = turn.me.for_period(period.period_id).seats
+    units = (seat.unit_id for seat in seats if seat.cluster_id == period.cluster_id)
     sheet_ids = (
         find_sheet_id(turn.session, period.period_id, unit_id) for unit_id in units if unit_id
     )

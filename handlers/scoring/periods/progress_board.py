@@ -20,7 +20,7 @@ from handlers.scoring.sheets.submitting import submission_view
 from handlers.scoring.sheets.submitting.receipt_view import warn_of_papers
 from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
-from models.people.queries.members import list_representatives
+from models.people.queries.members import list_review_speakers
 from models.reports.queries.papers import list_papers
 from models.scoring import access
 from models.scoring.actions import period as act
@@ -60,7 +60,7 @@ def show_unit(turn: Turn, sheet_id: int) -> Screen:
     period = opened.period
     state = _load_board(turn, sheet.period_id)
     row = next(row for row in state.rows if row.sheet_id == sheet.id)
-    people = list_representatives(
+    people = list_review_speakers(
         turn.session, period.cluster_id, turn.today, unit_id=sheet.unit_id
     )
     undoable = can_undo_return(turn.session, sheet, period, turn.now)

@@ -21,7 +21,7 @@ from handlers.scoring.typed_points_view import say_unchanged
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.honours.queries.proposed import voted_honours
-from models.people.access import Actor, list_own_unit_ids, load_actor
+from models.people.access import Actor, load_actor
 from models.people.queries.seats import name_person
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -328,5 +328,5 @@ def write_correction_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
         request,
         name_actor(name_person(turn.session, request.confirmed_by), turn.t) if is_confirmed else "",
         turn.t,
-        is_own=opened.sheet.unit_id in list_own_unit_ids(turn.me, opened.period.cluster_id),
+        is_own=access.is_own_sheet(turn.me, opened),
     )

@@ -22,7 +22,6 @@ from handlers.turn import Turn
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
-from models.people.access import speaks_for
 from models.people.refusals import NotYourCluster
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -241,7 +240,7 @@ def write_objection_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     if reader.may_appraise(opened.sheet):
         return view.render_objection_letter(objection, turn.t)
-    is_own = speaks_for(turn.me, opened.period.cluster_id, opened.sheet.unit_id)
+    is_own = access.is_own_sheet(turn.me, opened)
     return view.render_questioned_letter(objection, turn.t) if is_own else None
 
 

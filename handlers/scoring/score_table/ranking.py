@@ -165,7 +165,7 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     is_head = leads_period(turn, period)
     pending = find_pending_vote(turn, period) if is_head else None
     steps = list_next_steps(state, turn.me, t, is_early=_is_early(turn, period), pending=pending)
-    unit_id = find_own_unit(turn, period.cluster_id)
+    unit_id = find_own_unit(turn, period.cluster_id, period_id)
     own = _find_own_row(turn, state)
     if is_head and not pending and (vote := _offer_due_vote(turn, period, state)):
         steps = (*steps[:1], (vote,), *steps[1:])
@@ -209,7 +209,7 @@ def _warn_of_own_request(turn: Turn, period: Period) -> tuple[Entry, ...]:
 
 def _find_own_row(turn: Turn, state: ScoreTable) -> TableRow | None:
     """Return the row of the reader's unit, if it has points to show."""
-    unit_id = find_own_unit(turn, state.period.cluster_id)
+    unit_id = find_own_unit(turn, state.period.cluster_id, state.period.period_id)
     rows = (row for row in state.rows if row.unit_id == unit_id and view.has_details(row, state))
     return next(rows, None)
 
@@ -277,7 +277,7 @@ def _list_unit_actions(turn: Turn, state: ScoreTable, row: TableRow) -> Rows:
 
 
 def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Screen:
-    is_own = row.unit_id == find_own_unit(turn, state.period.cluster_id)
+    is_own = row.unit_id == find_own_unit(turn, state.period.cluster_id, state.period.period_id)
     return unit_result_view.render_unit(
         state,
         row,

@@ -63,7 +63,8 @@ REVIEW_DAYS = (3, 1, 5)
 
 def load_period_state(turn: Turn, period: Period) -> PeriodState:
     """Return the present state of a period of one of the reader's clusters."""
-    cluster = people_access.load_own_cluster(turn.session, turn.me, period.cluster_id)
+    me = turn.me.for_period(period.id)
+    cluster = people_access.load_own_cluster(turn.session, me, period.cluster_id)
     return period_state(period, cluster.name, turn.now)
 
 
@@ -239,7 +240,7 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     if period.stage is not reached_stage or not _is_latest_step(period, params):
         return None
     state = load_period_state(turn, period)
-    own = people_access.list_own_unit_ids(turn.me, period.cluster_id)
+    own = people_access.list_own_unit_ids(turn.me.for_period(period.id), period.cluster_id)
     letter = render(state, turn.t)
     if params["step"] == "opened-table":
         until_count = takes_objections_until_count(turn.session, period, turn.now)

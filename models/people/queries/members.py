@@ -22,6 +22,7 @@ from models.people.tables import (
     UnitName,
     can_be_notified,
     holds_office_on,
+    speaks_in_review,
     valid_on,
 )
 from models.shared.tables import TODAY, fetch_prepared, select_columns
@@ -71,7 +72,7 @@ _NAMES = (
     )
     .order_by(col(UnitName.from_on))
 )
-_SPEAKERS = (
+_MANDATES = (
     select_columns(
         Mandate.id,
         Mandate.person_id,
@@ -85,10 +86,12 @@ _SPEAKERS = (
     )
     .join(Person, col(Person.id) == Mandate.person_id)
     .outerjoin(Account, col(Account.person_id) == Mandate.person_id)
-    .where(col(Mandate.cluster_id) == _CLUSTER, valid_on(Mandate, TODAY))
+    .where(col(Mandate.cluster_id) == _CLUSTER)
     .group_by(col(Mandate.id), col(Person.id))
     .order_by(col(Mandate.id))
 )
+_SPEAKERS = _MANDATES.where(valid_on(Mandate, TODAY))
+_REVIEW_SPEAKERS = _MANDATES.where(speaks_in_review(TODAY), col(Mandate.role) != Role.APPRAISER)
 _SPEAKERS_OF_ALL = _SPEAKERS.where(col(Mandate.role) != Role.APPRAISER)
 _SPEAKERS_OF_ONE = _SPEAKERS.where(col(Mandate.unit_id) == bindparam("unit_id", type_=Integer()))
 
@@ -145,6 +148,29 @@ def list_representatives(
         rows = fetch_prepared(session, _SPEAKERS if outside else _SPEAKERS_OF_ALL, **asked)
     else:
         rows = fetch_prepared(session, _SPEAKERS_OF_ONE, unit_id=unit_id, **asked)
+    return _read_speakers(rows)
+
+
+def list_review_speakers(
+    session: Session, cluster_id: int, today: date, *, unit_id: int | None = None
+) -> tuple[Speaker, ...]:
+    """List the representatives of a cluster or one unit, with those of units that left lately.
+
+    Such a unit may still take part in a review. A letter about any other one is never sent.
+    """
+    rows = fetch_prepared(session, _REVIEW_SPEAKERS, cluster_id=cluster_id, today=today)
+    return _read_speakers(row for row in rows if unit_id in (None, row.unit_id))
+
+
+def list_review_people(
+    session: Session, cluster_id: int, today: date, *, unit_id: int | None = None
+) -> list[int]:
+    """List the ids of the reachable people among `list_review_speakers`, each once."""
+    people = list_review_speakers(session, cluster_id, today, unit_id=unit_id)
+    return list(dict.fromkeys(speaker.person_id for speaker in people if speaker.reachable))
+
+
+def _read_speakers(rows: Iterable[Row[Any]]) -> tuple[Speaker, ...]:
     people = [_read_speaker(row) for row in rows]
     order = list(Role)
     return tuple(

@@ -184,7 +184,9 @@ def remind_units(
     units = members.intersection(addressees.units or members)
     if addressees.things or addressees.matter:
         book = load_snapshot(session, cluster_id, now)
-        units &= {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        owing = {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        # A unit that has left may still owe a sheet, but gets no announcements.
+        units = owing & units if text else owing.intersection(addressees.units or owing)
         by = Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY
         for person in book.people:
             if person.unit_id in units and not text:  # her words replace the standard ones

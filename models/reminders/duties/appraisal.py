@@ -5,14 +5,14 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Row
+from sqlalchemy import Row, func
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
 from models.criteria.rules.parts import items_under
 from models.criteria.tables import CriteriaSet
 from models.people.queries.members import joined_people
-from models.people.tables import Charge, Membership, Office, valid_on
+from models.people.tables import Charge, Membership, Office, Unit, left_lately, valid_on
 from models.reminders.duties.active_subjects import Survey
 from models.scoring.queries.outside_bodies import appraised_codes
 from models.scoring.rules.stages import Stage
@@ -34,6 +34,20 @@ from models.year.rules.review_deadlines import Milestone
 DAYS_TO_ANSWER = 2
 """Working days for answering a question or an explanation."""
 
+_SUCCESSOR = (
+    select_columns(Unit.merged_into_id)
+    .join(Membership, col(Membership.unit_id) == Unit.id)
+    .where(
+        col(Unit.id) == Sheet.unit_id,
+        col(Membership.cluster_id) == Period.cluster_id,
+        left_lately(TODAY),
+    )
+    .limit(1)
+    .correlate(Sheet, Period)
+    .scalar_subquery()
+)
+_OWNER = func.coalesce(_SUCCESSOR, Sheet.unit_id).label("owner_id")
+"""A sheet's unit, or the one into which that has merged. It does not appraise the sheet."""
 _UNTOLD = (
     select_columns(
         Period.id,
@@ -44,6 +58,7 @@ _UNTOLD = (
         Period.criteria_set_id,
         col(Sheet.id).label("sheet_id"),
         Sheet.unit_id,
+        _OWNER,
     )
     .join(Sheet, col(Sheet.period_id) == Period.id)
     .where(
@@ -100,6 +115,7 @@ _WAITING = (
         Period.review_due_at,
         col(Period.id).label("period_id"),
         Sheet.unit_id,
+        _OWNER,
         col(Appraisal.unit_id).label("judge"),
         _JUDGES.label("judges"),
     )
@@ -127,7 +143,7 @@ def list_duties(
     today = local_date(now)
     appraises = survey.concerns(Office.HEAD, Office.DEPUTY) or has.appointment or has.charge
     untold = (
-        fetch_prepared(session, _UNTOLD, clusters=cluster_ids)
+        fetch_prepared(session, _UNTOLD, clusters=cluster_ids, today=today)
         if has.appraisal and appraises
         else ()
     )
@@ -211,7 +227,7 @@ def _to_appraise(
             named[row.period_id].add(row.unit_id)
     counts: dict[tuple[int, int], int] = defaultdict(int)
     for row in rows:
-        whole = {*offices.judges(row.cluster_id, row.year, row.unit_id), *named[row.id]}
+        whole = {*offices.judges(row.cluster_id, row.year, row.owner_id), *named[row.id]}
         for judge in (*(whole if bodies.leave_something(row) else ()), *bodies.owing(row)):
             if judge != row.unit_id:
                 counts[row.id, judge] += 1
@@ -260,11 +276,11 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
     there = row.judges or (row.period_id, row.judge) in bodies.known
     if row.kind == ExchangeKind.EXPLANATION and there:
         return (row.judge,)
-    is_hers = row.kind == ExchangeKind.OBJECTION and offices.is_head(row.cluster_id, row.unit_id)
+    is_hers = row.kind == ExchangeKind.OBJECTION and offices.is_head(row.cluster_id, row.owner_id)
     today = local_date(survey.now)
     judges = [
         unit_id
-        for unit_id in offices.judges(row.cluster_id, row.year, row.unit_id)
+        for unit_id in offices.judges(row.cluster_id, row.year, row.owner_id)
         if not is_hers or joined_people(survey.session, row.cluster_id, today, unit_id=unit_id)
     ]
     # Without a deputy who has joined, the head's points are left to the units that she appointed.
@@ -274,7 +290,7 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
         if named.period_id == row.period_id and named.unit_id != row.unit_id
     ]
     # With none of these either, it falls to her to appoint one.
-    return judges or ([row.unit_id] if is_hers else [])
+    return judges or ([row.owner_id] if is_hers else [])
 
 
 def _answer(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:

@@ -19,7 +19,7 @@ from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import ASKED_AFTER, list_responsible_heads
 from models.scoring.queries.period import is_self_scored
 from models.scoring.queries.sheet_deadlines import accepted_until
-from models.scoring.rules.periods import A_WEEK, find_period_days, usual_due
+from models.scoring.rules.periods import A_WEEK, usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_CANCELLED,
@@ -35,6 +35,7 @@ from models.scoring.tables import (
 )
 from models.shared.dates import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
+from models.shared.period_days import find_period_days
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import PERIOD_OF, StepState, YearCalendar

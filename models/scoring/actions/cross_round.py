@@ -9,7 +9,7 @@ from sqlmodel import Session, select
 from models.people.access import Actor, Right
 from models.people.actions.features import set_features
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people
+from models.people.queries.members import list_review_people
 from models.people.refusals import NotYourCluster
 from models.people.rules.features import Feature
 from models.scoring import access
@@ -122,7 +122,7 @@ def map_sheet_ids(session: Session, period: Period) -> dict[int, int]:
 
 def list_unit_people(session: Session, period: Period, unit_id: int, now: datetime) -> list[int]:
     """List the ids of the people who have joined for a unit."""
-    return joined_people(session, period.cluster_id, local_date(now), unit_id=unit_id)
+    return list_review_people(session, period.cluster_id, local_date(now), unit_id=unit_id)
 
 
 def move_round(

@@ -15,10 +15,10 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.people.queries.members import member_units
 from models.scoring.actions.period_helpers import log_change
 from models.scoring.queries.derived_periods import PeriodParts, load_source_periods
 from models.scoring.queries.period import find_period
+from models.scoring.queries.period_units import list_period_units
 from models.scoring.queries.progress_board import period_sheets
 from models.scoring.refusals import PeriodExists, PeriodNotInTable, PeriodsNotAgreed
 from models.scoring.rules.stages import Stage
@@ -61,8 +61,8 @@ def add_up(
     )
     session.add(period)
     session.flush()  # the sheets need the period's id
-    for unit in member_units(session, cluster_id, local_date(now)):
-        _sheet(session, me, period, unit.unit_id, parts, now)
+    for unit_id in list_period_units(session, period, local_date(now)):
+        _sheet(session, me, period, unit_id, parts, now)
     session.flush()  # their points are added up from what is stored
     sheets = period_sheets(session, period)
     for sheet in sheets.handed_in:

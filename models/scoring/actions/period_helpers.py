@@ -9,7 +9,11 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, list_representatives, office_people
+from models.people.queries.members import (
+    list_review_people,
+    list_review_speakers,
+    office_people,
+)
 from models.scoring.access import OpenSheet
 from models.scoring.queries.progress_board import sheets_in
 from models.scoring.refusals import WrongStage
@@ -38,7 +42,7 @@ def list_recipients(
 ) -> list[int]:
     """List the ids of the people who have joined for these units, without the actor."""
     units = set(unit_ids)
-    everybody = list_representatives(session, period.cluster_id, local_date(now))
+    everybody = list_review_speakers(session, period.cluster_id, local_date(now))
     people = {
         speaker.person_id for speaker in everybody if speaker.joined and speaker.unit_id in units
     }
@@ -49,7 +53,7 @@ def list_sheet_people(session: Session, open_sheet: OpenSheet, now: datetime) ->
     """List the ids of the people who have joined for the sheet's unit."""
     cluster_id = open_sheet.period.cluster_id
     unit_id = open_sheet.sheet.unit_id
-    return joined_people(session, cluster_id, local_date(now), unit_id=unit_id)
+    return list_review_people(session, cluster_id, local_date(now), unit_id=unit_id)
 
 
 def log_change(

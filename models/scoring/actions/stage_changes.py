@@ -16,7 +16,7 @@ from models.people.outbox import (
     recheck_reminders,
 )
 from models.people.queries.members import (
-    joined_people,
+    list_review_people,
     map_unit_codes,
 )
 from models.people.rules.consent import ConsentState
@@ -352,7 +352,7 @@ def file_request(session: Session, me: Actor, period: Period, request: Reopening
     session.flush()  # the letter's key needs the id
     ask_consent(session, describe_request(session, me, period, request), request.at)
     _note(session, me, period, "asked-reopening", request.at, why=request.why)
-    people = joined_people(session, period.cluster_id, local_date(request.at))
+    people = list_review_people(session, period.cluster_id, local_date(request.at))
     enqueue_letters(session, request.at, "reopening", str(request.id), people, period=period.id)
     _mark(session, period, me)
 
@@ -497,7 +497,7 @@ def _moved(
 ) -> None:
     """Log a change of stage, notify everybody else, and update screens and reminders."""
     _note(session, me, period, verb, now, why, **new)
-    joined = joined_people(session, period.cluster_id, local_date(now))
+    joined = list_review_people(session, period.cluster_id, local_date(now))
     others = [person for person in joined if me is None or person != me.person_id]
     people = [person for person in others if person not in informed]
     key = f"{verb}:{period.id}:{period.version}"

@@ -15,7 +15,7 @@ from models.criteria.rules.answers import Answer, from_json
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.settings import Layer
 from models.people.access import Actor
-from models.people.queries.members import joined_people
+from models.people.queries.members import list_review_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Person
 from models.scoring import access
@@ -339,7 +339,7 @@ def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     today = local_date(now)
     open_sheet = access.require_sheet_to_judge(session, me, sheet_id, today)
     view = load_appraisal_view(session, me, open_sheet, now)
-    people = joined_people(
+    people = list_review_people(
         session, open_sheet.period.cluster_id, today, unit_id=open_sheet.sheet.unit_id
     )
     return replace(view, unreachable=not people)

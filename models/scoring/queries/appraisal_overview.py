@@ -11,7 +11,13 @@ from sqlalchemy import Row
 from sqlmodel import Session, col
 
 from models.people.access import Actor, Right, has_right
-from models.people.queries.members import MemberUnit, list_representatives, member_units, unit_names
+from models.people.queries.members import (
+    MemberUnit,
+    list_representatives,
+    list_review_speakers,
+    member_units,
+    unit_names,
+)
 from models.people.tables import Cluster, Office
 from models.scoring.access import OpenSheet
 from models.scoring.queries.appraisal import (
@@ -144,7 +150,7 @@ def load_appraisal_overview(
         )
         for sheet in sheets
     )
-    people = list_representatives(session, period.cluster_id, today)
+    people = list_review_speakers(session, period.cluster_id, today)
     reached = {speaker.unit_id for speaker in people if speaker.reachable}
     rows = tuple(replace(row, unreachable=row.unit_id not in reached) for row in rows)
     cluster = session.get_one(Cluster, period.cluster_id)

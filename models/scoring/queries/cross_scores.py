@@ -24,7 +24,7 @@ from models.scoring.rules.cross_assignment import asked_of_peers
 from models.scoring.rules.final_points import needs_comment
 from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import CrossRound, CrossScore, CrossTask, Period, SheetState
+from models.scoring.tables import CrossRound, CrossScore, CrossTask, Period, Sheet, SheetState
 from models.shared.points import ZERO
 from models.shared.refusals import UnknownButton
 from models.shared.tables import fetch_prepared, select_columns
@@ -240,11 +240,12 @@ def my_tasks(
     session: Session, me: Actor, period: Period, now: datetime, today: date
 ) -> tuple[TaskView, ...]:
     """Load the cross-scoring tasks of the actor's units in a period, in assignment order."""
+    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
     query = (
         select_columns(CrossTask.id)
         .where(
             col(CrossTask.period_id) == period.id,
-            col(CrossTask.rater_unit_id).in_(list_own_unit_ids(me, period.cluster_id)),
+            col(CrossTask.rater_unit_id).in_(own),
         )
         .order_by(col(CrossTask.id))
     )
@@ -268,7 +269,8 @@ def find_own_cross_task(
     session: Session, me: Actor, sheet_id: int, now: datetime, today: date
 ) -> TaskView | None:
     """Load the task of one of the actor's units to cross-score this sheet, if there is one."""
-    units = [seat.unit_id for seat in me.seats if seat.unit_id is not None]
+    seats = me.for_period(session.get_one(Sheet, sheet_id).period_id).seats
+    units = [seat.unit_id for seat in seats if seat.unit_id is not None]
     query = select_columns(CrossTask.id).where(
         col(CrossTask.sheet_id) == sheet_id, col(CrossTask.rater_unit_id).in_(units)
     )

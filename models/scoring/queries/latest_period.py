@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col
 
-from models.people.tables import Mandate, has_account, valid_on
+from models.people.tables import Mandate, has_account, speaks_in_review
 from models.scoring.queries.progress_board import CLUSTER_PERIODS
 from models.scoring.queries.sheet_deadlines import is_sheet_closed
 from models.scoring.tables import NOT_EXCUSED, Period, ProxySheet, Sheet, SheetState
@@ -17,7 +17,7 @@ _JOINED = select_columns(Mandate.id).where(
     col(Mandate.cluster_id) == Period.cluster_id,
     col(Mandate.unit_id) == Sheet.unit_id,
     has_account(Mandate.person_id),
-    valid_on(Mandate, TODAY),
+    speaks_in_review(TODAY),
 )
 _BY_PROXY = select_columns(ProxySheet.sheet_id).where(col(ProxySheet.sheet_id) == Sheet.id)
 _SHEETS = (

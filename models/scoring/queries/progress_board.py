@@ -25,7 +25,7 @@ from models.people.tables import (
     Target,
     can_be_notified,
     has_account,
-    valid_on,
+    speaks_in_review,
 )
 from models.scoring.access import list_entries
 from models.scoring.queries.period import PeriodState, list_opened_codes, period_state
@@ -130,7 +130,8 @@ def load_board(
     """Load the progress board as the actor may see it; without one (a group), without points."""
     cluster = session.get_one(Cluster, period.cluster_id)
     state = period_state(period, cluster.name, now)
-    seats = [seat for seat in me.seats if seat.cluster_id == period.cluster_id] if me else []
+    held = me.for_period(period.id).seats if me else ()
+    seats = [seat for seat in held if seat.cluster_id == period.cluster_id]
     reader = build_reader(session, me, period, today)
     sheets = sheets_in(session, period)
     names = unit_names(session, [sheet.unit_id for sheet in sheets], today)
@@ -204,7 +205,7 @@ _JOINED = select_columns(Mandate.unit_id).where(
     has_account(Mandate.person_id),
     col(Mandate.cluster_id) == bindparam("cluster"),
     col(Mandate.unit_id).is_not(None),
-    valid_on(Mandate, TODAY),
+    speaks_in_review(TODAY),
 )
 _REACHED = _JOINED.where(can_be_notified(Mandate.person_id))
 

@@ -6,7 +6,8 @@ from enum import StrEnum
 
 from sqlmodel import Session
 
-from models.people.queries.members import member_units
+from models.people.queries.members import member_units, unit_names
+from models.scoring.queries.period_units import list_period_units
 from models.scoring.queries.progress_board import sheets_in
 from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_closes_at
 from models.scoring.refusals import WrongStage
@@ -55,13 +56,17 @@ def list_limits(session: Session, period: Period, timer: Timer, now: datetime) -
     if period.stage not in STAGES_OF[timer]:
         raise WrongStage(period.stage)
     sheets = {sheet.unit_id: sheet for sheet in sheets_in(session, period)}
+    today = local_date(now)
+    members = [unit.unit_id for unit in member_units(session, period.cluster_id, today)]
+    units = list(dict.fromkeys([*list_period_units(session, period, today), *members]))
+    names = unit_names(session, units, today)
     limits = []
-    for unit in member_units(session, period.cluster_id, local_date(now)):
-        sheet = sheets.get(unit.unit_id)
+    for unit_id in units:
+        sheet = sheets.get(unit_id)
         until = _find_limit(period, sheet, timer, now)
         if until is not None and now <= until:
             is_returned = sheet is not None and sheet.state == SheetState.RETURNED
-            limits.append(UnitLimit(unit.unit_id, unit.short_name, until, is_returned))
+            limits.append(UnitLimit(unit_id, names[unit_id][1], until, is_returned))
     return limits
 
 

@@ -1,34 +1,14 @@
-"""The dates that a period covers, and its usual deadline."""
+"""The usual deadline of a period, and when to remind of it."""
 
-from calendar import monthrange
 from datetime import date, datetime, timedelta
 
 from models.shared.dates import days_between, end_of_day, working_day_from
+from models.shared.period_days import find_period_days
 from models.shared.years import YearKind
 
 _DAYS_TO_SCORE = {"Q": 10, "T": 5}
 """The usual number of days for self-scoring after a quarter and after a month."""
 A_WEEK = timedelta(days=7)
-
-
-def find_period_days(
-    code: str, year: int, year_kind: YearKind = YearKind.CALENDAR
-) -> tuple[date, date]:
-    """Return the first and last day of a quarter (Q1), month (T1), half (SK6) or year (TK).
-
-    Quarters and months are the calendar's, and belong to the year in which they end. Not for weeks,
-    which have no dates: schools count them from the start of their own year.
-    """
-    if code == "SK6":
-        return year_kind.first_day(year), year_kind.end_of_month(year, 6)
-    if not code[1:].isdigit():
-        return year_kind.span(year)
-
-    months = 3 if code.startswith("Q") else 1
-    last = int(code[1:]) * months
-    if date(year, last, 1) < year_kind.first_day(year):
-        year += 1
-    return date(year, last - months + 1, 1), date(year, last, monthrange(year, last)[1])
 
 
 def usual_due(code: str, year: int, year_kind: YearKind = YearKind.CALENDAR) -> datetime:

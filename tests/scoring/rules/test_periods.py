@@ -4,8 +4,9 @@ from datetime import date
 
 import pytest
 
-from models.scoring.rules.periods import find_period_days, usual_due
+from models.scoring.rules.periods import usual_due
 from models.shared.dates import local_date
+from models.shared.period_days import find_period_days
 
 
 @pytest.mark.parametrize(

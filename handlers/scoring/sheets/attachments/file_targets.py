@@ -25,15 +25,22 @@ def find_unit_sheet(turn: Turn, about: str) -> int | None:
 
 
 def _list_candidates(turn: Turn, about: str) -> list[int]:
-    seat = turn.seat
     sheet_on_screen = read_topic_id(about, sheet_topic)
-    period = latest_period(turn.session, seat.cluster_id) if seat.unit_id else None
-    newest = find_sheet_id(turn.session, period.id, seat.unit_id or 0) if period else None
-    return [sheet_id for sheet_id in (sheet_on_screen, newest) if sheet_id is not None]
+    kept = (seat.places[-1].sheet_id for seat in turn.me.former)
+    candidates = (sheet_on_screen, _find_newest_sheet(turn), *kept)
+    return [sheet_id for sheet_id in candidates if sheet_id is not None]
+
+
+def _find_newest_sheet(turn: Turn) -> int | None:
+    seat = turn.me.seat
+    if seat is None or seat.unit_id is None:
+        return None
+    period = latest_period(turn.session, seat.cluster_id)
+    return find_sheet_id(turn.session, period.id, seat.unit_id) if period else None
 
 
 def _load_own_sheets(turn: Turn, about: str) -> Iterator[SheetView]:
-    for sheet_id in _list_candidates(turn, about) if turn.me.seat else ():
+    for sheet_id in _list_candidates(turn, about):
         try:
             sheet = load_sheet(turn, sheet_id)
         except Refusal:  # the sheet is not the person's

@@ -5,7 +5,6 @@ from handlers.route import pack
 from handlers.scoring.sheets.attachments import papers_view as view
 from handlers.screen import File, Screen
 from handlers.turn import Turn
-from models.people.access import speaks_for
 from models.people.refusals import NotForYou
 from models.reports.queries.papers import PaperPlace, PaperState, SheetPaper, list_papers
 from models.scoring import access
@@ -32,7 +31,7 @@ def _load_files(turn: Turn, sheet_id: int) -> tuple[OpenSheet, list[SheetFile]]:
 
 
 def _is_own(turn: Turn, opened: OpenSheet) -> bool:
-    return speaks_for(turn.me, opened.period.cluster_id, opened.sheet.unit_id)
+    return access.is_own_sheet(turn.me, opened)
 
 
 def _list_attachable(turn: Turn, sheet: SheetView) -> dict[int, SheetPaper]:

@@ -23,14 +23,14 @@ from handlers.scoring.sheets.on_behalf import proxy
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness
 from handlers.turn import Turn
-from models.people.access import Right, has_right, list_own_unit_ids, speaks_for
-from models.people.queries.members import member_units
+from models.people.access import Right, has_right, list_own_unit_ids
+from models.people.queries.members import unit_names
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets.proxy import enter_sheet
 from models.scoring.actions.sheets.sheet import Wanted, apply_workbook
 from models.scoring.actions.sheets.sheet_files import attach_files
-from models.scoring.queries.progress_board import find_sheet_id
+from models.scoring.queries.progress_board import find_sheet_id, sheets_in
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import NoSelfScores, NoWorkbookChanges, OldWorkbook
 from models.scoring.rules.filled_table import FilledTable
@@ -72,17 +72,14 @@ class Outcome:
 
 def name_fillable_sheets(turn: Turn, period: Period) -> dict[int, str]:
     """Name by their ids the sheets of the person's units; for an organiser, those of all units."""
-    own = list_own_unit_ids(turn.me, period.cluster_id)
+    own = list_own_unit_ids(turn.me.for_period(period.id), period.cluster_id)
     is_organiser = any(
         seat.cluster_id == period.cluster_id and has_right(seat, Right.PREPARE, period.year)
         for seat in turn.me.seats
     )
-    return {
-        sheet_id: unit.short_name
-        for unit in member_units(turn.session, period.cluster_id, turn.today)
-        if (is_organiser or unit.unit_id in own)
-        and (sheet_id := find_sheet_id(turn.session, period.id, unit.unit_id))
-    }
+    sheets = [x for x in sheets_in(turn.session, period) if is_organiser or x.unit_id in own]
+    names = unit_names(turn.session, [sheet.unit_id for sheet in sheets], turn.today)
+    return {sheet.id: names[sheet.unit_id][1] for sheet in sheets}
 
 
 def read_upload(turn: Turn, period: Period) -> BatchFile | None:
@@ -131,7 +128,7 @@ def open_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
 
 def is_own_sheet(turn: Turn, opened: OpenSheet) -> bool:
     """Say whether the person represents the sheet's unit."""
-    return speaks_for(turn.me, opened.period.cluster_id, opened.sheet.unit_id)
+    return access.is_own_sheet(turn.me, opened)
 
 
 def plan_batch(turn: Turn, files: Sequence[BatchFile]) -> list[Outcome]:

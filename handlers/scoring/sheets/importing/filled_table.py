@@ -20,8 +20,9 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable
-from models.people.access import seat_in
-from models.people.queries.members import MemberUnit, list_year_heads, member_units
+from models.people.queries.members import MemberUnit, list_year_heads, member_units, unit_names
+from models.people.tables import Cluster
+from models.people.visibility import list_kept_places
 from models.scoring.queries.sheets.preview import preview_points
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import NotOurWorkbook
@@ -92,12 +93,19 @@ def list_named_units(
 ) -> list[MemberUnit]:
     """List the units whose sheet the uploaded table may be, by its heading, name and caption."""
     upload = turn.require_upload()
-    units = member_units(turn.session, cluster_id, turn.today)
+    session = turn.session
+    members = [unit.unit_id for unit in member_units(session, cluster_id, turn.today)]
+    leavers = [place.unit_id for place in list_kept_places(session, [cluster_id], turn.today)]
+    names = unit_names(session, [*members, *leavers], turn.today)
+    units = [
+        MemberUnit(unit_id, *names[unit_id], frozenset())
+        for unit_id in dict.fromkeys([*members, *leavers])
+    ]
     owners = list_file_owners(
         read_heading(filled),
         [upload.name, upload.caption],
         {unit.unit_id: (unit.name, unit.short_name) for unit in units},
-        seat_in(turn.me, cluster_id).cluster_name,
-        heads=list_year_heads(turn.session, cluster_id, year, turn.today),
+        session.get_one(Cluster, cluster_id).name,
+        heads=list_year_heads(session, cluster_id, year, turn.today),
     )
     return [unit for unit in units if unit.unit_id in owners]

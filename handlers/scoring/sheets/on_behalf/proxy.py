@@ -25,7 +25,7 @@ from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft, split_type
 from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
-from models.people.access import Right, seat_in, speaks_for
+from models.people.access import Right, seat_in
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import proxy as act
@@ -320,7 +320,7 @@ def return_to_proxy_sheet(turn: Turn, sheet_id: int) -> Screen:
 
 def _open_for_letter(turn: Turn, params: Mapping[str, Any]) -> tuple[OpenSheet, bool]:
     opened = access.readable_sheet(turn.session, turn.me, params["sheet"], turn.today)
-    return opened, speaks_for(turn.me, opened.period.cluster_id, opened.sheet.unit_id)
+    return opened, access.is_own_sheet(turn.me, opened)
 
 
 @on.letter("proxy-entered")

@@ -14,7 +14,12 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, member_units, office_people
+from models.people.queries.members import (
+    joined_people,
+    list_review_people,
+    member_units,
+    office_people,
+)
 from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
 from models.scoring import access
@@ -127,7 +132,7 @@ def needs_approval(
     it favours the unit of the head who makes it.
     """
     period = opened.period
-    own = list_own_unit_ids(me, period.cluster_id)
+    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
     is_head = may(me, period.cluster_id, Right.RUN, period.year)
     return (
         period.stage.is_fixed
@@ -167,7 +172,7 @@ def find_represented_unit(me: Actor, period: Period) -> int:
 
     Raises NotYourCluster for observers and strangers.
     """
-    for seat in (me.seat, *me.seats):
+    for seat in (me.seat, *me.for_period(period.id).seats):
         if seat is None or seat.cluster_id != period.cluster_id:
             continue
         if seat.role != Role.OBSERVER and seat.unit_id:
@@ -566,7 +571,7 @@ def answer_objection(
     objection.answered_at = now
     verb = audit_verbs.OBJECTION_ACCEPTED if accepted else audit_verbs.OBJECTION_DECLINED
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
-    people = joined_people(
+    people = list_review_people(
         session, open_sheet.period.cluster_id, local_date(now), unit_id=objection.unit_id
     )
     key = f"{objection.id}:{open_sheet.period.version}:{verb}"  # an annulled vote asks it again
@@ -630,7 +635,7 @@ def lift_ineligibility(
     NotYourCluster, OwnUnit, WrongStage, NoSuchGround, ReasonNeeded, TextTooLong.
     """
     period = access.lock_unagreed_period(session, me, period_id)
-    if any(seat.unit_id == unit_id for seat in me.seats):
+    if any(seat.unit_id == unit_id for seat in me.for_period(period_id).seats):
         raise OwnUnit
     row = find_active_ineligibility(session, period_id, unit_id, ground)
     if row is None:

@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right, cluster_for
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.members import Speaker, list_representatives
+from models.people.queries.members import Speaker, list_review_speakers
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
@@ -47,7 +47,7 @@ def find_approver(
     unit_id = open_sheet.sheet.unit_id
     if not session.get_one(Cluster, cluster_id).leaders_approve:
         return None
-    people = list_representatives(session, cluster_id, local_date(now), unit_id=unit_id)
+    people = list_review_speakers(session, cluster_id, local_date(now), unit_id=unit_id)
     leaders = [speaker for speaker in people if speaker.role == Role.LEADER and speaker.reachable]
     if not leaders or me.person_id in {leader.person_id for leader in leaders}:
         return None
@@ -95,7 +95,7 @@ def return_sheet_to_officers(
     NotForYou, NotAwaitingApproval, ReasonNeeded, TextTooLong.
     """
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
-    people = list_representatives(
+    people = list_review_speakers(
         session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id
     )
     if me.person_id not in {person.person_id for person in people if person.role == Role.LEADER}:

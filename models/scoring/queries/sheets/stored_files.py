@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, speaks_for
+from models.people.access import Actor
 from models.scoring import access
 from models.scoring.queries.cross_scores import find_own_cross_task
 from models.scoring.queries.sheets.proxy import select_handed_in
@@ -26,7 +26,7 @@ def may_see_file(session: Session, me: Actor, sha256: str, now: datetime) -> boo
         with suppress(Refusal):
             if _may_see_evidence(session, me, piece, now):
                 return True
-    clusters = col(Period.cluster_id).in_([seat.cluster_id for seat in me.seats])
+    clusters = col(Period.cluster_id).in_([seat.cluster_id for seat in me.everywhere])
     sheets = select(Sheet.id).join(Period, col(Period.id) == Sheet.period_id).where(clusters)
     files = select(SheetFile).where(
         col(SheetFile.sheet_id).in_(sheets),
@@ -43,7 +43,7 @@ def may_see_file(session: Session, me: Actor, sha256: str, now: datetime) -> boo
 def _may_see_evidence(session: Session, me: Actor, piece: Evidence, now: datetime) -> bool:
     today = local_date(now)
     open_sheet = access.load_sheet_for_evidence(session, me, piece.sheet_id, today)
-    if speaks_for(me, open_sheet.period.cluster_id, open_sheet.sheet.unit_id):
+    if access.is_own_sheet(me, open_sheet):
         return True
     if open_sheet.entry and not piece.later:  # it belongs to the unit's draft, not to the entry
         return False
@@ -57,7 +57,7 @@ def _may_see_evidence(session: Session, me: Actor, piece: Evidence, now: datetim
 def _may_see_sheet_file(session: Session, me: Actor, file: SheetFile, now: datetime) -> bool:
     today = local_date(now)
     open_sheet = access.readable_sheet(session, me, file.sheet_id, today)
-    if speaks_for(me, open_sheet.period.cluster_id, open_sheet.sheet.unit_id):
+    if access.is_own_sheet(me, open_sheet):
         return True
     reader = build_reader(session, me, open_sheet.period, today)
     return reader.sees_evidence(open_sheet.sheet) and bool(

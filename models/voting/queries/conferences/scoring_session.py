@@ -30,7 +30,7 @@ def find_scoring_meeting(session: Session, period: Period, now: datetime) -> Mee
 
 def is_in_scoring_session(session: Session, me: Actor, period: Period, now: datetime) -> bool:
     """Tell whether the actor's unit is agreeing these scores now: at a meeting, or by a vote."""
-    own = list_own_unit_ids(me, period.cluster_id)
+    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
     if period.stage is not Stage.REVIEW or not own:
         return False
 
@@ -44,7 +44,8 @@ def is_in_scoring_session(session: Session, me: Actor, period: Period, now: date
 
 def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bool:
     """Tell whether the actor's unit can object now: in time, or in the session."""
-    if period.stage is not Stage.REVIEW or not list_own_unit_ids(me, period.cluster_id):
+    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
+    if period.stage is not Stage.REVIEW or not own:
         return False
     is_in_time = period.review_due_at is None or now <= period.review_due_at
     return is_in_time or is_in_scoring_session(session, me, period, now)

@@ -41,6 +41,7 @@ from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.refusals import UnitIsVoting
 from models.voting.tables import Elector, Motion, MotionState
+from models.year.queries.affected_periods import AffectedPeriod, list_affected_periods
 
 _DAY = timedelta(days=1)
 _FARTHEST = timedelta(days=366)
@@ -62,6 +63,8 @@ class MembershipEffects:
     """A vote is open in the cluster."""
     stages: frozenset[Stage] = frozenset()
     """The stages of the recent score tables in which a leaving unit has a place."""
+    periods: tuple[AffectedPeriod, ...] = ()
+    """The periods that are under way or next."""
 
     @property
     def can_unrank(self) -> bool:
@@ -113,6 +116,7 @@ def check_change(
         shared=any(list_other_clusters(session, cluster_id, unit_id, day) for unit_id in leaving),
         voting=session.exec(votes).first() is not None,
         stages=frozenset(list_ranking_stages(session, cluster_id, leaving, day, today)),
+        periods=tuple(list_affected_periods(session, cluster_id, day, today)),
     )
 
 

@@ -1,0 +1,75 @@
+"""The home screen of a unit that has left the cluster, and still takes part in its last review."""
+
+from collections.abc import Iterator
+
+from handlers.formatting import period_name
+from handlers.i18n import Translator
+from handlers.layout import Layout, Status
+from handlers.screen import Button, Screen, button, compose, join_lines
+from handlers.turn import Turn
+from models.people.access import Seat
+from models.people.visibility import KeptPlace
+from models.reminders.queries import own_duties
+from models.scoring.access import own_sheet
+from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_due
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, Sheet, SheetState
+from models.shared.duties import DutyKind
+from models.shared.topic_names import cluster_topic
+
+
+def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
+    """Show the unit's latest period with the ways to its sheet and result."""
+    t = turn.t
+    place = seat.places[-1]
+    opened = own_sheet(turn.session, turn.me, place.sheet_id, turn.today)
+    period = opened.period
+    sheet = opened.sheet
+    is_awaited = sheet.state != SheetState.SUBMITTED and not is_sheet_closed(
+        sheet, period, turn.now
+    )
+    layout = Layout(
+        t("Points, %(period)s", period=period_name(period.code, period.year, t)),
+        context=f"{seat.cluster_name} · {seat.unit_name}",
+        status=Status(t("Not submitted") if is_awaited else period.stage.said(t), "waiting"),
+        body=join_lines(
+            is_awaited and t("Due: %(when)s", when=t.moment(sheet_due(sheet, period))),
+            t(
+                "Your unit has not been a member since %(day)s. It is still scored for this "
+                "period, but has no vote.",
+                day=t.date(place.left_on),
+            ),
+        ),
+    )
+    ways = [_offer_scoring(sheet, t)] if is_awaited else list(_list_results(period, sheet, t))
+    if _has_other_duties(turn, place):
+        ways.append(button(t("To-do list"), "reminders.mine"))
+    menu = (
+        button(t("Settings"), "settings.show", role="menu"),
+        button(t("Help"), "help.show", role="menu"),
+    )
+    rows = (*((way,) for way in ways), menu)
+    return compose(layout, rows, route="home.show", topic=cluster_topic(seat.cluster_id))
+
+
+def _offer_scoring(sheet: Sheet, t: Translator) -> Button:
+    if 0 < sheet.countable <= sheet.answered:
+        return button(t("📤 Check and submit"), "sheet.check", sheet.id, style="primary")
+    words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Start self-scoring")
+    return button(words, "sheet.next", sheet.id, style="primary")
+
+
+def _list_results(period: Period, sheet: Sheet, t: Translator) -> Iterator[Button]:
+    if period.stage.is_open:
+        yield button(t("Our result"), "ranking.own", period.id, style="primary")
+    if period.stage is Stage.APPRAISAL and sheet.appraised_at is not None:
+        yield button(t("Appraisal and explanations"), "explaining.show", sheet.id, style="primary")
+    yield button(t("📋 Our self-assessment"), "sheet.show", sheet.id)
+
+
+def _has_other_duties(turn: Turn, place: KeptPlace) -> bool:
+    """Say whether the reader owes anything besides this sheet, such as cross-scores or a reply."""
+    return any(
+        (duty.kind, duty.ref) != (DutyKind.SHEET, str(place.sheet_id))
+        for duty in own_duties(turn.session, turn.me, turn.now)
+    )

@@ -1,0 +1,156 @@
+"""A unit that leaves after a period has ended takes part in that period, and in nothing else."""
+
+from datetime import date
+
+import pytest
+
+from models.people.access import load_actor
+from models.people.queries.members import list_representatives
+from models.people.refusals import NotYourCluster
+from models.scoring import access
+from models.scoring.refusals import OwnUnit
+from models.scoring.tables import Exchange, PeriodCode, SheetState
+from models.voting.tables import Elector
+from tests.people.units_helpers import ADD, END, MERGE
+from tests.scoring.period_changes.january_helpers import (
+    LEAVER,
+    NEW_YEAR,
+    NEWCOMER,
+    ChangingCluster,
+    move_clock,
+)
+from tests.scoring.short_table_helpers import lock_table
+from tests.voting.sessions import SessionDriver
+
+
+def find_person(cluster, name):
+    unit_id = cluster.find(name)
+    people = cluster.stage.do(
+        lambda s: list_representatives(s, cluster.cluster_id, cluster.today, unit_id=unit_id)
+    )
+    return people[0].person_id
+
+
+def list_periods(cluster, person_id):
+    me = cluster.stage.do(lambda session: load_actor(session, person_id, cluster.today))
+    return [place.period_id for seat in me.former for place in seat.places]
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("left_on", "today", "keeps_place"),
+    [
+        (NEW_YEAR, date(2027, 1, 6), True),
+        (NEW_YEAR, date(2027, 6, 30), True),
+        (NEW_YEAR, date(2027, 7, 1), False),
+        (date(2026, 12, 31), date(2027, 1, 6), False),
+    ],
+)
+def test_a_leaver_keeps_its_place_for_six_months(flat, left_on, today, keeps_place):
+    cluster = ChangingCluster(flat)
+    person_id = find_person(cluster, LEAVER)
+    way = cluster.open_scoring(date(2026, 12, 20))
+    way.submit_all()
+    cluster.change_from(left_on, END, LEAVER)
+    move_clock(flat, today)
+
+    assert list_periods(cluster, person_id) == ([way.period_id] if keeps_place else [])
+
+
+@pytest.mark.in_ci
+def test_a_leaver_has_no_place_in_a_period_that_was_finished_before(flat):
+    cluster = ChangingCluster(flat)
+    person_id = find_person(cluster, LEAVER)
+    finished = cluster.open_scoring(date(2026, 11, 10), PeriodCode.MID_YEAR)
+    finished.submit_all()
+    finished.close()
+    finished.open()
+    lock_table(finished)
+    cluster.change_from(date(2026, 12, 1), END, LEAVER)
+    move_clock(flat, date(2026, 12, 1))
+
+    assert list_periods(cluster, person_id) == []
+
+
+@pytest.mark.in_ci
+def test_a_leaver_opens_only_its_own_period(flat):
+    cluster = ChangingCluster(flat)
+    person_id = find_person(cluster, LEAVER)
+    cluster.change_from(date(2026, 11, 10), END, LEAVER)
+    mid_year = cluster.open_scoring(date(2026, 11, 11), PeriodCode.MID_YEAR)
+    year_end = cluster.open_scoring(date(2026, 11, 11))
+
+    def open_as_leaver(way):
+        return flat.do(
+            lambda s: access.period_for(s, load_actor(s, person_id, cluster.today), way.period_id)
+        )
+
+    assert open_as_leaver(mid_year).code is PeriodCode.MID_YEAR
+    with pytest.raises(NotYourCluster):
+        open_as_leaver(year_end)
+
+
+@pytest.mark.in_ci
+def test_the_sheet_of_a_head_whose_unit_has_merged_is_appraised_by_the_deputy(flat):
+    cluster = ChangingCluster(flat)
+    way = cluster.open_scoring(date(2026, 12, 28))
+    way.submit_all()
+    cluster.change_from(NEW_YEAR, MERGE, "Cục Thuế", LEAVER, name=NEWCOMER)
+    move_clock(flat, date(2027, 1, 5))
+    way.close()
+    sheet_id = cluster.find_sheet(way, "Cục Thuế").id
+
+    def appraise_as(person):
+        return flat.do(lambda s: access.appraised_sheet(s, person(s), sheet_id, cluster.today))
+
+    with pytest.raises(OwnUnit):
+        appraise_as(way.head)
+    assert appraise_as(way.deputy).sheet.id == sheet_id
+    deputy_unit = flat.do(way.deputy).seat.unit_id
+    duties = [*cluster.list_duties(deputy_unit), *cluster.list_duties(cluster.find(NEWCOMER))]
+    assert [duty.about["count"] for duty in duties if duty.kind == "appraisal"] == [2, 6]
+
+
+@pytest.mark.by_page_too
+async def test_a_leaver_submits_sees_its_result_and_objects_but_does_not_vote(either_stage):
+    stage = either_stage
+    head, leaver = await stage.head(), await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    cluster.change_from(NEW_YEAR, ADD, name=NEWCOMER)
+    way = cluster.open_scoring()
+    await stage.later(minutes=1)
+    await leaver.send("/start")
+    assert "rời cụm từ 01/01/2027" in leaver.card
+
+    await leaver.tap("Bắt đầu")
+    await leaver.send("I.1=30; I.2=60/50")
+    await leaver.send("/nop")
+    await leaver.tap("Nộp")
+    sheet = cluster.find_sheet(way, LEAVER)
+    assert sheet.state == SheetState.SUBMITTED
+
+    way.submit_all(but=(list(cluster.ids.values()).index(sheet.unit_id),))
+    way.close()
+    way.open()
+    await stage.later(minutes=1)
+    await leaver.send("/start")
+    await leaver.tap("Điểm của đơn vị")
+    assert "Hạng" in leaver.card
+
+    await leaver.tap_data(f"objections.object:{sheet.id}:1")
+    await leaver.send("Đề nghị xem lại minh chứng")
+    await leaver.tap("Gửi")
+    [objection] = stage.rows(Exchange)
+    assert objection.unit_id == sheet.unit_id
+
+    await head.tap_data(f"objections.objection:{objection.id}")
+    await head.send("Minh chứng chưa đủ")
+    await head.tap("Gửi")
+    await stage.later(minutes=1)
+    assert "Minh chứng chưa đủ" in leaver.texts[-1]
+
+    sitting = SessionDriver(stage)
+    sitting.open(sitting.add())
+    voters = {elector.unit_id for elector in stage.rows(Elector)}
+    assert voters == set(cluster.ids.values()) - {sheet.unit_id}
