@@ -208,6 +208,7 @@ def criteria_import(
         from bot.files.import_export import (
             choose_criteria_year,
             import_criteria,
+            load_closing_year,
             load_latest_criteria,
             read_criteria,
         )
@@ -222,7 +223,8 @@ def criteria_import(
                 lambda session: choose_criteria_year(session, cluster, year, today)
             )
             before = database.do(lambda session: load_latest_criteria(session, cluster, chosen))
-            data = read_criteria(path, t, today, before, ask, chosen)
+            closing = database.do(lambda session: load_closing_year(session, cluster, today))
+            data = read_criteria(path, t, today, before, ask, chosen, None if year else closing)
             if year:
                 data = move_to_year(data, year)
             row = database.do(

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
@@ -36,6 +36,13 @@ Ask = Callable[[str, Sequence[str]], int]
 """Takes a question and its possible answers; returns the index of the chosen answer."""
 
 
+class ClosingYear(NamedTuple):
+    """The year of the review that a cluster still works on, and its latest table until then."""
+
+    year: int
+    table: Mapping[str, Any]
+
+
 def convert_own_table(
     content: bytes,
     kind: str,
@@ -45,16 +52,18 @@ def convert_own_table(
     ask: Ask | None,
     file_name: str = "",
     default_year: int | None = None,
+    closing: ClosingYear | None = None,
 ) -> dict[str, Any]:
     """Convert a cluster's own table into a criteria document. Raises UnsettledError, Refusal.
 
     Without `ask`, an item whose price has no direction is scored freely, and reported. So is each
     row with points or words on scoring that no rule applies. The table is for `default_year`, or
-    else this year, unless its heading names this year or the next.
+    else this year, unless its heading names this year, the next, or the `closing` one.
     """
     rows, transcripts = Workers().run(read_file, content, kind, False)
     default_year = default_year or today.year
-    years = sorted({default_year, today.year, today.year + 1})
+    closing = closing or ClosingYear(default_year, before)
+    years = sorted({closing.year, default_year, today.year, today.year + 1})
     tables = tuple(
         table if table.year in years else replace(table, sent_for=default_year)
         for table in transcripts
@@ -66,8 +75,9 @@ def convert_own_table(
         doubt = transcript.doubt
         if doubt is None and transcript.table and transcript.draft:
             year = transcript.draft.year or default_year
+            last_table = closing.table if year == closing.year else before
             written = write_document(
-                transcript.draft, transcript.table.title, year, before, file_name
+                transcript.draft, transcript.table.title, year, last_table, file_name
             )
             doubt = _find_open_price(written, answers)
             if doubt is None or ask is None:

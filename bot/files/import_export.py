@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 from sqlmodel import Session, col, select
 
-from bot.files.criteria_conversion import Ask, convert_own_table
+from bot.files.criteria_conversion import Ask, ClosingYear, convert_own_table
 from bot.files.inspection import TEXT_SUFFIXES, inspect_upload
 from bot.files.roster_year import apply_beginning, find_present_year
 from bot.files.worker_pool import Workers
@@ -142,17 +142,18 @@ def read_criteria(
     before: Mapping[str, Any] = NOTHING,
     ask: Ask | None = None,
     year: int | None = None,
+    closing: ClosingYear | None = None,
 ) -> dict[str, Any]:
     """Read and validate a criteria table. Raises FaultyFileError, UnsettledError.
 
     If `today` is given, a table in the cluster's own layout (Word, Excel, PDF, text) is accepted,
     too: `ask` resolves its ambiguities, and its grades and honours come from the table `before`.
-    It is for `year`, or else this year, unless its heading names this year or the next.
+    It is for `year`, or else this year, unless its heading names this year, the next or `closing`.
     """
     with _naming_file(path, t):
         content = _read_limited(path)
         if today and (kind := find_own_kind(content, path.suffix.lower())):
-            data = convert_own_table(content, kind, t, today, before, ask, path.name, year)
+            data = convert_own_table(content, kind, t, today, before, ask, path.name, year, closing)
             if faults := check_table(data):
                 raise FaultyFileError(
                     [f"{path}: {describe_fault(x, t).striptags()}" for x in faults]
@@ -266,6 +267,12 @@ def import_criteria(
 def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
     """Return the cluster's table of this or the latest earlier year; empty if there is none."""
     return latest_content(session, cluster_by_code(session, code).id, year)
+
+
+def load_closing_year(session: Session, code: str, today: date) -> ClosingYear:
+    """Load the year of the cluster's current review, which in January may be last year."""
+    year = find_year(session, cluster_by_code(session, code).id, today)
+    return ClosingYear(year, load_latest_criteria(session, code, year))
 
 
 def choose_criteria_year(session: Session, code: str, given: int | None, today: date) -> int:

@@ -1,6 +1,7 @@
 """Which year the `criteria` commands mean in January, while last year may still be closing."""
 
 from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 
@@ -48,3 +49,12 @@ def test_a_named_year_overrides_the_files_and_its_table_is_adopted_next():
 
     assert "2027: version 1, draft" in run_criteria("import", "last.yaml", "--year", 2027)
     assert "2027: version 1, adopted" in run_criteria("adopt")
+
+
+@pytest.mark.parametrize(("heading", "year"), [("NĂM 2026", 2026), ("NĂM 2027", 2027), ("", 2027)])
+def test_a_file_goes_to_the_year_that_it_names_although_the_new_one_has_a_table(heading, year):
+    run_criteria("import", "table.csv", "--year", 2027)
+    Path("named.csv").write_text(f"BẢNG TIÊU CHÍ THI ĐUA {heading}\n{TABLE}", "utf-8")
+
+    assert f"{year}: version 2, adopted" in run_criteria("import", "named.csv", "--adopt")
+    assert f"THI ĐUA {heading}".strip() in run_criteria("export", "--year", year)
