@@ -65,7 +65,7 @@ _QUESTIONS: Mapping[IssueCause, str] = {
     ),
     IssueCause.SUM: N_("It says %(given)s; its rows add up to %(found)s."),
     IssueCause.TOTAL: N_("It says %(given)s; the parts add up to %(found)s."),
-    IssueCause.EXCESS: N_("The total is %(given)s without this row. What is it?"),
+    IssueCause.EXCESS: N_("The rows above already make %(given)s points. What is this one?"),
     IssueCause.OVERSIZED: N_("This row is worth as much as the whole table. What is it?"),
     IssueCause.POSSIBLE_SUM: N_(
         "The rows above it also add up to %(given)s. Is it only their sum?"

@@ -55,7 +55,8 @@ _OFFERED_ROLES = (
     ColumnRole.LIMIT,
     ColumnRole.IGNORE,
 )
-_ASIDE_WORD = re.compile(rf"\b(?:{BONUS.en}|{DEDUCTION.en})\b", re.IGNORECASE)
+_ASIDE_WORD = re.compile(rf"\b(?<!khen )(?:{BONUS.pattern}|{DEDUCTION.pattern})\b", re.IGNORECASE)
+_FULL_SCALES = (FULL_SCALE, 10 * FULL_SCALE)
 _EACH_OCCASION = re.compile(r"(?:mỗi|từng|/) ?(?!tiêu|nội dung|mục|phần|đơn vị)\w", re.IGNORECASE)
 
 
@@ -382,14 +383,20 @@ class _Finder:
             yield Issue(IssueCause.POSSIBLE_SUM, node.line.row, remedies, given=node.worth or ZERO)
 
     def check_part_after_full_scale(self) -> Iterator[Issue]:
-        """Yield the part that follows a full 100 points, unless the file states its total."""
+        """Yield the part that follows a full scale, unless the whole is one or a stated total."""
         draft = self.review.draft
-        if draft.stated is not None:
+        if draft.stated is not None or draft.total in _FULL_SCALES:
             return
         sums = accumulate(part.worth or ZERO for part in draft.base)
-        for above, part in zip(sums, draft.base[1:], strict=False):
+        following = [
+            (above, part)
+            for above, part in zip(sums, draft.base[1:], strict=False)
+            if above in _FULL_SCALES and part.worth
+        ]
+        # On a scale of 1,000, a first part of 100 points means nothing.
+        for above, part in following[-1:]:
             line = self.lines[part.at]
-            if above == FULL_SCALE and part.worth and not line.marked and line.row != NO_ROW:
+            if not line.marked and line.row != NO_ROW:
                 kinds = (*ASIDE, RowKind.PART if part.children else RowKind.ITEM)
                 remedies = tuple(Remedy(self.keys[part.at], kind) for kind in kinds)
                 yield Issue(IssueCause.EXCESS, line.row, remedies, given=above, found=draft.total)

@@ -1,4 +1,4 @@
-"""A part that follows a full 100 points is asked about, unless the file's total counts it."""
+"""A part that follows a full scale is asked about, unless the file's total counts it."""
 
 from decimal import Decimal
 
@@ -7,7 +7,7 @@ import pytest
 from models.criteria.rules.items import read_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import read_table
-from models.criteria.rules.transcript.issues import IssueCause, note_open_rows
+from models.criteria.rules.transcript.issues import IssueCause, find_issues, note_open_rows
 from tests.criteria.rules.transcript.grid_helpers import Owner
 
 CORE = "No | Criterion | Points\nI | Core work | 100\n1 | Plan | 60\n2 | Reports | 40"
@@ -61,3 +61,29 @@ def test_nothing_is_asked_where_a_total_counts_the_part_or_it_completes_the_100(
 
     assert Owner(CORE, part, "| Total | 110").causes == []
     assert Owner(CORE.replace("100", "90").replace("60", "50"), part).causes == []
+
+
+def write_parts(*parts):
+    """A table without a total, whose parts have two items each."""
+    rows = (
+        f"{number} | {name} | {points}\n1 | Việc {number} đầu | {points * 0.6:g}\n"
+        f"2 | Việc {number} sau | {points * 0.4:g}"
+        for number, (name, points) in zip("ABCD", parts, strict=False)
+    )
+    return "\n".join(["TT | Nội dung | Điểm", *rows])
+
+
+@pytest.mark.parametrize("scale", [200, 500, 900, 1000])
+def test_deductions_are_asked_about_on_any_scale(scale):
+    owner = Owner(write_parts(("Chuyên môn", scale), ("Các khoản trừ điểm", 100)))
+
+    assert len(owner.causes) == 1
+    assert owner.press("Điểm trừ").review.draft.total == scale
+
+
+def test_a_first_part_of_100_means_nothing_on_a_scale_of_1000():
+    parts = [("Thi đua, khen thưởng", 100), ("Chuyên môn", 700), ("Đoàn thể", 200)]
+    (issue,) = find_issues(Owner(write_parts(*parts, ("Nội dung khác", 50))).review)
+
+    assert Owner(write_parts(*parts)).causes == []
+    assert (issue.cause, issue.given) == (IssueCause.EXCESS, 1000)
