@@ -11,6 +11,7 @@ from handlers.scoring.sheets.loading import find_meant_item
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
 from models.criteria.rules.item_names import list_rival_items
+from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
@@ -233,7 +234,8 @@ def read_answer(turn: Turn, judged: JudgedItem, usual_reason: str) -> Ruling:
 def read_own_part(turn: Turn, judged: JudgedItem) -> str:
     """Return the text without “à nhầm” or the code of the only item that it can be about."""
     address = split_off_address(turn.text)
-    is_other_item = address.code and address.code.casefold() != judged.item.code.casefold()
+    code = spell_as_code(address.code).casefold()
+    is_other_item = code and code != judged.item.code.casefold()
     return turn.text if is_other_item or not names_points(address.rest) else address.rest
 
 

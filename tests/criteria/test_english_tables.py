@@ -21,6 +21,7 @@ from models.criteria.rules.transcript.issues import IssueCause, note_open_rows
 from models.scoring.rules.filled_table import read_self_scores
 from models.scoring.rules.totals_only import WHOLE
 from tests.criteria.rules.own_rows import make_rows, shape
+from tests.criteria.rules.round_trip import _send_imported_tables_back  # noqa: F401 - a fixture
 from tests.criteria.rules.transcript.grid_helpers import Owner, score
 from tests.documents import office_files
 

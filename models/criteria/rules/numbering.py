@@ -169,9 +169,14 @@ def _name(
 
 def as_code(number: str) -> str:
     """Convert a number to the characters that a code may have: “2. b)” is 2.b, “đ” is dd."""
-    letters = unicodedata.normalize("NFD", number.replace("đ", "dd").replace("Đ", "DD"))
+    letters = unicodedata.normalize("NFD", spell_as_code(number))
     bare = "".join(letter for letter in letters if not unicodedata.combining(letter))
     return _APART.sub(".", bare).strip("._-")
+
+
+def spell_as_code(number: str) -> str:
+    """Write the letter “đ” as codes have it, since “d” numbers the row before it."""
+    return unicodedata.normalize("NFC", number).replace("đ", "dd").replace("Đ", "DD")
 
 
 def _rest(own: str, group: str) -> str:

@@ -20,6 +20,7 @@ from models.criteria.rules.item_names import (
     guess_item,
     has_negation,
 )
+from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
@@ -70,7 +71,7 @@ _LISTED_ROW = re.compile(
 _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
 _PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
 _IN_PART = re.compile(
-    rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+|\.[a-z]\b)*)(?:,? (?:c[ủu]a )?{_PART})?",
+    rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+|\.[a-zđ]\b)*)(?:,? (?:c[ủu]a )?{_PART})?",
     re.IGNORECASE,
 )
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
@@ -410,7 +411,8 @@ def _list_table_codes(
     for word in _WORD.finditer(text):
         code = word[0]
         # A code of letters alone counts only as it is printed: “vi” is not part VI.
-        is_printed = code in table.items if code.isalpha() else code.casefold() in printed
+        spelt = spell_as_code(code).casefold()
+        is_printed = code in table.items if code.isalpha() else spelt in printed
         if word.end() in found:
             continue
         if is_printed or _OWN_NUMBER.match(text, word.start()):
@@ -461,7 +463,8 @@ def _find_by_code(
     if beside and (meant := table.list_meant(code, beside)):
         return meant
     item = table.find(code)
-    ending = tuple(x for x in table.items.values() if x.code.partition(".")[2] == code)
+    own = spell_as_code(code).casefold()
+    ending = tuple(x for x in table.items.values() if x.code.partition(".")[2].casefold() == own)
     close = tuple(x for x in ending if x.code in nearby)
     return (item,) if item and (item.code in nearby or not close) else close or ending
 

@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from functools import lru_cache
 
 from models.criteria.rules.answers import NOTE_LIMIT, Answer
 from models.criteria.rules.items import (
@@ -20,8 +21,10 @@ from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.criteria.rules.transcript import vocabulary
-from models.criteria.rules.transcript.english_rules import split_stated_points
-from models.criteria.rules.transcript.structure.tables import FileRow
+from models.criteria.rules.transcript.structure.bare_names import read_bare_name
+from models.criteria.rules.transcript.structure.cells import split_stacked_row
+from models.criteria.rules.transcript.structure.columns import Columns
+from models.criteria.rules.transcript.structure.tables import FileRow, tidy_cell
 from models.scoring.refusals import NoSelfScores
 from models.scoring.rules.score_column import (
     SKIP,
@@ -31,11 +34,12 @@ from models.scoring.rules.score_column import (
     scan_rows,
 )
 from models.scoring.rules.totals_only import WHOLE, list_scorable
-from models.shared.points import MINUS, ZERO, parse_points
+from models.shared.points import MINUS, ZERO, parse_points, round_points
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text, many_lines
 
-_NUMBERING = re.compile(r"^\W*(?:(?:[0-9]+(?:\.[0-9]+)*|[ivx]+|[a-z])[.)/]|[0-9]+(?:\.[0-9]+)+)\s+")
+_COMPUTED = re.compile(r"(?P<sign>-?)(?P<whole>[0-9]{1,5})[.,](?P<places>[0-9]{2,16}[1-9])")
+_GROUPED = re.compile(r"[1-9][0-9]?[.,][0-9]{3}")
 _SIGNING = re.compile(
     r"\W*(?:signed(?: by)?|signature|dated?|(?:prepared|checked|approved) by|ngay|ky ten|chu ky"
     r"|nguoi lap(?: bieu| bang)?|thu truong don vi|ky,? (?:va )?ghi ro ho ten)(?: ?[:(].*|[\W_]*)"
@@ -46,6 +50,7 @@ _WORDS_AT_LEAST = 3
 _WORDS_TELLING = 6
 """How many words must agree for a row that is not where its criterion is expected."""
 _SHOWN = 80
+_NAME_AND_POINTS = Columns(number=None, texts=(0,), points=1)
 
 Words = tuple[str, ...]
 Corrections = Sequence[tuple[str, str]]
@@ -83,6 +88,8 @@ class FilledTable:
     """The unit's explanations, by item code."""
     lost_notes: list[str] = field(default_factory=list)
     """The items or rows whose explanation is too long, or belongs to no single item."""
+    is_rounded: bool = False
+    """Some points that were taken had more than two decimals."""
 
     @property
     def unread_columns(self) -> list[str]:
@@ -158,9 +165,10 @@ def _read_fitting_columns(
     return fitting if is_filled_in else []
 
 
+@lru_cache(maxsize=4096)
 def _split_words(text: str) -> Words:
-    name, _ = split_stated_points(text)
-    return tuple(re.findall(r"\w+", _NUMBERING.sub("", fold_text(name))))
+    """Return the words by which a row and the criterion that was imported from it are alike."""
+    return tuple(re.findall(r"\w+", fold_text(read_bare_name(text))))
 
 
 def _begin_alike(one: Words, other: Words) -> bool:
@@ -168,10 +176,25 @@ def _begin_alike(one: Words, other: Words) -> bool:
     return length >= _WORDS_AT_LEAST and one[:length] == other[:length]
 
 
+def _round_cell(cell: str, most: Decimal) -> str:
+    """Round a computed number, such as 37.142857, to two decimals; leave any other cell as it is.
+
+    “1.005” stays where the `most` points are so many that it may mean a thousand and five.
+    """
+    match = _COMPUTED.fullmatch(cell)
+    if match is None or (
+        _GROUPED.fullmatch(cell) and int(match["whole"] + match["places"]) <= 2 * most
+    ):
+        return cell
+    points = round_points(Decimal(f"{match['whole']}.{match['places']}"))
+    return f"{match['sign']}{points}"
+
+
 def _read_figure(cell: str) -> Decimal | None:
     """Return a cell's number without its sign; None if it holds anything else."""
     try:
-        return parse_points(strip_points_unit(cell, ZERO).lstrip("".join(MINUS)).strip())
+        figure = strip_points_unit(_round_cell(cell, ZERO), ZERO)
+        return parse_points(figure.lstrip("".join(MINUS)).strip())
     except Refusal:
         return None
 
@@ -195,6 +218,15 @@ def _shorten(labels: Sequence[str]) -> str:
     return " ".join(" ".join(labels).split())[:_SHOWN]
 
 
+def _split_stacked(row: ScannedRow) -> list[tuple[Sequence[str], str]]:
+    """Return a row's words and cell; several, if it has a line and points for each of its items."""
+    for label in row.labels if "\n" in row.cell else ():
+        lines = list(split_stacked_row((tidy_cell(label), tidy_cell(row.cell)), _NAME_AND_POINTS))
+        if len(lines) > 1:
+            return [([name], cell) for name, cell in lines]
+    return [(row.labels, row.cell)]
+
+
 class _Matcher:
     """Follows a file's rows through the criteria, so that equal names are told apart by order."""
 
@@ -204,6 +236,8 @@ class _Matcher:
         self.nodes = list(walk_tree(table.parts))
         self.extras_from = sum(1 for _ in walk_tree(table.sections))
         self.names = [_split_words(node.name_vi) for node in self.nodes]
+        self.bare_names = [_split_words(node.name_vi.partition("(")[0]) for node in self.nodes]
+        """The names without the rules that the import has added in brackets."""
         self.named: dict[Words, list[int]] = defaultdict(list)
         self.beginning: dict[Words, list[int]] = defaultdict(list)
         self.moved: dict[Words, list[int]] = defaultdict(list)
@@ -211,7 +245,10 @@ class _Matcher:
         for at, (node, name) in enumerate(zip(self.nodes, self.names, strict=True)):
             self.named[name].append(at)
             if isinstance(node, Item) and node.kind in ADDED and " – " in node.name_vi:
-                self.moved[_split_words(node.name_vi.rpartition(" – ")[2])].append(at)
+                # The import may have added the row's rule in brackets.
+                names = (node.name_vi, node.name_vi.partition(" (")[0])
+                for words in {_split_words(x.rpartition(" – ")[2]) for x in names if " – " in x}:
+                    self.moved[words].append(at)
             elif at < self.extras_from:
                 self.beginning[name[:_WORDS_TELLING]].append(at)
         self.at = -1
@@ -244,7 +281,8 @@ class _Matcher:
             self.cells[code] = row.cell
             self.last = code
         elif code != SKIP:
-            self._match(row.labels, row.cell, hidden=row.is_hidden)
+            for labels, cell in _split_stacked(row):
+                self._match(labels, cell, hidden=row.is_hidden)
         self.found.rows[row.at] = FilledRow(row, SKIP if code == SKIP else self.last)
         if row.note and code != SKIP:
             self._take_explanation(row)
@@ -268,6 +306,8 @@ class _Matcher:
         texts = [] if hidden else [_split_words(label) for label in labels]
         # The import may have turned the lines below a name into the item's rule.
         first_lines = [_split_words(label.partition("\n")[0]) for label in labels if texts]
+        # In a table without a column of points, it has joined a row's cells.
+        joined = [_split_words(" ".join(labels))] if len(texts) > 1 else []
         if any(map(self._is_level, texts)):
             if cell:
                 self.below[self.nodes[self.at].code].append((label, cell))
@@ -277,6 +317,7 @@ class _Matcher:
                 or self._take_bonus(texts, cell)
                 or self._take_total(texts, cell)
                 or self._take_named(first_lines, cell)
+                or self._take_named(joined, cell)
             )
             and cell
         ):
@@ -320,12 +361,11 @@ class _Matcher:
         rivals = self.named.get(words, [])
         for at in range(self.at + 1, len(self.nodes)):
             node = self.nodes[at]
-            bare = _split_words(node.name_vi.partition("(")[0])
             contested = any(
                 (rival < self.extras_from) == (at < self.extras_from) for rival in rivals
             )
             alike = not contested and _begin_alike(words, self.names[at])
-            if (alike or words == bare) and node.code not in self.cells:
+            if (alike or words == self.bare_names[at]) and node.code not in self.cells:
                 return at
             if isinstance(node, Item):
                 break
@@ -334,6 +374,7 @@ class _Matcher:
             for at in self.beginning.get(words[:_WORDS_TELLING], ())
             if at > self.at and _begin_alike(words, self.names[at])
         ]
+        places = places or [at for at, name in enumerate(self.bare_names) if name == words]
         ahead = places if len(places) == 1 else places[bisect_right(places, self.at) :]
         return next((at for at in ahead if self.nodes[at].code not in self.cells), None)
 
@@ -410,11 +451,13 @@ class _Matcher:
             self.found.unmatched.append((group.name_vi[:_SHOWN], self.cells[group.code]))
 
     def _read_cell(self, item: Item, cell: str) -> None:
+        figure = _round_cell(cell, item.max)
         try:
-            answer = read_points(item, cell)
+            answer = read_points(item, figure)
         except Refusal as refusal:
             self.found.refused.append((item.code, cell, refusal))
             return
+        self.found.is_rounded |= figure != cell
         if item.code in self.table.by_code:
             self.found.answers[item.code] = answer
         else:

@@ -13,7 +13,11 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.batch.files import BatchFile, Outcome, compute_checksum
-from handlers.scoring.sheets.importing.filled_table_view import count_notes, say_what_is_left_out
+from handlers.scoring.sheets.importing.filled_table_view import (
+    count_notes,
+    say_points_rounded,
+    say_what_is_left_out,
+)
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.screen import Rows, Screen, button, compose, to_plain_text
 from models.scoring.queries.period import PeriodState
@@ -90,7 +94,8 @@ def _describe_file(period_id: int, file: BatchFile, outcome: Outcome, t: Transla
 
 def _describe_other_columns(points: ProxyDraft, t: Translator) -> Markup:
     left_out = say_what_is_left_out(points.unread_columns, points.lost_notes, t)
-    return join_with_dots(count_notes(points.notes, t), left_out)
+    rounded = points.is_rounded and say_points_rounded(t)
+    return join_with_dots(rounded, count_notes(points.notes, t), left_out)
 
 
 def ask_unit(

@@ -24,6 +24,11 @@ def name_column(heading: str, t: Translator) -> Markup:
     return t("Read from the column “%(heading)s”.", heading=shown) if heading else Markup()
 
 
+def say_points_rounded(t: Translator) -> Markup:
+    """Say that some of a file's points had more decimals than a sheet has."""
+    return t("The points were rounded to two decimals.")
+
+
 def say_what_is_left_out(columns: Sequence[str], notes: Sequence[str], t: Translator) -> Markup:
     """Name a file's filled columns that are not read, and the rows whose explanation is not."""
     headings = to_plain_text("”, “".join(columns), LIST_SHOWN)

@@ -171,6 +171,7 @@ def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[s
         "heading": table.heading,
         "unread_columns": table.unread_columns,
         "lost_notes": table.lost_notes,
+        "is_rounded": table.is_rounded,
     }
 
 
@@ -271,6 +272,7 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
         kept.get("other_unit", ""),
         tuple(kept.get("unread_columns", ())),
         tuple(kept.get("lost_notes", ())),
+        is_rounded=kept.get("is_rounded", False),
     )
     has_grid = turn.by_page and "file" in kept
     screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=has_grid)

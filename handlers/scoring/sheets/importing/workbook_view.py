@@ -14,6 +14,7 @@ from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import (
     name_column,
+    say_points_rounded,
     say_what_is_left_out,
     warn_of_other_unit,
 )
@@ -74,6 +75,8 @@ class Preview:
     """The headings of the filled table's columns from which nothing is taken."""
     lost_notes: tuple[str, ...] = ()
     """Its items or rows whose explanation is not taken."""
+    is_rounded: bool = False
+    """It has points with more than two decimals."""
 
 
 def render_instructions(view: SheetView, t: Translator) -> Screen:
@@ -140,6 +143,7 @@ def render_preview(
         body=join_lines(
             preview.other_unit and warn_of_other_unit(preview.other_unit, status.unit_name, t),
             name_column(preview.heading, t),
+            preview.is_rounded and say_points_rounded(t),
             say_what_is_left_out(preview.unread_columns, preview.lost_notes, t),
             full
             and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),

@@ -16,6 +16,7 @@ from handlers.scoring.sheets.importing.filled_table_view import (
 )
 from handlers.screen import to_plain_text
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.refusals import NotTypedPoints
@@ -58,11 +59,15 @@ class ProxyDraft(BaseModel):
     """The headings of the file's filled columns from which nothing is taken."""
     lost_notes: list[str] = []
     """The file's items or rows whose explanation is not taken."""
+    is_rounded: bool = False
+    """The file has points with more than two decimals."""
 
     @property
     def checksum(self) -> str:
         """A digest for the save button, so that only what was read back is saved."""
-        saved = self.model_dump_json(exclude={"heading", "unread_columns", "lost_notes"})
+        saved = self.model_dump_json(
+            exclude={"heading", "unread_columns", "lost_notes", "is_rounded"}
+        )
         return sha256(saved.encode()).hexdigest()[:12]
 
     @property
@@ -79,6 +84,7 @@ class ProxyDraft(BaseModel):
         self.heading = ""
         self.unread_columns = []
         self.lost_notes = []
+        self.is_rounded = False
 
     def put(self, table: CriteriaTable, code: str, answer: Answer) -> None:
         """Set an item's answer, or the total of a part or of the whole sheet."""
@@ -97,6 +103,7 @@ class ProxyDraft(BaseModel):
         self.heading = table.heading
         self.unread_columns = table.unread_columns
         self.lost_notes = [*table.lost_notes]
+        self.is_rounded = table.is_rounded
         self._warn(table, t)
 
     def take_pairs(
@@ -111,7 +118,7 @@ class ProxyDraft(BaseModel):
         failed = FilledTable()
         folded = {fold_text(code): item for code, item in items.items()}
         for key, text in pairs:
-            item = items.get(key) or folded.get(fold_text(key))
+            item = items.get(key) or folded.get(fold_text(spell_as_code(key)))
             if item is None:
                 failed.unmatched.append((key, text))
                 continue

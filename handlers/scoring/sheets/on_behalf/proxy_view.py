@@ -17,6 +17,7 @@ from handlers.scoring.sheets.importing.filled_table_view import (
     count_notes,
     describe_mismatched_totals,
     name_column,
+    say_points_rounded,
     say_what_is_left_out,
 )
 from handlers.scoring.sheets.item_view import format_answer, format_scored_answer
@@ -149,6 +150,7 @@ def render_draft(
             figure=Figure(t.points(view.points), t("self-scored points")),
             body=join_lines(
                 name_column(draft.heading, t),
+                draft.is_rounded and say_points_rounded(t),
                 count_notes(draft.notes, t),
                 say_what_is_left_out(draft.unread_columns, draft.lost_notes, t),
                 describe_lateness(status, t),

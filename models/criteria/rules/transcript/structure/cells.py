@@ -178,7 +178,7 @@ def has_words(text: str) -> bool:
 
 
 def _read_row(row: FileRow, columns: Columns) -> Iterator[UnplacedLine]:
-    for cells in _split_stacked(row.cells, columns):
+    for cells in split_stacked_row(row.cells, columns):
         entries = _read_words(cells, columns, row)
         if entries:
             _read_points(entries, cells, columns)
@@ -384,7 +384,7 @@ def is_outside_body(name: str) -> bool:
     return fits and not _OURS.match(fold_text(name)) and not cell_points(name)
 
 
-def _split_stacked(cells: Cells, columns: Columns) -> Iterator[Cells]:
+def split_stacked_row(cells: Cells, columns: Columns) -> Iterator[Cells]:
     """Split a row that holds several items, a paragraph each, beside as many points."""
     values = get_cell(cells, columns.points).splitlines()
     text = max((at for at in columns.texts if get_cell(cells, at)), default=None)

@@ -108,14 +108,16 @@ def clean_rows(rows: Sequence[FileRow]) -> tuple[list[FileRow], list[Unused]]:
     """Return the rows that hold something, cleaned and numbered, and the hidden sheets."""
     shown = {row.sheet for row in rows if not row.hidden}
     sheets = dict.fromkeys(row.sheet for row in rows if row.sheet not in shown)
-    tidy = [replace(row, cells=tuple(map(_tidy, row.cells))) for row in rows if row.sheet in shown]
+    tidy = [
+        replace(row, cells=tuple(map(tidy_cell, row.cells))) for row in rows if row.sheet in shown
+    ]
     if not vocabulary.is_english(row.text for row in tidy):
         tidy = [replace(row, cells=tuple(map(expand_short_forms, row.cells))) for row in tidy]
     kept = [replace(row, at=at) for at, row in enumerate(x for x in tidy if has_words(x.text))]
     return attach_footnotes(kept), [Unused(UnusedKind.HIDDEN_SHEET, name) for name in sheets]
 
 
-def _tidy(cell: str) -> str:
+def tidy_cell(cell: str) -> str:
     """Clean each line of a cell. A leading apostrophe is how Excel users protect a dash."""
     lines = map(clean_text, cell.translate(_WIDE).lstrip("'").splitlines())
     return "\n".join(filter(None, lines))
