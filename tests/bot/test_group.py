@@ -1,6 +1,9 @@
 """Talks in the cluster's group: linking, the pinned status card, what a group never learns."""
 
+import pytest
+
 from bot.playground.telegram.user_actions import migrate_to_supergroup, press_button, set_member
+from bot.sending.group_letters import follow_group
 from models.people.tables import Cluster
 from models.shared.messaging_tables import Card
 from tests.bot.group_helpers import LINK, Group, linked
@@ -136,9 +139,10 @@ async def test_a_private_button_pressed_in_a_group_is_refused(stage):
     assert not any(word in group.card for word in SECRETS)
 
 
-async def test_the_card_goes_on_in_the_supergroup_that_the_group_has_become(stage):
+@pytest.mark.parametrize("joins_first", [True, False])
+async def test_the_card_goes_on_in_the_supergroup_that_the_group_has_become(stage, joins_first):
     _, group = await linked(stage)
-    new = migrate_to_supergroup(stage.world, group.chat)
+    new = migrate_to_supergroup(stage.world, group.chat, joins_first=joins_first)
     await stage.settle()
     group.chat = stage.world.chats[new]
     await submits(stage)
@@ -148,7 +152,30 @@ async def test_the_card_goes_on_in_the_supergroup_that_the_group_has_become(stag
     assert chat_of_cluster(stage) == new
     assert "1/8 đơn vị đã nộp" in group.card
     assert len(group.posts) == 1
+    assert group.chat.pins == [group.posts[-1].id]
     assert [row.chat_id for row in stage.rows(Card) if row.chat_id < 0] == [new]
+
+
+async def test_a_migration_that_is_reported_after_the_greeting_and_twice_pins_one_card(stage):
+    _, group = await linked(stage)
+    new = migrate_to_supergroup(stage.world, group.chat)
+    joining, *migration = await stage.pull()
+    await stage.app.accept([joining])
+    await stage.app.settle()
+    old_id = group.chat.id
+    group.chat = stage.world.chats[new]
+    assert "mời Cụm trưởng" in group.card
+
+    await stage.app.accept(migration)
+    await stage.settle()
+    await stage.later(seconds=5)
+    [card] = group.posts
+    stage.do(lambda session: follow_group(session, old_id, new, stage.clock()))
+    await submits(stage)
+    await stage.later(seconds=5)
+
+    assert group.chat.pins == [card.id]
+    assert "1/8 đơn vị đã nộp" in group.card
 
 
 async def test_a_group_that_removes_the_bot_is_the_clusters_no_more(stage):

@@ -80,13 +80,16 @@ async def test_a_group_becomes_a_supergroup_and_its_old_id_dies(telegram, an):
     status, body = await telegram.raw(
         "sendMessage", json={"chat_id": group["chat_id"], "text": "x"}
     )
-    updates = [update.get("message", {}) for update in await telegram.updates()]
+    *_, joining, _, _ = raw = await telegram.updates()
+    updates = [update.get("message", {}) for update in raw]
     _, chats = await telegram.people("GET", f"people/{an}/chats")
     sent = await telegram.bot("sendMessage", chat_id=new["chat_id"], text="mới")
 
     assert status == 400
     assert body["description"] == "Bad Request: group chat was upgraded to a supergroup chat"
     assert body["parameters"] == {"migrate_to_chat_id": new["chat_id"]}
+    assert joining["my_chat_member"]["chat"]["id"] == new["chat_id"]
+    assert joining["my_chat_member"]["old_chat_member"]["status"] == "left"
     assert updates[-2]["migrate_to_chat_id"] == new["chat_id"]
     assert updates[-1]["migrate_from_chat_id"] == group["chat_id"]
     assert [chat["chat_id"] for chat in chats] == [an, new["chat_id"]]

@@ -158,17 +158,26 @@ def new_group(world: World, title: str, members: list[int], *, bot_admin: bool =
     return chat.id
 
 
-def migrate_to_supergroup(world: World, chat: Chat) -> int:
-    """Turn a group into a supergroup and return the new id; the old one stops working."""
+def migrate_to_supergroup(world: World, chat: Chat, *, joins_first: bool = True) -> int:
+    """Turn a group into a supergroup and return the new id; the old one stops working.
+
+    Telegram also reports the bot as joining the new chat, before or after the migration.
+    """
     if chat.type != "group" or chat.migrated_to is not None:
         raise PlaygroundError(409, "Only a basic group can become a supergroup, and once.")
     owner = next(iter(chat.members))
     new = Chat(-1_000_000_000_000 + chat.id, "supergroup", chat.title)
+    outside = describe_membership(world, new, world.bot_id)
     new.members = dict(chat.members)
     world.chats[new.id] = new
+    has_bot = new.present(world.bot_id)
+    if has_bot and joins_first:
+        report_member(world, new, world.bot_id, outside, by=owner)
     queue_message_update(world, chat, world.post(chat, owner, {"migrate_to_chat_id": new.id}))
     chat.migrated_to = new.id
     queue_message_update(world, new, world.post(new, owner, {"migrate_from_chat_id": chat.id}))
+    if has_bot and not joins_first:
+        report_member(world, new, world.bot_id, outside, by=owner)
     return new.id
 
 

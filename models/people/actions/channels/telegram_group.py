@@ -65,6 +65,7 @@ def migrate_group(session: Session, old: int, new: int, now: datetime) -> None:
     Telegram reports this by a message or an error. The card is sent again in the new chat.
     Repeating it changes nothing.
     """
+    is_linked = _cluster_of(session, old) is not None
     session.execute(
         update(Cluster).where(col(Cluster.group_chat_id) == old).values(group_chat_id=new)
     )
@@ -80,8 +81,8 @@ def migrate_group(session: Session, old: int, new: int, now: datetime) -> None:
                 not_before=None,
             )
         )
-    else:
-        _follow(session, new)
+    elif is_linked:
+        _replace_greeting(session, new)
     session.execute(delete(Card).where(col(Card.chat_id) == old))
     write_audit_entry(session, now, "migrated", f"chat:{old}", new=new)
 
@@ -142,10 +143,11 @@ def retry_group_messages(session: Session, chat_id: int, now: datetime) -> bool:
     return True
 
 
-def _follow(session: Session, chat_id: int) -> None:
-    """Turn the greeting card that a supergroup already has into the cluster's status card."""
+def _replace_greeting(session: Session, chat_id: int) -> None:
+    """Have the status card sent in place of a supergroup's greeting; only a new card is pinned."""
     cluster = _cluster_of(session, chat_id)
     if cluster is not None:
         topic = group_topic(cluster.id)
-        session.execute(update(Card).where(col(Card.chat_id) == chat_id).values(topic=topic))
+        card = update(Card).where(col(Card.chat_id) == chat_id)
+        session.execute(card.values(topic=topic, fresh_from=Card.wanted + 1))
         invalidate_screens(session, topic)
