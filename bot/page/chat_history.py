@@ -8,8 +8,8 @@ from typing import Any
 from urllib.parse import quote
 
 from markupsafe import Markup
-from sqlalchemy import Row, bindparam
-from sqlmodel import col
+from sqlalchemy import Row, bindparam, false, func, or_
+from sqlmodel import Session, col
 
 from bot.browser_key import BrowserKey
 from bot.page.channel import FILE_LASTS
@@ -30,15 +30,28 @@ EXCHANGES_SHOWN = 60
 FILE_MADE_WITHIN = timedelta(minutes=3)
 """A file that takes longer was being made by a process that has died."""
 
+_PARAMS = col(QueuedLetter.params)
+# A job may finish what its reader has asked for, and then names her as the author.
+_IS_OWN = func.coalesce(
+    or_(_PARAMS["is_own"].as_boolean(), _PARAMS["author"].as_integer() == QueuedLetter.person_id),
+    false(),
+)
 _LETTERS = (
-    select_columns(PageLetter.id, PageLetter.screen, PageLetter.made_at, PageLetter.seen_at)
+    select_columns(
+        PageLetter.id,
+        PageLetter.screen,
+        PageLetter.made_at,
+        PageLetter.seen_at,
+        _IS_OWN.label("is_own"),
+    )
+    .outerjoin(QueuedLetter, col(QueuedLetter.id) == PageLetter.letter_id)
     .where(col(PageLetter.chat_id) == bindparam("chat"))
     .order_by(col(PageLetter.id).desc())
     .limit(LETTERS_SHOWN)
 )
-_FAREWELLS = _LETTERS.join(QueuedLetter, col(QueuedLetter.id) == PageLetter.letter_id).where(
-    col(QueuedLetter.kind).in_(sorted(FAREWELL_LETTERS))
-)
+_FAREWELLS = _LETTERS.where(col(QueuedLetter.kind).in_(sorted(FAREWELL_LETTERS)))
+_SHOWN = _LETTERS.subquery()
+_NEW_LETTERS = select_columns(_SHOWN.c.screen).where(_SHOWN.c.seen_at.is_(None), ~_SHOWN.c.is_own)
 
 Replies = Sequence[Row[Any]]
 
@@ -46,7 +59,8 @@ Replies = Sequence[Row[Any]]
 def list_letters(turn: Turn, last_act: datetime | None) -> list[LetterView]:
     """Return the latest letters, oldest first.
 
-    Somebody without a seat sees only those that would still be sent to them.
+    Somebody without a seat sees only those that would still be sent to them. A letter that its
+    reader's own act has caused is never new.
     """
     letters = _LETTERS if turn.is_seated else _FAREWELLS
     return [
@@ -54,7 +68,7 @@ def list_letters(turn: Turn, last_act: datetime | None) -> list[LetterView]:
             row.id,
             row.screen,
             row.made_at,
-            unread=row.seen_at is None,
+            unread=row.seen_at is None and not row.is_own,
             place=_place_letter(row, last_act),
         )
         for row in reversed(fetch_prepared(turn.session, letters, chat=turn.chat_id))
@@ -62,8 +76,16 @@ def list_letters(turn: Turn, last_act: datetime | None) -> list[LetterView]:
     ]
 
 
+def count_new_letters(session: Session, chat_id: int, device: str) -> int:
+    """Count the letters that `list_letters` calls unread, for somebody who has a seat."""
+    rows = fetch_prepared(session, _NEW_LETTERS, chat=chat_id)
+    return sum(not _warns_of_device(row.screen, device) for row in rows)
+
+
 def _place_letter(letter: Row[Any], last_act: datetime | None) -> LetterPlace:
     """Keep a letter open until its reader has seen it and gone on."""
+    if letter.is_own:  # her screen has shown what she did
+        return "folded"
     if last_act is None or letter.made_at > last_act:
         return "below"
     return "above" if letter.seen_at is None or letter.seen_at > last_act else "folded"

@@ -43,6 +43,18 @@ _WAKE = (
 )
 
 
+def note_actor(session: Session, person_id: int | None) -> None:
+    """Note whose request a transaction serves, so that the letters to that person say so."""
+    session.info["actor"] = person_id
+
+
+def _mark_own_letter(
+    session: Session, person_id: int, params: Mapping[str, Any]
+) -> Mapping[str, Any]:
+    """Add `is_own` to the parameters of a letter that its reader's own act has caused."""
+    return {**params, "is_own": True} if person_id == session.info.get("actor") else params
+
+
 def enqueue_letters(
     session: Session, now: datetime, kind: str, key: str, people: Iterable[int], **params: Any
 ) -> int:
@@ -50,7 +62,10 @@ def enqueue_letters(
 
     A letter with the same kind, key and person is queued only once.
     """
-    rows = [_make_letter_row(now, now, kind, key, person_id, params) for person_id in people]
+    rows = [
+        _make_letter_row(now, now, kind, key, reader, _mark_own_letter(session, reader, params))
+        for reader in people
+    ]
     return insert_all_new(session, Letter, rows)
 
 
@@ -99,7 +114,8 @@ def enqueue_daytime_letter(
     params: Mapping[str, Any],
 ) -> bool:
     """Queue a letter that only the page shows before `quiet_until`; False if it is a duplicate."""
-    row = _make_daytime_row(now, quiet_until, kind, key, person_id, params)
+    marked = _mark_own_letter(session, person_id, params)
+    row = _make_daytime_row(now, quiet_until, kind, key, person_id, marked)
     return insert_new(session, Letter, **row)
 
 
@@ -217,8 +233,8 @@ def enqueue_daytime_letters(
     """
     quiet_until = find_quiet_hours_ends(session, list(people), now)
     rows = [
-        _make_daytime_row(now, quiet_until[person_id], kind, key, person_id, params)
-        for person_id in sorted(quiet_until)
+        _make_daytime_row(now, until, kind, key, reader, _mark_own_letter(session, reader, params))
+        for reader, until in sorted(quiet_until.items())
     ]
     return insert_all_new(session, Letter, rows)
 

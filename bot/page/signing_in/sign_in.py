@@ -20,6 +20,7 @@ from starlette.routing import Route
 
 from bot.clock import Clock
 from bot.database import Database
+from bot.page.chat_history import count_new_letters
 from bot.page.forms import open_form
 from bot.page.signing_in import sign_in_view as drawing
 from bot.page.signing_in.destination import Arrival, restrict_to_local_path
@@ -417,9 +418,9 @@ class Door:
         place = request.headers.get("origin", "")
         links = await self._database.run(partial(list_links, number=who))
         shown = drawing.Devices(browsers, chats, here, code, place, in_zalo(request), links, error)
-        return respond_with_html(
-            drawing.render_devices(shown, await self._t(request)), 422 if error else 200
-        )
+        new_letters = await self._database.run(partial(count_new_letters, chat_id=who, device=here))
+        page = drawing.render_devices(shown, await self._t(request), new_letters)
+        return respond_with_html(page, 422 if error else 200)
 
     async def change_devices(self, request: Request) -> Response:
         """Issue a code for another device, sign a browser or chat out, or set Zalo consent."""

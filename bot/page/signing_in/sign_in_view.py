@@ -108,6 +108,8 @@ class Devices:
         return draw_qr_code(f"{self.place}/vao#{self.code}")
 
 
-def render_devices(shown: Devices, t: Translator) -> str:
+def render_devices(shown: Devices, t: Translator, new_letters: int = 0) -> str:
     """Render the list of devices, with buttons to sign each out and to add another."""
-    return render_template("sign_in/devices.html", t, shown=shown, error=shown.error)
+    return render_template(
+        "sign_in/devices.html", t, shown=shown, error=shown.error, new_letters=new_letters
+    )

@@ -1,5 +1,6 @@
 // The worksheet: keyboard, clicks, and colleagues' changes. Without this it is a plain form.
 
+import { readBadge, updateBadge } from "./badge.js";
 import { closeDetail, followRow, hasUnsentFiles, refreshDetail, showDetail } from "./grid-detail.js";
 import { drawn, FIELD, fieldsOf, form, gridUrl, main, make, mergePatch, rowOf, rows, words } from "./grid-dom.js";
 import * as edits from "./grid-edits.js";
@@ -144,19 +145,20 @@ function showVote(url) {
   line.hidden = !url;
 }
 
-/** Ask for news. The server holds the request while the revision and the ballot are current. */
+/** Ask for news. The server holds the request while the revision, ballot and badge are current. */
 async function waitForNews(seen) {
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(), HELD_MS);
   held = { url: gridUrl(), controller };
   try {
     const { ticket } = main.dataset;
-    const query = new URLSearchParams({ seen, ballot, ticket, drawn });
+    const query = new URLSearchParams({ seen, ballot, unread: readBadge(), ticket, drawn });
     const reply = await fetch(`${held.url}/moi?${query}`, { signal: controller.signal, headers: { "X-Fragment": "1" } });
     if ([401, 403].includes(reply.status)) location.reload();
     // A cell that was saved meanwhile has brought a newer one.
     if (main.dataset.ticket === ticket) main.dataset.ticket = reply.headers.get("X-Ticket") ?? ticket;
     if (reply.ok) showVote(reply.headers.get("X-Follow") ?? "");
+    if (reply.ok) updateBadge(Number(reply.headers.get("X-Unread")));
     if (reply.status === 200) return await reply.json();
     if (!reply.ok || reply.headers.has("Retry-After")) await pause(RETRY_MS);
   } catch {

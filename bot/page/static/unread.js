@@ -1,6 +1,7 @@
 // A letter is new until it has been on screen. This tells the server when that has happened, and
 // brings new letters into sight. Where it may not, the header's count leads to them.
 
+import { updateBadge } from "./badge.js";
 import { request } from "./http.js";
 import { isInSight, listHeldElements } from "./reading-place.js";
 import { isTyping, talk } from "./screen.js";
@@ -35,13 +36,8 @@ function isOnScreen(letter) {
 }
 
 function updateCount() {
-  const link = document.querySelector("a.unread");
-  if (!link) return;
   const letters = listNew();
-  link.hidden = letters.length === 0;
-  if (link.hidden) return;
-  link.setAttribute("href", `#${letters[0].id}`);
-  link.firstElementChild.textContent = link.dataset.label.replace("{}", letters.length);
+  updateBadge(letters.length, letters[0] && `#${letters[0].id}`);
 }
 
 /** A report that is lost is sent again, because the next screen still calls its letters new. */

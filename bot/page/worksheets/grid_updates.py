@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
 from bot.page.channel import PageChannel
+from bot.page.chat_history import count_new_letters
 from bot.page.endpoints import FOLLOW
 from bot.page.long_polling import WAIT_SECONDS, Changes
 from bot.page.polling_tickets import Watch
@@ -32,6 +33,7 @@ from models.shared.topic_versions import chat_topic, count_by_topic
 from models.voting.queries.conferences.vote_auto_open import opening_topic
 
 TICKET = "X-Ticket"
+UNREAD = "X-Unread"
 BALLOT_SECONDS = 3.0
 """Between checks while a ballot waits: it may stop waiting for many reasons, the clock included."""
 TRUSTED_SECONDS = 300.0
@@ -49,6 +51,12 @@ class GridState:
     watch: Watch
     ticket: str = ""
     stamps: dict[str, str] | None = None
+    new_letters: int = 0
+
+    @property
+    def shown(self) -> tuple[str, str, str]:
+        """What a browser must be told if it changes, as its requests name it."""
+        return self.revision, self.ballot_url, str(self.new_letters)
 
 
 class GridNews:
@@ -62,20 +70,23 @@ class GridNews:
     async def answer(self, request: Request) -> Response:
         """Send a stamp for each row, unless the browser shows the present revision.
 
-        Either way, headers name the ballot that waits for the person, and the next request's
-        ticket, if there is one. If the browser names that ballot too, the empty answer is held
-        until there is a reason to ask again.
+        Either way, headers name the ballot that waits for the person, the number of her new
+        messages, and the next request's ticket, if there is one. If the browser names that ballot
+        and number too, the empty answer is held until there is a reason to ask again.
         """
         asked = request.query_params
         route = request.path_params["route"]
         headers = {}
         state = self._redeem(request) or await self.read(request, route, asked.get("seen", ""))
-        if state.stamps is None and self._page and state.ballot_url == asked.get("ballot"):
+        count = str(state.new_letters)
+        # A tab that an earlier release has drawn has no badge, and names no number.
+        is_current = state.ballot_url == asked.get("ballot") and count == asked.get("unread", count)
+        if state.stamps is None and self._page and is_current:
             if latest := await self._hold(request, self._page.changes, state):
                 state = latest
             else:
                 headers["Retry-After"] = "3"
-        headers |= {FOLLOW: state.ballot_url, TICKET: state.ticket}
+        headers |= {FOLLOW: state.ballot_url, TICKET: state.ticket, UNREAD: str(state.new_letters)}
         if state.stamps is None:
             return Response(status_code=204, headers=headers)
         return JSONResponse({"revision": state.revision, "stamps": state.stamps}, headers=headers)
@@ -87,7 +98,7 @@ class GridNews:
 
     def issue_ticket(self, request: Request, route: str, state: GridState) -> str:
         """Return the ticket with which a browser that shows this state can wait."""
-        subject = self._visits.token(request), route, state.revision, state.ballot_url
+        subject = self._visits.token(request), route, *state.shown
         return self._page.tickets.issue(state.watch, subject) if self._page else ""
 
     def _redeem(self, request: Request) -> GridState | None:
@@ -98,17 +109,21 @@ class GridNews:
         revision = asked["seen"]
         ballot_url = asked["ballot"]
         ticket = asked["ticket"]
-        subject = self._visits.token(request), request.path_params["route"], revision, ballot_url
+        count = asked.get("unread", "0")
+        route = request.path_params["route"]
+        subject = self._visits.token(request), route, revision, ballot_url, count
         watch = self._page.tickets.redeem(ticket, subject)
-        return GridState(revision, ballot_url, watch, ticket) if watch else None
+        if watch is None:
+            return None
+        return GridState(revision, ballot_url, watch, ticket, new_letters=int(count))
 
-    async def _hold(self, request: Request, changes: Changes, shown: GridState) -> GridState | None:
+    async def _hold(self, request: Request, changes: Changes, first: GridState) -> GridState | None:
         """Wait for a change or the time limit, and return the last state; None if turned away."""
         now = asyncio.get_running_loop().time
         until = now() + WAIT_SECONDS
-        state = shown
+        state = first
         unchecked = self._visits.token(request) if "ticket" in request.query_params else None
-        while (state.revision, state.ballot_url) == (shown.revision, shown.ballot_url):
+        while state.shown == first.shown:
             left = until - now()
             (topics, count, lasts, own) = state.watch
             try:
@@ -164,7 +179,9 @@ def _build_state(
     ballot_url = find_ballot_url(turn)
     longest = BALLOT_SECONDS if ballot_url else TRUSTED_SECONDS
     lasts = min(_count_quiet_seconds(turn, deadlines), longest)
-    return GridState(revision, ballot_url, Watch(counts.keys(), sum(counts.values()), lasts, own))
+    watch = Watch(counts.keys(), sum(counts.values()), lasts, own)
+    new_letters = count_new_letters(turn.session, turn.chat_id, turn.device)
+    return GridState(revision, ballot_url, watch, new_letters=new_letters)
 
 
 def _count_each(turn: Turn, topics: set[str]) -> dict[str, int]:

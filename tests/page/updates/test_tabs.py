@@ -9,6 +9,7 @@ from datetime import timedelta
 import pytest
 
 from handlers.routing_tables import ROUTES
+from models.admin.actions.broadcasts import send_notice
 from models.announcements.tables import Announcement
 from models.people.tables import Account, Person
 from models.schema import METADATA
@@ -240,7 +241,27 @@ async def test_the_entry_page_is_vietnamese_unless_english_is_chosen(head):
     assert '<html lang="en">' in (await head.wire.get("/vao?lang=en")).text
 
 
+async def send_news(stage):
+    stage.do(lambda session: send_notice(session, 1, "Lưu ý hạn nộp", "news", stage.clock()))
+    await stage.later(seconds=1)
+
+
+async def test_a_letter_that_its_readers_own_act_has_caused_is_folded_and_not_new(stage, head):
+    other = await Visitor(stage, head.url).joins("Thống kê")
+    tab = await Tab(head).open("home.show")
+    await tab.say("/remind")
+    await tab.tap("Gửi lời nhắc")
+    await stage.later(seconds=10)
+
+    reminder = "//article[contains(., 'chưa nộp')]"
+    own, others = [(await Tab(reader).open("home.show")).tree for reader in (head, other)]
+    assert [letter.getparent().get("id") for letter in own.xpath(reminder)] == ["earlier"]
+    assert own.xpath("//*[@data-new] | //a[@class='unread']") == []
+    assert len(others.xpath(f"{reminder}[@data-new]")) == 1
+
+
 async def test_a_letter_is_new_until_its_readers_browser_has_shown_it(stage, head):
+    await send_news(stage)
     tab = await Tab(head).open("home.show")
     letters = tab.tree.xpath("//article[@data-new]/@id")
     report = {"letter": [*(name.removeprefix("letter-") for name in letters), "x", "9" * 30]}
@@ -252,10 +273,11 @@ async def test_a_letter_is_new_until_its_readers_browser_has_shown_it(stage, hea
 
     await head.wire.post("/da-xem", data=report)
     await tab.press("home.show")
-    assert tab.tree.xpath("//*[@id='earlier']/article/@id") == letters
+    assert tab.tree.xpath("//*[@id='earlier']/article/@id")[-1:] == letters
 
 
-async def test_without_a_script_a_letter_is_new_until_she_does_something(head):
+async def test_without_a_script_a_letter_is_new_until_she_does_something(stage, head):
+    await send_news(stage)
     assert (await Tab(head).open("home.show")).texts("unread")
 
     await head.say("/start")
