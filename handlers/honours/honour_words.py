@@ -102,6 +102,8 @@ def _explain_lost_vote(vote: Vote, t: Translator) -> Markup:
         return t("equal votes; the next step of the vote decides")
     if vote.votes is None:
         return t("the vote did not pass")
+    if vote.has_lost_tie:
+        return t("equal votes; not chosen in the tie-break")
     if vote.votes >= vote.needed:
         return t("others had more votes")
     return t("the vote did not pass, %(needed)s votes were needed", needed=vote.needed)

@@ -14,6 +14,7 @@
     columns: (5mm, 1fr), column-gutter: 3mm, row-gutter: 2.2mm, align: horizon,
     ..ballot.boxes.map(label => (square-box, label)).flatten(),
   )
+  for rule in ballot.rules { par(text(size: 9pt, rule)) }
 }
 
 #let single(ballot) = {

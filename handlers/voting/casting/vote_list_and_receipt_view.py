@@ -25,6 +25,7 @@ from handlers.screen import (
 )
 from handlers.voting.casting.score_words import describe_ranking, describe_voted_points
 from handlers.voting.corrections.correction_words import state_reason
+from handlers.voting.round_words import describe_last_round
 from handlers.voting.words import (
     as_links,
     explain_restored_vote,
@@ -75,6 +76,7 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
             state.criteria and summarize_criteria_changes(state.criteria, t),
             describe_voted_points(state, t),
             _describe_repeat(state, t),
+            state.terms and describe_last_round(state.method, state.terms, state.round, t),
         ),
         # On the page this stands below the choices, which a long ranking would push off a phone.
         footnote=join_paragraphs(privacy, describe_ranking(state, line.unit_id, t)),

@@ -6,6 +6,7 @@ from handlers.layout import Layout
 from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.score_table.ranking import show_table
+from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.conference.election_panel import describe_term
@@ -33,6 +34,7 @@ def confirm_publishing(turn: Turn, period_id: int) -> Screen:
         context=period_name(period.code, period.year, t),
         body=join_lines(
             t("All units will be notified that the result is final."),
+            warn_of_undecided_matters(turn, period),
             terms and t("These terms of office are recorded with it:"),
         ),
         entries=terms,

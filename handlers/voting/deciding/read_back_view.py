@@ -40,6 +40,7 @@ from handlers.voting.majority_words import describe_passing
 from handlers.voting.open_votes.opening import MEETING_MINUTES
 from handlers.voting.open_votes.opening_view import lay_out_shortage
 from handlers.voting.outcome.result_sentence import describe_sequel
+from handlers.voting.round_words import describe_last_round
 from handlers.voting.words import describe_voting_duration, join_short_names, warn_of_printing
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
@@ -51,7 +52,7 @@ from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.queries.results import result_for
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.rules.closing_time import choose_closing_time
-from models.voting.rules.motion import Method, MotionTerms, VotingForm, read_terms
+from models.voting.rules.motion import Method, VotingForm
 from models.voting.rules.voting_method import Manner, choose_form
 from models.voting.tables import MotionState
 
@@ -199,12 +200,15 @@ def _describe_terms(plan: PlannedVote) -> Markup:
 
 def _describe_passing(plan: PlannedVote) -> Markup:
     """Say what the votes take to pass; nothing if that is not the same for all of them."""
+    t = plan.turn.t
     sentences = set()
-    for motion in plan.votes.planned:
-        terms = motion.terms if isinstance(motion.terms, MotionTerms) else read_terms(motion.terms)
-        options = plan.nominees if plan.takes_nominees else motion.options
-        method = Method.CHOOSE if len(options) > 1 else Method.APPROVE
-        sentences.add(describe_passing(method, terms, len(plan.units), plan.turn.t))
+    for rules in plan.votes.list_rules():
+        method = rules.method
+        if plan.takes_nominees:
+            method = Method.CHOOSE if len(plan.nominees) > 1 else Method.APPROVE
+        passing = describe_passing(method, rules.terms, len(plan.units), t)
+        last_round = describe_last_round(method, rules.terms, rules.round, t)
+        sentences.add(join_lines(passing, last_round))
     return sentences.pop() if len(sentences) == 1 else NO_WORDS
 
 

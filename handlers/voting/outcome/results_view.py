@@ -42,6 +42,7 @@ from models.elections.queries.election import OFFICE_OF
 from models.shared.topic_names import ballot_topic
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
+from models.voting.rules.further_round import calls_for_round
 from models.voting.rules.motion import BallotReceipt, Method, MotionKind, VotingForm
 from models.voting.rules.tally import Count
 from models.voting.tables import MotionState
@@ -376,7 +377,7 @@ def _make_next_step_button(result: Result, t: Translator) -> Button | None:
         return button(label, "voting.open", result.session_id, style="primary")
     if result.next_round:
         return button(t("▶️ The next round"), "results.show", result.next_round)
-    if further in ("run_off", "second_round"):
+    if result.count and calls_for_round(result.count):
         label = t("🔁 Prepare the next round")
         return button(label, "results.round", result.motion_id, style="primary")
     stands = result.passed and not further and not result.standing_correction

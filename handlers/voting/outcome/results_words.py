@@ -356,6 +356,8 @@ def _describe_failure(result: Result, t: Translator) -> Markup:
     if result.method is Method.CHOOSE:
         if result.count is not None and result.count.tied:
             return Markup()
+        if result.terms.is_plurality:
+            return t("All ballots were blank or invalid.")
         if _is_among_units(result):
             return t("No candidate reached the required majority.")
         return t("No option reached the required majority.")
@@ -396,7 +398,7 @@ def _describe_undecided_options(result: Result, count: Count, names: str, t: Tra
     consequence = {
         TieStep.RUN_OFF.value: t("there will be another vote between them."),
         TieStep.LOT.value: t("lots will be drawn in public."),
-    }.get(count.further, t("no tie-break was set."))
+    }.get(count.further, t("no further tie-break was set."))
     return Markup("{} {}").format(t("%(names)s are tied;", names=names), consequence)
 
 
@@ -427,7 +429,7 @@ def _describe_undecided_places(result: Result, count: Count, names: str, t: Tran
     consequence = {
         TieStep.RUN_OFF.value: t("there will be another vote between these units."),
         TieStep.LOT.value: t("lots will be drawn in public."),
-    }.get(count.further, t("no tie-break was set."))
+    }.get(count.further, t("no further tie-break was set."))
     return Markup("{} {}").format(tie, consequence)
 
 

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from handlers.documents.paper.typesetting import Data, typeset_pdf
 from handlers.i18n import Translator
+from handlers.voting.round_words import describe_last_round
 from handlers.voting.words import format_title
 from models.voting.queries.agenda import Agenda, MotionItem
 from models.voting.rules.motion import Method
@@ -40,6 +41,7 @@ def print_ballots(
 def _describe_ballot(motion: MotionItem, t: Translator) -> Data:
     labels = [option.label for option in motion.options]
     is_choice = motion.method is Method.CHOOSE
+    last_round = describe_last_round(motion.method, motion.terms, motion.round, t)
     return {
         "question": format_title(motion.title, motion.round, t).unescape(),
         "is_choice": is_choice,
@@ -47,5 +49,6 @@ def _describe_ballot(motion: MotionItem, t: Translator) -> Data:
         "how": t("Mark at most %(count)s with an X.", count=motion.terms.seats)
         if is_choice and motion.terms.seats > 1
         else t("Mark one box with an X."),
+        "rules": last_round.unescape().splitlines(),
         "boxes": labels if is_choice else [t("Agree"), t("Disagree"), t("No opinion")],
     }

@@ -40,6 +40,7 @@ from models.voting.rules.motion import (
     Absent,
     Base,
     MotionKind,
+    MotionTerms,
     OwnUnitRule,
     Preset,
     QuorumOn,
@@ -135,7 +136,7 @@ def ask_majority(item: MotionItem, units: int, today: date, t: Translator) -> Sc
             _label_preset(preset),
             note=_explain_preset(preset, t) if preset.source else "",
             to=_pack_setting(item, MotionPart.PRESET, preset.code),
-            selected=preset.code == item.terms.preset,
+            selected=_is_chosen(preset, item.terms),
         )
         for preset in PRESETS.values()
         if preset.holds(today)
@@ -157,6 +158,13 @@ def ask_majority(item: MotionItem, units: int, today: date, t: Translator) -> Sc
         removal if item.terms.min_yes else None,
     )
     return _compose_part(item, "share", layout, t, MotionPart.SHARE, links)
+
+
+def _is_chosen(preset: Preset, terms: MotionTerms) -> bool:
+    """Say whether terms name a preset, or else have its share without its regulation."""
+    if terms.preset or preset.source:
+        return preset.code == terms.preset
+    return terms.thresholds[:1] == (preset.threshold,)
 
 
 def _label_preset(preset: Preset) -> str:

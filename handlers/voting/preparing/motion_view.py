@@ -28,11 +28,11 @@ from handlers.voting.majority_words import (
 )
 from handlers.voting.outcome.results_words import name_honour
 from handlers.voting.preparing.agenda_view import compose_agenda_screen
+from handlers.voting.round_words import describe_tie_rules
 from handlers.voting.words import (
     as_links,
     describe_draft_gaps,
     describe_motion_kind,
-    describe_tie_steps,
     format_vote_number,
     label_motion_kind,
     name_absent_rule,
@@ -203,7 +203,8 @@ def _list_rules(item: MotionItem, units: int, t: Translator) -> Iterator[Entry]:
         join_lines(name_absent_rule(terms.absent, t), own_unit),
     )
     if item.method in (Method.CHOOSE, Method.RANK):
-        yield _describe_part(item, "ties", t("Tie-break"), describe_tie_steps(terms, t))
+        ties = describe_tie_rules(item.method, terms, item.round, t)
+        yield _describe_part(item, "ties", t("Tie-break"), ties)
 
 
 def _takes_document(item: MotionItem) -> bool:

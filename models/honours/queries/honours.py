@@ -76,6 +76,8 @@ class Vote:
     """The units voted by name or by hand, so there were no ballots."""
     correction: VoteCorrection | None = None
     """What has set it aside. A replaced vote has not `passed`; a withdrawn proposal's has."""
+    has_lost_tie: bool = False
+    """No winner had more votes: a tie step went against the unit, or none was left."""
 
     @property
     def is_replaced(self) -> bool:
@@ -205,8 +207,17 @@ def _vote(motion: Motion, count: Count, key: str, base: int, *, shown: bool) -> 
     least = count_votes_needed(read_terms(motion.terms), count)
     waits = bool(count.further) and key in count.candidates
     needed = least if shown else 0
+    has_passed = key in count.elected
+    is_level = any(count.votes.get(winner) == votes for winner in count.elected)
     return Vote(
-        motion.id, key in count.elected, votes, base, needed, waits, motion.form is VotingForm.OPEN
+        motion_id=motion.id,
+        passed=has_passed,
+        votes=votes,
+        base=base,
+        needed=needed,
+        waits=waits,
+        is_open=motion.form is VotingForm.OPEN,
+        has_lost_tie=not has_passed and (is_level or key in count.tied),
     )
 
 

@@ -68,7 +68,8 @@ from models.voting.refusals import (
     StillOpen,
     VoteClosed,
 )
-from models.voting.rules.motion import TieStep, VotingForm
+from models.voting.rules.further_round import calls_for_round, derive_next_terms
+from models.voting.rules.motion import VotingForm, read_terms
 from models.voting.rules.tally import read_count
 from models.voting.tables import (
     BY_HEAD,
@@ -348,7 +349,7 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
     if motion.state is not MotionState.CLOSED:
         raise StillOpen
     count = read_count(motion.result)
-    if count.further not in ("run_off", "second_round"):
+    if not calls_for_round(count):
         raise NoFurtherRound
     among = set(count.candidates)
     options = [option for option in motion.options if option["key"] in among]
@@ -357,11 +358,7 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
         place=find_last_agenda_position(session, motion.session_id) + 1,
         made_by=me.person_id,
         options=options,
-        terms={
-            **motion.terms,
-            "seats": count.seats_left,
-            "ties": _steps_left(motion.terms["ties"], count.further),
-        },
+        terms=derive_next_terms(read_terms(motion.terms), count).stored(),
         round=motion.round + 1,
         follows_id=motion.id,
     )
@@ -371,16 +368,6 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
         session, cluster_topic(motion.cluster_id), ballot_topic(motion.id), but=me.chat
     )
     return following.id
-
-
-def _steps_left(ties: list[str], further: str) -> list[str]:
-    """Return the tie steps of the next round: after a run-off, the steps that follow it.
-
-    If none follows, the steps stay as they are, so another run-off is held.
-    """
-    if further != TieStep.RUN_OFF.value:
-        return ties
-    return ties[ties.index(further) + 1 :] or ties
 
 
 # -- reminders ------------------------------------------------------------------------------------

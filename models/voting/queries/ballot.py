@@ -123,6 +123,7 @@ class BallotState:
     is_restored: bool = False
     """It was open in a restored backup, and can only be cancelled."""
     ranking: tuple[RankedUnit, ...] = ()
+    terms: MotionTerms | None = None
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -375,6 +376,7 @@ def _read_state(
         options=options,
         seats=terms.seats,
         is_poll=terms.is_poll,
+        terms=terms,
         receipt=terms.receipt,
         state=motion.state,
         opening=motion.opening,

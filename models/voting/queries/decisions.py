@@ -11,13 +11,14 @@ from models.honours.queries.honours import votes_of_year
 from models.people.queries.year_kind import load_year_kind
 from models.scoring.tables import Period, Sheet
 from models.voting.queries.corrections import find_year
+from models.voting.queries.further_round import load_declared_terms
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.score_table_votes import (
     find_voted_period,
     is_table_changed,
     list_table_motions,
 )
-from models.voting.rules.motion import MotionKind, TieStep, VotingForm, read_terms
+from models.voting.rules.motion import MotionKind, TieStep, VotingForm
 from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.rules.strictness import is_weaker
 from models.voting.rules.tally import read_count
@@ -140,9 +141,10 @@ def find_unnamed_vote(session: Session, draft: Motion, today: date) -> Motion | 
 
 def is_weaker_vote(session: Session, draft: Motion, entitled: int, today: date) -> bool:
     """Tell whether a draft has less quorum, majority or secrecy than a vote that it challenges."""
+    terms = load_declared_terms(session, draft)
     return any(
         (draft.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN)
-        or is_weaker(read_terms(draft.terms), read_terms(earlier.terms), entitled)
+        or is_weaker(terms, load_declared_terms(session, earlier), entitled)
         for earlier in list_challenged_votes(session, draft, today)
     )
 

@@ -77,6 +77,8 @@ ABSTAIN = "abstain"
 ANSWERS = (YES, NO, ABSTAIN)
 PLURALITY = "plurality"
 """The `preset` of a choice that has no threshold on purpose."""
+DEFAULT_PRESET = "more_than_half"
+"""The `preset` of a vote whose criteria table states no majority."""
 MOST_OPTIONS = 30
 """The number of units in the largest clusters."""
 SHOWN_FROM = 5
@@ -342,7 +344,7 @@ def _preset(code: str, op: Op, num: int, den: int, source: str = "", **valid: da
 PRESETS: Mapping[str, Preset] = {
     preset.code: preset
     for preset in (
-        _preset("more_than_half", Op.MORE_THAN, 1, 2),
+        _preset(DEFAULT_PRESET, Op.MORE_THAN, 1, 2),
         _preset("two_thirds", Op.AT_LEAST, 2, 3),
         _preset("70", Op.AT_LEAST, 70, 100),
         _preset("75", Op.AT_LEAST, 75, 100),
@@ -510,7 +512,7 @@ def check_motion(
     if method is Method.CHOOSE and not 1 <= terms.seats <= most:
         raise SeatsBeyond(len(options))
     if method is Method.CHOOSE:
-        _check_ties(kind, terms)
+        _check_ties(kind, terms, round_)
     _check_shares(method, terms)
     _check_form(form, method, terms)
 
@@ -556,9 +558,12 @@ def _check_form(form: VotingForm, method: Method, terms: MotionTerms) -> None:
         raise SubjectNeeded  # text answers and shown own votes need a named vote
 
 
-def _check_ties(kind: MotionKind, terms: MotionTerms) -> None:
-    """Check that the last tie step always decides, and that no office is shared."""
-    if not terms.ties or terms.ties[-1] is TieStep.CRITERIA:
+def _check_ties(kind: MotionKind, terms: MotionTerms, round_: int) -> None:
+    """Check that a tie step follows the merits, and that no office is shared.
+
+    A further round has only the steps that its first round has left, which may be none.
+    """
+    if round_ == 1 and (not terms.ties or terms.ties[-1] is TieStep.CRITERIA):
         raise TieRulesUndecisive
     if kind in _OFFICES and TieStep.SHARE in terms.ties:
         raise OfficeShared

@@ -18,6 +18,7 @@ from models.voting.refusals import (
     SubjectNeeded,
 )
 from models.voting.rules.motion import (
+    DEFAULT_PRESET,
     MOST_OPTIONS,
     PRESETS,
     Absent,
@@ -126,7 +127,9 @@ def _preset(content: MotionContent, value: str) -> MotionContent:
     typed = content.terms.source not in by_itself
     source = content.terms.source if typed and not preset.source else preset.source
     second = content.terms.thresholds[1:]
-    terms = replace(content.terms, preset=value, source=source)
+    # A majority that the chair changes to more than half is hers, and no longer the default.
+    is_own_half = value == DEFAULT_PRESET and content.terms.preset != DEFAULT_PRESET
+    terms = replace(content.terms, preset="" if is_own_half else value, source=source)
     return _with_thresholds(content, (preset.threshold, *second), terms)
 
 

@@ -33,6 +33,7 @@ from models.voting.queries.decisions import (
     is_weaker_vote,
     list_matters,
 )
+from models.voting.queries.further_round import load_declared_terms
 from models.voting.queries.motion import list_session_motions, session_for
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import quotes_old_points
@@ -137,7 +138,7 @@ def guard_voting_rule(
             raise AlreadyDecided(draft.id)
         if year := draft.subject.get("criteria"):
             _guard_proposed_rule(session, me, agenda, year, entitled, now)
-        terms = read_terms(draft.terms)
+        terms = load_declared_terms(session, draft)
         if not is_weaker(terms, rule, entitled):
             continue
         for consent in _list_rule_consents(session, agenda, now):

@@ -26,9 +26,10 @@ from models.voting.queries.corrections import (
     list_revotes,
 )
 from models.voting.queries.decisions import list_challenged_votes
+from models.voting.queries.further_round import load_declared_terms
 from models.voting.queries.motion import find_last_agenda_position, motion_for
 from models.voting.refusals import NotRepeatable, StillOpen
-from models.voting.rules.motion import Absent, Option, VotingForm, read_terms
+from models.voting.rules.motion import Absent, Option, VotingForm
 from models.voting.rules.motion_edits import TITLE_LIMIT, MotionPart, edit_content
 from models.voting.rules.score_motion import CHANGE
 from models.voting.rules.strictness import tighten_terms
@@ -75,7 +76,7 @@ def draft_revote(
     for draft in (attempt for attempt in attempts if attempt.state is MotionState.DRAFT):
         delete_motion(session, me, draft.session_id, draft.id, draft.version, now)
     form = earlier.form
-    terms = read_terms(earlier.terms)
+    terms = load_declared_terms(session, earlier)
     if meeting := find_revote_meeting(session, earlier, now):
         session_id = agenda.ensure_session(session, me, meeting, meeting.title, now)
     else:
@@ -129,7 +130,7 @@ def tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
     entitled = len(member_units(session, draft.cluster_id, local_date(now)))
     content = read_motion_content(draft)
     for earlier in list_challenged_votes(session, draft, local_date(now)):
-        terms = tighten_terms(content.terms, read_terms(earlier.terms), entitled)
+        terms = tighten_terms(content.terms, load_declared_terms(session, earlier), entitled)
         content = replace(content, terms=terms)
         if content.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN:
             content = edit_content(content, MotionPart.FORM, VotingForm.SECRET)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import NamedTuple
 
 from sqlmodel import Session
 
@@ -27,13 +28,18 @@ from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import draft_table_motion, find_approval
 from models.voting.rules.conference import StepKind, StepProgress
+from models.voting.rules.further_round import derive_next_terms
 from models.voting.rules.motion import (
     Absent,
+    Method,
     MotionKind,
+    MotionTerms,
     OwnUnitRule,
     TieStep,
     VotingForm,
+    choose_method,
     get_default_voting_form,
+    read_options,
     read_terms,
     usual_terms,
 )
@@ -41,6 +47,14 @@ from models.voting.rules.tally import read_count
 from models.voting.rules.usual_motions import MotionDraft, draft_criteria_motion
 from models.voting.rules.voting_method import Manner, choose_form, fit_form, list_manners
 from models.voting.tables import Motion, MotionState
+
+
+class PlannedRules(NamedTuple):
+    """The rules under which a planned vote would be opened."""
+
+    method: Method
+    terms: MotionTerms
+    round: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,10 +97,29 @@ class NextVotes:
         ballots = map(list_unit_ids_on_ballot, (*self.drafts, *self.again))
         return {unit_id for ballot in ballots for unit_id in ballot} - self.elected
 
+    def list_rules(self) -> list[PlannedRules]:
+        """List the rules of the planned votes; for a counted one, those of its further round."""
+        return [_read_planned_rules(motion) for motion in self.planned]
+
     def list_eligible(self, units: Iterable[MemberUnit]) -> list[MemberUnit]:
         """List those of the units that can stand, in their order but with the present head last."""
         eligible = (unit for unit in units if unit.unit_id not in self.elected)
         return sorted(eligible, key=lambda unit: Office.HEAD in unit.offices)
+
+
+def _read_planned_rules(motion: Motion | MotionDraft) -> PlannedRules:
+    if isinstance(motion, MotionDraft):
+        return PlannedRules(choose_method(motion.kind, motion.options), motion.terms, round=1)
+
+    terms = read_terms(motion.terms)
+    options = read_options(motion.options)
+    if motion.state is not MotionState.CLOSED:
+        return PlannedRules(choose_method(motion.kind, options), terms, motion.round)
+
+    count = read_count(motion.result)
+    candidates = [option for option in options if option.key in count.candidates]
+    method = choose_method(motion.kind, candidates)
+    return PlannedRules(method, derive_next_terms(terms, count), motion.round + 1)
 
 
 def plan_votes(

@@ -1,0 +1,48 @@
+"""The honours and offices on which the units were asked, and which still have no winner."""
+
+from collections import Counter
+
+from sqlmodel import Session
+
+from models.criteria.rules.settings import Honour
+from models.honours.queries.honour_list import identify_honour, list_honour_motions
+from models.honours.queries.honours import GONE, find_proposal_basis, list_proposals
+from models.voting.queries.conferences.programme import list_motions
+from models.voting.queries.due_decisions import ReviewState, list_vacant_offices
+from models.voting.queries.void_votes import has_asked_units
+from models.voting.rules.motion import MotionKind
+from models.voting.rules.tally import read_count
+from models.voting.tables import Motion, MotionState
+
+
+def list_undecided_honours(session: Session, cluster_id: int, year: int) -> list[Honour]:
+    """List the honours that have a free place, and whose last vote has not decided it."""
+    motions = list_honour_motions(session, cluster_id, year)
+    asked = [motion for motion in motions if has_asked_units(session, motion)]
+    ground = find_proposal_basis(session, cluster_id, year) if asked else None
+    if ground is None:
+        return []
+
+    asked.sort(key=lambda motion: (motion.opened_at, _is_inconclusive(motion)))
+    last_votes = {identify_honour(motion, ground.table.honours): motion for motion in asked}
+    proposals = list_proposals(session, cluster_id, year)
+    taken = Counter(row.code for row in proposals if row.state is not GONE)
+    return [
+        honour
+        for honour, vote in last_votes.items()
+        if _is_inconclusive(vote) and taken[honour.code] < max(ground.quota(honour), 1)
+    ]
+
+
+def _is_inconclusive(motion: Motion) -> bool:
+    return motion.state is not MotionState.CLOSED or read_count(motion.result).seats_left > 0
+
+
+def list_undecided_offices(session: Session, review: ReviewState) -> list[MotionKind]:
+    """List the elections that were held in a review's year, and have left their office vacant."""
+    motions = list_motions(session, cluster_id=review.cluster.id, year=review.year)
+    return [
+        kind
+        for kind in list_vacant_offices(session, review)
+        if any(motion.kind is kind and has_asked_units(session, motion) for motion in motions)
+    ]
