@@ -126,6 +126,7 @@ from handlers.voting.open_votes import (
     early_count,
     full_turnout,
     interrupted_votes,
+    last_call,
     late_voters,
     opening,
     paper_ballots,

@@ -39,6 +39,8 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
         "held": t("Count put off because the connection was down: %(title)s", title=title),
         "unheard": t("Units without a connection noted: %(title)s", title=title),
         "void": t("Vote declared void: %(title)s", title=title),
+        "last-call": t("Last five minutes announced: %(title)s", title=title),
+        "continued": t("Vote continued with the ballots already cast: %(title)s", title=title),
         "closed": t("Votes counted: %(title)s", title=title),
         "hands-checked": t("Check of the hands noted: %(title)s", title=title),
         "hands-pending": t("Hands counted provisionally: %(title)s", title=title),

@@ -27,6 +27,7 @@ from models.voting.queries.agenda import is_running
 from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.queries.due_decisions import classify_decision
 from models.voting.queries.interruptions import list_interrupted_together
+from models.voting.queries.last_call import add_last_call, takes_last_call
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
     VoteProgress,
@@ -94,6 +95,7 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
     is_reminded = bool(state.may_remind and state.missing) and is_reminded_lately(
         turn.session, vote.session_id, vote.opening, turn.now
     )
+    state = add_last_call(turn.session, state, turn.now)
     screen = progress_view.render_turnout_board(state, turn.now, turn.t, is_reminded=is_reminded)
     if state.may_run:
         ballot = ballot_state(turn.session, turn.me, motion_id, turn.now)
@@ -153,6 +155,9 @@ def show_session(turn: Turn, session_id: int, page: int, *, offers_cancel: bool 
         to_end=to_end,
         may_cancel=is_head and offers_cancel,
     )
+    called = [vote for vote in running if is_head and takes_last_call(turn.session, vote, turn.now)]
+    if called and not to_end:
+        return lead_with_step(screen, progress_view.offer_last_call(called[0].motion_id, turn.t))
     if running or not votes or review.meeting_id:
         return screen
     return _show_last_results(turn, session_id, votes) or screen

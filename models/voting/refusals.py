@@ -427,6 +427,15 @@ class RemindedLately(Refusal):
         return {"again": t.time(self.again)}
 
 
+class NoLastCall(Refusal):
+    """No meeting waits for the vote, or it lacks its quorum of ballots."""
+
+    words = (
+        "The last five minutes can be announced after the roll call, once enough units have voted "
+        "and others have yet to."
+    )
+
+
 class NoSooner(Refusal):
     words = "Voting can only be extended. Please choose a time after the current closing time."
 

@@ -38,7 +38,6 @@ from handlers.voting.conference.vote_panels import (
     render_open_vote_panel,
 )
 from handlers.voting.conference.voting_method import explain_voting_method
-from handlers.voting.conference.waiting_panel import render_waiting_panel
 from handlers.voting.conference.words import name_step
 from handlers.voting.open_votes.absent_voters_view import (
     list_absent_voter_rows,
@@ -60,7 +59,6 @@ from models.voting.queries.conferences.conference import (
     find_last_vacancy,
     load_conference,
 )
-from models.voting.queries.decision_obstacles import Obstacle
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepProgress
@@ -230,10 +228,8 @@ def _render_panel(context: StepContext, ended: Sequence[Motion]) -> Panel:
     step = context.step
     if context.is_left_to_successor(step) and step.state is not StepProgress.DONE:
         panel = step_panels.render_successors_panel(context)
-    elif step.open_motions:
+    elif context.open_motions:
         panel = render_open_vote_panel(context)
-    elif step.state is StepProgress.PENDING and context.obstacle is Obstacle.OPEN_VOTE:
-        panel = render_waiting_panel(context, Layout(context.title))  # it was opened from afar
     else:
         panel = add_results(context, _PANELS[step.kind](context), ended)
 

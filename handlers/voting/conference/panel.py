@@ -16,10 +16,10 @@ from models.consultation.rules.consultation import ConsultedKind
 from models.people.access import Right, may
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
-from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
+from models.voting.queries.decision_obstacles import Obstacle, find_obstacle, list_running_votes
 from models.voting.queries.due_decisions import Decision
 from models.voting.queries.score_table_votes import is_table_changed
-from models.voting.rules.conference import StepKind
+from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion
 
@@ -94,10 +94,20 @@ class StepContext:
         decision = Decision(self.step.kind)
         return find_obstacle(self.turn.session, self.conference.review, decision, self.turn.now)
 
+    @cached_property
+    def open_motions(self) -> list[Motion]:
+        """The step's open votes; without any, those on its decision that were opened from afar."""
+        if self.step.open_motions or self.step.state is not StepProgress.PENDING:
+            return self.step.open_motions
+        if self.step.kind.value not in list(Decision):
+            return []
+        decision = Decision(self.step.kind)
+        return list_running_votes(self.turn.session, self.conference.review, decision)
+
     @property
     def outdated_vote(self) -> Motion | None:
         """The step's open vote on a score table that has changed since."""
-        changed = (x for x in self.step.open_motions if is_table_changed(self.turn.session, x))
+        changed = (x for x in self.open_motions if is_table_changed(self.turn.session, x))
         return next(changed, None)
 
     def word_title(self, draft: MotionDraft) -> str:

@@ -104,11 +104,12 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     elif period and period.locked_at == motion.closed_at:
         screen = extend_letter(screen, footnote=turn.t("🔒 The table is agreed and locked."))
 
-    if pending and review.meeting and may(turn.me, review.cluster.id, Right.RUN, review.year):
+    is_at_meeting = turn.session.get_one(ReviewSession, motion.session_id).meeting_id is not None
+    is_awaited = pending is not None or not is_at_meeting
+    if is_awaited and review.meeting and may(turn.me, review.cluster.id, Right.RUN, review.year):
         back = button(turn.t("Back to the conference"), "chair.show", review.meeting.id)
         return lead_with_step(screen, back)
 
-    is_at_meeting = turn.session.get_one(ReviewSession, motion.session_id).meeting_id is not None
     step = None if is_at_meeting else offer_next_step(turn, review)
     if step is None:
         return screen

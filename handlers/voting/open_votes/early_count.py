@@ -1,5 +1,7 @@
 """Answer a request for the count while units have yet to vote."""
 
+from dataclasses import replace
+
 from handlers import on
 from handlers.layout import Layout
 from handlers.navigation import make_back_row
@@ -8,12 +10,17 @@ from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.majority_words import describe_passing
 from handlers.voting.next_screen import follow_vote
-from handlers.voting.open_votes.progress_view import list_hand_steps, warn_of_doubts
+from handlers.voting.open_votes.progress_view import (
+    list_hand_steps,
+    offer_last_call,
+    warn_of_doubts,
+)
 from handlers.voting.words import as_links, format_title, join_unit_names
 from handlers.year.layout_parts import make_rows
 from models.shared.dates import local_date
 from models.shared.topic_names import turnout_topic
 from models.voting.actions.open_votes import is_reminded_lately
+from models.voting.queries.last_call import add_last_call
 from models.voting.queries.open_votes import VoteBoard, load_vote_board
 from models.voting.rules.motion import Method, VotingForm
 
@@ -23,6 +30,7 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
     """Say who is missing or has left doubt, and when the vote is counted; else show the vote."""
     t = turn.t
     board = load_vote_board(turn.session, turn.me, motion_id, turn.now)
+    board = add_last_call(turn.session, board, turn.now)
     vote = board.progress
     missing = [unit for unit in vote.roll if unit in (*board.missing, *board.hands_missing)]
     is_running = vote.takes_votes(turn.now) and not vote.is_interrupted
@@ -62,10 +70,12 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
 
 
 def _offer_next_step(turn: Turn, board: VoteBoard) -> Button | None:
-    """Return the reader's own ballot if that is missing, or else a reminder if one can be sent."""
+    """Return the reader's own ballot if that is missing, or else the last call or a reminder."""
     vote = board.progress
     if any(unit.person_id == turn.me.person_id for unit in board.missing):
         return button(turn.t("Cast my unit's vote"), "ballot.show", vote.motion_id, style="primary")
+    if board.offers_last_call:
+        return replace(offer_last_call(vote.motion_id, turn.t), style="primary")
 
     is_reminded = is_reminded_lately(turn.session, vote.session_id, vote.opening, turn.now)
     if is_reminded or not (board.may_remind and board.missing):

@@ -41,7 +41,7 @@ from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.opening import open_motions_under_rule
 from models.voting.actions.witnessing import count_or_ask
-from models.voting.queries.ballot import ballot_state
+from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.open_votes import (
     VoteBoard,
@@ -371,23 +371,17 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     """Remind a voter of the votes that they can cast and have not, if there still are any."""
     votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
     pending = [vote for vote in votes if _is_pending(turn, vote)]
-    if "extended" in params:
-        ends = [vote.closes_at for vote in votes if vote.motion_id == params["extended"]]
+    if moved_id := params.get("extended") or params.get("last_call"):
+        ends = [vote.closes_at for vote in votes if vote.motion_id == moved_id]
         pending = [vote for vote in pending if vote.closes_at in ends]
     if not pending:
         return None
     if len(votes) == 1:
-        t = turn.t
-        heading = (
-            t("Voting has been extended")
-            if "extended" in params
-            else t("Your unit has not voted yet")
-        )
         ballot = ballot_state(turn.session, turn.me, votes[0].motion_id, turn.now)
-        return render_call(turn, ballot, heading) if ballot.mine else None
+        return _render_ballot_reminder(turn, ballot, params) if ballot.mine else None
     review = turn.session.get_one(ReviewSession, params["agenda"])
     cluster_name = access.seat_in(turn.me, review.cluster_id).cluster_name
-    return reminder_letters_view.render_reminder(
+    reminder = reminder_letters_view.render_reminder(
         review.id,
         review.title,
         cluster_name,
@@ -396,6 +390,20 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         turn.t,
         is_extended="extended" in params,
     )
+    return _add_last_call(turn, reminder, params)
+
+
+def _render_ballot_reminder(turn: Turn, ballot: BallotState, params: Mapping[str, Any]) -> Screen:
+    t = turn.t
+    is_extended = "extended" in params
+    heading = t("Voting has been extended") if is_extended else t("Your unit has not voted yet")
+    return _add_last_call(turn, render_call(turn, ballot, heading), params)
+
+
+def _add_last_call(turn: Turn, reminder: Screen, params: Mapping[str, Any]) -> Screen:
+    if "last_call" not in params:
+        return reminder
+    return reminder.with_notice(turn.t("⏰ The chair has announced the last five minutes."))
 
 
 def _is_pending(turn: Turn, progress: VoteProgress) -> bool:

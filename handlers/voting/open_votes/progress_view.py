@@ -334,6 +334,8 @@ def _list_voting_steps(
         else:
             links += by_hand
 
+        if state.offers_last_call:
+            steps.append(offer_last_call(motion_id, t))
         if state.may_remind and state.missing:
             remind = button(t("🔔 Remind those yet to vote"), "voting.remind", motion_id)
             if is_reminded:  # it would be refused, so it is no main button
@@ -342,6 +344,12 @@ def _list_voting_steps(
                 steps.append(remind)
     main = replace(steps[0], style="primary") if steps else None
     return make_rows(main, *as_links(*steps[1:], *links))
+
+
+def offer_last_call(motion_id: int, t: Translator) -> Button:
+    """Return the button that closes a vote in five minutes."""
+    label = t("Announce the last five minutes")
+    return button(label, "voting.last_call", motion_id)
 
 
 def _list_counting_steps(state: VoteBoard, now: datetime, t: Translator) -> list[Button]:

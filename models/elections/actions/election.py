@@ -36,7 +36,7 @@ from models.shared.topic_names import cluster_topic, group_topic
 from models.voting.actions.vote_messages import make_term_params
 from models.voting.queries.motion import motion_for
 from models.voting.queries.provisional_results import require_final_vote
-from models.voting.tables import Motion, ReviewSession
+from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
 Days = tuple[date, date]
 
@@ -177,7 +177,7 @@ def _tell(
         "unit": map_unit_codes(session, [unit_id])[unit_id],
         "from": days[0].isoformat(),
         "to": days[1].isoformat(),
-        "ballot": motion.seal,
+        "ballot": get_ballot_id(motion),
     }
     year = session.get_one(ReviewSession, motion.session_id).year
     append_entry(session, cluster_id, year, "elected", facts, now, me)

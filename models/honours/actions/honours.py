@@ -50,7 +50,7 @@ from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
 from models.voting.queries.provisional_results import is_provisional, require_final_year
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
-from models.voting.tables import Motion, ReviewSession, is_set_aside
+from models.voting.tables import Motion, ReviewSession, get_ballot_id, is_set_aside
 
 SOURCE_AT_MOST = 300
 LIVE = frozenset({HonourState.PROPOSED, HonourState.FORWARDED})
@@ -295,7 +295,7 @@ def _list_made_by(session: Session, motion: Motion) -> Sequence[HonourProposal]:
 
 def _seal(session: Session, row: HonourProposal) -> str:
     """Return the record's id of the proposal's vote; empty if there was no vote."""
-    return session.get_one(Motion, row.motion_id).seal if row.motion_id else ""
+    return get_ballot_id(session.get_one(Motion, row.motion_id)) if row.motion_id else ""
 
 
 # -- what comes of it -------------------------------------------------------------------------

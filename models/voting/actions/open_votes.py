@@ -81,6 +81,7 @@ from models.voting.tables import (
     OpenVote,
     ReviewSession,
     draft_like,
+    get_ballot_id,
 )
 
 # -- running --------------------------------------------------------------------------------------
@@ -141,14 +142,14 @@ def record_extension(
     motion.held_until = None
     motion.unheard_units = []
     year = find_year(session, motion)
-    facts = {"ballot": motion.seal, "closes_at": closes_at.isoformat()}
+    facts = {"ballot": get_ballot_id(motion), "closes_at": closes_at.isoformat()}
     append_entry(session, motion.cluster_id, year, "extended", facts, now, me, told=told)
 
 
 def record_unheard_units(session: Session, motion: Motion, kind: str, now: datetime) -> None:
     """Write into the record which units a locked vote is "held" for, or ends with as "unheard"."""
     codes = map_unit_codes(session, motion.unheard_units)
-    facts = {"ballot": motion.seal, "units": sorted(codes.values())}
+    facts = {"ballot": get_ballot_id(motion), "units": sorted(codes.values())}
     append_entry(
         session, motion.cluster_id, find_year(session, motion), kind, facts, now, told=False
     )
@@ -308,7 +309,7 @@ def record_void(
     motion.void_why = reason
     motion.closed_at = now
     release_voted_item(session, motion)
-    facts = {"ballot": motion.seal, "why": why}
+    facts = {"ballot": get_ballot_id(motion), "why": why}
     append_entry(session, motion.cluster_id, find_year(session, motion), "void", facts, now, me)
 
 

@@ -27,7 +27,7 @@ from models.voting.refusals import LotCommitted, LotNotCommitted, LotSourceNeede
 from models.voting.rules.motion import TieStep
 from models.voting.rules.paper_count_and_lots import draw_lot, hash_commitment, normalize_drawn_text
 from models.voting.rules.tally import Count, read_count
-from models.voting.tables import LotDraw, Motion, MotionState, is_set_aside
+from models.voting.tables import LotDraw, Motion, MotionState, get_ballot_id, is_set_aside
 
 SOURCE_AT_LEAST = 10
 SOURCE_AT_MOST = 300
@@ -53,7 +53,7 @@ def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: 
         return
     require_final_vote(session, motion)  # or a denial would bring a second draw
     keys = sorted(count.candidates)
-    mark = hash_commitment(motion.seal, keys, clean_source)
+    mark = hash_commitment(get_ballot_id(motion), keys, clean_source)
     session.add(
         LotDraw(
             motion_id=motion_id,
@@ -63,7 +63,12 @@ def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: 
             by=me.person_id,
         )
     )
-    facts = {"ballot": motion.seal, "source": clean_source, "keys": keys, "commitment": mark}
+    facts = {
+        "ballot": get_ballot_id(motion),
+        "source": clean_source,
+        "keys": keys,
+        "commitment": mark,
+    }
     append_entry(
         session, motion.cluster_id, find_year(session, motion), "lot-committed", facts, now, me
     )
@@ -141,7 +146,7 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     lot.drawn_at = now
     order = draw_lot(count.candidates, lot.commitment, lot.drawn)
     motion.result = apply_lot(count, order).stored()
-    facts = {"ballot": motion.seal, "drawn": lot.drawn, "order": list(order)}
+    facts = {"ballot": get_ballot_id(motion), "drawn": lot.drawn, "order": list(order)}
     append_entry(
         session, motion.cluster_id, find_year(session, motion), "lot-drawn", facts, now, me
     )

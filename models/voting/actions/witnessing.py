@@ -66,6 +66,7 @@ from models.voting.tables import (
     MotionState,
     OpenVote,
     ReviewSession,
+    get_ballot_id,
 )
 
 
@@ -222,7 +223,7 @@ def _finalize(
         _log(session, me, motion, "hands-witnessed" if witness else "hands-unwitnessed", now)
         notify_proposed_units(session, motion, now)
     facts = {
-        "ballots": [motion.seal for motion in motions],
+        "ballots": [get_ballot_id(motion) for motion in motions],
         "asked_at": max(x.asked_at or now for x in lists).isoformat(timespec="seconds"),
         "witness": map_unit_codes(session, [witness])[witness] if witness else "",
     }
@@ -358,7 +359,7 @@ def dispute_hand(
         annul_denied_vote(session, me, hand_list, unit_id, now)
         return
     add_dispute(session, me, motion_id, unit_id, OWN_HAND, now).answer = answer
-    facts = {"ballot": motion.seal, "unit": map_unit_codes(session, [unit_id])[unit_id]}
+    facts = {"ballot": get_ballot_id(motion), "unit": map_unit_codes(session, [unit_id])[unit_id]}
     append_entry(session, motion.cluster_id, agenda.year, "hand-disputed", facts, now, me)
     _log(session, me, motion, "hand-disputed", now)
     check = session.get(HandCheck, motion_id)

@@ -71,9 +71,14 @@ def find_obstacle(
 
 def find_running_vote(session: Session, review: ReviewState, decision: Decision) -> Motion | None:
     """Find an open vote on a matter of the review, in whichever session it is held."""
+    return next(iter(list_running_votes(session, review, decision)), None)
+
+
+def list_running_votes(session: Session, review: ReviewState, decision: Decision) -> list[Motion]:
+    """List the open votes on a matter of the review, in the order of their agendas."""
     motions = list_motions(session, cluster_id=review.cluster.id, year=review.year)
     running = (motion for motion in motions if motion.state is MotionState.OPEN)
-    return next((vote for vote in running if is_motion_on(session, vote, review, decision)), None)
+    return [vote for vote in running if is_motion_on(session, vote, review, decision)]
 
 
 def _is_agreed(session: Session, period: Period) -> bool:

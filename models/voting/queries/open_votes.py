@@ -170,6 +170,8 @@ class VoteBoard:
     """The units that are at the meeting now."""
     doubted: tuple[OnRoll, ...] = ()
     """For the head only; see `list_doubted_units`."""
+    offers_last_call: bool = False
+    """The reader can announce the last five minutes; see `queries.last_call.add_last_call`."""
 
     @property
     def waits_for_absent(self) -> bool:

@@ -93,6 +93,8 @@ def play_chair(play):
     head.press("chair.show:1")
     head.press("chair.restart:*", keep=False)
     play.edit(Period, 1, version=1)
+    cast_votes(play, 1, but=(2,))
+    head.press("voting.last_call:1", keep=False)
     cast_votes(play, 1)
     head.press("chair.show:1", "chair.count:*")
     play.database.do(tie_all_units)

@@ -53,10 +53,12 @@ def open_votes(play):
         play.head.press("voting.all:1:1", "voting.open:1", "voting.opened:*")
 
 
-def cast_votes(play, motion, choose=lambda _unit: 0):
-    """Every unit picks the button at the place that `choose` gives."""
+def cast_votes(play, motion, choose=lambda _unit: 0, but=()):
+    """Every unit `but` these picks the button at the place that `choose` gives."""
     with play.preparing():
         for unit, leader in play.leaders.items():
+            if unit in but:
+                continue
             leader.press(f"ballot.read:{motion}", f"ballot.vote:{motion}:{unit}")
             leader.press(leader.list_buttons()[choose(unit)])
             leader.press(*(to for to in leader.list_buttons() if to.startswith("ballot.cast")))

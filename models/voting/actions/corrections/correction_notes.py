@@ -11,7 +11,7 @@ from models.people.queries.members import map_unit_codes
 from models.record.actions import append_entry
 from models.shared.topic_names import ballot_topic, cluster_topic
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
-from models.voting.tables import Motion, ReviewSession
+from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
 
 def note_correction(
@@ -24,11 +24,11 @@ def note_correction(
     codes = map_unit_codes(session, [correction.unit_id, correction.confirmed_by])
     new_id = correction.new_motion_id
     facts = {
-        "ballot": motion.seal,
+        "ballot": get_ballot_id(motion),
         "how": correction.kind.value,
         "why": correction.why,
         "unit": codes.get(correction.unit_id, ""),
-        "new_ballot": session.get_one(Motion, new_id).seal if new_id else "",
+        "new_ballot": get_ballot_id(session.get_one(Motion, new_id)) if new_id else "",
         "confirmed_by": codes.get(correction.confirmed_by, ""),
         "by_operator": correction.by_operator,
     }

@@ -23,7 +23,15 @@ from models.voting.actions.vote_messages import outdate_result_letters, outdate_
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.provisional_results import list_dependents
 from models.voting.queries.witnessing import HandList
-from models.voting.tables import DENIED, DEPENDED, HandCheck, HandDispute, Motion, MotionState
+from models.voting.tables import (
+    DENIED,
+    DEPENDED,
+    HandCheck,
+    HandDispute,
+    Motion,
+    MotionState,
+    get_ballot_id,
+)
 
 
 def may_deny(me: Actor, hand_list: HandList) -> bool:
@@ -48,9 +56,9 @@ def annul_denied_vote(
     _annul(session, me, motion, DENIED + map_unit_codes(session, [unit_id])[unit_id], now)
     for dependent in dependents:
         if dependent.state is MotionState.OPEN:
-            declare_void(session, dependent, DEPENDED + motion.seal, now, me)
+            declare_void(session, dependent, DEPENDED + get_ballot_id(motion), now, me)
         elif dependent.state is MotionState.CLOSED:
-            _annul(session, me, dependent, DEPENDED + motion.seal, now)
+            _annul(session, me, dependent, DEPENDED + get_ballot_id(motion), now)
     undo_score_motion(session, me, motion, now)
     add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
     _drop_further_rounds(session, [motion, *dependents])

@@ -14,7 +14,7 @@ from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.motion import VotingUnit, list_electorate, list_roll
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voters import VoterNote
-from models.voting.tables import Motion, MotionState, OpenVote, ReviewSession
+from models.voting.tables import Motion, MotionState, OpenVote, ReviewSession, get_ballot_id
 
 
 def admit_late_voter(session: Session, cluster_id: int, person_id: int, now: datetime) -> None:
@@ -38,7 +38,7 @@ def admit_late_voter(session: Session, cluster_id: int, person_id: int, now: dat
         sitting = session.get_one(ReviewSession, motion.session_id)
         for unit in list_electorate(session, sitting, now):
             if unit.person_id == person_id and _put_on_roll(session, motion, unit):
-                facts = {"ballot": motion.seal, "unit": unit.code}
+                facts = {"ballot": get_ballot_id(motion), "unit": unit.code}
                 append_entry(session, cluster_id, sitting.year, "voter-admitted", facts, now)
                 _announce(session, motion, unit, now)
                 # A notice that began without this voter must not run out against them.

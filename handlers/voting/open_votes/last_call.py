@@ -1,0 +1,20 @@
+"""The chair announces the last five minutes of a vote."""
+
+from handlers import on
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.next_screen import follow_vote
+from models.voting.actions.last_call import announce_last_call
+from models.voting.queries.open_votes import load_vote_board
+
+
+@on.act("voting.last_call")
+def call_last_minutes(turn: Turn, motion_id: int) -> Screen:
+    """Close the vote in five minutes; a second press changes nothing."""
+    announce_last_call(turn.session, turn.me, motion_id, turn.now)
+    vote = load_vote_board(turn.session, turn.me, motion_id, turn.now).progress
+    notice = turn.t(
+        "✅ Voting closes at %(time)s. The units that have not voted are being told.",
+        time=turn.t.time(vote.closes_at),
+    )
+    return follow_vote(turn, motion_id).with_notice(notice)

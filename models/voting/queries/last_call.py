@@ -1,0 +1,42 @@
+"""Whether the chair can announce the last five minutes of a vote."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.meetings.tables import Meeting
+from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.due_decisions import find_review_of_vote
+from models.voting.queries.open_votes import VoteBoard, VoteProgress, list_reachable_pending_voters
+from models.voting.rules.last_call import choose_last_call_end
+from models.voting.rules.tally import quorum_met
+from models.voting.tables import Motion, ReviewSession
+
+
+def find_waiting_meeting(session: Session, motion: Motion, now: datetime) -> Meeting | None:
+    """Find the running meeting that holds a vote, or that decides the vote's review."""
+    meeting = find_running_meeting(session, motion.cluster_id, now)
+    if meeting is None:
+        return None
+    if session.get_one(ReviewSession, motion.session_id).meeting_id == meeting.id:
+        return meeting
+    review = find_review_of_vote(session, motion, now)
+    return review.meeting if review else None
+
+
+def takes_last_call(session: Session, vote: VoteProgress, now: datetime) -> bool:
+    """Say whether a meeting waits for units in a vote that already has its quorum of ballots."""
+    if vote.closes_at <= choose_last_call_end(now):
+        return False
+    if not vote.voted or not quorum_met(vote.terms.quorum, len(vote.roll), vote.voted):
+        return False
+    if not list_reachable_pending_voters(session, vote, now):
+        return False
+    return find_waiting_meeting(session, session.get_one(Motion, vote.motion_id), now) is not None
+
+
+def add_last_call(session: Session, board: VoteBoard, now: datetime) -> VoteBoard:
+    """Return a board that says whether its reader can announce the last five minutes."""
+    is_offered = board.may_run and takes_last_call(session, board.progress, now)
+    return replace(board, offers_last_call=is_offered)

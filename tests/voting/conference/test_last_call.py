@@ -1,0 +1,128 @@
+"""The chair ends a vote in the hall, wherever it was opened, and no ballot is lost."""
+
+from datetime import timedelta
+
+import pytest
+
+from models.scoring.rules.stages import Stage
+from models.shared.messaging_tables import Letter
+from models.voting.actions.last_call import announce_last_call
+from models.voting.actions.open_votes import extend_vote
+from models.voting.refusals import NoLastCall, VoteClosed
+from models.voting.tables import MotionState, ReviewSession
+from tests.meetings.meetings import Gathering
+from tests.record.record_helpers import checked
+from tests.voting.corrections.repair_helpers import begin_election, close, list_elected_heads
+from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+LAST_CALL = "Báo còn 5 phút"
+ANNOUNCED = "Chủ trì báo chỉ còn 5 phút bỏ phiếu"
+
+
+async def open_on_the_eve(stage, voters=7):
+    """Open the vote on the table, let the first units agree, and go on to the meeting's hour."""
+    head = await stage.head()
+    review = RemoteReview(stage)
+    meeting = Gathering(stage, starts_at=stage.clock() + timedelta(days=1))
+    await order_vote(head, "Thông qua", "Mở biểu quyết")
+    [motion] = review.running
+    review.cast_all(motion.id, *["yes"] * voters)
+    await stage.later(days=1)
+    await head.tap_data(f"chair.show:{meeting.id}")
+    return head, review, motion.id
+
+
+def count_last_calls(stage):
+    return sum("last_call" in letter.params for letter in stage.rows(Letter))
+
+
+@pytest.mark.in_ci
+async def test_a_vote_from_the_eve_is_counted_five_minutes_after_the_call(either_stage):
+    stage = either_stage
+    head, review, motion_id = await open_on_the_eve(stage)
+    await head.tap("Có mặt đủ")
+    press = head.data(LAST_CALL)
+    await head.tap_data(press)
+    await head.tap_data(press)
+
+    assert review.motion(motion_id).closes_at == stage.clock() + timedelta(minutes=5)
+    assert count_last_calls(stage) == 1
+    await stage.later(minutes=4)
+    assert stage.period().stage is Stage.REVIEW
+
+    await stage.later(minutes=1)
+    assert review.motion(motion_id).result["votes"]["yes"] == 7
+    assert stage.period().stage is Stage.LOCKED
+    assert checked(stage).startswith("ĐẠT")
+
+
+@pytest.mark.parametrize(("voters", "has_roll"), [(7, False), (5, True), (8, True)])
+async def test_it_takes_the_roll_the_quorum_and_a_missing_vote(stage, voters, has_roll):
+    head, review, motion_id = await open_on_the_eve(stage, voters)
+    if has_roll:
+        await head.tap("Có mặt đủ")
+    await head.tap_data(f"voting.show:{motion_id}")
+
+    assert LAST_CALL not in head.buttons
+    with pytest.raises(NoLastCall):
+        review.by(announce_last_call, motion_id)
+
+
+@pytest.mark.in_ci
+async def test_secret_ballots_from_before_and_after_two_calls_are_counted(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Kho bạc")
+    await hall.follow("Mở bầu")
+    [motion] = hall.open_motions
+    votes = hall.votes
+    votes.cast_all(motion.id, *["yes"] * 6)
+    await hall.show()
+    await hall.follow(LAST_CALL)
+    votes.by(extend_vote, motion.id, stage.clock() + timedelta(minutes=20))
+    votes.by(announce_last_call, motion.id)
+    votes.cast_all(motion.id, *[None] * 6, "no")
+    stage.clock.advance(timedelta(minutes=6))
+    with pytest.raises(VoteClosed):
+        votes.cast_all(motion.id, *[None] * 7, "no")
+    await votes.count()
+    await close(hall)
+
+    assert votes.motion(motion.id).result["votes"] == {"abstain": 0, "no": 1, "yes": 6}
+    assert list_elected_heads(stage) == [votes.unit("Kho bạc")]
+    assert stage.keys.seals() == []
+    assert checked(stage).startswith("ĐẠT")
+
+
+async def test_in_zalo_the_count_leads_to_the_call_and_an_earlier_code_still_votes(stage):
+    head, silent = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    review = RemoteReview(stage)
+    Gathering(stage, starts_at=stage.clock() + timedelta(days=1))
+    await notified(stage)
+    for text in ("/bieuquyet", "1", "mở"):
+        await head.send(text)
+    [motion] = review.running
+    await notified(stage)
+    review.cast_all(motion.id, "yes", "yes", None, "yes", "yes", "yes", "yes")
+    await stage.later(days=1)
+    for text in ("bắt đầu họp", "không ai", "điểm danh"):
+        await head.send(text)
+
+    assert "Nhắn CHỐT để báo còn 5 phút" in await head.send("kiểm phiếu")
+    await head.send("chốt")
+    await notified(stage)
+    assert ANNOUNCED in silent.last
+    await silent.send("P2")
+    assert len(review.open_votes(motion.id)) == 7
+
+
+async def test_changing_points_restarts_a_vote_from_afar_in_the_hall(stage):
+    head, review, motion_id = await open_on_the_eve(stage, voters=2)
+    await head.tap("Có mặt đủ")
+    await head.send("Kho bạc mục I.1.1 còn 50 vì giải ngân chậm")
+    await head.tap("biểu quyết lại")
+
+    [restarted] = review.running
+    [agenda] = stage.rows(ReviewSession, id=restarted.session_id)
+    assert review.motion(motion_id).state is MotionState.VOID
+    assert (agenda.meeting_id, restarted.subject["version"]) == (1, stage.period().version)
