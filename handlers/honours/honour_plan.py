@@ -6,6 +6,7 @@ from handlers import on
 from handlers.field_kinds import ForOthers, OwnValue
 from handlers.honours import honour_plan_view as view
 from handlers.honours.honour_year_view import render_planned_honours, render_proposals
+from handlers.honours.unvoted_proposals import read_back_proposals
 from handlers.i18n import load_cluster_translator
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -197,7 +198,7 @@ def confirm_proposing_without_vote(turn: Turn, cluster_id: int, year: int) -> Sc
     plan = _require_plan(turn, cluster_id, year)
     if not plan.recordable:
         return show_honours(turn, cluster_id, year)
-    return view.confirm_proposing_without_vote(plan, turn.t)
+    return read_back_proposals(turn, plan)
 
 
 @on.act("honours.made")
@@ -207,7 +208,7 @@ def record_honour_proposals(turn: Turn, cluster_id: int, year: int) -> Screen:
     return _record_proposals(turn, cluster_id, year, picks)
 
 
-@on.act("honours.pick", light=True)
+@on.act("honours.pick")
 def record_honour(turn: Turn, cluster_id: int, year: int, code: str, unit_id: int) -> Screen:
     """Serve the button of earlier versions that proposed one unit."""
     return _record_proposals(turn, cluster_id, year, [(unit_id, code)])

@@ -297,7 +297,9 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
     return compose(layout, rows, route=route, asks=asks)
 
 
-def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
+def confirm_proposing_without_vote(
+    plan: HonourPlan, t: Translator, *, needs_consent: bool = False
+) -> Screen:
     """Read back the honours that become proposals without a vote in the bot."""
     key = (plan.cluster_id, plan.year)
     rows = {row.unit_id: row for row in plan.rows}
@@ -315,7 +317,15 @@ def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
         ),
         footnote=t("They go into the dossier without a further vote here; each unit is told."),
     )
-    yes = button(t("Yes, put them in the dossier"), "honours.made", *key, style="primary")
+    label = t("Yes, put them in the dossier")
+    if needs_consent:
+        warning = t(
+            "⚠️ This year's honours were put to the vote, and no vote has passed these. Another "
+            "office holder must confirm them, and all units are told."
+        )
+        layout = replace(layout, body=warning, footnote="")
+        label = t("Ask for confirmation")
+    yes = button(label, "honours.made", *key, style="primary")
     return compose(
         layout,
         ((yes,), (_offer_back(plan, 0, t),)),

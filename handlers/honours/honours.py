@@ -167,3 +167,16 @@ def write_honour_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     state = _read_proposal(turn, row)
     cluster_name = access.seat_in(turn.me, row.cluster_id).cluster_name
     return view.render_honour_letter(state, cluster_name, turn.t)
+
+
+@on.letter("honours-added", daytime=True)
+def write_added_honours_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell a unit of the others' proposals that no vote has passed; its own has its own letter."""
+    rows = [proposal_for(turn.session, turn.me, proposal_id) for proposal_id in params["proposals"]]
+    own = access.list_own_unit_ids(turn.me, rows[0].cluster_id)
+    proposals = [
+        _read_proposal(turn, row)
+        for row in rows
+        if row.state in act.LIVE and row.unit_id not in own
+    ]
+    return view.render_added_honours_letter(proposals, turn.t) if proposals else None

@@ -1,5 +1,6 @@
 """One proposal, the letters about it, and a unit's history."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from markupsafe import Markup
@@ -202,6 +203,18 @@ def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Transla
     return compose(
         layout, ((see_proposals,),), matter=t("The proposal to honour your unit has a new state")
     )
+
+
+def render_added_honours_letter(proposals: Sequence[ProposedHonour], t: Translator) -> Screen:
+    """Tell all units which honours were proposed without a passed vote."""
+    first = proposals[0]
+    title = t("Honours of %(year)s were added without a vote", year=first.year)
+    lines = (
+        Markup("{}: {}").format(proposal.unit_name, name_proposed_honour(proposal, t))
+        for proposal in proposals
+    )
+    see_proposals = button(t("See the proposals"), "honours.show", first.cluster_id, first.year)
+    return compose(Layout(title, body=join_lines(*lines)), ((see_proposals,),), matter=title)
 
 
 def _describe_news(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Markup:

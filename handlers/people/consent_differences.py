@@ -74,7 +74,11 @@ def _describe_term(context: _Context, term: Difference) -> Iterator[Markup]:
     office = office_name(Office(term["office"]), cluster.kind, t)
     for rival in term.get("rivals", ()):
         unit = context.name_unit(rival)
-        yield t("%(unit)s becomes %(office)s, against the units' vote.", unit=unit, office=office)
+        holder = {"unit": unit, "office": office}
+        if term["unit"]:
+            yield t("%(unit)s becomes %(office)s, against the units' vote.", **holder)
+        else:
+            yield t("%(unit)s becomes %(office)s, although the election chose nobody.", **holder)
     if not term["unit"]:
         return
     elected = {"unit": context.name_unit(term["unit"]), "office": office}
@@ -101,6 +105,12 @@ def _describe_honour(context: _Context, honour: Difference) -> Iterator[Markup]:
             "Withdraw the proposal of %(honour)s for %(unit)s, which the units have voted for.",
             **params,
         )
+    elif honour.get("is_undecided"):
+        yield t(
+            "Propose %(honour)s for %(unit)s. The year's honours were put to the vote, and no vote "
+            "has passed this one.",
+            **params,
+        )
     else:
         yield t("Propose %(honour)s for %(unit)s, against the units' vote.", **params)
 
@@ -111,6 +121,8 @@ def _describe_criteria(context: _Context, criteria: Difference) -> Iterator[Mark
     yield t("Adopt a changed criteria table for %(year)s.", year=year)
     if "is_rejected" in criteria:
         yield t("The units have voted on it, and have not passed it.")
+    elif criteria["is_voted"] and criteria.get("is_undecided"):
+        yield t("The year's criteria were put to the vote, and that has had no result.")
     elif criteria["is_voted"]:
         yield t("It is not the one that the units voted for.")
     if codes := to_plain_text(", ".join(criteria["changed"]), _CODES_ROOM):

@@ -54,7 +54,7 @@ UNDATED = """
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
-    successor-waits began-anew
+    successor-waits began-anew honours-added
 """
 """The letters that need not name a date."""
 
@@ -100,6 +100,7 @@ UNQUEUED = {
         (2, "delegate-released delegate-votes", {**MEETING, "name": "Lê Thị Cúc"}),
         (2, "meeting-changed-soon", {**MEETING, "was": "", "changed": ["place"]}),
     ],
+    "honours": [(3, "honours-added", {"proposals": [1]})],
     "agenda": [(2, "voter-released", {"about": 1, "unit": 2})],
     "tellers": [(1, "counts-agreed paper-opened voter-admitted", VOTE)],
     "hands": [

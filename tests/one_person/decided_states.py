@@ -5,12 +5,13 @@ from typing import NamedTuple
 
 from bot.jobs.unattended_votes import settle_unattended_votes
 from models.criteria.actions import add_version, adopt_draft, copy_last_adopted_table
+from models.people.tables import Cluster
 from models.scoring.actions.period import return_sheet
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
 from models.shared.dates import local_date
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
-from tests.honours.honour_years import reach_honours
+from tests.honours.honour_years import edit_honours, reach_honours
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.criteria_helpers import decide_criteria, edit_newest, make_table
 from tests.voting.corrections.repair_helpers import (
@@ -147,6 +148,15 @@ async def refuse_honours_and_elect_another_unit_without_a_meeting(stage):
     await _decide_from_afar(review, YES, "Bầu", "Kho bạc")
 
 
+async def vote_against_honours_and_her_without_a_quorum(stage):
+    stage.do(lambda session: edit_honours(session, lambda _honours: []))
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "honour_level", "province"))
+    review = RemoteReview(stage)
+    await _decide_from_afar(review, YES, "Thông qua")
+    await _decide_from_afar(review, FIVE_AGAINST, "Khen thưởng")
+    await _decide_from_afar(review, FIVE_AGAINST, "Bầu", "Thuế")
+
+
 async def _decide_from_afar(review, marks, *labels):
     await order_vote(await review.stage.head(), *labels, "Mở biểu quyết")
     await review.let_clock_count(*marks)
@@ -220,6 +230,9 @@ DECIDED_STATES = {
     ],
     vote_against_table_without_a_quorum: [
         Sweep("agreeing.next:1", ("scoring.score_table",), {"agreeing.agreed"}),
+    ],
+    vote_against_honours_and_her_without_a_quorum: [
+        Sweep("honours.show:1:2026", ("honours",), {"honours.made"}),
     ],
     submit_sheet_that_she_returns: [
         Sweep("timer.end:1:sheets", ("scoring.score_table.stage_changes",), {"agreeing.opened"}),

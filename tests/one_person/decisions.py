@@ -18,6 +18,16 @@ FACTS = {
             json_extract(subject, '$.honour') || ' of unit ' || json_extract(subject, '$.unit'),
             'voted on'
         FROM motion WHERE kind = 'honour' AND state = 'closed'""",
+    "honour without a passed vote": """
+        SELECT code || ' of unit ' || unit_id, vi FROM honourproposal
+        WHERE motion_id IS NULL AND state != 'withdrawn' AND at > :start AND EXISTS (
+            SELECT * FROM motion WHERE kind = 'honour' AND state != 'draft' AND opened_at <= :start
+        )""",
+    "office without a passed vote": """
+        SELECT office, unit_id FROM officeterm
+        WHERE motion_id IS NULL AND from_on > date(:start) AND to_on > '2027-11' AND office IN (
+            SELECT kind FROM motion WHERE state != 'draft' AND opened_at <= :start
+        )""",
     "refusal of a voted or unsent honour": """
         SELECT id, state FROM honourproposal WHERE state = 'not_awarded'
         AND (
@@ -120,8 +130,8 @@ FACTS = {
 """Each query yields what a fact is about, and its value."""
 
 MAY_BE_ADDED = {
-    "office": "name the next head alone, if the election was skipped or chose nobody",
-    "honour": "propose honours without a vote, unless their vote failed",
+    "office": "name the next head alone, if the units were not asked to elect one",
+    "honour": "propose honours without a vote, if the units were not asked about any",
     "voted criteria": "record false hands or written opinions",
     "result": "record false hands or written opinions",
     "notice of new criteria": "correct a running period's criteria, if no vote adopted them",

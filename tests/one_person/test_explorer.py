@@ -22,6 +22,7 @@ from tests.one_person.decided_states import (
     reject_criteria,
     reject_table,
     submit_sheet_that_she_returns,
+    vote_against_honours_and_her_without_a_quorum,
     vote_against_table_that_is_not_counted_yet,
     vote_against_table_without_a_quorum,
 )
@@ -120,6 +121,7 @@ async def test_a_new_criterion_may_clear_an_answer_only_if_its_unit_is_told(stag
     [
         (reject_table, "locking of the rejected table"),
         (vote_against_table_without_a_quorum, "under an open or void vote"),
+        (vote_against_honours_and_her_without_a_quorum, "honour without a passed vote"),
         (reject_criteria, "table that replaces rejected criteria"),
         (elect_a_unit_that_never_joined, "membership of a winner"),
     ],

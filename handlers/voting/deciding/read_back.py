@@ -7,6 +7,7 @@ from datetime import datetime
 from handlers import on
 from handlers.field_kinds import OwnDraft
 from handlers.honours import honour_plan_view
+from handlers.honours.unvoted_proposals import read_back_proposals
 from handlers.i18n import load_cluster_translator
 from handlers.people.consent import request_consent
 from handlers.reply_words import Word
@@ -117,7 +118,7 @@ def _complete_honours(turn: Turn, review: ReviewState) -> Screen:
     if honours.lacks_level:
         return honour_plan_view.ask_level(honours, honour_plan_view.BEFORE_VOTE, turn.t)
     if honours.list_without_vote() and not get_ordered_terms(turn).units:
-        return honour_plan_view.confirm_proposing_without_vote(honours, turn.t)
+        return read_back_proposals(turn, honours)
     return honour_plan_view.render_units(honours, honour_plan_view.BEFORE_VOTE, 0, turn.t)
 
 

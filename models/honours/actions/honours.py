@@ -23,6 +23,7 @@ from models.honours.queries.honours import (
     read_votes,
     votes_of_year,
 )
+from models.honours.queries.unvoted_honours import list_bypassing
 from models.honours.refusals import (
     BallotNeeded,
     DecisionNeeded,
@@ -36,7 +37,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.members import joined_people, map_unit_codes
+from models.people.queries.members import joined_people, list_other_people, map_unit_codes
 from models.people.tables import Cluster
 from models.record.actions import append_entry
 from models.scoring.queries.period import agreed_version, find_period
@@ -143,15 +144,28 @@ def propose_units(
 ) -> int:
     """Propose units without a new vote, all or none; return how many proposals are new.
 
-    Who: the head. When: the year's table is agreed. Refuses: NotForYou, NotYourCluster,
-    NoAgreedTable, UnknownButton, UnitIneligible, ApprovalOutdated, and BallotNeeded where the last
-    vote failed, or the criteria table asks for one that was not held.
+    Who: the head. When: the year's table is agreed. Does: tells all units, if they had been asked
+    about the year's honours. Refuses: NotForYou, NotYourCluster, NoAgreedTable, UnknownButton,
+    UnitIneligible, ApprovalOutdated, and BallotNeeded where the last vote failed, or the criteria
+    table asks for one that was not held.
     """
     access.require(me, cluster_id, Right.RUN, year)
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
     made = [row for pick in picks if (row := _propose(session, me, cluster_id, year, pick, now))]
     _announce(session, me, made, now)
+    unvoted = {(row.unit_id, row.code): row.id for row in made if row.motion_id is None}
+    if added := list_bypassing(session, cluster_id, year, unvoted):
+        _tell_all_units(session, me, cluster_id, sorted(unvoted[pair] for pair in added), now)
     return len(made)
+
+
+def _tell_all_units(
+    session: Session, me: Actor, cluster_id: int, proposal_ids: list[int], now: datetime
+) -> None:
+    """Queue the letter about proposals that were added after the units had been asked."""
+    people = list_other_people(session, me, cluster_id, local_date(now))
+    key = f"{proposal_ids[0]}:{now.isoformat()}"
+    enqueue_letters(session, now, "honours-added", key, people, proposals=proposal_ids)
 
 
 def _propose(

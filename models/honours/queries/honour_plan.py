@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
 from enum import StrEnum
-from itertools import groupby
 
 from sqlmodel import Session, col, select
 
@@ -19,7 +18,8 @@ from models.honours.queries.honours import (
     list_proposals,
     load_proposal_basis,
 )
-from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie, suggest_honours
+from models.honours.queries.suggestions import suggest_by_ranks
+from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie
 from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.queries.members import unit_names
@@ -29,9 +29,9 @@ from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import TableVersion
 from models.shared.dates import local_date
 from models.voting.queries.motion import has_roll, list_unit_ids_on_ballot
-from models.voting.queries.opening import load_agreed_table, load_voting_rules
+from models.voting.queries.opening import load_voting_rules
 from models.voting.rules.motion import MotionKind, get_default_voting_form, usual_terms
-from models.voting.rules.usual_motions import MotionDraft, map_merits, unit_option
+from models.voting.rules.usual_motions import MotionDraft, unit_option
 from models.voting.tables import MotionState
 
 
@@ -180,7 +180,8 @@ def load_plan(
     stands = _read_stands(session, cluster_id, year, ground, proposals, choices)
     ties: tuple[Tie, ...] = ()
     if suggests:
-        suggestion = _suggest(session, (cluster_id, year), ground, version, stands, choices)
+        decided = _map_decided(ground, stands, choices)
+        suggestion = suggest_by_ranks(session, (cluster_id, year), ground, version, decided)
         stands, ties = _add_suggestion(ground, suggestion, stands, choices)
     departures = map_departures(session, agreed[0])
     rows = (
@@ -247,60 +248,19 @@ def _read_stands(
     return stands | {(x.unit_id, x.code): Stand.PROPOSED for x in proposals if x.state is not GONE}
 
 
-def _suggest(
-    session: Session,
-    key: tuple[int, int],
-    ground: ProposalBasis,
-    version: TableVersion,
-    stands: Mapping[Pair, Stand],
-    choices: Mapping[int, str],
-) -> Suggestion:
-    listed = ground.table.honours
-    honours = [replace(x, count=ground.quota(x)) for x in listed if ground.quota(x)]
-    keeps_numbers = all(honour.count == ground.quota(honour) for honour in listed)
-    given = {x.unit_id: x.honour for x in ground.contenders if x.honour and keeps_numbers}
-    decided = {(unit, x.code): code == x.code for unit, code in choices.items() for x in honours}
+def _map_decided(
+    ground: ProposalBasis, stands: Mapping[Pair, Stand], choices: Mapping[int, str]
+) -> dict[Pair, bool]:
+    """Map each pair of unit and honour that the head or a vote has decided to whether it won."""
+    decided = {
+        (unit_id, honour.code): code == honour.code
+        for unit_id, code in choices.items()
+        for honour in ground.table.honours
+    }
     for pair, stand in stands.items():
         if stand in (Stand.PROPOSED, Stand.LEFT_OUT, Stand.FAILED, Stand.WITHDRAWN):
             decided[pair] = stand is not Stand.FAILED
-    barred = {
-        (contender.unit_id, honour.code)
-        for contender in ground.contenders
-        for honour in honours
-        if ground.bars(honour, contender)
-    }
-    needs_merits = len(given) < sum(honour.count for honour in honours)
-    ranking = _group_equals(session, key, ground, version, needs_merits=needs_merits)
-    shares_last = ground.source is not HonourSource.TABLE
-    return suggest_honours(
-        honours, ranking, given=given, barred=barred, decided=decided, shares_last=shares_last
-    )
-
-
-def _group_equals(
-    session: Session,
-    key: tuple[int, int],
-    ground: ProposalBasis,
-    version: TableVersion,
-    *,
-    needs_merits: bool,
-) -> list[list[int]]:
-    """Group the ranked units, the best first; the table's tie-breakers split a shared rank."""
-    ranked = sorted((x.rank, x.unit_id) for x in ground.contenders if x.rank)
-    groups = [[unit for _, unit in equals] for _, equals in groupby(ranked, key=lambda x: x[0])]
-    # Tie-breakers are worked out from all sheets, so they are read only where they can matter.
-    can_matter = needs_merits and ground.table.tie_breakers and len(groups) < len(ranked)
-    agreed = load_agreed_table(session, *key, version.at) if can_matter else None
-    if agreed is None:
-        return groups
-    split = []
-    for group in groups:
-        options = {unit_id: unit_option(unit_id, "") for unit_id in group}
-        known = map_merits(agreed.table, agreed.units, [*options.values()])
-        worth = {unit: tuple(map(Decimal, known.get(x.key, ()))) for unit, x in options.items()}
-        levels = sorted(set(worth.values()), reverse=True)
-        split += [[unit_id for unit_id in group if worth[unit_id] == level] for level in levels]
-    return split
+    return decided
 
 
 def _add_suggestion(

@@ -17,7 +17,9 @@ from models.criteria.rules.comparison import compare_tables
 from models.criteria.tables import CriteriaSet, SetState
 from models.elections.queries.election import OFFICE_OF
 from models.elections.rules.terms_of_office import is_curtailed, usual_term
+from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import list_proposals, votes_of_year
+from models.honours.queries.unvoted_honours import list_bypassing
 from models.honours.tables import HonourProposal, HonourState
 from models.people.access import Actor, Right, list_own_unit_ids, may
 from models.people.queries.members import member_units
@@ -33,11 +35,12 @@ from models.scoring.visibility import build_reader
 from models.shared.dates import local_date
 from models.shared.years import YearKind
 from models.voting.queries.corrections import list_winners
-from models.voting.queries.decisions import list_rejected_candidates
 from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
+from models.voting.queries.void_votes import has_asked_units
 from models.voting.queries.voted_criteria import (
     contradicts_votes,
     describe_lowering,
+    has_counted_vote,
     is_rejected,
     read_voting_rule,
 )
@@ -62,7 +65,7 @@ class Term(NamedTuple):
     unit_id: int
     days: tuple[date, date] | None
     rivals: frozenset[int]
-    """The units that hold the office against the vote."""
+    """The units that hold the office although they have not won it."""
     has_left: bool
     year_kind: YearKind = YearKind.CALENDAR
 
@@ -94,12 +97,17 @@ class DecidedFacts:
     score_counts: frozenset[int]
     """The counted votes on a score table or on a change of points."""
     consents: frozenset[int]
+    unvoted_honours: frozenset[int] = frozenset()
+    """The standing proposals without any vote, in the `honour_years`."""
+    honour_years: frozenset[int] = frozenset()
+    """The years in which a vote on an honour has been opened."""
 
     def list_changed_kinds(self, later: "DecidedFacts") -> set[str]:
         """List the kinds of difference about whose matter a later reading says something else."""
         kinds = {
             "term": self.terms != later.terms,
-            "honour": self.honours_as_voted != later.honours_as_voted,
+            "honour": self.honours_as_voted != later.honours_as_voted
+            or self.unvoted_honours != later.unvoted_honours,
             "criteria": self.criteria != later.criteria,
             **dict.fromkeys(SCORE_DIFFERENCES, _list_versions(self) != _list_versions(later)),
         }
@@ -117,13 +125,14 @@ def read_decided_facts(
     cluster = session.get(Cluster, cluster_id)  # the work may have removed it
     year_kind = cluster.year_kind if cluster else YearKind.CALENDAR
     since = year_kind.year_of(local_date(now)) - YEARS_BACK
-    counted = session.exec(
+    opened = session.exec(
         select(Motion, ReviewSession.year)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
-        .where(Motion.cluster_id == cluster_id, Motion.state == MotionState.CLOSED)
+        .where(Motion.cluster_id == cluster_id, Motion.state != MotionState.DRAFT)
         .where(ReviewSession.year >= since)
-        .order_by(col(Motion.closed_at), col(Motion.id))
+        .order_by(col(Motion.closed_at).nulls_last(), col(Motion.id))
     ).all()
+    counted = [(vote, year) for vote, year in opened if vote.state is MotionState.CLOSED]
     adopted = (
         select(CriteriaSet.year, CriteriaSet.id)
         .where(CriteriaSet.cluster_id == cluster_id)
@@ -137,57 +146,83 @@ def read_decided_facts(
         for vote, _ in counted
         if vote.kind is MotionKind.SCORE_TABLE or CHANGE in vote.subject
     )
+    honour_years = {year for vote, year in opened if is_about_honour(vote)}
+    honours_as_voted, unvoted_honours = _read_honours(session, cluster_id, honour_years)
     return DecidedFacts(
-        cluster_id,
-        _read_terms(session, cluster_id, counted, year_kind),
-        _read_honours(session, cluster_id, {year for _, year in counted}),
-        dict(session.exec(adopted).all()),
-        {
+        cluster_id=cluster_id,
+        terms=_read_terms(session, cluster_id, opened, year_kind),
+        honours_as_voted=honours_as_voted,
+        criteria=dict(session.exec(adopted).all()),
+        scores={
             period.id: _read_scores(session, me, period, now, has_votes=bool(score_counts))
             for period in session.exec(periods).all()
         },
-        score_counts,
-        frozenset(session.exec(given)),
+        score_counts=score_counts,
+        consents=frozenset(session.exec(given)),
+        unvoted_honours=unvoted_honours,
+        honour_years=frozenset(honour_years),
     )
 
 
+def _is_standing_election(session: Session, motion: Motion) -> bool:
+    """Say whether a vote has asked the units about an office, and no later one has replaced it."""
+    if motion.kind not in OFFICE_OF:
+        return False
+    if motion.state is MotionState.CLOSED:
+        return not is_set_aside(motion)
+    return has_asked_units(session, motion)
+
+
+def _find_winner(election: Motion) -> int:
+    is_counted = election.state is MotionState.CLOSED
+    return min(list_winners(election), default=0) if is_counted else 0
+
+
 def _read_terms(
-    session: Session, cluster_id: int, counted: Sequence[tuple[Motion, int]], year_kind: YearKind
+    session: Session, cluster_id: int, opened: Sequence[tuple[Motion, int]], year_kind: YearKind
 ) -> dict[int, Term]:
-    elections = [(x, year) for x, year in counted if x.kind in OFFICE_OF and not is_set_aside(x)]
+    elections = [(vote, year) for vote, year in opened if _is_standing_election(session, vote)]
     if not elections:
         return {}
     rows = session.exec(select(OfficeTerm).filter_by(cluster_id=cluster_id)).all()
     memberships = load_memberships(session, cluster_id)
     # An election that chose somebody outranks a later one that did not.
-    by_weight = sorted(elections, key=lambda election: bool(list_winners(election[0])))
+    by_weight = sorted(elections, key=lambda election: bool(_find_winner(election[0])))
     last_word = {(vote.kind, year): vote.id for vote, year in by_weight}
     terms = {}
     for vote, year in elections:
         office = OFFICE_OF[vote.kind]
-        winner = min(list_winners(vote), default=0)
+        winner = _find_winner(vote)
         held = [row for row in rows if row.office is office]
         days = next(((row.from_on, row.to_on) for row in held if row.motion_id == vote.id), None)
         if days is None and last_word[vote.kind, year] != vote.id:
             continue
-        elected_on = local_date(vote.closed_at) if vote.closed_at else date.min
+        voted_at = vote.closed_at or vote.opened_at
+        elected_on = local_date(voted_at) if voted_at else date.min
         first, last = days or usual_term(year, elected_on, year_kind)
-        holders = {x.unit_id for x in held if elected_on < x.from_on <= last and x.to_on >= first}
-        rivals = holders - {winner} if winner else holders & list_rejected_candidates(vote)
+        later = [row for row in held if elected_on < row.from_on <= last and row.to_on >= first]
+        # An office that this election has left vacant may be filled by another one.
+        rivals = {row.unit_id for row in later if winner or row.motion_id is None} - {winner}
         has_left = winner in memberships and (memberships[winner].to_on or last) < last
         terms[vote.id] = Term(office, year, winner, days, frozenset(rivals), has_left, year_kind)
     return terms
 
 
-def _read_honours(session: Session, cluster_id: int, years: Collection[int]) -> dict[int, bool]:
+def _read_honours(
+    session: Session, cluster_id: int, years: Collection[int]
+) -> tuple[dict[int, bool], frozenset[int]]:
+    """Return whether each voted proposal is as voted, and the ids of the standing other ones."""
     is_as_voted = {}
+    unvoted = set()
     for year in years:
         proposals = list_proposals(session, cluster_id, year)
         votes = votes_of_year(session, cluster_id, year) if proposals else {}
         for row in proposals:
             if (vote := votes.get((row.unit_id, row.code))) and not vote.waits:
                 is_as_voted[row.id] = vote.passed != (row.state in _ENDED)
-    return is_as_voted
+            elif row.motion_id is None and row.state is not HonourState.WITHDRAWN:
+                unvoted.add(row.id)
+    return is_as_voted, frozenset(unvoted)
 
 
 def _read_scores(
@@ -218,6 +253,7 @@ def list_differences(
     return [
         *_compare_terms(before.terms, after.terms, own, today),
         *_compare_honours(session, before.honours_as_voted, after.honours_as_voted),
+        *_compare_unvoted_honours(session, before, after),
         *_compare_criteria(session, before, after, today),
         *_compare_scores(session, me, before, after, own),
     ]
@@ -274,9 +310,23 @@ def _compare_honours(
 ) -> Iterator[Difference]:
     for proposal_id, is_as_voted in after.items():
         if not is_as_voted and before.get(proposal_id, True):
-            row = session.get_one(HonourProposal, proposal_id)
-            honour = {"unit": row.unit_id, "vi": row.vi, "en": row.en}
-            yield {"kind": "honour", "state": row.state.value, **honour}
+            yield _describe_proposal(session.get_one(HonourProposal, proposal_id))
+
+
+def _compare_unvoted_honours(
+    session: Session, before: DecidedFacts, after: DecidedFacts
+) -> Iterator[Difference]:
+    added_ids = sorted(after.unvoted_honours - before.unvoted_honours)
+    added = [session.get_one(HonourProposal, proposal_id) for proposal_id in added_ids]
+    for year in sorted(before.honour_years):
+        rows = {(row.unit_id, row.code): row for row in added if row.year == year}
+        for pair in sorted(list_bypassing(session, before.cluster_id, year, rows)):
+            yield {**_describe_proposal(rows[pair]), "is_undecided": True}
+
+
+def _describe_proposal(row: HonourProposal) -> Difference:
+    honour = {"unit": row.unit_id, "vi": row.vi, "en": row.en}
+    return {"kind": "honour", "state": row.state.value, **honour}
 
 
 def _compare_criteria(
@@ -297,6 +347,7 @@ def _compare_criteria(
                 lowering = describe_lowering(terms, rule, entitled)
             changed = _list_changed_items(old, new)
         verdict = contradicts_votes(session, new)
+        is_uncounted = not has_counted_vote(session, new)
         if verdict or (lowering and verdict is None):
             yield {
                 "kind": "criteria",
@@ -305,6 +356,7 @@ def _compare_criteria(
                 "changed": changed,
                 "is_voted": bool(verdict),
                 **({"is_rejected": True} if is_rejected(session, new) else {}),
+                **({"is_undecided": True} if verdict and is_uncounted else {}),
                 **lowering,
             }
 

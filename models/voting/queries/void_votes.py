@@ -24,7 +24,11 @@ def find_void_turnout(session: Session, motion: Motion) -> frozenset[int] | None
 
 
 def has_asked_units(session: Session, motion: Motion) -> bool:
-    """Say whether a motion was opened, and not cancelled before its first ballot."""
+    """Say whether a motion was opened, and not cancelled before its first ballot.
+
+    From then on, its matter is settled only by a passed vote or a second office. That holds for a
+    score table, a year's honours, an office and a year's criteria alike.
+    """
     if not motion.void_why.startswith(BY_HEAD):
         return motion.state is not MotionState.DRAFT
     if find_void_turnout(session, motion):

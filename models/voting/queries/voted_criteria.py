@@ -21,6 +21,7 @@ from models.voting.queries.agenda import is_running
 from models.voting.queries.criteria_changes import VOTED_SET, CriteriaChanges, find_voted_changes
 from models.voting.queries.decisions import Matter, list_deciding_votes
 from models.voting.queries.provisional_results import is_provisional
+from models.voting.queries.void_votes import has_asked_units
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import MotionKind, MotionTerms, usual_terms
 from models.voting.rules.tally import read_count
@@ -68,18 +69,23 @@ def differs_from_voted_criteria(session: Session, draft: CriteriaSet) -> bool:
 
 
 def contradicts_votes(session: Session, version: CriteriaSet) -> bool | None:
-    """Tell whether a version is not what the year's votes have left in force; None without any.
+    """Tell whether a version is not what the year's votes have left in force.
 
-    If they have passed nothing, that is the earlier year's table, unless they rejected it too.
+    It is None until the units have been asked. If they have passed nothing, the earlier year's
+    table is in force, unless they rejected it too.
     """
-    counted = _list_counted(session, version)
-    if not counted:
+    if not any(has_asked_units(session, vote) for vote in _list_motions(session, version)):
         return None
-    if any(read_count(vote.result).passed for vote in counted):
+    if any(read_count(vote.result).passed for vote in _list_counted(session, version)):
         return is_rejected(session, version) or differs_from_voted_criteria(session, version)
     previous = find_previous_adopted_table(session, version.cluster_id, version.year)
     is_kept = previous is not None and _keeps_previous_table(session, version)
     return is_rejected(session, version) or not is_kept
+
+
+def has_counted_vote(session: Session, version: CriteriaSet) -> bool:
+    """Tell whether any vote on the criteria of a version's year has had a result."""
+    return bool(_list_counted(session, version))
 
 
 def is_rejected(session: Session, draft: CriteriaSet) -> bool:

@@ -288,7 +288,12 @@ def play_honours(play):
     head = play.head
     open_table(play)
     play.wait(days=5)
-    head.press("agreeing.agreed:1", "agreeing.published:1", "agenda.make:1:0:0:1")
+    head.press("agreeing.agreed:1", "agreeing.published:1")
+    head.type("honours.named:1:2026:3:0", "Giấy khen")
+    head.press(f"honours.pick:1:2026:{make_honour('Giấy khen').code}:3", keep=False)
+    head.press("honours.making:1:2026")
+    head.press("honours.made:*", keep=False)
+    head.press("agenda.make:1:0:0:1")
     add_motion(play, "honour", about="2:2")
     open_votes(play)
     cast_votes(play, 1)
@@ -299,10 +304,8 @@ def play_honours(play):
     head.press("honours.levels:1:2026:0", "honours.level:1:2026:central:0")
     head.press("honours.plan:1:2026:3:none:0", "honours.set:1:2026:3:CTD_CP:0")
     head.press("honours.vote:1:2026", keep=False)
-    head.type("honours.named:1:2026:3:0", "Giấy khen")
-    head.press(f"honours.pick:1:2026:{make_honour('Giấy khen').code}:3", keep=False)
-    head.press("honours.making:1:2026")
-    head.press("honours.made:*", keep=False)
+    with play.preparing():
+        head.type("honours.named:1:2026:3:0", "Giấy khen")
     head.type("honours.withdrawn:1")
     head.press("honours.withdraw:1", keep=False)
 

@@ -29,13 +29,15 @@ async def test_both_wait_for_a_sheet_that_is_still_in_time(stage):
     assert stage.period().stage is Stage.REVIEW
 
 
-async def test_the_chair_is_led_to_a_vote_that_was_opened_from_afar(stage):
+async def test_the_chairs_screen_follows_a_vote_that_was_opened_from_afar(stage):
     head = await stage.head()
     review = RemoteReview(stage)
     await order_vote(head, "Thông qua", "Mở biểu quyết")
     await begin_meeting(head)
 
-    assert head.data(head.buttons[0]) == f"voting.follow:{review.running[0].id}"
+    await head.tap("Đồng ý")
+
+    assert len(review.open_votes(review.running[0].id)) == 1
 
 
 async def test_both_list_the_same_units_for_an_election(stage):
