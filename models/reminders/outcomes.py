@@ -23,6 +23,7 @@ from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_CANCELLED,
+    REVIEWS,
     CrossTask,
     Exchange,
     ExchangeKind,
@@ -133,8 +134,11 @@ _LEFT_STAGES: Mapping[str, tuple[Stage, ...]] = {
 def _has_begun(duty: _Ended) -> bool:
     session = duty.session
     if duty.detail in _LEFT_STAGES:
-        stages = _LEFT_STAGES[duty.detail]
-        return duty.has(Period, col(Period.stage).not_in(stages), NOT_CANCELLED, id=duty.subject)
+        conditions = [col(Period.stage).not_in(_LEFT_STAGES[duty.detail]), NOT_CANCELLED]
+        if duty.detail != Begin.AGREE:  # in a review, these were reminded as the vote on the table
+            is_put_to_vote = col(Period.voted_version).is_not(None)
+            conditions.append(is_put_to_vote | col(Period.code).not_in(REVIEWS))
+        return duty.has(Period, *conditions, id=duty.subject)
     if duty.detail in {*YearStep}:
         calendar = year_calendar(session, duty.cluster_id, duty.subject, duty.now)
         return calendar.get_conference(YearStep(duty.detail)).link is not None

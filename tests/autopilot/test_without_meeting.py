@@ -29,6 +29,7 @@ from tests.journeys.vote_command_helpers import SIZE, decide_review
 from tests.journeys.year_helpers import join, wait_for_news
 from tests.scoring.way import PeriodDriver
 from tests.voting.corrections.table_votes_helpers import Review
+from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, jump_to
@@ -203,6 +204,22 @@ async def test_once_the_sheets_are_in_the_head_is_reminded_once_of_the_vote(stag
     await stage.later(days=8)
     [reminder] = [text for text in head.texts if "Biểu quyết bảng điểm" in text]
     assert "Chốt tự chấm" not in reminder
+
+
+@pytest.mark.parametrize(("is_voted", "outcome"), [(True, "Đã xong"), (False, "Không nhắc nữa")])
+async def test_the_reminder_of_the_vote_is_done_only_once_that_is_opened(stage, is_voted, outcome):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    [duty] = Year(stage, 2026).rung_for("close")
+    await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
+    await stage.later(minutes=1)
+    if is_voted:
+        await order_vote(head, "Thông qua", "Mở biểu quyết")
+    else:
+        review.way.close()
+    await stage.later(minutes=5)
+
+    assert sum(f"{outcome}: Biểu quyết bảng điểm" in text for text in head.texts) == 1
 
 
 @pytest.mark.parametrize("days_off", [0, 1, 7])
