@@ -24,7 +24,7 @@ from handlers.home import (
 from handlers.home.account import data_export, logins, notifications, settings
 from handlers.home.groups import posts, telegram_group, vote_posts, zalo_group
 from handlers.home.papers import bundles, mailing
-from handlers.honours import honour_plan, honours
+from handlers.honours import honour_changes, honour_plan, honours
 from handlers.intents import (
     conversation,
     main_commands,

@@ -187,7 +187,9 @@ def _compose_papers(
 
 def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
     may_vote_again = not (progress.needs_new_vote or progress.open_revote)
-    return describe_doubtful_honours(progress.doubtful_honours, t, may_vote_again=may_vote_again)
+    key = (progress.dossier.cluster_id, progress.dossier.year)
+    doubts = progress.doubtful_honours
+    return describe_doubtful_honours(doubts, key, t, may_vote_again=may_vote_again)
 
 
 def _tabulate_entry(entry: Entry) -> WideRow:

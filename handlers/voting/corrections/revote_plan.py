@@ -18,7 +18,7 @@ from models.elections.queries.handover import find_handover, list_handover_rows
 from models.elections.tables import Handover
 from models.honours.queries.doubtful_honours import find_present_rank
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand, load_plan
-from models.honours.rules.honour_plan import UNNAMED
+from models.honours.rules.honour_plan import INSTEAD_OF, UNNAMED
 from models.honours.rules.honours import BARRING, judge_unit
 from models.people.tables import Cluster, Office
 from models.shared.refusals import UnknownButton
@@ -197,6 +197,7 @@ def _plan_honour(
     # The ballot must tell the units what their yes takes away.
     title = t("%(title)s (in place of %(earlier)s)", title=write_title(draft), earlier=replaced)
     subject = same.subject | {"unit": row.unit_id, "honour": honour.code}
+    subject.pop(INSTEAD_OF, None)  # it stands in place of the earlier vote, and of nothing else
     return replace(same, title=title.unescape(), subject=subject)
 
 

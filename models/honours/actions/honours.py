@@ -31,6 +31,7 @@ from models.honours.refusals import (
     ProposalNotSent,
     UnitIneligible,
 )
+from models.honours.rules.honour_plan import INSTEAD_OF
 from models.honours.rules.honours import QUOTA_AT_MOST, strip_honour_prefix
 from models.honours.tables import HonourChoice, HonourProposal, HonourQuota, HonourState
 from models.people import access
@@ -135,8 +136,23 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
             outvoted = VoteCorrection(CorrectionKind.REPLACED, now, new_motion_id=motion.id)
             _note_under_vote(session, me, row, outvoted, now)
             _decided(session, me, row, HonourState.WITHDRAWN, now)
+    if made and motion.subject.get(INSTEAD_OF):
+        replaced = _find_or_make(session, *key, (motion.subject[INSTEAD_OF], honour.code))
+        _end_for_successor(session, me, replaced, motion, now)
     _announce(session, me, made, now)
     invalidate_screens(session, cluster_topic(key[0]))
+
+
+def _end_for_successor(
+    session: Session, me: Actor | None, row: HonourProposal, motion: Motion, now: datetime
+) -> None:
+    """End a proposal whose place another unit has won, unless replacing its vote has ended it."""
+    if row.state not in LIVE:
+        return
+    why = motion.replaces_why or motion.title
+    replaced = VoteCorrection(CorrectionKind.REPLACED, now, why, new_motion_id=motion.id)
+    _note_under_vote(session, me, row, replaced, now)
+    end_replaced_proposal(session, me, row, why, now)
 
 
 def propose_units(

@@ -1,20 +1,16 @@
 """Proposals for honours that a corrected score table has put in doubt."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 
 from sqlmodel import Session
 
 from models.criteria.rules.settings import Honour
+from models.honours.queries.honour_changes import HonourChange, list_honour_changes
 from models.honours.queries.honours import (
-    DECIDED,
-    GONE,
-    ProposalBasis,
     find_proposal_basis,
-    list_proposals,
 )
-from models.honours.rules.honours import Contender
 from models.honours.tables import HonourProposal
 from models.people.queries.members import unit_names
 from models.voting.queries.corrections import can_vote_again, list_revotes
@@ -23,49 +19,60 @@ from models.voting.tables import Motion, MotionState
 
 @dataclass(frozen=True, slots=True)
 class DoubtfulHonour:
-    """A proposal whose unit no longer qualifies, or has fallen behind a unit without the honour."""
+    """A place of an honour that the ranks of a corrected table fill otherwise."""
 
     proposal_id: int
+    """0 for a place that is free."""
     unit_name: str
     old_rank: int | None
     rank: int | None
     rival_name: str
-    """The best unit that now stands above it; empty if the unit no longer qualifies."""
+    """The successor, if the proposed unit has fallen below it; else empty."""
     motion_id: int | None
     """The vote that made the proposal, if it can be held again now."""
+    honour: Honour | None = None
+    successor_name: str = ""
+    """The unit that the new ranks suggest; empty if they name no single one."""
+    is_barred: bool = False
+    """The proposed unit no longer qualifies."""
 
 
 def list_doubtful_honours(
     session: Session, cluster_id: int, year: int, today: date
 ) -> list[DoubtfulHonour]:
-    """List the undecided proposals that the agreed table no longer supports. Checks no right."""
-    proposals = [row for row in list_proposals(session, cluster_id, year) if row.state is not GONE]
-    ground = find_proposal_basis(session, cluster_id, year) if proposals else None
-    if ground is None:
-        return []
-    contenders = {contender.unit_id: contender for contender in ground.contenders}
-    honours = {honour.code: honour for honour in ground.table.honours}
-    doubts = []
-    for row in proposals:
-        unit = contenders.get(row.unit_id)
-        honour = honours.get(row.code)
-        if row.state in DECIDED or unit is None or honour is None:
-            continue
-        is_barred = ground.bars(honour, unit)
-        rival = None if is_barred else _find_rival(ground, honour, row, unit, proposals)
-        if is_barred or rival:
-            names = unit_names(session, [unit.unit_id, (rival or unit).unit_id], today)
-            doubts.append(
-                DoubtfulHonour(
-                    row.id,
-                    names[unit.unit_id][1],
-                    row.rank,
-                    unit.rank,
-                    names[rival.unit_id][1] if rival else "",
-                    _find_repeatable_vote(session, row),
-                )
-            )
-    return doubts
+    """List how the undecided proposals differ from a corrected table. Checks no right."""
+    changes = list_honour_changes(session, cluster_id, year)
+    units = [unit for change in changes for unit in (change.holder, change.successor) if unit]
+    names = unit_names(session, [unit.unit_id for unit in units], today) if units else {}
+    short_names = {unit_id: short_name for unit_id, (_, short_name) in names.items()}
+    return [_describe_change(session, change, short_names) for change in changes]
+
+
+def _describe_change(
+    session: Session, change: HonourChange, names: Mapping[int, str]
+) -> DoubtfulHonour:
+    proposal = change.proposal
+    holder = change.holder
+    successor_name = names[change.successor.unit_id] if change.successor else ""
+    return DoubtfulHonour(
+        proposal_id=proposal.id if proposal else 0,
+        unit_name=names[holder.unit_id] if holder else "",
+        old_rank=proposal.rank if proposal else None,
+        rank=holder.rank if holder else None,
+        rival_name=successor_name if _is_overtaken(change) else "",
+        motion_id=_find_repeatable_vote(session, proposal) if proposal else None,
+        honour=change.honour,
+        successor_name=successor_name,
+        is_barred=change.is_barred,
+    )
+
+
+def _is_overtaken(change: HonourChange) -> bool:
+    """Say whether a proposed unit has fallen, and now stands below its successor."""
+    if change.is_barred or not (change.proposal and change.holder and change.successor):
+        return False
+    rank = change.holder.rank or 0
+    return rank > (change.proposal.rank or rank) and rank > (change.successor.rank or rank)
 
 
 def find_present_rank(session: Session, proposal: HonourProposal) -> int | None:
@@ -73,37 +80,6 @@ def find_present_rank(session: Session, proposal: HonourProposal) -> int | None:
     ground = find_proposal_basis(session, proposal.cluster_id, proposal.year)
     ranks = {unit.unit_id: unit.rank for unit in ground.contenders} if ground else {}
     return ranks.get(proposal.unit_id, proposal.rank)
-
-
-def _find_rival(
-    ground: ProposalBasis,
-    honour: Honour,
-    proposal: HonourProposal,
-    unit: Contender,
-    proposals: Sequence[HonourProposal],
-) -> Contender | None:
-    """Find the best unit that stands above a fallen one and could still have its honour."""
-    if not (proposal.rank and unit.rank and unit.rank > proposal.rank):
-        return None
-    # A unit that was proposed at a better rank has an honour that is at least as high.
-    settled = {
-        other.unit_id
-        for other in proposals
-        if other.code == honour.code or (other.rank and other.rank <= proposal.rank)
-    }
-    # The units have turned these down. A vote that was merely replaced says nothing of its unit.
-    settled |= {
-        unit_id
-        for (unit_id, code), vote in ground.votes.items()
-        if code == honour.code and not vote.is_replaced
-    }
-    rivals = (
-        other
-        for other in ground.contenders
-        if other.rank and other.rank < unit.rank and other.unit_id not in settled
-        if not ground.bars(honour, other)
-    )
-    return min(rivals, key=lambda other: other.rank or 0, default=None)
 
 
 def _find_repeatable_vote(session: Session, proposal: HonourProposal) -> int | None:

@@ -31,7 +31,7 @@ from models.people.queries.members import unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
 from models.scoring.queries.period import agreed_version, find_period
-from models.scoring.tables import PeriodCode
+from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import UnknownButton
 from models.shared.tables import same_fields, select_columns
@@ -134,12 +134,17 @@ def load_proposal_basis(
     return ProposalBasis(
         period.id,
         replace(table, honours=listed.honours),
-        tuple(_contender(unit) for unit in content["units"]),
+        list_contenders(kept),
         votes_of_year(session, cluster_id, year, as_of),
         load_quotas(session, cluster_id, year),
         listed.source,
         listed.stated,
     )
+
+
+def list_contenders(version: TableVersion) -> tuple[Contender, ...]:
+    """List the units of an agreed score table."""
+    return tuple(_contender(unit) for unit in json.loads(version.content)["units"])
 
 
 def _contender(stored: Mapping[str, Any]) -> Contender:

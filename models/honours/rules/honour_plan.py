@@ -12,6 +12,8 @@ from models.scoring.rules.ties_and_honours import FLAG
 from models.shared.text import fold_text
 
 NAME_AT_MOST = 120
+INSTEAD_OF = "instead_of"
+"""In a motion's subject: the unit whose proposal for this honour ends if it passes; 0 for none."""
 Pair = tuple[int, str]
 """Unit id and honour code."""
 _IN_TITLE = re.compile(

@@ -1,6 +1,7 @@
 """Agendas, votes and what follows from them."""
 
-from datetime import date
+import json
+from datetime import date, timedelta
 from random import SystemRandom
 
 import pytest
@@ -12,6 +13,7 @@ from models.honours.rules.honour_plan import make_honour
 from models.people.access import find_actor, load_person_as_actor
 from models.people.actions.outside_bodies import insert_unit
 from models.people.tables import Cluster, Mandate, Membership, Office, OfficeTerm
+from models.scoring.tables import TableVersion
 from models.shared.hearing import PROGRAM
 from models.voting.actions import casting
 from models.voting.actions.interruptions import DEAD_AFTER, settle_deadline
@@ -23,6 +25,7 @@ from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.scoring import DUE, LATER
 from tests.authorization.scenarios.year import open_roll
 from tests.documents.sample_files import docx
+from tests.honours.honour_years import edit_honours
 
 
 def list_motions(play):
@@ -345,6 +348,30 @@ def play_deciding(play):
     head.press("decide.open:*")
     cast_votes(play, 1)
     head.press("voting.end:1", "decide.publish:1")
+
+
+def reverse_ranks(session):
+    """Add a version of the agreed table in which the last unit comes first."""
+    first = session.exec(select(TableVersion)).one()
+    content = json.loads(first.content)
+    units = sorted(content["units"], key=lambda unit: -unit["unit"])
+    content["units"] = [{**x, "rank": rank, "honour": ""} for rank, x in enumerate(units, 1)]
+    at = first.at + timedelta(hours=1)
+    session.add(TableVersion(period_id=1, version=2, at=at, by=1, content=json.dumps(content)))
+
+
+def play_honour_changes(play):
+    head = play.head
+    with play.preparing():
+        play.database.do(lambda session: edit_honours(session, lambda _honours: []))
+        open_table(play)
+        play.wait(days=5)
+        head.press("agreeing.agreed:1", "honours.level:1:2026:province:0")
+        head.type("honours.named:1:2026:2:0", "Cờ thi đua của UBND tỉnh")
+        head.press("honours.making:1:2026", "honours.made:*")
+    play.wait(days=1)
+    play.database.do(reverse_ranks)
+    head.press("honours.changes:1:2026", "honours.change:*")
 
 
 def play_revote(play):

@@ -20,6 +20,7 @@ from tests.voting.corrections.repair_helpers import (
 from tests.voting.corrections.table_votes_helpers import FIVE_AGAINST
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.sessions import SessionDriver
+from tests.year.next_year_helpers import finish_year
 
 OPEN = "Mở biểu quyết"
 ADDED = "Đã bổ sung đề nghị khen thưởng năm 2026"
@@ -50,7 +51,7 @@ async def test_honours_of_a_void_vote_wait_for_a_second_office_and_all_are_told(
     assert list_proposed(stage) == []
 
     await confirm_from_home(deputy)
-    assert [rank for rank, _ in list_proposed(stage)] == [1, 2, 3]
+    assert [rank for rank, _ in list_proposed(stage)] == [1, 2, 3, 3]
     assert sum(ADDED in text for text in member.texts) == 1
 
 
@@ -62,7 +63,7 @@ async def test_a_vote_that_was_cancelled_before_any_ballot_has_asked_nobody(stag
     await head.tap_data("honours.making:1:2026")
     await head.tap("ghi vào hồ sơ")
 
-    assert (len(list_proposed(stage)), stage.rows(ConsentRequest)) == (3, [])
+    assert (len(list_proposed(stage)), stage.rows(ConsentRequest)) == (4, [])
     assert not any(ADDED in text for text in member.texts)
 
 
@@ -94,6 +95,7 @@ async def test_what_the_table_gives_by_rank_needs_no_second_office(stage):
 @pytest.mark.parametrize("is_asked", [True, False])
 async def test_naming_a_head_after_a_void_election_waits(stage, is_asked):
     head = await stage.head()
+    finish_year(stage, elected=None)
     votes = SessionDriver(stage)
     election = votes.add(
         MotionKind.HEAD, options=votes.unit_options("Thuế"), subject={"year": 2027}
@@ -105,7 +107,7 @@ async def test_naming_a_head_after_a_void_election_waits(stage, is_asked):
 
     await head.tap_data(f"handover.name:1:2026:{votes.unit('Kho bạc')}")
 
-    terms = stage.rows(OfficeTerm, office=Office.HEAD)
+    terms = stage.rows(OfficeTerm, cluster_id=1, office=Office.HEAD)
     assert (len(terms), len(stage.rows(ConsentRequest))) == ((1, 1) if is_asked else (2, 0))
 
 

@@ -15,6 +15,7 @@ from models.elections.rules.terms_of_office import usual_term
 from models.honours.actions.honours import LIVE, end_replaced_proposal, renew_proposal
 from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import list_proposals, read_votes
+from models.honours.rules.honour_plan import INSTEAD_OF
 from models.people.access import Actor, Right, load_actor, may
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_reachable_people
@@ -80,7 +81,7 @@ def could_overrule(
     now: datetime,  # noqa: ARG001 - a released parameter
 ) -> bool:
     """Tell whether counting a vote could change an earlier result or an existing proposal."""
-    if find_vote_to_replace(session, motion) is not None:
+    if find_vote_to_replace(session, motion) is not None or motion.subject.get(INSTEAD_OF):
         return True
     if not is_about_honour(motion):
         return False
