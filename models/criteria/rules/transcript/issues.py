@@ -329,8 +329,11 @@ class _Finder:
         draft = self.review.draft
         if issue.cause is not IssueCause.WORDS or draft.stated == draft.total:
             return False
-        lines = (self.lines[at] for at in self.row_lines.get(issue.row, ()) if at in self.nodes)
-        return any(_ASIDE_WORD.search(line.name) and not line.marked for line in lines)
+        places = (at for at in self.row_lines.get(issue.row, ()) if at in self.nodes)
+        lines = (self.lines[at] for at in places if self.nodes[at].worth)
+        # Words in brackets give an item's rule: “Báo cáo (nộp chậm bị trừ điểm)”.
+        names = (line.name.partition("(")[0] for line in lines if not line.marked)
+        return any(map(_ASIDE_WORD.search, names))
 
     def _may_head_block(self, issue: Issue) -> bool:
         """Tell whether an open row has no standard points, but rows with prices below it."""
