@@ -32,6 +32,7 @@ _MATTERS_OF_VOTES = frozenset(
     }
 )
 """Intents for which an order for a vote is taken because of what the vote is on."""
+_OF_REMINDING = frozenset({"remind", "submit", "send", "late", "not_yet"})
 _OWN_BALLOT = f"(?:cho (?:tôi|mình)|let me) (?:bầu|{VOTE_VERB})"
 _SHORTEST_MATTER = 4
 _TAKING_BACK = frozenset({"undo", "remove"})
@@ -149,7 +150,9 @@ def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> st
 
 
 def _choose_among_orders(facts: Facts, sentence: Sentence, intent: str) -> str:
-    """Tell looking or handing in from withdrawing, and giving points back from returning."""
+    """Tell looking or handing in from withdrawing, and appraising from returning or reminding."""
+    if intent == "remind" and facts.appraises and not sentence.find(UNIT):
+        return intent if _list_concepts(sentence) & _OF_REMINDING else "appraise"
     if intent == "return_sheet" and facts.appraises:
         is_of_points = restores_points(sentence.typed) or returns_points(sentence.typed)
         return "appraise" if is_of_points else intent

@@ -9,6 +9,7 @@ from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command
 from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.slot_filling import read_command
+from handlers.intents.conference_days import link_conference_day
 from handlers.intents.definitions import ITEM, UNIT, IntentTarget, load_intents
 from handlers.intents.disambiguation import takes_objection_back
 from handlers.intents.facts import Facts
@@ -236,7 +237,12 @@ def _quote_after_item(sentence: Sentence) -> str:
 
 
 def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button, ...]:
-    """Return the button that reads the text again as this command; none if it is not allowed."""
+    """Return the button that reads the text again as this command; none if it is not allowed.
+
+    A conference that has only a date is moved in the calendar instead.
+    """
+    if link := link_conference_day(facts, command):
+        return (link,)
     if confirmation.find_unmet_precondition(facts, command):
         return ()
     return (button(confirmation.KINDS[command.verb].name(facts).striptags(), "ask.take", intent),)

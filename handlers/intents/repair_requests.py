@@ -1,11 +1,9 @@
 """Lead a head who speaks of a mistake to its repair. The words are found by rule."""
 
-from datetime import timedelta
-
 from handlers.home.recent_decisions import offer_repairs
 from handlers.intents.commands import confirmation
-from handlers.intents.commands.command import Command, Verb
 from handlers.intents.commands.free_text import find_meeting_kind
+from handlers.intents.conference_days import link_conference_day
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, speaks_of_self
@@ -18,21 +16,11 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.screen import button
 from handlers.turn import Turn
-from handlers.year.review_deadlines_view import (
-    make_dating_button,
-)
-from models.meetings.queries.meeting_year import choose_meeting_year
-from models.meetings.tables import MeetingKind
-from models.shared.dates import local_date
 from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import (
-    find_coming_review,
     find_conference_to_cancel,
     find_meeting_step,
-    find_review_to_move,
 )
-from models.year.queries.open_conferences import YearConference, list_open_conferences
-from models.year.rules.steps import YearStep
 
 _DEEDS = (
     "mở|bấm|ấn|chọn|nhập|ghi|gõ|viết|gửi|nộp|bầu|chấm|cộng|khóa|chốt|thêm|xóa|hủy|mời|duyệt"
@@ -61,13 +49,9 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
     is_head = facts.look_up("run")
     if len(turn.text) > LONGEST or not (is_head or _has_just_handed_over(facts)):
         return None
-    if (
-        is_head
-        and request.command
-        and (proposal := _propose_conference_day(facts, request.command))
-    ):
+    if request.command and (link := link_conference_day(facts, request.command)):
         refuse_leftovers((), request.unused)
-        return proposal
+        return ScreenOpening(link)
     words = Sentence.read(turn.text)
     if is_head and words.find(_REOPENING) and (meeting_id := facts.held or facts.meeting):
         return ScreenOpening(button(turn.t("Reopen the meeting"), "chair.reopening", meeting_id))
@@ -129,19 +113,6 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
     )
 
 
-def _propose_conference_day(facts: Facts, command: Command) -> ScreenOpening | None:
-    """Take “hoãn hội nghị sang 28/12” for the planned day while no invitation has gone out."""
-    if command.verb is not Verb.MOVE_MEETING or facts.find_meeting_to_move(command.title):
-        return None
-    if step := find_meeting_step(command.title):
-        return _propose_named_day(facts, command, step)
-
-    label = facts.turn.t("Change the conference date")
-    if not command.at:
-        return ScreenOpening(button(label, "schedule.day", facts.cluster))
-    return ScreenOpening(button(label, "schedule.which", facts.cluster, command.moment))
-
-
 def _propose_calling_off(facts: Facts, request: Request, words: Sentence) -> ScreenOpening | None:
     """Take “hủy hội nghị tổng kết” for the planned day while no invitation has gone out."""
     if request.intents != ("change_meeting",) or request.command or request.is_refusal:
@@ -158,24 +129,3 @@ def _propose_calling_off(facts: Facts, request: Request, words: Sentence) -> Scr
         return None
     label = facts.turn.t("Postpone without a date, or cancel")
     return ScreenOpening(button(label, "calendar.cancel", facts.cluster, *conference))
-
-
-def _propose_named_day(facts: Facts, command: Command, step: YearStep) -> ScreenOpening | None:
-    """Lead to the calendar's new day for the meeting that she has named, whatever its month."""
-    label = facts.turn.t("Change the conference date")
-    planned = find_review_to_move(facts.session, facts.cluster, step, facts.turn.now)
-    if not (command.at or command.days):
-        question = button(label, "calendar.move", facts.cluster, planned.year, step)
-        return None if command.place else ScreenOpening(question)
-
-    at = command.moment if command.at else planned.at + timedelta(days=command.days)
-    conferences = list_open_conferences(
-        facts.session, facts.cluster, local_date(at), facts.turn.now
-    )
-    if fitting := [other.year for other in conferences if other.step is step]:
-        coming = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)
-        year = min(coming.year, *fitting)
-    else:  # the conference that she means then says why not, and no later one takes the day
-        kind = MeetingKind(command.title)
-        year = min(planned.year, choose_meeting_year(facts.session, facts.cluster, kind, at))
-    return ScreenOpening(make_dating_button(label, facts.cluster, YearConference(year, step), at))

@@ -202,7 +202,7 @@ def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Mark
     facts = Facts(turn)
     name = card.KINDS[command.verb].name(facts).striptags()
     lack = card.find_unmet_precondition(facts, command)
-    if not lack:
+    if not lack or request.offers:
         return point_to_screen(turn, request.offers[0]), list(request.offers)
     if lack == "ahead" and facts.held and facts.closed:
         return _explain_lack(turn, name, lack), [offer_decisions(facts.held, turn.t)]

@@ -118,8 +118,10 @@ def _weigh_guesses(
     ranked = sorted(readings.values(), key=lambda request: -request.certainty)
     if ranked and ranked[0].is_settled:
         certainty = ranked[0].certainty / total
-        # A reading that cannot be had has no button, so the choices would all be wrong.
-        if max(certainty, by_words[ranked[0].outcome]) >= SURE:
+        # A reading that cannot be had has no button, so the choices would all be wrong. A screen
+        # that only leaves words unused can be one of the choices.
+        can_be_offered = ranked[0].is_sure and ranked[0].unused
+        if certainty >= SURE or (by_words[ranked[0].outcome] >= SURE and not can_be_offered):
             return replace(ranked[0], certainty=certainty)
     if ranked and not ranked[0].intents and last.question in FIELDS:
         return Request(text=sentence.typed)  # most likely the field's answer

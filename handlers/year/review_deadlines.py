@@ -16,11 +16,12 @@ from models.meetings.rules import read_start
 from models.people import access
 from models.people.access import Right
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import local_date, parse_moment, to_local_time
 from models.shared.refusals import UnknownButton
 from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.calendar import year_calendar
-from models.year.queries.open_conferences import list_open_conferences
+from models.year.queries.named_reviews import load_review_date
+from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.refusals import ConferenceTooSoon
 from models.year.rules.steps import YearStep
@@ -52,8 +53,16 @@ def _require_head(turn: Turn, cluster_id: int) -> None:
 def take_conference_day(
     turn: Turn, cluster_id: int, code: str = "", year: int = 0, is_changed: bool = False
 ) -> Screen:
-    """Propose deadlines for a typed day."""
-    at = read_start(turn.text, turn.now).replace(second=0)  # a button holds whole minutes
+    """Propose deadlines for a typed day. Without an hour, the conference keeps its own."""
+    _require_head(turn, cluster_id)
+    day = local_date(parse_moment(turn.text, turn.now))
+    if code and year:
+        conference = YearConference(year, REVIEW_OF[parse_review_code(code)].conference)
+    else:
+        conference = list_open_conferences(turn.session, cluster_id, day, turn.now)[0]
+    planned = load_review_date(turn.session, cluster_id, *conference, turn.now)
+    start = read_start(turn.text, turn.now, to_local_time(planned.at).time())
+    at = start.replace(second=0)  # a button holds whole minutes
     if code:
         return show_proposed_deadlines(turn, cluster_id, code, at, year, is_changed)
     return ask_which_conference(turn, cluster_id, at)

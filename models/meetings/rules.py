@@ -82,12 +82,12 @@ def read_part(part: MeetingField, text: str, now: datetime, starts_at: datetime)
     return checked_text(part, text)
 
 
-def read_start(text: str, now: datetime) -> datetime:
+def read_start(text: str, now: datetime, hour: time = USUAL_HOUR) -> datetime:
     """Parse a meeting's start; see `choose_start` for a day without an hour. Raises DateInPast."""
     start = parse_moment(text, now)
     day = local_date(start)
     if start == end_of_day(day):
-        start = choose_start(day, now)
+        start = choose_start(day, now, hour)
     if start <= now:
         raise DateInPast(start)
     return start

@@ -7,6 +7,7 @@ from models.shared.dates import to_local_time
 from models.shared.messaging_tables import Card
 from models.year.queries.named_reviews import load_review_date
 from models.year.rules.steps import YearStep
+from tests.intents.commands_helpers import route_of, running
 
 MID_YEAR = "mời họp sơ kết 8h ngày 20/11 tại hội trường A"
 YEAR_END = "mời họp tổng kết 14h ngày 18/12 tại hội trường A"
@@ -94,3 +95,54 @@ async def test_an_order_without_a_date_opens_the_named_conference(stage, called,
     await head.send(order)
 
     assert stage.rows(Card, chat_id=head.user_id)[0].route == route
+
+
+async def date_conference(stage):
+    """The head, whose year-end conference is at 14:00 on 8 January and has no invitations."""
+    head, _ = await running(stage)
+    await head.send("lùi hội nghị tổng kết sang 14h ngày 8/1")
+    await head.tap("Dùng các thời hạn này")
+    return head
+
+
+@pytest.mark.parametrize(
+    ("question", "text", "start"),
+    [
+        ("home.show", "hoãn hội nghị sang 14/1", "14/01 14"),
+        ("home.show", "hoãn hội nghị sang 9h ngày 14/1", "14/01 09"),
+        ("home.show", "hoãn hội nghị 1 tuần", "15/01 14"),
+        ("schedule.day:1", "14/1", "14/01 14"),
+        ("schedule.day:1:TK:2026", "14/1", "14/01 14"),
+        ("schedule.day:1", "hoãn hội nghị sang 14/1", "14/01 14"),
+        ("calendar.move:1:2026:year_review", "hoãn hội nghị sang 14/1", "14/01 14"),
+    ],
+)
+async def test_a_conference_keeps_its_hour_unless_another_is_named(stage, question, text, start):
+    head = await date_conference(stage)
+    await head.tap_data(question)
+
+    await head.send(text)
+    await head.tap("Dùng các thời hạn này")
+
+    now = stage.clock()
+    review = stage.do(lambda session: load_review_date(session, 1, 2026, YearStep.YEAR_REVIEW, now))
+    assert f"{to_local_time(review.at):%d/%m %H}" == start
+
+
+async def test_a_review_that_may_mean_its_sheets_or_its_conference_gets_both_choices(stage):
+    head = await date_conference(stage)
+
+    await head.send("sếp bận nên tổng kết lùi lại 1 tuần")
+    assert head.buttons[:2] == ["Đổi hạn nộp", "Sửa ngày hội nghị"]
+
+    await head.tap("Sửa ngày hội nghị")
+    assert route_of(stage, head).startswith("schedule.propose:1:TK:20270115T0700Z")
+
+
+async def test_the_words_that_name_a_conference_are_not_its_subject(stage):
+    head = await stage.head()
+
+    await head.send("the mid-year conference is on 9 July")
+
+    assert "Hội nghị sơ kết" in head.card
+    assert "Nội dung" not in head.card

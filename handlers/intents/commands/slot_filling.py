@@ -19,7 +19,7 @@ from handlers.intents.commands.vote_question import (
     quote_secrecy,
     widen_question,
 )
-from handlers.intents.definitions import ITEM, UNIT
+from handlers.intents.definitions import ITEM, UNIT, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
 from handlers.intents.parsing.dates_and_times import (
@@ -44,7 +44,11 @@ from models.shared.leftovers import arrange_leftovers, find_leftovers, list_seco
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
-from models.year.queries.named_reviews import find_meeting_step, find_review_to_move
+from models.year.queries.named_reviews import (
+    find_dated_conference,
+    find_meeting_step,
+    find_review_to_move,
+)
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
@@ -252,7 +256,8 @@ def _find_start_to_move(facts: Facts, command: Command) -> datetime | None:
         return called.starts_at
     if step := find_meeting_step(command.title):
         return find_review_to_move(facts.session, facts.cluster, step, facts.turn.now).at
-    return None
+    planned = find_dated_conference(facts.session, facts.cluster, facts.turn.now)
+    return planned.at if planned else None
 
 
 def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: LastQuestion) -> Command:
@@ -401,7 +406,21 @@ def _read_quick_vote(facts: Facts, wording: Wording, _last: LastQuestion) -> Com
     return command if command.minutes else fill_time(facts, command, frame)
 
 
+def _takes_order_for_text(wording: Wording) -> bool:
+    """Say whether the tagger has made free text of the opening words, which name the meeting."""
+    runs = wording.parts.get(FreeTextKind.TEXT, ())
+    matcher = load_matcher()
+    concepts = matcher.list_concepts(matcher.split(wording.frame.typed))
+    if not runs or runs[0].start or "meeting" in concepts:
+        return False
+    named = free_text.find_meeting_kind(wording.sentence)
+    return named != free_text.find_meeting_kind(wording.frame)
+
+
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:
+    if _takes_order_for_text(wording):
+        parts = {kind: runs for kind, runs in wording.parts.items() if kind != FreeTextKind.TEXT}
+        wording = replace(wording, parts=parts)
     frame = wording.frame
     text = wording.quote(FreeTextKind.TEXT)
     if verb is Verb.MOVE_MEETING and frame.find("hủy|không họp|bỏ|cancel|call off"):

@@ -10,6 +10,7 @@ from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.confirmation import find_unmet_precondition
+from handlers.intents.conference_days import link_conference_day
 from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
@@ -233,10 +234,13 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     first = requests[0]
     if first.is_skip:
         return handle_control_word(turn, place, ControlWord.SKIP)
+    may_leave = not (place.holds_input or PROPOSAL in turn.kept)
     if first.command and find_unmet_precondition(Facts(turn), first.command):
+        is_plain = may_leave and not (requests[1:] or first.unused)
+        if is_plain and (link := link_conference_day(Facts(turn), first.command)):
+            return ScreenOpening(link)
         return _take_deadline(turn, place, requests) or reply_aside(turn, place, requests)
 
-    may_leave = not (place.holds_input or PROPOSAL in turn.kept)
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:
         return serve_requests(turn, requests)

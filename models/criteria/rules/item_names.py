@@ -38,6 +38,15 @@ _GENERIC_AS_SPELT = (
 )
 _ENGLISH_LINKS = frozenset({"and", "for", "with", "from", "our", "out", "not", "all", "are", "per"})
 """They are no Vietnamese syllables, and yet no initials."""
+_EVERYDAY_ENGLISH = frozenset(
+    re.findall(
+        r"\w+",
+        "was were has had have did does done got get gets its his her him she you but yes any few "
+        "two six one nine add put set say says see try use let now new old off too yet due met "
+        "low top bad just that this they them then than only",
+    )
+)
+"""Any answer may have these, whichever name's initials happen to spell them."""
 _GENERIC = frozenset(fold_text(_GENERIC_AS_SPELT).split()) | _ENGLISH_LINKS
 _GAP = re.compile(r",?(?: [^\W\d]+){0,2} ")
 """What may stand between two pieces of one name."""
@@ -100,9 +109,12 @@ def _write_initials(name: str) -> str:
 
 
 def _abbreviates(word: str, name: str) -> bool:
-    """Say whether a word is short for a name: “attp” for “VSATTP”, but not “gets” for “targets”."""
+    """Say whether a word is short for a name: “attp” for “VSATTP”, but not “was” for “Waste”."""
     initials, _, own = _write_initials(name).partition(" ")
-    return word in initials or f" {word}" in f" {own}" or (word in own and word.upper() in name)
+    if word in initials and word not in _EVERYDAY_ENGLISH:
+        return True
+    is_whole = not {word, f"{word}s", f"{word}es"}.isdisjoint(own.split())
+    return is_whole or (word in own and word.upper() in name and not name.isupper())
 
 
 def _may_be_initials(word: str) -> bool:

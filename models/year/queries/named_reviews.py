@@ -66,6 +66,14 @@ def find_review_to_move(
     return find_coming_review(session, cluster_id, step, now, WAITS_FOR_HEAD.days)
 
 
+def find_dated_conference(session: Session, cluster_id: int, now: datetime) -> ReviewDate | None:
+    """Return the date that an order to move “the conference” means: the nearest that was chosen."""
+    steps = (step for step in CONFERENCE_OF if step is not YearStep.PREPARATORY)
+    planned = (find_review_to_move(session, cluster_id, step, now) for step in steps)
+    dated = (review for review in planned if review.is_called_off or not review.is_expected)
+    return min(dated, key=lambda review: abs(review.at - now), default=None)
+
+
 def find_conference_to_cancel(
     session: Session, cluster_id: int, named: YearStep | None, now: datetime
 ) -> YearConference | None:

@@ -1,0 +1,59 @@
+"""Read an order to move a meeting as one for the calendar, while no invitation has gone out."""
+
+from datetime import timedelta
+
+from handlers.intents.commands.command import Command, Verb
+from handlers.intents.facts import Facts
+from handlers.screen import Button, button
+from handlers.year.review_deadlines_view import make_dating_button
+from models.meetings.queries.meeting_year import choose_meeting_year
+from models.meetings.tables import MeetingKind
+from models.shared.dates import local_date
+from models.year.queries.named_reviews import (
+    find_coming_review,
+    find_dated_conference,
+    find_meeting_step,
+    find_review_to_move,
+)
+from models.year.queries.open_conferences import YearConference, list_open_conferences
+from models.year.rules.steps import YearStep
+
+
+def link_conference_day(facts: Facts, command: Command) -> Button | None:
+    """Return the button that proposes a head's “hoãn hội nghị sang 28/12” for the planned day."""
+    if command.verb is not Verb.MOVE_MEETING or not facts.look_up("run"):
+        return None
+    if facts.find_meeting_to_move(command.title):
+        return None
+    if step := find_meeting_step(command.title):
+        return _link_named_day(facts, command, step)
+
+    label = facts.turn.t("Change the conference date")
+    if command.at:
+        return button(label, "schedule.which", facts.cluster, command.moment)
+    planned = find_dated_conference(facts.session, facts.cluster, facts.turn.now)
+    if planned and command.days:
+        at = planned.at + timedelta(days=command.days)
+        return button(label, "schedule.which", facts.cluster, at)
+    return button(label, "schedule.day", facts.cluster)
+
+
+def _link_named_day(facts: Facts, command: Command, step: YearStep) -> Button | None:
+    """Lead to the calendar's new day for the meeting that she has named, whatever its month."""
+    label = facts.turn.t("Change the conference date")
+    planned = find_review_to_move(facts.session, facts.cluster, step, facts.turn.now)
+    if not (command.at or command.days):
+        question = button(label, "calendar.move", facts.cluster, planned.year, step)
+        return None if command.place else question
+
+    at = command.moment if command.at else planned.at + timedelta(days=command.days)
+    conferences = list_open_conferences(
+        facts.session, facts.cluster, local_date(at), facts.turn.now
+    )
+    if fitting := [other.year for other in conferences if other.step is step]:
+        coming = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)
+        year = min(coming.year, *fitting)
+    else:  # the conference that she means then says why not, and no later one takes the day
+        kind = MeetingKind(command.title)
+        year = min(planned.year, choose_meeting_year(facts.session, facts.cluster, kind, at))
+    return make_dating_button(label, facts.cluster, YearConference(year, step), at)
