@@ -118,7 +118,15 @@ from handlers.scoring.sheets.on_behalf import proxy, proxy_moving
 from handlers.scoring.sheets.submitting import approval, submission
 from handlers.voting import criteria_changes, past_votes
 from handlers.voting.casting import ballot, divided_hands, show_of_hands, witnessing
-from handlers.voting.conference import chair, hall_codes, nominating, reopen, roll_call, score_votes
+from handlers.voting.conference import (
+    chair,
+    chairing,
+    hall_codes,
+    nominating,
+    reopen,
+    roll_call,
+    score_votes,
+)
 from handlers.voting.corrections import revote, score_table_votes
 from handlers.voting.deciding import decision_list, publishing, read_back, unit_points
 from handlers.voting.open_votes import (
@@ -135,6 +143,7 @@ from handlers.voting.open_votes import (
 )
 from handlers.voting.open_votes import cancelling as vote_cancelling
 from handlers.voting.outcome import (
+    late_arrivals,
     results,
     results_letters,
     results_text,

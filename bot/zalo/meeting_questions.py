@@ -1,4 +1,4 @@
-"""A meeting's questions: roll call, a named vote and witnessing.
+"""A meeting's questions: roll call, a named vote, a paper count and witnessing.
 
 A notification asks them outright, and the reply to one answer asks the next, so that none costs a
 message just to be opened. A question is named by the route that shows it.
@@ -21,6 +21,7 @@ from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.casting.witnessing import show_hands_to_witness
 from handlers.voting.next_screen import find_chair_screen
+from handlers.voting.outcome.tellers import show_count
 from handlers.voting.voters_view import list_voter_lines
 from models.meetings.queries.rollcall import load_roll_call
 from models.shared.messaging_tables import Card
@@ -33,7 +34,9 @@ from models.voting.queries.ballot import (
     votes_to_cast,
 )
 from models.voting.queries.conferences.vote_auto_open import list_followed_sessions
+from models.voting.queries.tellers import paper_counts
 from models.voting.queries.voters import find_opening_notes
+from models.voting.tables import MotionState
 
 CHAIR = "chair.show"
 _ASKED_BY = {
@@ -42,6 +45,7 @@ _ASKED_BY = {
     "hands.check": "hands.check",
     "hands.confirm": "hands.check",
     "ballot.list": "ballot.list",
+    "tellers.show": "tellers.show",
 }
 
 
@@ -70,6 +74,8 @@ def render_question(turn: Turn, question: str) -> Screen | None:
             return _ask_for_presence(turn, int(args[0]))
         if name == "hands.check":
             return _ask_witness(turn, int(args[0]))
+        if name == "tellers.show":
+            return _ask_teller(turn, int(args[0]))
         return _ask_for_vote(turn, question)
     except Refusal:
         return None
@@ -87,6 +93,15 @@ def _ask_witness(turn: Turn, session_id: int) -> Screen | None:
     screen = show_hands_to_witness(turn, session_id)
     is_asked = any(get_route_name(button.to) in ANSWERS for button in screen.buttons)
     return _add_heading(screen, view.render_witness_request_heading(turn.t)) if is_asked else None
+
+
+def _ask_teller(turn: Turn, motion_id: int) -> Screen | None:
+    state = paper_counts(turn.session, turn.me, motion_id, turn.now)
+    is_awaited = state.may_count and state.mine is None and not state.agreed
+    if state.state is not MotionState.OPEN or not (is_awaited or state.differs):
+        return None
+    heading = view.render_count_request_heading(turn.t, is_recount=state.differs)
+    return _add_heading(drop_page_buttons(turn, show_count(turn, state)), heading)
 
 
 def _ask_for_vote(turn: Turn, question: str) -> Screen | None:

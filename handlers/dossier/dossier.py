@@ -42,7 +42,7 @@ def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
 
 def load_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     """Return the dossier for its head to work on; one sent without being stored is stored first."""
-    access.require(turn.me, cluster_id, Right.RUN, year)
+    access.require(turn.me, cluster_id, Right.MANAGE, year)
     files.store_missing_sent_edition(turn, cluster_id, year)
     return _read_dossier(turn, cluster_id, year)
 

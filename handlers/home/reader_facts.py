@@ -63,12 +63,12 @@ class Situation:
 
     def leads(self, year: int) -> bool:
         """Say whether the reader runs that year, as the head in office or as its outgoing one."""
-        return has_right(self.seat, Right.RUN, year)
+        return has_right(self.seat, Right.MANAGE, year)
 
     @property
     def chairs(self) -> bool:
         """Whether the reader is the head in office, or still finishes her year."""
-        return has_right(self.seat, Right.RUN, self.seat.finishes)
+        return has_right(self.seat, Right.MANAGE, self.seat.finishes)
 
     @property
     def this_year(self) -> int:

@@ -169,7 +169,8 @@ def refer_secret_ballot(page: str, route: str, t: Translator) -> Screen:
 
 def _point_to_secret_ballot(page: str, route: str, t: Translator) -> Markup:
     if page:
-        return join_lines(warn_of_secrecy(t), build_screen_url(page, route))
+        sign_in = t("If the page asks for a code, send <b>sign in</b> here.")
+        return join_lines(warn_of_secrecy(t), build_screen_url(page, route), sign_in)
     return t(
         "🔒 Please do not type a secret vote in Zalo. Vote in Telegram if you use it, or ask the "
         "head for a paper ballot."
@@ -201,6 +202,13 @@ def render_ballot_heading(uncast: int, t: Translator) -> Markup:
 def render_witness_request_heading(t: Translator) -> Markup:
     """Head a list of hands that comes unasked."""
     return Markup("✋ {}").format(t("Please confirm the results of the show of hands"))
+
+
+def render_count_request_heading(t: Translator, *, is_recount: bool) -> Markup:
+    """Head a teller's count that comes unasked."""
+    if is_recount:
+        return t("🗳 The other teller's count differs from yours. Please count again:")
+    return t("🗳 Please count the paper ballots:")
 
 
 def say_answer_missing(t: Translator) -> Markup:

@@ -49,10 +49,11 @@ def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
 def _find_todays_meeting(facts: Facts) -> str | None:
     """Return the route to today's meeting, also if only the year's calendar has it."""
     turn = facts.turn
-    if not facts.look_up("run"):
+    is_head = facts.look_up("manage")
+    if not (is_head or facts.look_up("take_chair")):
         return None
 
-    if not (facts.coming and local_date(facts.coming.starts_at) == turn.today):
+    if is_head and not (facts.coming and local_date(facts.coming.starts_at) == turn.today):
         calendar = year_calendar(turn.session, facts.cluster, facts.year, turn.now)
         for step, kind in MEETING_OF.items():
             state = calendar.state(step)

@@ -16,7 +16,7 @@ from models.meetings.queries.meeting import (
     meeting_for,
 )
 from models.meetings.tables import MeetingKind
-from models.people.access import Right, has_right
+from models.people.access import Right, get_led_year, has_right
 from models.people.queries.features import load_features
 from models.people.queries.members import MemberUnit, member_units
 from models.people.rules.features import Feature
@@ -109,7 +109,8 @@ class Facts:
     def _has_right(self, name: str) -> bool:
         if self.seat is None:
             return False
-        year = None if name in ("in_office", "invite") else self._named_year or self.seat.finishes
+        led_year = get_led_year(self.turn.me, self.cluster)
+        year = None if name in ("in_office", "invite") else self._named_year or led_year
         return has_right(self.seat, RIGHTS[name], year)
 
     def find_lack(self, target: IntentTarget) -> str:

@@ -146,6 +146,10 @@ class MeetingEnded(Refusal):
     )
 
 
+class ChairNotVacant(Refusal):
+    words = "The deputy can chair only once a meeting's time has come and nobody has begun it."
+
+
 class NotKeepingRoll(Refusal):
     words = (
         "Only the head and the secretary of the cluster tick other units in and out. Please report "

@@ -1,6 +1,6 @@
 """The tables of meetings."""
 
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from typing import Any
 
@@ -77,6 +77,10 @@ class Meeting(Table, table=True):
     """The head has said that it was held, although nobody called roll here."""
     postponed_at: datetime | None = Field(default=None)
     """When it was last moved to a later day, after it had been called."""
+    acting_unit_id: int | None = Field(default=None, foreign_key="unit.id")
+    """The deputy's unit, if it chairs in the head's place."""
+    acting_until: date | None = Field(default=None)
+    """The last day on which that unit has the chair's rights."""
 
 
 def is_meeting_held(meeting: Meeting | Row[Any]) -> bool:
@@ -156,3 +160,5 @@ class Presence(Table, table=True):
     came_at: datetime
     left_at: datetime | None = Field(default=None)
     by: int = Field(foreign_key="person.id")
+    is_chair: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
+    """The first of those in `name` was named as the meeting's chair."""

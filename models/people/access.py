@@ -6,15 +6,18 @@ to them.
 
 A check about a year's meetings, votes, scores or papers names that year, and so also admits the
 outgoing head who still leads it. One without a year admits only who is in office today.
+
+A deputy who chairs a meeting has the chair's rights in its year. `Right.MANAGE` keeps her from the
+rest of that year's work, and `leave_chair` from other meetings, votes and periods.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple, Protocol, TypeVar
 
-from sqlalchemy import Row, bindparam, column, func, literal_column, or_
+from sqlalchemy import Date, Row, bindparam, column, func, literal_column, or_
 from sqlalchemy import table as table_named
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
@@ -46,6 +49,17 @@ from models.shared.years import YearKind
 
 
 @dataclass(frozen=True, slots=True)
+class ChairedMeeting:
+    """The meeting that a deputy chairs in the head's place."""
+
+    meeting_id: int
+    year: int
+    period_code: str
+    """The code of the period that it reviews; empty if it reviews none, or is closed."""
+    is_closed: bool
+
+
+@dataclass(frozen=True, slots=True)
 class Seat:
     """A person's mandate in one cluster today, with the offices that its unit holds."""
 
@@ -69,6 +83,7 @@ class Seat:
     year_kind: YearKind = YearKind.CALENDAR
     places: tuple[KeptPlace, ...] = ()
     """For a former member: the periods in which it still takes part, the oldest first."""
+    chairs: ChairedMeeting | None = None
 
     def list_offices(self, year: int | None) -> frozenset[Office]:
         """Return the offices in which the unit acts for an emulation year; for None, today's."""
@@ -125,6 +140,10 @@ class Right(Enum):
     """Correct how a name is written. An outgoing head may, for the papers that she signs."""
     OPEN_SCORING = auto()
     """Open a period, and postpone or stop one that would open by itself."""
+    MANAGE = auto()
+    """What RUN covers outside a meeting: the calendar, deadlines, invitations and the dossier."""
+    TAKE_CHAIR = auto()
+    """Begin a called meeting that the head's unit has not begun at its time."""
 
 
 _OFFICES: dict[Right, frozenset[Office]] = {
@@ -136,16 +155,25 @@ _OFFICES: dict[Right, frozenset[Office]] = {
     Right.PREPARE: frozenset({Office.HEAD, Office.SECRETARY}),
     Right.RESPELL: frozenset({Office.HEAD}),
     Right.OPEN_SCORING: frozenset({Office.HEAD, Office.DEPUTY}),
+    Right.MANAGE: frozenset({Office.HEAD}),
+    Right.TAKE_CHAIR: frozenset({Office.DEPUTY}),
 }
 
 
 _OBSERVER_MAY = frozenset({Right.SEE_BOARD, Right.SEE_POINTS})
+_CHAIR_MAY = frozenset({Right.RUN, Right.PREPARE, Right.REMIND})
+_AFTER_CLOSING_CHAIR_MAY = frozenset({Right.PREPARE})
+"""She still fetches the meeting's papers."""
 
 
 def has_right(seat: Seat, right: Right, year: int | None = None) -> bool:
-    """Return whether a seat has the right, through an office of its unit or as an observer."""
+    """Return whether a seat has the right, by its unit's office, in the chair or as observer."""
     if seat.role == Role.OBSERVER:
         return right in _OBSERVER_MAY
+    if seat.chairs and seat.chairs.year == year:
+        granted = _AFTER_CLOSING_CHAIR_MAY if seat.chairs.is_closed else _CHAIR_MAY
+        if right in granted:
+            return True
     offices = seat.list_offices(seat.finishes if right is Right.RESPELL else year)
     return not offices.isdisjoint(_OFFICES[right])
 
@@ -183,6 +211,13 @@ _DOSSIER = table_named("dossier", *map(column, ("cluster_id", "year")))
 _HANDOVER = table_named(
     "handover", *map(column, ("cluster_id", "year", "outgoing_id", "incoming_at"))
 )
+_MEETING = table_named(
+    "meeting",
+    *map(column, ("id", "cluster_id", "year", "kind", "closed_at", "acting_unit_id")),
+    column("acting_until", Date()),
+)
+_REVIEWED_PERIOD = {"mid_year": "SK6", "preparatory": "TK", "year_end": "TK"}
+"""The code of the period that each kind of meeting reviews."""
 _HANDED_OVER = (
     select_columns(func.max(_HANDOVER.c.year))
     .where(
@@ -272,6 +307,10 @@ _SEATS = (
         *_TERM,
         ((col(OfficeTerm.to_on) >= TODAY) | not_followed(TODAY)).label("held"),
         ended_lately(TODAY).label("ended_lately"),
+        _MEETING.c.id.label("chaired_id"),
+        _MEETING.c.year.label("chaired_year"),
+        _MEETING.c.kind.label("chaired_kind"),
+        _MEETING.c.closed_at.is_not(None).label("chaired_is_closed"),
     )
     .select_from(Person)
     .outerjoin(
@@ -290,6 +329,12 @@ _SEATS = (
         & or_(
             _IS_HEAD, col(OfficeTerm.to_on) >= TODAY, ended_lately(TODAY), awaits_next_head(TODAY)
         ),
+    )
+    .outerjoin(
+        _MEETING,
+        (_MEETING.c.cluster_id == Mandate.cluster_id)
+        & (_MEETING.c.acting_unit_id == Mandate.unit_id)
+        & (_MEETING.c.acting_until >= TODAY),
     )
     .order_by(col(Mandate.id))
 )
@@ -343,6 +388,12 @@ def load_actor(session: Session, person_id: int, today: date) -> Actor:
     return person
 
 
+def reload_rights(session: Session, me: Actor, today: date) -> Actor:
+    """Return the actor with her seats as they are now, after an act that has changed them."""
+    loaded = load_actor(session, me.person_id, today)
+    return replace(me, seat=loaded.seat, seats=loaded.seats)
+
+
 def find_account(session: Session, user_id: int) -> Account | None:
     """Load the account row with this number; None for a stranger."""
     return session.exec(
@@ -360,7 +411,7 @@ def _actor(session: Session, rows: Sequence[Row[Any]], today: date, chat: int = 
     for row in rows:
         if row.mandate_id is not None:
             before = seats.get(row.mandate_id) or _read_seat(row)
-            seats[row.mandate_id] = _with_term(before, row, today)
+            seats[row.mandate_id] = _with_chair(_with_term(before, row, today), row)
     first = rows[0]
     member_seats = tuple(seat for seat in seats.values() if seat.role != Role.APPRAISER)
     outside = tuple(seat for seat in seats.values() if seat.role == Role.APPRAISER)
@@ -411,6 +462,20 @@ def _list_former_seats(session: Session, person_id: int, today: date) -> tuple[S
         if own:
             seats.append(replace(_read_seat(row), places=own))
     return tuple(seats)
+
+
+def _with_chair(seat: Seat, row: Row[Any]) -> Seat:
+    """Add the row's meeting to the seat; of two on one day, the one that is not closed."""
+    if row.chaired_id is None or (seat.chairs and row.chaired_is_closed):
+        return seat
+    is_closed = bool(row.chaired_is_closed)
+    meeting = ChairedMeeting(
+        meeting_id=row.chaired_id,
+        year=row.chaired_year,
+        period_code="" if is_closed else _REVIEWED_PERIOD.get(row.chaired_kind, ""),
+        is_closed=is_closed,
+    )
+    return replace(seat, chairs=meeting)
 
 
 def _with_term(seat: Seat, row: Row[Any], today: date) -> Seat:
@@ -468,6 +533,17 @@ def map_outgoing_heads(
     }
 
 
+def list_acting_units(session: Session, cluster_id: int, year: int, today: date) -> list[int]:
+    """List the units that are chairing a meeting of that year in the head's place."""
+    query = select_columns(_MEETING.c.acting_unit_id).where(
+        _MEETING.c.cluster_id == cluster_id,
+        _MEETING.c.year == year,
+        _MEETING.c.acting_until >= today,
+        _MEETING.c.closed_at.is_(None),
+    )
+    return list(session.scalars(query))
+
+
 # -- access ---------------------------------------------------------------------------------------
 
 
@@ -488,6 +564,29 @@ def get_year_kind(me: Actor, cluster_id: int) -> YearKind:
 def get_year_to_finish(me: Actor, cluster_id: int) -> int | None:
     """Return the year that the actor still leads as outgoing head, for a check that admits her."""
     return next((x.finishes for x in me.seats if x.cluster_id == cluster_id and x.finishes), None)
+
+
+def get_chaired_meeting(me: Actor, cluster_id: int) -> ChairedMeeting | None:
+    """Return the meeting that the actor chairs in the head's place, if any."""
+    return next((x.chairs for x in me.seats if x.cluster_id == cluster_id and x.chairs), None)
+
+
+def get_chaired_year(me: Actor, cluster_id: int) -> int | None:
+    """Return that meeting's year, for a check that admits the deputy but no outgoing head."""
+    meeting = get_chaired_meeting(me, cluster_id)
+    return meeting.year if meeting else None
+
+
+def get_led_year(me: Actor, cluster_id: int) -> int | None:
+    """Return the year for a check that admits both the deputy in the chair and an outgoing head."""
+    return get_chaired_year(me, cluster_id) or get_year_to_finish(me, cluster_id)
+
+
+def leave_chair(me: Actor, *, unless: Callable[[ChairedMeeting], bool] | None = None) -> Actor:
+    """Return the actor without a chair's rights, `unless` the matter belongs to her meeting."""
+    if all(seat.chairs is None or (unless and unless(seat.chairs)) for seat in me.seats):
+        return me
+    return replace(me, seats=tuple(replace(seat, chairs=None) for seat in me.seats))
 
 
 def speaks_for(me: Actor, cluster_id: int, unit_id: int) -> bool:

@@ -92,7 +92,7 @@ def copy_year(
     were not the usual ones. Repeating it gives the same dates. Refuses: NotForYou, NotYourCluster,
     CalendarInForce, NothingToCopy.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
     copied_dates = list_copyable_dates(session, cluster_id, year, now)
     for copied_date in copied_dates:
@@ -178,7 +178,7 @@ def carry_over(
     calendar in force; what the year has already stays. A second time changes nothing. Refuses:
     NotForYou, NotYourCluster, NoCriteria, StaleCard.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require(me, cluster_id, Right.MANAGE)
     row = lock_year(session, cluster_id, year)
     plan = plan_carry_over(session, cluster_id, year, now)
     if plan is None:

@@ -17,6 +17,7 @@ from models.people.access import (
     Actor,
     Right,
     Seat,
+    leave_chair,
     require,
     seat_in,
     speaks_for,
@@ -53,22 +54,35 @@ from models.scoring.visibility import build_reader, list_outside_body_items
 from models.shared.tables import TODAY, inline, select_columns
 
 
+def _load_period(
+    session: Session, me: Actor, period_id: int, right: Right | None, *, lock: bool = False
+) -> Period:
+    """Check a right on a period, which a deputy in the chair has only if her meeting reviews it."""
+    if period := session.get(Period, period_id):
+        me = _limit_chair(me, period)
+    return _uncancelled(yearly_row_for(session, me, Period, period_id, right, lock=lock))
+
+
+def _limit_chair(me: Actor, period: Period) -> Actor:
+    return leave_chair(me, unless=lambda chaired: chaired.period_code == period.code)
+
+
 def period_for(session: Session, me: Actor, period_id: int, right: Right | None = None) -> Period:
     """Return the period if the actor has `right` in its cluster, or any seat if none is given."""
     me = me.for_period(period_id)
-    return _uncancelled(yearly_row_for(session, me, Period, period_id, right))
+    return _load_period(session, me, period_id, right)
 
 
 def lock_period_with_right(
     session: Session, me: Actor, period_id: int, right: Right | None
 ) -> Period:
     """Lock and return the period if the actor has `right` in its cluster; for None, any seat."""
-    return _uncancelled(yearly_row_for(session, me, Period, period_id, right, lock=True))
+    return _load_period(session, me, period_id, right, lock=True)
 
 
 def period_to_finish(session: Session, me: Actor, period_id: int, *, lock: bool = False) -> Period:
     """Return the period to the cluster's head, or to the outgoing head of its year."""
-    return _uncancelled(yearly_row_for(session, me, Period, period_id, Right.RUN, lock=lock))
+    return _load_period(session, me, period_id, Right.RUN, lock=lock)
 
 
 def _uncancelled(period: Period) -> Period:
@@ -361,6 +375,7 @@ def load_sheet_for_head(
     open_sheet = _open(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
+    me = _limit_chair(me, open_sheet.period)
     require(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
     return open_sheet
 
@@ -372,6 +387,7 @@ def proxy_sheet(
     open_sheet = _open(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
+    me = _limit_chair(me, open_sheet.period)
     require(me, open_sheet.period.cluster_id, Right.PREPARE, open_sheet.period.year)
     if is_own_sheet(me, open_sheet):  # an office could otherwise backdate its own sheet
         raise ProxyForOwnUnit

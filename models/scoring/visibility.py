@@ -133,7 +133,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         cross_closed=crossing is None or crossing.closed_at is not None,
         peer_of=frozenset(task.sheet_id for task in tasks),
         owes_cross=any(task.submitted_at is None for task in tasks),
-        appraises=any(has_right(s, Right.RUN) for s in seats)
+        appraises=any(has_right(s, Right.RUN) or _chairs_review(s, period) for s in seats)
         or bool(_fetch_for_units(session, _NAMED, period, members)),
         head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),
         # A member's representative is a competitor, so cannot also score for an outside body.
@@ -141,6 +141,12 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         if me is None or units
         else list_outside_body_items(session, me, period),
     )
+
+
+def _chairs_review(seat: Seat, period: Period) -> bool:
+    """Say whether a seat chairs the meeting that reviews this period, in the head's place."""
+    meeting = seat.chairs
+    return meeting is not None and (meeting.year, meeting.period_code) == (period.year, period.code)
 
 
 _UNITS: BindParameter[Sequence[int]] = bindparam("units", expanding=True)

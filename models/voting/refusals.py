@@ -509,6 +509,16 @@ class CountsDoNotAddUp(Refusal):
 
 
 @dataclass(eq=False)
+class MoreBallotsThanUnits(Refusal):
+    ballots: int
+    present: int
+    words = (
+        "There are %(ballots)s ballots, but the roll call has only %(present)s units that may "
+        "vote. Correct the count, or have the chair record who has arrived."
+    )
+
+
+@dataclass(eq=False)
 class UnitIsVoting(Refusal):
     name: str
     day: date

@@ -54,6 +54,7 @@ UNDATED = """
     table-swapped tellers-called unit-changed unit-respelled units-changed unreachable
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
+    ballots-outnumber chair-taken chair-taken-back counts-differ
     successor-waits began-anew honours-added
 """
 """The letters that need not name a date."""

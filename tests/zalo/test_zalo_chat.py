@@ -353,6 +353,7 @@ async def test_a_secret_ballot_is_neither_shown_taken_kept_nor_echoed(stage):
     (motion,) = stage.rows(Motion, form=VotingForm.SECRET)
 
     assert "Phiếu kín chỉ bỏ trên trang" in voter.last
+    assert "Nếu trang hỏi mã, nhắn đăng nhập vào đây." in voter.last
 
     await stage.app.lanes.stop()  # so that the inbox can be looked at before its turn
     await voter.platform.post(voter.write("tôi chọn Bỉm Sơn"))

@@ -18,8 +18,10 @@ from handlers.screen import button, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.witnessing_view import name_witness_request
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
+from models.meetings.queries.chair import is_chair_vacant
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.queries.rollcall import list_reopenings, load_roll_call
+from models.meetings.tables import Meeting
 from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
 from models.people.rules.consent import ConsentKind
@@ -62,6 +64,7 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
         and (motion_id := _find_vote_to_count(here.turn))
     ):
         yield make_task_from_button(button(here.t("Paper ballot count"), "tellers.show", motion_id))
+    yield from _list_deputys_meeting(here)
     yield from _list_roll_calls(here)
     if here.chairs and here.survey.has.revote:
         yield from _list_waiting_revote(here)
@@ -74,6 +77,27 @@ def list_hall_tasks(here: Situation) -> Iterator[Task]:
     if here.survey.has.open_vote and (here.seat.role == Role.LEADER or not here.is_head):
         yield from _list_missed_vote(here)
     yield from _list_scoring_session(here)
+
+
+def _list_deputys_meeting(situation: Situation) -> Iterator[Task]:
+    """Lead the deputy to the meeting that she chairs, or that waits for a chair."""
+    t = situation.t
+    seat = situation.seat
+    if seat.chairs and not seat.chairs.is_closed:
+        action = button(t("Run today's conference"), "chair.show", seat.chairs.meeting_id)
+        yield make_task_from_button(action)
+        return
+    if not has_right(seat, Right.TAKE_CHAIR):
+        return
+
+    for row in situation.survey.records.meetings:
+        is_today = local_date(row.starts_at) == situation.turn.today
+        if not is_today or row.cluster_id != seat.cluster_id or situation.leads(row.year):
+            continue
+        if is_chair_vacant(situation.turn.session.get_one(Meeting, row.id), situation.now):
+            action = button(t("Run today's conference"), "chair.show", row.id)
+            body = t("The meeting has not been begun yet. You can chair it.")
+            yield make_task_from_button(action, body=body)
 
 
 def _list_scoring_session(situation: Situation) -> Iterator[Task]:

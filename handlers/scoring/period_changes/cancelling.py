@@ -20,14 +20,14 @@ from models.scoring.tables import Period, SheetState
 @on.show("period.manage")
 def show_period_options(turn: Turn, period_id: int) -> Screen:
     """List what the head can change about the period at its stage."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.RUN)
+    period = access.period_for(turn.session, turn.me, period_id, Right.MANAGE)
     return view.list_period_options(read_period_state(turn, period), turn.t)
 
 
 @on.show("period.cancel")
 def confirm_cancelling(turn: Turn, period_id: int) -> Screen:
     """Show what units have entered before the period is cancelled."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.RUN)
+    period = access.period_for(turn.session, turn.me, period_id, Right.MANAGE)
     require_running(period)
     return view.confirm_cancelling(
         load_board(turn.session, period, turn.me, turn.now, turn.today), turn.t
@@ -37,7 +37,7 @@ def confirm_cancelling(turn: Turn, period_id: int) -> Screen:
 @on.act("period.cancelled")
 def cancel_period(turn: Turn, period_id: int) -> Screen:
     """Cancel the period, and offer to open the right one."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.RUN)
+    period = access.period_for(turn.session, turn.me, period_id, Right.MANAGE)
     act.cancel_period(turn.session, turn.me, period_id, turn.now)
     return view.render_cancelled_period(read_period_state(turn, period), turn.t)
 

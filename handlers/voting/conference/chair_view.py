@@ -24,6 +24,7 @@ from handlers.screen import (
 )
 from handlers.turn import Turn
 from handlers.voting.conference import spoken_panels, step_panels
+from handlers.voting.conference.acting_chair_view import offer_change_of_chair
 from handlers.voting.conference.back_to_chair import set_meeting_to_return_to
 from handlers.voting.conference.criteria_panel import render_criteria_step_panel
 from handlers.voting.conference.election_panel import render_election_panel
@@ -176,6 +177,7 @@ def render_conference_step(context: StepContext) -> Screen:
     if step is not conference.current:
         return _render_aside(context, panel)
     panel = explain_voting_method(context, _add_warnings(context, panel))
+    panel = offer_change_of_chair(context, panel)
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:

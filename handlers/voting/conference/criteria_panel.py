@@ -33,11 +33,12 @@ def render_criteria_step_panel(context: StepContext) -> Panel:
     panel = Panel(Layout(context.title, body=changes, entries=entries))
     if not context.next_votes.can_open:
         return panel
-    edit = context.offer(t("Edit the criteria"), "chair.criteria", context.conference.meeting_id)
+    meeting_id = context.conference.meeting_id
+    edit = context.offer(t("Edit the criteria"), "chair.criteria", meeting_id, right=Right.MANAGE)
     if not changes:
         return Panel(replace(panel.layout, body=t("There is no adopted table yet.")), edit)
     for state in consultations.values():
-        if state.ended_at is None:
+        if state.ended_at is None and context.may(Right.MANAGE):
             return replace(panel, action=_offer_to_finish(context, state), links=(edit,))
     return replace(
         panel,
@@ -96,7 +97,7 @@ def _make_entry(context: StepContext, kind: ConsultedKind, state: ConsultationSt
         status = Status(t("Comments: %(count)s", count=len(state.comments)), "waiting")
     to = pack("consult.open", meeting.cluster_id, meeting.year + 1, kind)
     short = t("Comments: %(document)s", document=name)
-    return Entry(name, status=status, to=to if context.may(Right.RUN) else "", short=short)
+    return Entry(name, status=status, to=to if context.may(Right.MANAGE) else "", short=short)
 
 
 def _offer_to_finish(context: StepContext, state: ConsultationState) -> Button | None:

@@ -1,5 +1,7 @@
 """Reopen a meeting that was closed too early."""
 
+from dataclasses import replace
+
 from handlers import on
 from handlers.correction_preview import Correction, preview_correction
 from handlers.route import pack
@@ -7,10 +9,10 @@ from handlers.screen import Screen, button
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.conference.unfinished_steps import describe_unfinished_step
-from models.meetings.actions.rollcall import resume_meeting
+from models.meetings.actions.rollcall import get_right_to_reopen, resume_meeting
 from models.meetings.refusals import ReopeningTooLate
 from models.meetings.rules import can_reopen
-from models.people.access import Right, require
+from models.people.access import reload_rights, require
 from models.voting.rules.conference import StepProgress
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -21,7 +23,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
     conference = load_meeting_step(turn, meeting_id).conference
     t = turn.t
     meeting = conference.meeting
-    require(turn.me, meeting.cluster_id, Right.RUN, meeting.year)
+    require(turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting_id), meeting.year)
     if meeting.closed_at is None:
         return show_chair_screen(turn, meeting_id)
     if not can_reopen(meeting.closed_at, turn.now):
@@ -52,4 +54,5 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
 def reopen_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Let a closed meeting go on."""
     resume_meeting(turn.session, turn.me, meeting_id, turn.now)
+    turn = replace(turn, person=reload_rights(turn.session, turn.me, turn.today))
     return show_chair_screen(turn, meeting_id).with_notice(turn.t("The meeting is open again."))

@@ -6,6 +6,7 @@ from handlers.i18n import Translator
 from handlers.screen import Button, button
 from handlers.turn import Turn
 from models.elections.queries.election import OFFICE_OF
+from models.meetings.actions.rollcall import get_right_to_reopen
 from models.meetings.rules import can_reopen
 from models.meetings.tables import Meeting
 from models.people.access import Right, may
@@ -34,7 +35,7 @@ def offer_reopening(turn: Turn, meeting: Meeting) -> Button | None:
     """Return the button if the reader may let this closed meeting go on."""
     if not (
         can_reopen(meeting.closed_at, turn.now)
-        and may(turn.me, meeting.cluster_id, Right.RUN, meeting.year)
+        and may(turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting.id), meeting.year)
     ):
         return None
     return button(turn.t("Reopen the meeting"), "chair.reopening", meeting.id, role="link")

@@ -13,7 +13,7 @@ from handlers.turn import Turn
 from handlers.voting.deciding.programme_entries import list_programme_entries
 from handlers.voting.deciding.words import offer_decision
 from handlers.voting.words import extend_letter
-from models.people.access import Right, get_year_to_finish, may
+from models.people.access import Right, get_chaired_year, get_led_year, may
 from models.people.tables import Office
 from models.scoring.rules.stages import Stage
 from models.voting.queries.decision_obstacles import find_running_vote
@@ -42,13 +42,14 @@ def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
 
 
 def _may_open(turn: Turn, review: ReviewState, decision: Decision) -> bool:
-    year = None if decision is Decision.ELECTION else review.year
+    is_election = decision is Decision.ELECTION
+    year = get_chaired_year(turn.me, review.cluster.id) if is_election else review.year
     return may(turn.me, review.cluster.id, Right.RUN, year)
 
 
 def has_own_decisions(turn: Turn, cluster_id: int) -> bool:
     """Say whether the list of decisions has a line that the reader may open."""
-    if not may(turn.me, cluster_id, Right.RUN, get_year_to_finish(turn.me, cluster_id)):
+    if not may(turn.me, cluster_id, Right.RUN, get_led_year(turn.me, cluster_id)):
         return False
     review = find_review_to_decide(turn.session, cluster_id, turn.now)
     if review and list_own_decisions(turn, review):

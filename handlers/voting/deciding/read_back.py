@@ -39,7 +39,7 @@ from handlers.voting.open_votes.paper_ballots import send_ballots
 from handlers.voting.outcome.results import show_result
 from handlers.voting.words import make_cluster_wording
 from models.honours.queries.honour_plan import load_plan
-from models.people.access import Right, require
+from models.people.access import Right, get_chaired_year, require
 from models.people.refusals import ConsentNeeded
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import PeriodCode
@@ -69,7 +69,9 @@ def _with_plan(
     turn: Turn, key: Half, decision: Decision, serve: Callable[[PlannedVote], Screen]
 ) -> Screen:
     """Serve a decision's plan; if it cannot be voted on now, show what comes first instead."""
-    require(turn.me, key.cluster_id, Right.RUN, None if decision is Decision.ELECTION else key.year)
+    is_election = decision is Decision.ELECTION
+    year = get_chaired_year(turn.me, key.cluster_id) if is_election else key.year
+    require(turn.me, key.cluster_id, Right.RUN, year)
     review = load_review(turn.session, key, turn.now)
     if not is_decision_open(turn.session, review, decision):
         notice = turn.t("That needs no vote any more.")

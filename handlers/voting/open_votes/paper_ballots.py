@@ -90,6 +90,19 @@ def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return None
 
 
+@on.letter("counts-differ")
+def write_difference_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Ask a teller to count again, while another teller's count differs from hers."""
+    state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
+    if not state.differs:
+        return None
+
+    t = turn.t
+    layout = Layout(t("The counts differ"), body=format_title(state.title, state.round, t))
+    count = button(t("Paper ballot count"), "tellers.show", state.motion_id, style="primary")
+    return compose(layout, ((count,),))
+
+
 @on.letter("paper-opened")
 def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a voter outside a meeting that a vote is on paper, and how to cast it."""

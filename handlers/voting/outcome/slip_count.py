@@ -7,7 +7,7 @@ from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.outcome.slip_count_view import Lines, render_slip_count
-from handlers.voting.outcome.tellers import show_after_count, show_count
+from handlers.voting.outcome.tellers import refer_to_chair, show_after_count, show_count
 from models.honours.refusals import TooManyLines
 from models.shared.refusals import UnknownButton
 from models.voting.actions.tellers import put_count
@@ -117,6 +117,8 @@ def _store_counts(
 ) -> Screen:
     if not counts or len(lines) <= len(counts):  # a second press, or the slip has changed
         return _render_progress(turn, motion_id, counts, lines)
+    if counts[0].outnumbers_roll(lines[0]):
+        return refer_to_chair(turn, counts[0], lines[0], render_slip_count(counts, lines, turn.t))
     for count, votes in zip(counts, lines[1:], strict=True):
         put_count(turn.session, turn.me, count.motion_id, {**lines[0], **votes}, turn.now)
     return show_after_count(turn, [count.motion_id for count in counts])

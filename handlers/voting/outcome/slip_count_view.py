@@ -8,7 +8,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
-from handlers.voting.outcome.tellers_view import name_count_line
+from handlers.voting.outcome.tellers_view import name_count_line, offer_roll, warn_of_surplus
 from handlers.voting.words import list_agenda_and_home_links
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.tellers import PaperCounts
@@ -30,13 +30,14 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
         Entry(title, note=_describe_line(count, line, t))
         for title, count, line in zip(titles, (first, *counts), lines, strict=False)
     )
+    surplus = is_complete and warn_of_surplus(first, lines[0], t)
     if is_complete:
         confirm = button(
             t("✅ Confirm my count"), "tellers.slip_put", first.motion_id, style="primary"
         )
         question = t("Are all the numbers right?")
         hint = Markup()
-        offers = [confirm]
+        offers = [(offer_roll(first, t) if surplus else None) or confirm]
     elif lines:
         question, hint, offers = _ask_votes(counts, lines, t)
     else:
@@ -46,6 +47,7 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
         context=t.n(
             "%(count)s motion on one ballot", "%(count)s motions on one ballot", len(counts)
         ),
+        body=surplus or "",
         # Until the end only the last line is repeated, so that the question stays in sight.
         entries=entries if is_complete else entries[-1:],
         question=question,

@@ -23,10 +23,15 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.majority_words import describe_required_turnout
-from handlers.voting.words import as_links, format_title, list_agenda_and_home_links
+from handlers.voting.words import (
+    as_links,
+    format_title,
+    join_unit_names,
+    list_agenda_and_home_links,
+)
 from handlers.year.layout_parts import make_rows
 from models.shared.topic_names import turnout_topic
-from models.voting.queries.tellers import TELLERS, PaperCounts
+from models.voting.queries.tellers import TELLERS, PaperCounts, PaperRoll
 from models.voting.refusals import CountsDoNotAddUp
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 from models.voting.rules.paper_count_and_lots import (
@@ -37,6 +42,7 @@ from models.voting.rules.paper_count_and_lots import (
     OPTION,
     WRITTEN,
     check_numbers,
+    count_ballots_in_room,
 )
 from models.voting.tables import MotionState
 
@@ -71,6 +77,32 @@ def find_count_error(state: PaperCounts, counts: Sequence[int]) -> CountsDoNotAd
     return None
 
 
+def describe_surplus(ballots: int, roll: PaperRoll, t: Translator) -> Markup:
+    """Say that there are more ballots than units present, and which units are absent."""
+    return join_lines(
+        t(
+            "⚠️ There are %(ballots)s ballots, but only %(present)s units are present to vote.",
+            ballots=ballots,
+            present=roll.present,
+        ),
+        roll.absent and t("Not here: %(units)s", units=join_unit_names(roll.absent, t)),
+    )
+
+
+def warn_of_surplus(state: PaperCounts, numbers: Mapping[str, int] | None, t: Translator) -> Markup:
+    """Describe how a count outnumbers the roll; nothing if it does not."""
+    if state.roll is None or numbers is None or not state.outnumbers_roll(numbers):
+        return Markup()
+    return describe_surplus(count_ballots_in_room(state.terms.absent, numbers), state.roll, t)
+
+
+def offer_roll(state: PaperCounts, t: Translator) -> Button | None:
+    """Return the button that records a late arrival, if the reader keeps the roll."""
+    if not (state.may_print and state.roll and state.roll.absent):
+        return None
+    return button(t("Record a late arrival"), "tellers.roll", state.motion_id, style="primary")
+
+
 # -- all counts -----------------------------------------------------------------------------------
 
 
@@ -101,6 +133,7 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
             and tellers
             and t("Tellers: %(names)s", names=tellers),
             _describe_counts(state, t),
+            state.agreed and warn_of_surplus(state, state.counts[0].numbers, t),
             is_open
             and not state.may_count
             and t("Your unit may not count this motion: ask two units that are not on the ballot."),
@@ -197,7 +230,9 @@ def _describe_next_step(state: PaperCounts, t: Translator) -> Markup:
 
 def _list_actions(state: PaperCounts, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
-    if state.may_run and state.agreed:
+    if state.agreed and state.outnumbers_roll(state.counts[0].numbers):
+        rows += make_rows(offer_roll(state, t))
+    elif state.may_run and state.agreed:
         close = t("⏹ End the vote with this count")
         rows.append((button(close, "tellers.close", state.motion_id, style="primary"),))
     if state.may_count and state.mine is None:
@@ -219,8 +254,11 @@ def _list_actions(state: PaperCounts, t: Translator) -> Rows:
 def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator) -> Screen:
     """Ask for the next number of a count, or read all of them back."""
     complete = len(counts) == len(state.lines)
+    adds_up = complete and not find_count_error(state, counts)
+    surplus = adds_up and warn_of_surplus(state, dict(zip(state.lines, counts, strict=True)), t)
     layout = replace(
         _lay_out(state, t),
+        body=surplus or "",
         entries=tuple(
             parts.Entry(Markup("{}. {}").format(line, name_count_line(name, state, t)), str(number))
             for line, (name, number) in enumerate(zip(state.lines, counts, strict=False), 1)
@@ -241,7 +279,7 @@ def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator)
         button(t("🔁 Start again"), "tellers.undo", state.motion_id, 0),
     )
     rows = make_rows(
-        complete and not find_count_error(state, counts) and confirm,
+        adds_up and ((surplus and offer_roll(state, t)) or confirm),
         not complete and _offer_numbers(state, counts),
         *(as_links(*undo) if counts else ()),
         list_ways_back(button(t("◀️ Back"), "tellers.show", state.motion_id), t),

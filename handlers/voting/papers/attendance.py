@@ -5,6 +5,7 @@ from itertools import zip_longest
 
 from markupsafe import Markup
 
+from handlers.documents.paper.letterhead import BLANK
 from handlers.documents.paper_content import (
     Column,
     Official,
@@ -25,10 +26,6 @@ from models.voting.queries.minutes import Minutes
 def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -> None:
     """Add the time, place, attendees and quorum under the part's Roman number."""
     roll = state.roll
-    office = to_paper_text(office_name(Office.HEAD, state.issuing.kind, t))
-    if state.is_chair_outgoing:
-        office = to_paper_text(t("%(office)s of %(year)s", office=office, year=roll.year))
-    chair = describe_member(state.chair, t)
     attendance = t(
         "representatives of %(present)s/%(all)s units that were invited.",
         present=len(roll.attended),
@@ -39,7 +36,7 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
         [
             (t("Begun at"), format_long_moment(state.begun_at, t)),
             (t("Venue"), roll.place),
-            (t("Chair of the meeting"), chair and f"{chair} ({office})"),
+            (t("Chair of the meeting"), _describe_chair(state, t)),
             (t("Secretary of the meeting"), describe_member(state.secretary, t)),
             (t("In attendance"), to_paper_text(attendance)),
         ]
@@ -51,6 +48,27 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
     paper.say(capitalise(describe_meeting_quorum(roll, t)))
     if arrivals := _list_arrivals_after_first_vote(state, t):
         paper.say(t("Arrived after voting had begun: %(units)s.", units="; ".join(arrivals)))
+
+
+def _describe_chair(state: Minutes, t: Translator) -> str:
+    """Name the chair and her office; leave dots while nobody has said who it was."""
+    chair = describe_member(state.chair, t)
+    if not chair or state.chair_office is None:
+        return chair or BLANK * 4
+
+    kind = state.issuing.kind
+    office = to_paper_text(office_name(state.chair_office, kind, t))
+    if state.is_chair_outgoing:
+        office = to_paper_text(t("%(office)s of %(year)s", office=office, year=state.roll.year))
+    if state.taken_over_at is None:
+        return f"{chair} ({office})"
+
+    earlier = t(
+        "until %(when)s the %(office)s chaired",
+        when=format_hour(state.taken_over_at, state.roll, t),
+        office=office_name(Office.DEPUTY, kind, t),
+    )
+    return f"{chair} ({office}); {to_paper_text(earlier)}"
 
 
 def _list_arrivals_after_first_vote(state: Minutes, t: Translator) -> list[str]:

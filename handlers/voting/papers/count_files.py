@@ -35,6 +35,8 @@ class _Fingerprint:
     """The audit entry of the last corrected name that the edition has."""
     table_corrections: int | None = None
     """None up to version 0.4.0."""
+    change_of_chair: int = 0
+    """The audit entry that last changed the meeting's chair."""
 
     @classmethod
     def parse(cls, stored: str) -> Self:
@@ -47,6 +49,7 @@ class _Fingerprint:
             vote_corrections=numbers.get("corrections", 0),
             corrected_name=numbers.get("name", 0),
             table_corrections=numbers.get("t"),
+            change_of_chair=numbers.get("chair", 0),
         )
 
     def __str__(self) -> str:
@@ -55,6 +58,7 @@ class _Fingerprint:
             self.secretary,
             f"corrections:{self.vote_corrections}" if self.vote_corrections else "",
             f"name:{self.corrected_name}" if self.corrected_name else "",
+            f"chair:{self.change_of_chair}" if self.change_of_chair else "",
             f"t:{self.table_corrections}",
         )
         return ";".join(filter(None, parts))
@@ -65,8 +69,8 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
 
     Minutes are numbered in the hall, often before the head has given the place. Once their dots
     can be filled, a completed edition with the same number follows the dotted one. So it does when
-    she names the secretary, and when one of their votes, the table that was voted on or a name in
-    them is corrected.
+    she names the secretary or the chair, and when one of their votes, the table that was voted on
+    or a name in them is corrected.
     """
     return _issue_edition(turn, count_minutes(turn.session, turn.me, paper_id))
 
@@ -130,6 +134,7 @@ def _take_fingerprint(turn: Turn, state: CountMinutes) -> _Fingerprint:
         vote_corrections=sum(correction.at is not None for correction in corrections),
         corrected_name=_find_last_corrected_name(turn, state),
         table_corrections=len(_list_table_corrections(state)),
+        change_of_chair=state.change_of_chair,
     )
 
 
@@ -147,10 +152,11 @@ def _list_table_corrections(state: CountMinutes) -> list[TableCorrection]:
 
 
 def _lacks_correction(stored: _Fingerprint, current: _Fingerprint, state: CountMinutes) -> bool:
-    """Tell whether a vote, a name or the score table was corrected after an edition was stored."""
+    """Tell whether a vote, a name, the chair or the table has changed since an edition."""
     if (
         current.vote_corrections > stored.vote_corrections
         or current.corrected_name > stored.corrected_name
+        or current.change_of_chair > stored.change_of_chair
     ):
         return True
     of_table = _list_table_corrections(state)

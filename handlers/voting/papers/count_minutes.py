@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from handlers.documents.paper.letterhead import (
+    BLANK,
     build_letterhead,
     format_letterhead,
     make_secretary_signer,
@@ -330,7 +331,7 @@ def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
     return [
         (t("Time of the votes"), _format_duration(state, t)),
         (t("Venue"), _name_venue(state, t)),
-        (head, describe_member(state.head, t)),
+        (head, describe_member(state.head, t) or BLANK * 4),
         (t("Secretary of the meeting"), describe_member(state.secretary, t)),
         (t("Tellers of the ballots on paper"), tellers),
         (t("Units that confirmed the count"), "; ".join(witnesses)),

@@ -57,9 +57,7 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     name = access.seat_in(turn.me, cluster_id).cluster_name
     reviews = list_cluster_sessions(turn.session, cluster_id)
     year = reviews[0].year if reviews else turn.this_year(cluster_id)
-    prepares = may(
-        turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
-    )
+    prepares = may(turn.me, cluster_id, Right.PREPARE, access.get_led_year(turn.me, cluster_id))
     runs = may(turn.me, cluster_id, Right.RUN) or has_own_decisions(turn, cluster_id)
     return view.render_sessions(
         cluster_id, name, year, reviews, page, turn.t, prepares=prepares, runs=runs
@@ -81,9 +79,7 @@ def show_meeting_session(turn: Turn, meeting_id: int) -> Screen:
 @on.show("agenda.new")
 def ask_session_kind(turn: Turn, cluster_id: int, meeting_id: int) -> Screen:
     """Ask whether a new session begins with the usual motions; `meeting_id` is 0 for no meeting."""
-    access.require(
-        turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
-    )
+    access.require(turn.me, cluster_id, Right.PREPARE, access.get_led_year(turn.me, cluster_id))
     return _ask_kind(turn, cluster_id, _load_meeting(turn, meeting_id))
 
 
@@ -102,9 +98,7 @@ def create_session(
     turn: Turn, cluster_id: int, meeting_id: int, is_usual: bool, draft_id: str
 ) -> Screen:
     """Create a session, with the usual motions or empty. A second press shows the same one."""
-    access.require(
-        turn.me, cluster_id, Right.PREPARE, access.get_year_to_finish(turn.me, cluster_id)
-    )
+    access.require(turn.me, cluster_id, Right.PREPARE, access.get_led_year(turn.me, cluster_id))
     if not (draft_id.isascii() and draft_id.isdigit()):
         raise UnknownButton
     existing_id = find_session_by_key(turn.session, turn.me, draft_id)

@@ -14,7 +14,7 @@ from handlers.voting.words import Wording, make_motion_wording
 from models.criteria.queries import newest_version
 from models.criteria.rules.settings import Honour
 from models.criteria.tables import SetState
-from models.people.access import Right, may
+from models.people.access import Right, get_chaired_year, may
 from models.people.queries.members import MemberUnit, member_units
 from models.people.tables import Cluster
 from models.shared.refusals import UnknownButton
@@ -77,7 +77,9 @@ def ask_motion_kind(turn: Turn, session_id: int) -> Screen:
     agenda = load_agenda(
         turn.session, load_standing_session(turn, session_id), turn.now, whole=True
     )
-    may_elect = may(turn.me, agenda.cluster_id, Right.PREPARE)
+    may_elect = may(
+        turn.me, agenda.cluster_id, Right.PREPARE, get_chaired_year(turn.me, agenda.cluster_id)
+    )
     years = _list_criteria_years(turn, agenda)
     return view.ask_motion_kind(agenda, turn.t, may_elect=may_elect, criteria_years=years)
 

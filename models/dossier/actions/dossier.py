@@ -33,7 +33,7 @@ def record_sent(
     Who: the cluster's head. Does: freezes the units' reports, and marks the calendar's step as
     done. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     if session.get(Dossier, (cluster_id, year)) is not None:
         return
     row = Dossier(cluster_id=cluster_id, year=year, sent_on=on, by=me.person_id, at=now)
@@ -49,7 +49,7 @@ def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: date
     Who: the cluster's head. When: nobody has received it. Does: the units may change their reports
     again; the step of the calendar is open. Refuses: NotForYou, NotYourCluster, DossierReceived.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         return False
@@ -73,7 +73,7 @@ def record_receipt(
     changes nothing. Refuses: NotForYou, NotYourCluster, DossierNotSent, DossierAnswered,
     DateInFuture.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         raise DossierNotSent
@@ -92,8 +92,9 @@ def record_receipt(
 def lock_dossier(session: Session, me: Actor, cluster_id: int, year: int) -> None:
     """Keep others from sending, correcting or proposing until this transaction ends.
 
-    Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
+    Who: the cluster's head, or who chairs a review. Refuses: NotForYou, NotYourCluster.
     """
+    me = access.leave_chair(me, unless=lambda chaired: bool(chaired.period_code))
     access.require(me, cluster_id, Right.RUN, year)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
 
@@ -106,7 +107,7 @@ def note_correction(
     Who: the cluster's head. When: the dossier has been sent, and that edition is the next one.
     Does: notes it; the caller stores its files. Refuses: NotForYou, NotYourCluster, DossierNotSent.
     """
-    lock_dossier(session, me, cluster_id, year)
+    lock_dossier(session, access.leave_chair(me), cluster_id, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         raise DossierNotSent
@@ -165,7 +166,7 @@ def finish_paper(
 
     Who: the cluster's head. A later file replaces this one. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     facts = {"sha256": sha256, "file_name": file_name, "by": me.person_id, "at": now}
     key = {"cluster_id": cluster_id, "year": year, "kind": kind}
     if not insert_new(session, DossierPaper, **key, **facts):
@@ -186,7 +187,7 @@ def restore_drafted_paper(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     row = session.get(DossierPaper, (cluster_id, year, kind))
     if row is not None:
         session.delete(row)

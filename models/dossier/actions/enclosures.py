@@ -18,7 +18,7 @@ def number_enclosed_minutes(
     Who: the head of that year. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     StillOpen.
     """
-    require(me, cluster_id, Right.RUN, year)
+    require(me, cluster_id, Right.MANAGE, year)
     count = dossier_state(session, me, cluster_id, year, now).paper(PaperKind.COUNT)
     sessions = count.refs[: count.missing]
     return [number_count_minutes(session, me, session_id, now) for session_id in sessions]

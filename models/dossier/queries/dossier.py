@@ -152,7 +152,7 @@ def dossier_state(
         session.get_one(Cluster, cluster_id).name,
         year,
         _papers(session, cluster_id, year, now),
-        may(me, cluster_id, Right.RUN, year),
+        may(me, cluster_id, Right.MANAGE, year),
         sent_on=row.sent_on if row else None,
         receipt_no=row.receipt_no if row else "",
         received_on=row.received_on if row else None,

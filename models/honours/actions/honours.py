@@ -340,7 +340,7 @@ def forward_proposals(
     marks the proposals as sent on that day, and tells the units. Refuses: NotForYou,
     NotYourCluster, DateInFuture, ApprovalOutdated, ResultProvisional.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     if on > local_date(now):
         raise DateInFuture(on)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -385,7 +385,7 @@ def record_award(
     unit said to have received the honour. The same again changes nothing. Refuses: NotForYou,
     NotYourCluster, HonourSettled, DecisionNeeded, DateInFuture, ResultProvisional.
     """
-    row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
+    row = proposal_for(session, me, proposal_id, Right.MANAGE, lock=True)
     if row.state is HonourState.AWARDED and row.decision_no == decision.number:
         return
     _require_live(row)
@@ -409,7 +409,8 @@ def record_award_refusal(
     second time changes nothing. Refuses: NotForYou, NotYourCluster, HonourSettled, ReasonNeeded,
     TextTooLong, ProposalNotSent.
     """
-    if proposal_for(session, me, proposal_id, Right.RUN, lock=True).state is HonourState.PROPOSED:
+    row = proposal_for(session, me, proposal_id, Right.MANAGE, lock=True)
+    if row.state is HonourState.PROPOSED:
         raise ProposalNotSent
     _end(session, me, proposal_id, why, HonourState.NOT_AWARDED, now)
 

@@ -279,7 +279,7 @@ _REVIEWS = (MeetingKind.PREPARATORY, MeetingKind.YEAR_END)
 
 def require_chair(me: Actor, cluster_id: int, kind: MeetingKind, year: int) -> None:
     """Admit the head in office, and to a year's closing meetings also the head of that year."""
-    access.require(me, cluster_id, Right.RUN, year if kind in _REVIEWS else None)
+    access.require(me, cluster_id, Right.MANAGE, year if kind in _REVIEWS else None)
 
 
 def create_draft(

@@ -31,7 +31,7 @@ def mark_conference_held(
     """
     cluster_id, year, code = review
     step = REVIEW_OF[code].conference
-    seat = access.require(me, cluster_id, Right.RUN, year)
+    seat = access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
     conference = year_calendar(session, cluster_id, year, now).state(step)
     meeting = None

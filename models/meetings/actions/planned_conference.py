@@ -45,7 +45,7 @@ def call_off_conference(
     Refuses: NotForYou, NotYourCluster, StepHasMeeting, NoConferenceToCancel, StepMovedMeanwhile.
     """
     year, step = conference
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
     calendar = year_calendar(session, cluster_id, year, now)
     if calendar.get_conference(step).is_called_off:

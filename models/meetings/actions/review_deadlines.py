@@ -74,7 +74,7 @@ def propose_schedule(
     review = REVIEW_OF[code]
     access.seat_in(me, cluster_id)
     year = year or choose_meeting_year(session, cluster_id, review.kind, conference_at)
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     _check_day(session, cluster_id, year, conference_at, now)
 
     calendar = year_calendar(session, cluster_id, year, now)
@@ -99,7 +99,7 @@ def propose_schedule(
         moves_meeting=called is not None and called.starts_at != conference_at,
         moves_period=period is not None and bool(deadlines),
         issues_calendar=calendar.planned_at is None,
-        keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.RUN, year),
+        keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.MANAGE, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
         replaces=replaced,
     )
@@ -169,7 +169,7 @@ def adopt_schedule(
 
     lock_year(session, cluster_id, year)
     if period := find_period(session, cluster_id, year, code):
-        period = lock_period_with_right(session, me, period.id, Right.RUN)
+        period = lock_period_with_right(session, me, period.id, Right.MANAGE)
     proposal = propose(year=year, instead_of=instead_of)  # now locked
     if proposal.fingerprint != shown:
         raise ScheduleOutdated

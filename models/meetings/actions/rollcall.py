@@ -76,6 +76,7 @@ def lock_called_meeting(
     if right is None:
         access.seat_in(me, meeting.cluster_id)
     else:
+        me = access.leave_chair(me, unless=lambda chaired: chaired.meeting_id == meeting_id)
         access.require(me, meeting.cluster_id, right, meeting.year)
     if meeting.called_at is None:
         raise MeetingNotCalled
@@ -323,14 +324,20 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
     recheck_reminders(session, meeting.cluster_id, now)
 
 
+def get_right_to_reopen(me: Actor, meeting_id: int) -> Right:
+    """Return the right by which the actor may reopen a meeting: a deputy's own is enough."""
+    has_chaired = any(seat.chairs and seat.chairs.meeting_id == meeting_id for seat in me.seats)
+    return Right.TAKE_CHAIR if has_chaired else Right.RUN
+
+
 def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
     """Let a closed meeting go on, beginning with a new roll call; its minutes say so.
 
-    Who: the cluster's head. When: on the day of its closing. What the closing published or
-    recorded stays. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
+    Who: the head, or the deputy who chaired. When: on the day of its closing. What the closing
+    published or recorded stays. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
     MeetingNotCalled, MeetingCancelled, ReopeningTooLate.
     """
-    meeting = lock_called_meeting(session, me, meeting_id, Right.RUN)
+    meeting = lock_called_meeting(session, me, meeting_id, get_right_to_reopen(me, meeting_id))
     if meeting.closed_at is None:
         return
     if not can_reopen(meeting.closed_at, now):

@@ -131,6 +131,7 @@ def meeting_for(
     meeting = session.get(Meeting, meeting_id)
     if meeting is not None and meeting.called_at is None:
         right = right or Right.RUN
+    me = access.leave_chair(me, unless=lambda chaired: chaired.meeting_id == meeting_id)
     return access.yearly_row_for(session, me, Meeting, meeting_id, right, lock=lock)
 
 
@@ -139,7 +140,7 @@ def lock_movable_meeting(session: Session, me: Actor, meeting_id: int, now: date
 
     Raises MeetingCancelled; MeetingStarted once it has begun and is held.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
+    meeting = meeting_for(session, me, meeting_id, Right.MANAGE, lock=True)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
     if is_meeting_held(meeting) and find_start_time(meeting) <= now:

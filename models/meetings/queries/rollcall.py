@@ -39,6 +39,8 @@ class Stay:
     """Each attendee's name, with their title."""
     own: bool
     span: Span
+    is_chair: bool = False
+    """The first of its people was named as the meeting's chair."""
 
     @property
     def title(self) -> str:
@@ -212,6 +214,7 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
     if meeting is None:
         raise NotYourCluster
     access.seat_in(me, meeting.cluster_id)
+    me = access.leave_chair(me, unless=lambda chaired: chaired.meeting_id == meeting_id)
     runs = access.may(me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.called_at is None and not runs:
         raise MeetingNotCalled
@@ -305,6 +308,7 @@ def _unit(
             ),
             row.person_id is not None,
             Span(row.came_at, row.left_at),
+            row.is_chair,
         )
         for row in stays
     )

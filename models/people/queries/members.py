@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Integer, Row, bindparam, func
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, map_outgoing_heads
+from models.people.access import Actor, list_acting_units, map_outgoing_heads
 from models.people.tables import (
     Account,
     Cluster,
@@ -227,12 +227,13 @@ def office_people(
     office: Office = Office.HEAD,
     year: int | None = None,
 ) -> list[int]:
-    """List the reachable people of the unit that holds the office, and of the head of `year`."""
+    """List the reachable people of the unit that holds the office, and of whoever runs `year`."""
+    acting = list_acting_units(session, cluster_id, year, today) if year else []
     outgoing = year and map_outgoing_heads(session, [cluster_id], today).get((cluster_id, year))
     return [
         person_id
         for unit in member_units(session, cluster_id, today)
-        if office in unit.offices or unit.unit_id == outgoing
+        if office in unit.offices or unit.unit_id in (outgoing, *acting)
         for person_id in joined_people(session, cluster_id, today, unit_id=unit.unit_id)
     ]
 

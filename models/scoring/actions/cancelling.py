@@ -36,7 +36,7 @@ def cancel_period(session: Session, me: Actor, period_id: int, now: datetime) ->
     restored and its ids never come to mean anything else. Refuses: NotForYou, NotYourCluster,
     PeriodCancelled, WrongStage.
     """
-    period = access.lock_period_with_right(session, me, period_id, Right.RUN)
+    period = access.lock_period_with_right(session, me, period_id, Right.MANAGE)
     require_running(period)
     lock_sheets(session, period)
     log_change(session, me, period, "cancelled", now, old={"stage": period.stage.value})
@@ -56,7 +56,7 @@ def restore_period(session: Session, me: Actor, period_id: int, now: datetime) -
     Who: the cluster's head. When: no other period has taken its place. Does: tells everybody.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, PeriodExists.
     """
-    period = yearly_row_for(session, me, Period, period_id, Right.RUN, lock=True)
+    period = yearly_row_for(session, me, Period, period_id, Right.MANAGE, lock=True)
     if period.stage is not Stage.CANCELLED:
         return
     if find_period(session, period.cluster_id, period.year, period.code) is not None:

@@ -41,7 +41,7 @@ def lock_period_for_cross_scoring(session: Session, me: Actor, period_id: int) -
 
     Raises NotForYou, NotYourCluster, WrongStage, ComesOfPeriods.
     """
-    access.period_for(session, me, period_id, Right.RUN)
+    access.period_for(session, me, period_id, Right.MANAGE)
     # Reread the period: another request may have changed it during the wait for the lock.
     period = session.get(Period, period_id, with_for_update=True, populate_existing=True)
     if period is None:

@@ -38,7 +38,7 @@ def add_up(
     is then opened, agreed and published as usual. Refuses: NotForYou, NotYourCluster, NoCriteria,
     PeriodExists, PeriodNotInTable, PeriodsNotAgreed.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     if find_period(session, cluster_id, year, code) is not None:
         raise PeriodExists
     parts = load_source_periods(session, cluster_id, year, code)

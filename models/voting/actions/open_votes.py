@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, get_chaired_year, may
 from models.people.actions.audit_log import log_action
 from models.people.actions.consent import drop_requests_to_cancel
 from models.people.outbox import (
@@ -328,7 +328,8 @@ def announce_result(
     if motion.form is VotingForm.OPEN:
         outdate_witness_requests(session, motion)
     if not _others_open(session, motion):
-        chair = me.person_id if me and may(me, motion.cluster_id, Right.RUN) else 0
+        year = get_chaired_year(me, motion.cluster_id) if me else None
+        chair = me.person_id if me and may(me, motion.cluster_id, Right.RUN, year) else 0
         queue_results(session, motion, now, author=chair)
 
 

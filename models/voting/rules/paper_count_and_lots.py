@@ -87,6 +87,13 @@ def check_numbers(method: Method, seats: int, entitled: int, numbers: Mapping[st
         raise CountsDoNotAddUp(BLANK)
 
 
+def count_ballots_in_room(absent: Absent, numbers: Mapping[str, int]) -> int:
+    """Count the ballots of a teller's numbers that went to units in the room."""
+    if absent is Absent.WRITTEN:  # ballots may have been sent to absent units
+        return numbers.get(COLLECTED, 0) - numbers.get(WRITTEN, 0)
+    return numbers.get(ISSUED, 0)
+
+
 def drop_implied_blanks(numbers: Mapping[str, int]) -> dict[str, int]:
     """Leave out blank ballots that follow from the sums: earlier verifiers know no such line."""
     votes = sum(number for name, number in numbers.items() if name.startswith(OPTION))

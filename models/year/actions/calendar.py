@@ -120,7 +120,7 @@ def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: d
     Who: the cluster's head. Does: expected dates bind from now on, and everybody is told once.
     Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     row = lock_year(session, cluster_id, year)
     if row.planned_at is not None and not row.is_tentative:
         return
@@ -170,7 +170,7 @@ def set_theme(
     Who: the cluster's head. Does: everybody sees it on the calendar.
     Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     theme = many_lines(" ".join(typed.split()), THEME_AT_MOST)
     row = lock_year(session, cluster_id, year)
     if row.theme == theme:
@@ -194,7 +194,7 @@ def require_seat_for_step(
     if not USUAL[step].asked:
         raise UnknownButton
     if USUAL[step].who is Who.HEAD:
-        return access.require(me, cluster_id, Right.RUN, year)
+        return access.require(me, cluster_id, Right.MANAGE, year)
     access.seat_in(me, cluster_id)
     for seat in (me.seat, *me.seats):
         if seat is None or seat.cluster_id != cluster_id or seat.unit_id is None:
@@ -346,7 +346,7 @@ def move_step(
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, StepIsDone, StepHasMeeting,
     DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile, ReviewUnderWay.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
     calendar = year_calendar(session, cluster_id, year, now)
     has_dates = all(calendar.plan[change.step] == change.new for change in shown)
@@ -382,7 +382,7 @@ def drop_preparatory_date(
     Who: the cluster's head. When: the meeting is not called and the year can do without it; else
     nothing changes. Does: ends its reminders. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
     if not year_calendar(session, cluster_id, year, now).can_drop_preparatory:
         return

@@ -21,7 +21,7 @@ def set_basis(
     Who: the cluster's head. Does: papers made from now on begin with them. Repeating it changes
     nothing. Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, TooManyTexts.
     """
-    access.require(me, cluster_id, Right.RUN, year)
+    access.require(me, cluster_id, Right.MANAGE, year)
     lines: tuple[str, ...] = ()
     if typed:
         lines = read_basis(many_lines(typed, LINES_AT_MOST * LINE_AT_MOST))

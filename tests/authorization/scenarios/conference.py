@@ -51,6 +51,15 @@ def play_spoken_steps(play):
     play.head.type("chair.said:1")
 
 
+def play_acting_chair(play):
+    head = play.head
+    with play.preparing():
+        head.press("meeting.make:1:year_end:20261116T0100Z", "meeting.call:1")
+    play.wait(days=7)
+    play.deputy.press("chair.stand_in:1")
+    head.press("chair.resume:1", "chair.who:1", "chair.name:*")
+
+
 def play_chair(play):
     head = play.head
     play.database.do(lambda session: edit_honours(session, waive_votes))

@@ -190,6 +190,22 @@ def play_slip(play):
     leader.press("tellers.slip_put:1")
 
 
+def play_late_arrival(play):
+    head, leader = play.head, play.leader
+    with play.preparing():
+        open_roll(play)
+        head.press(*(f"rollcall.in:1:{unit}:0" for unit in range(1, 6)), "agenda.make:1:1:0:1")
+        add_motion(play, "honour", about="3:1", form="paper", absent="none")
+        open_votes(play)
+        leader.type("tellers.typed:1", "6 6 0 6 0 0")
+        leader.press("tellers.put:1")
+    head.press("tellers.roll:1", "tellers.arrived:1:6")
+    with play.preparing():
+        leader.press("tellers.put:1")
+        play.deputy.type("tellers.typed:1", "6 6 0 5 1 0")
+        play.deputy.press("tellers.put:1")
+
+
 def play_tellers(play):
     head, leader = play.head, play.leader
     with play.preparing():

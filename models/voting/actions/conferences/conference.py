@@ -11,7 +11,7 @@ from models.elections.refusals import TermDays, WinnerLeft
 from models.elections.rules.terms_of_office import usual_term
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.rollcall import end_meeting, find_check_in_window, lock_ongoing_meeting
-from models.people.access import Actor, Right, may, require
+from models.people.access import Actor, Right, get_chaired_year, may, require
 from models.people.queries.year_kind import load_year_kind
 from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.dates import local_date
@@ -24,7 +24,11 @@ from models.voting.actions.score_table_votes import publish_table
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes
 from models.voting.queries.due_decisions import map_won_elections
-from models.voting.queries.motion import find_last_agenda_position, list_unit_ids_on_ballot
+from models.voting.queries.motion import (
+    find_last_agenda_position,
+    find_rights_year,
+    list_unit_ids_on_ballot,
+)
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.queries.score_table_votes import find_approval
 from models.voting.refusals import StillOpen
@@ -142,13 +146,14 @@ def record_won_terms(
     Who: the head. A term that is recorded stays. One that the usual days do not fit is left for the
     head to record with other days. Refuses: NotForYou, NotYourCluster, ResultProvisional.
     """
-    require(me, cluster_id, Right.RUN)
+    require(me, cluster_id, Right.RUN, get_chaired_year(me, cluster_id))
     days = usual_term(year, local_date(now), load_year_kind(session, cluster_id))
     for kind, motion in map_won_elections(session, cluster_id, year).items():
         rivals = list_conflicting_terms(
             session, cluster_id, OFFICE_OF[kind], find_elected_unit(motion), days
         )
-        if all(term.from_on < days[0] for term in rivals):
+        is_hers = may(me, cluster_id, Right.RUN, find_rights_year(session, me, motion))
+        if is_hers and all(term.from_on < days[0] for term in rivals):
             with suppress(TermDays, WinnerLeft):  # both are raised before anything is written
                 record_elected_term(session, me, motion.id, days, now, shorten=True)
 
@@ -167,6 +172,7 @@ def close_meeting(session: Session, me: Actor, conference: Conference, now: date
     has_election = any(
         motion.kind in OFFICE_OF and motion.closed_at for motion in conference.motions
     )
-    is_in_office = may(me, conference.meeting.cluster_id, Right.RUN)
-    if is_in_office and (has_election or conference.find_step(StepKind.ELECTION)):
+    cluster_id = conference.meeting.cluster_id
+    may_record = may(me, cluster_id, Right.RUN, get_chaired_year(me, cluster_id))
+    if may_record and (has_election or conference.find_step(StepKind.ELECTION)):
         record_terms(session, me, conference, now)

@@ -16,7 +16,7 @@ from models.honours.actions.honours import LIVE, end_replaced_proposal, renew_pr
 from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import list_proposals, read_votes
 from models.honours.rules.honour_plan import INSTEAD_OF
-from models.people.access import Actor, Right, load_actor, may
+from models.people.access import Actor, Right, get_chaired_year, load_actor, may
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_reachable_people
 from models.people.queries.year_kind import load_year_kind
@@ -160,7 +160,8 @@ def _replace_term(session: Session, earlier: Motion, motion: Motion, now: dateti
         handover = find_handover(session, cluster_id, year)
         if not (has_begun and handover and handover.incoming_at):
             drop_handover(session, chair, cluster_id, year)
-    for winner in list_winners(motion) if may(chair, cluster_id, Right.RUN) else ():
+    may_record = may(chair, cluster_id, Right.RUN, get_chaired_year(chair, cluster_id))
+    for winner in list_winners(motion) if may_record else ():
         rivals = list_conflicting_terms(session, cluster_id, term.office, winner, days)
         if all(rival.from_on < days[0] for rival in rivals):
             with suppress(TermDays, WinnerLeft, ResultProvisional):  # the head records it later

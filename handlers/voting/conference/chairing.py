@@ -1,0 +1,79 @@
+"""Handlers that settle who chairs a meeting."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from handlers import on
+from handlers.layout import Layout
+from handlers.reply_words import Word
+from handlers.screen import Screen, button, compose, join_lines
+from handlers.turn import Turn
+from handlers.voting.conference.acting_chair_view import name_offices
+from handlers.voting.conference.chair_question import identify_attendee
+from handlers.voting.conference.chair_view import show_chair_screen
+from models.meetings.actions.chair import name_chair
+from models.meetings.queries.meeting import meeting_for
+from models.people.access import Right, reload_rights
+from models.shared.refusals import UnknownButton
+from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
+from models.voting.queries.minutes import list_possible_chairs
+
+
+@on.act("chair.name", light=True)
+def record_chair(turn: Turn, meeting_id: int, key: str) -> Screen:
+    """Note who has chaired the meeting."""
+    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
+    candidates = {identify_attendee(x): x for x in list_possible_chairs(turn.session, meeting)}
+    chair = candidates.get(key)
+    if chair is None:
+        raise UnknownButton
+
+    name_chair(turn.session, turn.me, meeting_id, chair.unit.unit_id, chair.name, turn.now)
+    receipt = turn.t("✅ Chair of the meeting: %(name)s.", name=chair.name)
+    return show_chair_screen(turn, meeting_id).with_notice(receipt)
+
+
+@on.act("chair.stand_in", word=Word.OPEN)
+def chair_for_head(turn: Turn, meeting_id: int) -> Screen:
+    """Let the deputy begin a meeting that the head's unit has not begun."""
+    take_chair(turn.session, turn.me, meeting_id, turn.now)
+    turn = replace(turn, person=reload_rights(turn.session, turn.me, turn.today))
+    receipt = turn.t("✅ The meeting has begun, with you in the chair.")
+    return show_chair_screen(turn, meeting_id, receipt)
+
+
+@on.act("chair.resume")
+def take_over_chair(turn: Turn, meeting_id: int) -> Screen:
+    """Let the head take the chair over from the deputy."""
+    take_chair_back(turn.session, turn.me, meeting_id, turn.now)
+    return show_chair_screen(turn, meeting_id, turn.t("✅ You have taken over the chair."))
+
+
+@on.letter("chair-taken")
+def write_deputy_chairs_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell the head that the deputy has begun the meeting, unless she has taken over since."""
+    t = turn.t
+    meeting = meeting_for(turn.session, turn.me, params["meeting"], Right.MANAGE)
+    if meeting.acting_unit_id is None:
+        return None
+
+    body = join_lines(
+        t(
+            "The %(deputy)s has begun the meeting in your place.",
+            **name_offices(turn, meeting.cluster_id),
+        ),
+        not meeting.closed_at and t("When you arrive, send “start the meeting” to take over."),
+    )
+    show = button(t("Chair the meeting"), "chair.show", meeting.id, style="primary")
+    return compose(Layout(meeting.title, body=body), ((show,),))
+
+
+@on.letter("chair-taken-back")
+def write_head_chairs_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell the deputy that the head has taken the chair over."""
+    meeting = meeting_for(turn.session, turn.me, params["meeting"])
+    offices = name_offices(turn, meeting.cluster_id)
+    body = turn.t("The %(head)s has taken over the chair.", **offices)
+    attendance = button(turn.t("Attendance list"), "rollcall.show", meeting.id, role="link")
+    return compose(Layout(meeting.title, body=body), ((attendance,),))
