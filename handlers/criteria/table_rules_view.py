@@ -7,6 +7,7 @@ from fractions import Fraction
 
 from markupsafe import Markup
 
+from handlers.criteria.final_score_words import describe_final_score
 from handlers.criteria.import_report_view import back_to_table
 from handlers.criteria.outline_view import (
     compose_rewrite_question,
@@ -72,12 +73,6 @@ _BASES = {
     "collected": N_("of the ballots collected"),
     "valid": N_("of the valid ballots"),
 }
-_METHODS = {
-    "agreed": N_("The agreed score counts"),
-    "standing": N_("The appraised score counts"),
-    "mean_cross": N_("The mean of the cross-scores counts"),
-    "weighted": N_("A weighted mean of the scores counts"),
-}
 _QUESTIONS = {
     GRADES: N_(
         "Enter all grades, one on each line, with the points from which it is given; 0 for the "
@@ -97,11 +92,13 @@ def describe_rules(table: Editable, t: Translator) -> Markup:
 
 
 def list_rule_entries(table: Editable, t: Translator) -> list[Entry]:
-    """List grades, honours and majority briefly, and name other rules if they were added."""
+    """List grades, honours, majority and the head's method; name other rules that were added."""
     added = (RuleOrigin.EARLIER, RuleOrigin.UNKNOWN)
     others = [key for key in (GROUNDS, FINAL_SCORE) if find_origin(table.data, key) in added]
+    chosen = [FINAL_SCORE] if find_origin(table.data, FINAL_SCORE) is RuleOrigin.HEAD else []
+    listed = (GRADES, HONOURS, BALLOT, *chosen)
     return [
-        *(_make_rule_entry(table, key, t, BRIEF_ROOM) for key in (GRADES, HONOURS, BALLOT)),
+        *(_make_rule_entry(table, key, t, BRIEF_ROOM) for key in listed),
         *(Entry(_name_with_origin(table, key, t)) for key in others),
     ]
 
@@ -156,7 +153,7 @@ def _list_entries(table: Editable, key: str, t: Translator) -> list[Markup]:
         ]
     if key == GROUNDS:
         return [Markup("{}").format(t.pick(ground.vi, ground.en)) for ground in rules.ineligibility]
-    return [t(_METHODS[rules.final_score.method])]
+    return [describe_final_score(rules.final_score, t)]
 
 
 def _compute_least_points(band: Band, total: Decimal) -> Decimal:

@@ -17,6 +17,7 @@ from handlers.route import pack
 from handlers.screen import Button, Role, Screen, button, compose
 from handlers.year.layout_parts import collect
 from models.people.access import Right, Seat, has_right
+from models.scoring.queries.cross_scores import Crossing
 from models.scoring.queries.progress_board import Board
 from models.scoring.tables import PeriodCode
 from models.shared.topic_names import cluster_topic
@@ -38,6 +39,8 @@ class MenuFacts:
     mid_review_year: int | None = None
     """The year of the latest mid-year review, unless it is before `year`."""
     by_page: bool = False
+    crossing: Crossing | None = None
+    """The last period's cross-scoring, while it can take place."""
 
     @property
     def cluster_id(self) -> int:
@@ -71,6 +74,9 @@ def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:
         buttons.append(button(t("📊 Progress board"), "board.show", board.period.period_id))
         if board.may_appraise and has_right(ways.seat, Right.SEE_POINTS, board.period.year):
             buttons.append(button(t("⚖️ Appraisal"), "appraisal.show", board.period.period_id))
+        if ways.crossing and ways.crossing.may_set_up:  # once open, it is on the progress board
+            label = t("🔎 Set up cross-scoring")
+            buttons.append(button(label, "cross.setup", board.period.period_id))
     if has_right(ways.seat, Right.OPEN_SCORING):
         buttons.append(button(t("🗓 Open a self-scoring period"), "period.new", ways.cluster_id))
     criteria = "criteria.show" if runs else "criteria.table"

@@ -67,6 +67,8 @@ class ScoredSheet(NamedTuple):
     get_version: Callable[[int], int]
     needs_reason: Callable[[int, str], bool]
     """Also takes the typed points, and refuses those that the item cannot have."""
+    read_back: Callable[[int, str], str] = lambda _number, typed: typed
+    """Also takes the typed value, and words it for the screen."""
 
 
 def load_rulings(turn: Turn, shown: int | None, version: int | None) -> RulingList:
@@ -139,7 +141,8 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
         item = judged.item
         before = None if judged.is_computed else judged.points
         name = name_item(item, t, min(_NAME_LENGTH, _NAMES_LENGTH // len(rows)))
-        change = ruling.value if before is None else f"{t.points(before)} → {ruling.value}"
+        value = sheet.read_back(number, ruling.value)
+        change = value if before is None else f"{t.points(before)} → {value}"
         reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
         entries.append(Entry(name, change, note=reason))
         if sheet.needs_reason(number, ruling.value) and not ruling.reason:

@@ -82,7 +82,10 @@ class ComesOfPeriods(Refusal):
 
 
 class PeriodNotInTable(Refusal):
-    words = "This year's criteria table does not cover this period. Please choose another one."
+    words = (
+        "This year's criteria table does not cover this period. Please choose another one, or add "
+        "it on the sheet “Kỳ chấm” of the table's Excel file."
+    )
 
 
 class NotYourUnit(Refusal):
@@ -587,7 +590,7 @@ class CommentNeeded(Refusal):
     code: str
     words = (
         "The points of %(code)s differ by more than a tenth of the maximum from those declared, so "
-        "a comment is needed. Please type for example 80 vì chưa đủ minh chứng."
+        "a comment is needed. Please type the points, then “because” and your comment."
     )
 
 

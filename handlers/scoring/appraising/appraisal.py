@@ -16,6 +16,7 @@ from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
+from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.scoring.layouts import keep_to_notice
 from handlers.scoring.period_changes.common import fit_deadline_to_schedule
 from handlers.scoring.proposed_rulings import (
@@ -178,7 +179,7 @@ def read_typed_points(
     pending = load_rulings(turn, number, version)
     text = drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
-    sheet = _describe_sheet(appraisal)
+    sheet = _describe_sheet(turn, appraisal)
     just_saved = _find_just_saved(turn, appraisal, number)
     subjects = list_subjects(
         replace(turn, text=text), appraisal.sheet.loaded, number, just_saved, sheet.judge, listed
@@ -200,7 +201,7 @@ def _keep_origin(turn: Turn, screen: Screen) -> Screen:
     return replace(screen, kept={**screen.kept, RETURN_ROUTE: turn.kept[RETURN_ROUTE]})
 
 
-def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
+def _describe_sheet(turn: Turn, appraisal: AppraisalView) -> ScoredSheet:
     status = appraisal.sheet.status
     find = appraisal.by_number
     return ScoredSheet(
@@ -210,6 +211,7 @@ def _describe_sheet(appraisal: AppraisalView) -> ScoredSheet:
         judge=lambda number: describe_judged_item(appraisal, find(number)),
         get_version=lambda number: find(number).version,
         needs_reason=lambda number, typed: act.parse_recognition(find(number), typed).differs,
+        read_back=lambda number, typed: read_back_value(turn, appraisal, find(number), typed),
     )
 
 
@@ -291,7 +293,10 @@ def _render_proposal(
         return _render_item(turn, appraisal, item)
     differs = act.parse_recognition(item, ruling.value).differs
     ruling = check_reason(ruling) if differs else Ruling(ruling.value)
-    return item_view.propose_points(appraisal, item, ruling, version, turn.t, needs_reason=differs)
+    read_back = read_back_value(turn, appraisal, item, ruling.value)
+    return item_view.propose_points(
+        appraisal, item, ruling, version, turn.t, needs_reason=differs, read_back=read_back
+    )
 
 
 @on.show("appraisal.why")
@@ -312,7 +317,8 @@ def show_proposed_points(
         view.can_appraise(appraisal)
         and not (rulings := load_rulings(turn, number, version)).is_single
     ):
-        return _keep_origin(turn, propose_rulings(_describe_sheet(appraisal), rulings, turn.t))
+        sheet = _describe_sheet(turn, appraisal)
+        return _keep_origin(turn, propose_rulings(sheet, rulings, turn.t))
     return _keep_origin(turn, _render_proposal(turn, appraisal, item, ruling, version))
 
 

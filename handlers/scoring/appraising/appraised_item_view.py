@@ -214,8 +214,12 @@ def propose_points(
     t: Translator,
     *,
     needs_reason: bool,
+    read_back: str = "",
 ) -> Screen:
-    """Show typed points and their reason above the button that saves them, or ask for it."""
+    """Show typed points and their reason above the button that saves them, or ask for it.
+
+    `read_back` stands for the typed value, if that is a result.
+    """
     args = (*make_item_route_args(view, item), version)
     is_complete = bool(ruling.value and (ruling.reason or not needs_reason))
     question = "" if is_complete else t("Please type the reason. The unit will see it.")
@@ -223,7 +227,7 @@ def propose_points(
         question = ask_for_points(item.state.item, t)
     entries = (
         *list_points(item, t),
-        Entry(t("New appraisal"), ruling.value, note=ruling.reason),
+        Entry(t("New appraisal"), read_back or ruling.value, note=ruling.reason),
     )
     label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
     save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
@@ -384,15 +388,19 @@ def confirm_answer(
     explanation: ItemExchange,
     ruling: Ruling,
     t: Translator,
+    read_back: str = "",
 ) -> Screen:
-    """Read the answer to an explanation back before it is sent; ask for what it lacks."""
+    """Read the answer to an explanation back before it is sent; ask for what it lacks.
+
+    `read_back` stands for the typed value, if that is a result.
+    """
     question = "" if ruling.reason else t("Please type the reason. The unit will see it.")
     if ruling.lacks_points:
         question = ask_for_points(item.state.item, t)
     verdict = name_verdict(item, ruling, t)
     reason = "" if ruling.reason == verdict else ruling.reason
     # The answer comes first: on a small phone the button covers what stands lower.
-    entries = (Entry(verdict, ruling.value, note=reason), *list_points(item, t))
+    entries = (Entry(verdict, read_back or ruling.value, note=reason), *list_points(item, t))
     layout = replace(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         status=Status(t("Not sent yet"), "waiting"),

@@ -7,6 +7,7 @@ from handlers.scoring.appraising import appraised_item_view as view
 from handlers.scoring.appraising.appraisal import describe_judged_item, load_exchange
 from handlers.scoring.appraising.appraisal_overview import read_overview
 from handlers.scoring.appraising.appraisal_view import can_appraise
+from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.scoring.typed_points import (
     ANSWER_FIELD,
     load_confirmed_ruling,
@@ -62,12 +63,13 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 def _render_answer(
     turn: Turn, exchange: tuple[AppraisalView, AppraisedItem, ItemExchange], ruling: Ruling
 ) -> Screen:
-    appraisal, _, explanation = exchange
+    appraisal, item, explanation = exchange
     if not explanation.waits or not can_appraise(appraisal):
         return view.render_explanation(*exchange, turn.t)
     if ruling == Ruling():
         return view.ask_reason_to_keep(*exchange, turn.t)
-    return view.confirm_answer(*exchange, ruling, turn.t)
+    read_back = read_back_value(turn, appraisal, item, ruling.value)
+    return view.confirm_answer(*exchange, ruling, turn.t, read_back)
 
 
 @on.act("appraisal.reply")

@@ -152,7 +152,11 @@ def confirm_closing(state: RoundProgress, now: datetime, *, own: bool, t: Transl
     end = button(t("⏹ End now"), "cross.closed", period_id, 1, style="danger")
     move = button(t("Change the deadline"), "cross.move", period_id)
     back = make_back_row(t, "cross.progress", period_id)
-    entries = (*warnings, *_list_missing(state, t("Not submitted yet")))
+    unscored = state.unscored and t(
+        "Nobody has scored these units, so they would be counted without cross-scores: %(units)s.",
+        units=t.joined(state.unscored),
+    )
+    entries = (*warnings, *list_warnings(unscored), *_list_missing(state, t("Not submitted yet")))
     return compose(
         lay_out_period(t("Close cross-scoring"), state.period, t, body=body, entries=entries),
         ((end,), (move,), back) if waits else ((close,), back),

@@ -38,6 +38,7 @@ from handlers.screen import (
 from models.criteria.rules.table import Group
 from models.scoring.queries.cross_scores import Crossing, CrossItem, TaskView
 from models.scoring.rules.typed_points import Ruling
+from models.shared.points import round_points
 from models.shared.topic_names import cross_task_topic
 
 NAMED = 12
@@ -276,7 +277,8 @@ def render_item(task: TaskView, cross_item: CrossItem, t: Translator) -> Screen:
             ),
             footnote=t(
                 "More than a tenth of the maximum above or below the declared points needs a "
-                "comment: 80 vì chưa đủ minh chứng"
+                "comment: %(points)s because evidence is missing",
+                points=t.points(round_points(cross_item.state.item.max * 4 / 5)),
             ),
             placeholder=t("Correction and reason"),
         )

@@ -6,6 +6,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.criteria.criteria_view import list_table_differences
+from handlers.criteria.final_score_words import describe_final_score
 from handlers.criteria.scoring_words import describe_scoring
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Column, Official, render_pdf, to_paper_text
@@ -14,6 +15,7 @@ from handlers.i18n import Translator
 from handlers.scoring.papers.score_paper import walk_nodes
 from handlers.scoring.papers.score_table_words import format_maximum_points
 from models.criteria.rules.comparison import Comparison
+from models.criteria.rules.settings import read_final_score
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED
 from models.shared.points import ZERO
@@ -67,6 +69,9 @@ def build_criteria_paper(
         if part.max and part.taken_max:
             paper.say(to_paper_text(_describe_loss_limit(part, t)))
         paper.table(columns, [_build_row(row, part, t) for row in shown])
+    method = describe_final_score(table.final_score, t)
+    if method != describe_final_score(read_final_score({}), t):  # the cluster has chosen one
+        paper.say(to_paper_text(method))
     if changes is not None:
         year, comparison = changes
         paper.heading(to_paper_text(t("What changes since %(year)s", year=year)))

@@ -211,7 +211,10 @@ def _format_group_points(table: ScoreTable, group: Group, row: TableRow, t: Tran
 def _build_annex_cell(table: ScoreTable, item: TableItem | None, t: Translator) -> Data:
     """Return an item's final points, and their difference from the self-score."""
     if item is None or item.final is None:
-        unscored = unescape_text(t("n/a")) if item and item.not_assigned else score_table_words.NONE
+        is_left_out = item is not None and item.not_assigned
+        unscored = (
+            score_table_words.label_left_out(table, t) if is_left_out else score_table_words.NONE
+        )
         return {"points": unscored, "difference": "", "sign": 0}
     difference = score_table_words.compute_final_difference(item, table)
     return {
@@ -230,7 +233,7 @@ def _list_annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str
         notes.append(t("Items for which no unit has points are not listed."))
     if any(score_table_words.compute_final_difference(item, table) for item in items):
         notes.append(t("Below the points: the difference from the unit's self-score."))
-    if any(item.not_assigned for item in items):
+    if any(item.not_assigned and not item.gap for item in items):
         notes.append(t("n/a: the target was not assigned to the unit."))
     return [*map(unescape_text, notes), *_list_reasons(table, part, t)]
 
@@ -304,6 +307,7 @@ def build_score_paper_data(
             "title": t("INFORMATION FOR CHECKING"),
             "notes": [
                 f"{edition}.",
+                *score_table_words.state_usual_method(table, t),
                 *score_table_words.list_provenance(table, t),
                 *_list_unannexed_reasons(table, t),
             ],
@@ -443,7 +447,7 @@ def _explain_differences(table: ScoreTable, t: Translator) -> str:
 def _explain_adjusted_totals(table: ScoreTable, t: Translator) -> list[str]:
     """Name the units whose total is not the sum of their parts, so nobody takes it for an error."""
     names = [row.name for row in table.rows if _is_adjusted(table, row)]
-    if not names:
+    if not names or table.period.of_periods:  # there, the remark on the method says why
         return []
     sentence = t(
         "The total differs from the sum of the parts for %(units)s: it is converted to the scale "

@@ -11,6 +11,11 @@ from handlers.documents.paper.typesetting import Data, unescape_text
 from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
 from handlers.scoring.score_table.approval_words import summarize_approval
+from handlers.scoring.score_table.method_words import (
+    describe_method,
+    has_usual_method,
+    list_method_remarks,
+)
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
@@ -216,6 +221,7 @@ def list_remarks(
         unescape_text(t("Equals stand for «%(honour)s»: to be settled by ballot.", honour=honour))
         for honour in (label_proposed_honour(table, code, t) for code in table.undecided)
     ]
+    notes += map(unescape_text, list_method_remarks(table, t))
     notes += list_departures(table, t)
     if approved or table.approval is not TableApproval.APPROVED:
         notes += _list_approval(table, t)
@@ -223,6 +229,16 @@ def list_remarks(
         warning = t("The leading places change with the way in which cross-scores are added up.")
         notes.append(unescape_text(warning))
     return notes + list_sheets_entered_on_behalf(table, t) if proxies else notes
+
+
+def state_usual_method(table: ScoreTable, t: Translator) -> list[str]:
+    """State the table's method unless `list_remarks` does, which it does for an unusual one."""
+    return [unescape_text(describe_method(table, t))] if has_usual_method(table) else []
+
+
+def label_left_out(table: ScoreTable, t: Translator) -> str:
+    """Return the mark of an item that does not count for a unit, for a cell."""
+    return unescape_text(t("not counted") if table.period.of_periods else t("n/a"))
 
 
 def list_departures(table: ScoreTable, t: Translator) -> list[str]:

@@ -10,6 +10,7 @@ from handlers.people.consent_summary import name_actor
 from handlers.scoring.score_table import correcting_view as view
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
+from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.typed_points import (
     ANSWER_FIELD,
     check_reason,
@@ -18,8 +19,10 @@ from handlers.scoring.typed_points import (
     read_own_part,
 )
 from handlers.scoring.typed_points_view import say_unchanged
-from handlers.screen import Screen
+from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
+from models.criteria.rules.kinds.rule import Compared
+from models.criteria.rules.table import Item
 from models.honours.queries.proposed import voted_honours
 from models.people.access import Actor, load_actor
 from models.people.queries.seats import name_person
@@ -91,10 +94,11 @@ def weigh_change(
     meeting = find_scoring_meeting(session, period, turn.now) if is_head else None
     running = find_open_vote_on_scores(session, period) if is_head else None
     approval = find_approval(session, period)
+    item = review.get_table_item(session, opened, code)
     return view.ChangeEffect(
         *tables,
         opened.sheet.id,
-        review.get_table_item(session, opened, code),
+        item,
         ruling.reason,
         confirmers=list_joined_confirmers(session, period, asker, opened.sheet.unit_id, turn.today),
         needs_vote=approval is not TableApproval.NONE,
@@ -110,7 +114,16 @@ def weigh_change(
         earlier_points=last.old_points if last else None,
         running_vote=running.kind if running else None,
         outdates_vote=find_open_table_vote(session, period) is not None,
+        result=_format_result(turn, opened, item, ruling.value),
     )
+
+
+def _format_result(turn: Turn, opened: OpenSheet, item: Item, typed: str) -> str:
+    """Format a typed result with its unit; empty for an item that takes points."""
+    if not isinstance(item.rule, Compared):
+        return ""
+    result = review.read_change(turn.session, opened, item, typed).result
+    return to_plain_text(format_answer(item, result, turn.t)) if result else ""
 
 
 def read_proposal(objection: Objection) -> Ruling:

@@ -60,6 +60,8 @@ class ChangeEffect:
     """The open vote on the scores, if the reader is the head; no other can be opened beside it."""
     outdates_vote: bool = False
     """The units are voting on the table as it is before the change."""
+    result: str = ""
+    """The new result with its unit, as plain text, if the item's points are computed."""
 
     @property
     def item_args(self) -> tuple[int, int]:
@@ -173,9 +175,10 @@ def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = No
 
 
 def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) -> Iterator[Entry]:
-    """Yield the unit's new total, and every honour, rank, grade and running vote that moves."""
+    """Yield the new result and total, and each honour, rank, grade and running vote that moves."""
     pairs = change.pair_rows()
     old, new = pairs[0]
+    yield from _list_new_result(change, t)
     totals = f"{format_points(old.final, t)} → {format_points(new.final, t)}"
     yield Entry(t("Total of %(unit)s", unit=old.short_name), totals)
     if change.outdates_vote:
@@ -196,6 +199,12 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
         yield Entry(t.n("%(count)s more rank changes", "%(count)s more ranks change", more))
     if not moved:
         yield Entry(t("No change in the ranking"))
+
+
+def _list_new_result(change: ChangeEffect, t: Translator) -> list[Entry]:
+    points = format_points(change.points[1], t)
+    value = t("%(result)s, giving %(points)s points", result=change.result, points=points)
+    return [Entry(t("New result"), value)] if change.result else []
 
 
 def _format_rank(row: TableRow, t: Translator) -> str:

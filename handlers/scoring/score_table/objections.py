@@ -8,13 +8,13 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.criteria.final_score_words import label_score_layer
 from handlers.field_kinds import OwnDraft
 from handlers.layout import Entry
 from handlers.scoring.layouts import add_entries, join_with_dots, list_warnings
 from handlers.scoring.score_table import objections_view as view
 from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
-from handlers.scoring.score_table.ranking_view import label_score_layer
 from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.screen import Screen, join_lines

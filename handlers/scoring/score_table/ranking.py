@@ -24,6 +24,7 @@ from handlers.scoring.period_changes.common import find_own_unit
 from handlers.scoring.score_table import ranking_view as view
 from handlers.scoring.score_table import unit_result_view
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
+from handlers.scoring.score_table.method_words import list_method_warnings
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
@@ -173,7 +174,8 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
         steps = (*steps, (button(t("Our result"), "ranking.own", period_id, style="primary"),))
     may_differ = period.code is PeriodCode.YEAR_END and period.stage.is_fixed and period.version > 1
     doubts = warn_of_doubtful_honours(turn, period) if may_differ else ()
-    warnings = (*_warn_of_own_request(turn, period), *doubts)
+    deviations = list_method_warnings(state, t) if is_head else ()
+    warnings = (*_warn_of_own_request(turn, period), *doubts, *deviations)
     screen = view.render_table(state, page, steps, t, unit_id, warnings, is_head=is_head)
     return (
         replace(screen, table=view.tabulate_scores(state, t, unit_id)) if turn.by_page else screen
@@ -248,10 +250,12 @@ def show_unit(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
     state, row, _ = _load_unit(turn, sheet_id)
     period = turn.session.get_one(Period, state.period.period_id)
     t = turn.t
-    may_correct = state.stage.is_open and leads_period(turn, period)
+    is_head = leads_period(turn, period)
+    may_correct = state.stage.is_open and is_head
+    may_enter = may_correct or (is_head and state.period.of_periods)
     if not (
         row.submitted
-        and (may_correct or is_in_scoring_session(turn.session, turn.me, period, turn.now))
+        and (may_enter or is_in_scoring_session(turn.session, turn.me, period, turn.now))
     ):
         return _render_unit(turn, state, row, page)
     back = make_back_row(t, "ranking.show", period.id, 0)

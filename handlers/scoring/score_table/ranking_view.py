@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
+from handlers.criteria.final_score_words import label_score_layer
 from handlers.formatting import (
     bold,
     describe_departure,
@@ -21,6 +22,11 @@ from handlers.scoring.buttons import lead_with_primary, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.papers.score_table_words import has_unchecked_floor
 from handlers.scoring.score_table.approval_words import describe_approval
+from handlers.scoring.score_table.method_words import (
+    describe_method,
+    has_usual_method,
+    note_missing_scores,
+)
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
 from handlers.screen import (
     NO_WORDS,
@@ -38,16 +44,6 @@ from models.scoring.queries.score_table.scores import ScoreTable, TableItem, Tab
 from models.scoring.rules.stages import Stage
 
 PER_PAGE = 10
-
-
-def label_score_layer(layer: Layer, t: Translator) -> Markup:
-    """Return the name of a layer of points, such as “appraised”."""
-    return {
-        Layer.SELF: t("self-scored"),
-        Layer.CROSS: t("cross-scored"),
-        Layer.STANDING: t("appraised"),
-        Layer.AGREED: t("agreed"),
-    }[layer]
 
 
 def join_reasons(scores: TableItem, t: Translator) -> str:
@@ -82,6 +78,7 @@ def render_table(
         join_lines(
             format_legend(state, t),
             any(row.honour for row in listed.rows) and t("→ shows the proposed honour"),
+            has_usual_method(state) and describe_method(state, t),
         ),
     )
     own = next((row for row in state.rows if row.unit_id == own_unit_id), None)
@@ -202,6 +199,7 @@ def _list_cells(
     notes = (
         describe_departure(row.left_on, t),
         row.tied and t("tied"),
+        note_missing_scores(state, row, t),
         held_back,
         format_who_entered_sheet(row.proxy, t),
         _qualify_grade(row, state, t),
@@ -225,11 +223,12 @@ def _format_layer_cell(row: TableRow, layer: Layer, t: Translator) -> str:
 
 
 def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
-    """Say how far the table is agreed, and what could still change it."""
+    """Say how far the table is agreed, by which unusual method, and what could still change it."""
     provisional = not state.stage.is_fixed
     approval = describe_approval(state.approval, state.version, t)
     return join_lines(
         approval and bold(approval),
+        not has_usual_method(state) and describe_method(state, t),
         provisional
         and not state.ranked
         and t("Ranks are shown once all units' points are visible."),
@@ -257,6 +256,7 @@ def _list_unit(row: TableRow, state: ScoreTable, t: Translator) -> Entry:
         value="" if row.final is None else t.points(row.final),
         note=join_lines(
             Markup(" ").join(filter(None, (join_with_dots(*remarks), proposal))),
+            note_missing_scores(state, row, t),
             describe_departure(row.left_on, t),
             row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
             format_who_entered_sheet(row.proxy, t),

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
+from handlers.criteria.final_score_words import label_score_layer
 from handlers.formatting import PART_SHOWN, describe_departure, format_standard_points, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
@@ -18,7 +19,6 @@ from handlers.scoring.score_table.ranking_view import (
     explain_grade,
     has_details,
     join_reasons,
-    label_score_layer,
     list_proposals,
     make_rank_status,
 )

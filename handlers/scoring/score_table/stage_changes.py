@@ -17,6 +17,7 @@ from handlers.scoring.score_table import reopening_view
 from handlers.scoring.score_table import stage_changes_view as view
 from handlers.scoring.score_table.appraising_first import offer_required_appraisal
 from handlers.scoring.score_table.approval_words import summarize_approval
+from handlers.scoring.score_table.method_words import list_method_warnings, offer_cross_scoring
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
@@ -176,12 +177,16 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
         names = [row.short_name for row in state.rows if row.sheet_id in required]
         screen = view.put_appraisal_first(screen, state.period, names, turn.t)
     warnings = list_warnings(warn_of_date(turn, period, Milestone.OBJECTIONS, first))
-    screen = add_entries(screen, warnings)
+    if crossing := offer_cross_scoring(state, turn.t):
+        screen = view.put_cross_scoring_first(screen, crossing, turn.t)
+    screen = add_entries(screen, (*warnings, *list_method_warnings(state, turn.t)))
     return replace(screen, route=pack("agreeing.until", period.id, until)) if until else screen
 
 
 def list_unappraised(state: ScoreTable) -> tuple[str, ...]:
     """List the short names of the units whose self-scores nobody has appraised."""
+    if state.period.of_periods:  # it has no self-scores
+        return ()
     return tuple(
         row.short_name
         for row in state.rows

@@ -20,6 +20,7 @@ from handlers.scoring.period_changes.time_limits_view import (
     offer_timer,
 )
 from handlers.scoring.score_table.appraising_first import offer_appraisal
+from handlers.scoring.score_table.method_words import offer_cross_scoring
 from handlers.scoring.score_table.pending_vote import (
     PendingVote,
 )
@@ -65,10 +66,13 @@ def list_next_steps(
             Stage.LOCKED: t("➡️ Publish the result"),
         }[state.stage]
         unfinished = state.stage is Stage.APPRAISAL and _has_unappraised_sheet(state)
+        crossing = offer_cross_scoring(state, t)
+        if crossing:
+            rows.append((replace(crossing, style="primary"),))
         if unfinished:
-            to_appraisal = button(t("⚖️ Appraisal"), "appraisal.show", period_id, style="primary")
-            rows.append((to_appraisal,))
-        style = "" if unfinished or is_early or needs_vote or pending else "primary"
+            style = "" if crossing else "primary"
+            rows.append((button(t("⚖️ Appraisal"), "appraisal.show", period_id, style=style),))
+        style = "" if crossing or unfinished or is_early or needs_vote or pending else "primary"
         rows.append((button(label, "agreeing.next", period_id, style=style),))
     objections = button(t("💬 Objections"), "objections.objections", period_id)
     if state.stage.is_open and all(step.to != objections.to for (step,) in rows):
@@ -80,6 +84,8 @@ def list_next_steps(
 
 def _has_unappraised_sheet(state: ScoreTable) -> bool:
     """Return whether a submitted sheet has no appraisal that this reader may see."""
+    if state.period.of_periods:  # its parts have been appraised
+        return False
     return any(row.submitted and Layer.STANDING not in row.layers for row in state.rows)
 
 
@@ -269,6 +275,11 @@ def put_appraisal_first(
         units=t.joined(names),
     )
     return _put_step_first(question, offer_appraisal(period.period_id, period.stage, t), warning)
+
+
+def put_cross_scoring_first(question: Screen, step: Button, t: Translator) -> Screen:
+    """Lead from the question about opening the table to the cross-scoring that it would end."""
+    return _put_step_first(question, step, t("Once the table is open, nobody can cross-score."))
 
 
 def _put_step_first(question: Screen, step: Button, warning: Markup) -> Screen:

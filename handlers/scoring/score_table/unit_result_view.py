@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
+from handlers.criteria.final_score_words import label_score_layer
 from handlers.formatting import (
     format_highest_points,
     format_standard_points,
@@ -19,12 +20,12 @@ from handlers.paging import find_page_number, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.score_table.method_words import note_missing_scores
 from handlers.scoring.score_table.ranking_view import (
     describe_objection_time,
     explain_grade,
     format_layers,
     join_reasons,
-    label_score_layer,
     list_proposals,
     make_rank_status,
     name_honour,
@@ -33,7 +34,7 @@ from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy, format
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Item
-from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
+from models.scoring.queries.score_table.scores import PeriodGap, ScoreTable, TableItem, TableRow
 from models.shared.points import ZERO
 
 CHANGES_PER_PAGE = 6
@@ -116,6 +117,7 @@ def render_unit(
         body=join_lines(
             explain_grade(row, state, t),
             list_proposals(row, state, t),
+            note_missing_scores(state, row, t),
             row.proxy
             and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed),
         ),
@@ -248,6 +250,10 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
 def format_counted(row: TableRow, item: Item, t: Translator) -> str:
     """Format the points that count for an item, over its maximum."""
     scores = row.items[item.code]
+    if scores.gap is PeriodGap.NOT_COUNTED:
+        return t("not counted")
+    if scores.gap is PeriodGap.NOT_SUBMITTED and not scores.final:
+        return t("not submitted")
     if scores.not_assigned:
         return t("not assigned")
     points = next(iter(scores.layers.values()), None) if scores.final is None else scores.final

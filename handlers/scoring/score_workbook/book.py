@@ -178,7 +178,7 @@ class _Summary:
         for column, part in enumerate(parts, start=self.first_part):
             value = row.by_part.get(part.part.code)
             self._write_points(line, column, value, f"={part.sum_of(row, FINAL)}", value)
-        self._write_points(line, self.late, row.late_points)
+        self._write_points(line, self.late, row.late_points or None)
 
     def _write_final(
         self, line: int, row: TableRow, parts: Sequence[PartSheet], added_up: Added
@@ -231,6 +231,7 @@ class _Summary:
         first_line = FIRST_ROW + len(self.table.rows) + 1
         notes = [
             *score_table_words.list_remarks(self.table, self.t),
+            *score_table_words.state_usual_method(self.table, self.t),
             unescape_text(
                 self.t("Totals are live; ranks, grades and proposals are those of the time above.")
             ),
@@ -243,6 +244,9 @@ class _Summary:
         sheet.set_column(RANK, RANK, RANK_WIDTH)
         sheet.set_column(NAME, NAME, NAME_WIDTH)
         sheet.set_column(FIRST_COLUMN, self.final + 1, POINTS_WIDTH)
+        # Where an item deducts for lateness, this column would read as if nobody had been late.
+        if not any(row.late_points for row in self.table.rows):
+            sheet.set_column(self.late, self.late, POINTS_WIDTH, None, {"hidden": True})
         sheet.set_column(self.final + 2, self.final + 3, WORDS_WIDTH)
         sheet.set_row(HEAD_ROW, HEAD_HEIGHT)
         sheet.freeze_panes(FIRST_ROW, FIRST_COLUMN)

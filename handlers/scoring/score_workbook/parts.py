@@ -154,6 +154,7 @@ class PartWriter:
         self.table = table
         self.part = part
         self.t = t
+        self.left_out = score_table_words.label_left_out(table, t)
         self.nodes = tuple(walk_nodes(part))
         self.lines = {node.code: line for line, node in enumerate(self.nodes, start=FIRST_ROW)}
         self.sum_row = FIRST_ROW + len(self.nodes)
@@ -240,7 +241,7 @@ class PartWriter:
             if counts_in_full(self.table.table, item.code):
                 value = item.max
             else:
-                self.sheet.write_string(line, index, unescape_text(self.t("n/a")), look)
+                self.sheet.write_string(line, index, self.left_out, look)
                 return
         if table_item is None or value is None:
             self.sheet.write_blank(line, index, None, look)
@@ -300,7 +301,7 @@ class PartWriter:
         worth = sum((row.worth if isinstance(row, Group) else row.max for row in rows), Decimal(0))
         cells = self._format_range(index, rows)
         maxima = self._format_range(MAX, rows, fixed=True)
-        unassigned = f'SUMIF({cells},"{unescape_text(self.t("n/a"))}",{maxima})'
+        unassigned = f'SUMIF({cells},"{self.left_out}",{maxima})'
         return f"{format_formula_number(worth)}-{unassigned}"
 
     def _format_range(

@@ -6,6 +6,7 @@ from handlers.i18n import Translator
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.missing_sheets import describe_missing_sheets
 from handlers.scoring.score_table.appraising_first import offer_appraisal
+from handlers.scoring.score_table.method_words import list_method_warnings, offer_cross_scoring
 from handlers.scoring.score_table.stage_changes import list_unappraised
 from handlers.screen import (
     NO_WORDS,
@@ -39,10 +40,13 @@ def list_totals(turn: Turn, period: Period, table: ScoreTable) -> Markup:
 
 
 def explain_presenting(turn: Turn, period: Period, table: ScoreTable) -> Markup:
-    """Say what opening the table ends, whose self-scores stand, and who has no sheet."""
+    """Say what opening the table ends, whose self-scores stand, and which scores are missing."""
     t = turn.t
     board = load_board(turn.session, period, turn.me, turn.now, turn.today)
-    missing = describe_missing_sheets(board, t)
+    missing = join_lines(
+        describe_missing_sheets(board, t),
+        *(warning.to_text() for warning in list_method_warnings(table, t)),
+    )
     if table.stage.is_open:
         return missing
 
@@ -65,7 +69,9 @@ def _name_unappraised(table: ScoreTable, t: Translator) -> Markup:
 
 
 def offer_appraising_first(table: ScoreTable, t: Translator) -> Button | None:
-    """Return the button to the appraisal, while a sheet can still get one."""
+    """Return the button to a cross-scoring that the method needs, or else to a due appraisal."""
+    if crossing := offer_cross_scoring(table, t):
+        return crossing
     if table.stage.is_open or not list_unappraised(table):
         return None
     return offer_appraisal(table.period.period_id, table.stage, t)

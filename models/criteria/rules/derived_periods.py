@@ -5,6 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 from models.criteria.rules.settings import AVERAGE, PERIODS, RESCALE, SIZES
+from models.criteria.rules.table import CriteriaTable
 from models.shared.document_validation import as_list, as_mapping
 from models.shared.points import ZERO, round_points
 
@@ -50,8 +51,8 @@ def table_of_periods(
     """Build the criteria document of a derived period, with one item for each of its parts.
 
     `parts` gives each part's standard points, and `highest` the best score that any unit had. An
-    average rescales the sum to the scale of one part, so it is rounded only once. A period in which
-    a unit was not scored is left out of it.
+    average rescales the sum to the scale of one part, so it is rounded only once. A part that is
+    answered as not assigned is left out of it.
     """
     scale = as_mapping(source["scale"])
     names = {period["code"]: period for period in as_list(source["periods"])}
@@ -80,3 +81,18 @@ def table_of_periods(
         "sections": [{"code": "CK", "name_vi": "Các kỳ chấm điểm", "name_en": "Periods",
                       "kind": "group", "max": str(whole), "children": items}],
     }  # fmt: skip
+
+
+def is_averaged(derived: CriteriaTable) -> bool:
+    """Say whether a derived period's table averages its parts; of a single part it is the sum."""
+    return derived.scale.base_max != derived.sections[0].max
+
+
+def raise_highest(derived: Data, highest: Decimal) -> Data:
+    """Return a derived period's document in which each part can have up to `highest` points."""
+    (section,) = derived["sections"]
+    items = [
+        {**item, "highest": str(max(Decimal(str(item["highest"])), highest))}
+        for item in section["children"]
+    ]
+    return {**derived, "sections": [{**section, "children": items}]}

@@ -6,10 +6,11 @@ from decimal import Decimal
 
 from sqlmodel import Session
 
+from models.criteria.rules.answers import Answer
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.appraisal import AppraisalView
-from models.scoring.queries.score_table.scores import gather_scores
+from models.scoring.queries.score_table.scores import Recognised, gather_scores
 from models.scoring.tables import Period
 from models.shared.points import ZERO
 
@@ -49,6 +50,17 @@ def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
     )
     late_points = sheet.totals.final - sheet.points
     return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO), sums.by_group)
+
+
+def preview_result_points(
+    session: Session, view: AppraisalView, code: str, result: Answer
+) -> Decimal:
+    """Return the points of a computed item if this result were recognised, without saving it."""
+    status = view.sheet.status
+    period = session.get_one(Period, status.period.period_id)
+    tried = Recognised(None, result, "…")  # with a reason, a result needs no evidence
+    scores = gather_scores(session, period, {(status.sheet_id, code): tried})
+    return scores.layers[status.sheet_id][Layer.STANDING][code]
 
 
 def sum_appraised_for_unit(session: Session, view: AppraisalView) -> Decimal:

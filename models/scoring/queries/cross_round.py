@@ -126,6 +126,12 @@ class RoundProgress:
         """Rater unit -> how many tasks it has not handed in."""
         return dict(Counter(row.rater for row in self.owing))
 
+    @property
+    def unscored(self) -> tuple[str, ...]:
+        """The units for which none of their raters has handed in."""
+        scored = {row.unit_id for row in self.rows if row.submitted}
+        return tuple(dict.fromkeys(row.unit for row in self.rows if row.unit_id not in scored))
+
 
 def load_round_setup(session: Session, period: Period, now: datetime, today: date) -> SetUp:
     """Load the participants, conflicts and limits of a round that would be opened now."""

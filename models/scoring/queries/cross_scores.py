@@ -16,12 +16,12 @@ from models.people.queries.members import unit_names
 from models.people.rules.features import Feature
 from models.people.tables import Person
 from models.scoring.access import OpenTask, require_own_cross_task
-from models.scoring.queries.period import PeriodState, period_state
+from models.scoring.queries.period import PeriodState, is_of_periods, period_state
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.sheets.sheet import ItemState, sheet_view
 from models.scoring.refusals import NotAsked, OwnUnit, UnknownItem
 from models.scoring.rules.cross_assignment import asked_of_peers
-from models.scoring.rules.final_points import needs_comment
+from models.scoring.rules.final_points import counts_cross_scores, needs_comment
 from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, CrossScore, CrossTask, Period, Sheet, SheetState
@@ -294,10 +294,15 @@ class Crossing:
 def summarize_cross_scoring(
     session: Session, me: Actor, period: Period, name: str, now: datetime, today: date
 ) -> Crossing | None:
-    """Summarise cross-scoring for the actor; return None outside appraisal or if it is off."""
-    if period.stage is not Stage.APPRAISAL:
+    """Summarise cross-scoring for the actor; return None outside appraisal or if it is off.
+
+    It is never off where the final points depend on it.
+    """
+    if period.stage is not Stage.APPRAISAL or is_of_periods(period):
         return None
-    if Feature.CROSS not in load_features(session, period.cluster_id):
+    table = table_for(session, period).table
+    is_on = Feature.CROSS in load_features(session, period.cluster_id)
+    if not (is_on or counts_cross_scores(table.final_score)):
         return None
     crossing = session.get(CrossRound, period.id)
     opened = crossing is not None
@@ -309,7 +314,5 @@ def summarize_cross_scoring(
         opened,
         closed,
         may_run,
-        may_set_up=may_run
-        and not opened
-        and bool(asked_of_peers(table_for(session, period).table)),
+        may_set_up=may_run and not opened and bool(asked_of_peers(table)),
     )

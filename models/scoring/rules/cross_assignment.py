@@ -240,12 +240,14 @@ def asked_of_peers(table: CriteriaTable) -> frozenset[str]:
     """Return the codes of the items that peers score; empty if the table has no reviewers.
 
     Items whose points come from comparing all units are never included. If the table asks peers
-    about all items, deductions and items that the system verifies are left out too.
+    about all items, or marks none for them, they score all but deductions and items that the
+    system verifies.
     """
     rule = table.final_score
     if not rule.reviewers_per_unit:
         return frozenset()
-    return frozenset(item.code for item in table.items if _asked(item, rule.items))
+    marked = frozenset(item.code for item in table.items if _asked(item, rule.items))
+    return marked or frozenset(item.code for item in table.items if _asked(item, ALL))
 
 
 def _asked(item: Item, items: str) -> bool:

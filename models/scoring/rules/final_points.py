@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Hashable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 from math import isqrt
@@ -152,7 +152,7 @@ class UnitScores:
 
     `layers`: layer -> item code -> points; what is absent has no score. An item that the unit left
     unanswered has 0.00 of its own, unless its part stands in `blank_parts`: an optional part left
-    wholly blank. `asked_of_peers`: the items that peers were asked to score. `late_points` are
+    wholly blank. `asked_of_peers`: the items whose cross-scores count. `late_points` are
     taken from the total by the cluster's rule. `grounds`: codes of ineligibility that stand.
     """
 
@@ -201,6 +201,39 @@ def requires_appraisal(rule: FinalScore) -> bool:
     return Layer.STANDING in rule.fallback_order and Layer.SELF not in rule.fallback_order
 
 
+def counts_cross_scores(rule: FinalScore) -> bool:
+    """Say whether the peers' scores go into the final points."""
+    if rule.method == "weighted":
+        return bool(rule.weights.get(Layer.CROSS))
+    return Layer.CROSS in list_precedence(rule)
+
+
+def list_precedence(rule: FinalScore) -> tuple[Layer, ...]:
+    """List the layers of a method without weights; an item counts the first that has points."""
+    if rule.method == "standing":
+        return Layer.AGREED, Layer.STANDING
+    first = (Layer.AGREED, Layer.CROSS) if rule.method == "mean_cross" else ()
+    return tuple(dict.fromkeys((*first, *_list_fallback_layers(rule))))
+
+
+def drop_cross_scores(rule: FinalScore) -> FinalScore:
+    """Return the method by which an item counts that has no cross-scores."""
+    weights = {name: weight for name, weight in rule.weights.items() if name != Layer.CROSS}
+    if rule.method == "standing" or (rule.method == "weighted" and any(weights.values())):
+        return replace(rule, weights=weights)
+    first = () if rule.method == "agreed" else (Layer.AGREED,)
+    order = (layer for layer in _list_fallback_layers(rule) if layer is not Layer.CROSS)
+    return replace(rule, method="agreed", fallback_order=(*first, *order))
+
+
+def _list_fallback_layers(rule: FinalScore) -> tuple[Layer, ...]:
+    """List the fallback order. It never ends with the peers, who may stay silent."""
+    order = tuple(map(Layer, rule.fallback_order))
+    if order[-1:] != (Layer.CROSS,):
+        return order
+    return tuple(dict.fromkeys((*order, Layer.STANDING, Layer.SELF)))
+
+
 def layer_total(table: CriteriaTable, scores: UnitScores, layer: Layer) -> Decimal | None:
     """Return a layer's total on the table's scale, or None if it is empty or lacks an item.
 
@@ -242,8 +275,8 @@ def _counted(table: CriteriaTable, scores: UnitScores) -> tuple[Sequence[str], S
 def _agreed(table: CriteriaTable, scores: UnitScores) -> dict[str, Decimal]:
     """Take each item's points from the first layer in the fallback order that has any."""
     points: dict[str, Decimal] = {}
-    for name in reversed(table.final_score.fallback_order):
-        points.update(scores.layers.get(Layer(name), NO_POINTS))
+    for layer in reversed(_list_fallback_layers(table.final_score)):
+        points.update(scores.layers.get(layer, NO_POINTS))
     return points
 
 

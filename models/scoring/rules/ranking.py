@@ -62,7 +62,9 @@ class Ranking:
     undecided: tuple[str, ...]
 
 
-def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
+def rank_cluster(
+    table: CriteriaTable, units: Sequence[UnitScores], *, with_honours: bool = True
+) -> Ranking:
     """Put a cluster's units in order of merit, and propose the best for the table's honours.
 
     Highest final score first; equals share a rank and the next is skipped (1, 2, 2, 4); inside a
@@ -74,7 +76,7 @@ def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
 
     ranks = _map_ranks([candidate.final for candidate in candidates])
     places = {candidate.scores.unit_id: ranks[candidate.final] for candidate in candidates}
-    proposals = propose_honours(table, candidates)
+    proposals = propose_honours(table, candidates) if with_honours else Proposals()
 
     standings = [
         _place_unit(table, unit, standing, places.get(unit.unit_id), proposals)

@@ -62,7 +62,7 @@ def test_a_round_opens_only_with_a_deadline_ahead(flat):
 
 
 def test_no_round_opens_if_the_table_asks_nothing_of_peers(flat):
-    table = document_of(("a", "points", 100, {}))
+    table = document_of(("a", "points", 100, {"verifier": "system"}))
     flat.do(lambda session: import_criteria(session, CLUSTER, table, SEEDED_AT, adopted=True))
     cross = Round(flat, pairs=())
 

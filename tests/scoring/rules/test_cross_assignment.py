@@ -219,7 +219,13 @@ def test_peers_may_be_asked_about_all_that_is_neither_computed_nor_known_to_the_
 @pytest.mark.in_ci
 def test_peers_are_asked_about_nothing_where_no_unit_has_reviewers():
     assert asked_of_peers(table_with({"plan": "peer"}, reviewers_per_unit=0)) == set()
-    assert asked_of_peers(small_table()) == set()
+
+
+@pytest.mark.in_ci
+def test_peers_are_asked_about_all_where_no_item_is_marked_for_them():
+    table = small_table()
+
+    assert asked_of_peers(table) == set(table.codes) - {"leader", "T.1", "T.2"}
 
 
 def test_peers_are_asked_about_items_of_every_section_of_the_sample():

@@ -1,3 +1,4 @@
+from dataclasses import replace
 from decimal import ROUND_HALF_UP, Decimal
 
 import pytest
@@ -8,6 +9,8 @@ from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import FINAL_METHODS, Layer
 from models.scoring.rules.final_points import (
     UnitScores,
+    counts_cross_scores,
+    drop_cross_scores,
     final_points,
     layer_total,
     requires_appraisal,
@@ -55,6 +58,32 @@ def test_the_order_of_fallback_is_the_tables():
     assert plan(table, agreed="5", standing="6", self="7") == 6
     assert plan(table, agreed="5", self="7") == 5
     assert plan(table, self="7") is None
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("method", "settings", "counts_peers", "points"),
+    [
+        ("agreed", {}, False, "6"),
+        ("agreed", {"fallback_order": ["agreed", "cross"]}, True, "6"),
+        ("agreed", {"fallback_order": ["cross", "self"]}, True, "7"),
+        ("standing", {}, False, "6"),
+        ("mean_cross", {}, True, "6"),
+        ("weighted", {"weights": WEIGHTS}, True, "6.29"),
+        ("weighted", {"weights": {"cross": 1}}, True, "6"),
+        ("weighted", {"weights": {"self": 0.5, "standing": 0.5}}, False, "6.5"),
+    ],
+)
+def test_without_cross_scores_an_item_counts_by_the_method_that_is_stated_for_it(
+    method, settings, counts_peers, points
+):
+    table = with_method(method, **settings)
+    stated = replace(table, final_score=drop_cross_scores(table.final_score))
+
+    assert counts_cross_scores(table.final_score) is counts_peers
+    assert not counts_cross_scores(stated.final_score)
+    assert plan(table, standing="6", self="7") == d(points)
+    assert plan(stated, standing="6", self="7") == d(points)
 
 
 def test_where_the_appraised_points_count_nothing_stands_in_for_them():

@@ -1,5 +1,6 @@
 """Build the score table for a reader, take its snapshot, and load objections to it."""
 
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -14,9 +15,10 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable
 from models.people.queries.members import unit_names
 from models.people.tables import Cluster, Person
-from models.scoring.queries.period import period_state
+from models.scoring.queries.period import is_of_periods, period_state
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.queries.score_table.scores import (
+    PeriodGap,
     PeriodScores,
     Points,
     Results,
@@ -34,7 +36,15 @@ from models.scoring.rules.final_points import (
     methods_disagree,
 )
 from models.scoring.rules.ranking import Ranking, Standing, rank_cluster
-from models.scoring.tables import Exchange, ExchangeKind, Period, Sheet, SheetState
+from models.scoring.tables import (
+    Exchange,
+    ExchangeKind,
+    Period,
+    PeriodCode,
+    Sheet,
+    SheetState,
+    TableVersion,
+)
 from models.scoring.visibility import Reader
 from models.shared.dates import local_date
 from models.shared.points import half_up
@@ -67,7 +77,8 @@ def score_table(
     }
     units = [_unit(scores, sheet, seen[sheet.id], changed) for sheet in scores.declared.sheets]
     table = scores.declared.loaded.table
-    ranking = rank_cluster(table, units)
+    with_honours = _suggests_honours(session, period)
+    ranking = rank_cluster(table, units, with_honours=with_honours)
     whole = all(_needed(table, scores) <= layers for layers in seen.values())
     names = unit_names(session, [unit.unit_id for unit in units], today)
     sheets = {sheet.unit_id: sheet for sheet in scores.declared.sheets}
@@ -80,6 +91,7 @@ def score_table(
             by_unit[standing.unit_id],
             standing,
             names[standing.unit_id],
+            is_cross_closed=reader.cross_closed,
         )
         for standing in ranking.standings
     )
@@ -103,8 +115,9 @@ def score_table(
         _shown(seen, scores),
         period.version,
         ranked=whole and ranks,
-        sensitive=whole and _is_sensitive(table, scores, units, ranking),
+        sensitive=whole and with_honours and _is_sensitive(table, scores, units, ranking),
         undecided=ranking.undecided if whole and ranks else (),
+        asked_of_peers=scores.asked,
     )
     return made if whole else _without_places(made, scores, seen)
 
@@ -116,7 +129,23 @@ def compute_unfiltered_score_table(
     scores = gather_scores(session, period)
     every = frozenset(Layer)
     units = [_unit(scores, sheet, every, NOTHING_CHANGED) for sheet in scores.declared.sheets]
-    return scores, units, rank_cluster(scores.declared.loaded.table, units)
+    with_honours = _suggests_honours(session, period)
+    ranking = rank_cluster(scores.declared.loaded.table, units, with_honours=with_honours)
+    return scores, units, ranking
+
+
+def _suggests_honours(session: Session, period: Period) -> bool:
+    """Say whether a period's table suggests the year's honours, as only the year-end's does.
+
+    A table that an earlier release has locked with such suggestions stays as it was agreed.
+    """
+    if period.code is PeriodCode.YEAR_END:
+        return True
+    agreed = session.get(TableVersion, (period.id, period.version))
+    if agreed is None:
+        return False
+    content = json.loads(agreed.content)
+    return bool(content.get("undecided")) or any(unit.get("honour") for unit in content["units"])
 
 
 def _needed(table: CriteriaTable, scores: PeriodScores) -> frozenset[Layer]:
@@ -163,10 +192,8 @@ def _unit(
     if imagined:
         layers[Layer.AGREED] = {**layers.get(Layer.AGREED, {}), **imagined}
     table = declared.loaded_for(sheet).table
-    asked = scores.asked
-    # Such a sheet may have come in after the peers had their turn.
-    if sheet_id in declared.entries or sheet_id in scores.unrated:
-        asked = asked.intersection(own.get(Layer.CROSS, ()), table.codes)
+    # Only the cross-scores received count, so that silent peers leave nobody without a total.
+    asked = scores.asked.intersection(own.get(Layer.CROSS, ()), table.codes)
     return UnitScores(
         sheet.unit_id,
         layers,
@@ -188,7 +215,10 @@ def _row(
     unit: UnitScores,
     standing: Standing,
     names: tuple[str, str],
+    *,
+    is_cross_closed: bool,
 ) -> TableRow:
+    was_cross_scored = is_cross_closed and bool(scores.asked)
     entry = scores.declared.entries.get(sheet.id)
     totals = {layer: _layer_total(unit.collapsed or table, unit, layer) for layer in unit.layers}
     kept = {layer: total for layer, total in totals.items() if total is not None}
@@ -214,6 +244,7 @@ def _row(
         proxy=entry.proxy if entry else None,
         collapsed=unit.collapsed,
         unranked=sheet.unranked,
+        lacks_cross_scores=was_cross_scored and unit.submitted and not unit.asked_of_peers,
     )
 
 
@@ -246,9 +277,20 @@ def _items(
             code in unit.not_assigned,
             reasons.get(code, "") if told else "",
             scores.layer_reasons.get((sheet.id, code), {}) if told else {},
+            _find_gap(scores, sheet, code),
         )
         for code in (unit.collapsed or scores.declared.loaded.table).codes
     }
+
+
+def _find_gap(scores: PeriodScores, sheet: Sheet, code: str) -> PeriodGap | None:
+    """Say why a unit's sheet in a derived period has no result for one of its parts."""
+    if not is_of_periods(scores.declared.period) or sheet.state != SheetState.SUBMITTED:
+        return None
+    answer = scores.declared.answers_of(sheet).get(code)
+    if answer is None:
+        return PeriodGap.NOT_SUBMITTED
+    return PeriodGap.NOT_COUNTED if answer.not_assigned else None
 
 
 def _without_places(

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
+from enum import Enum, auto
 
 from sqlmodel import Session, col
 
@@ -154,16 +155,21 @@ def _standing(
         if not isinstance(item.rule, Compared):
             continue
         results = _results(declared, recognised, code)
-        compared = item.rule.compare(item, results, declared.map_targets(code))
+        targets = declared.map_targets(code)
+        by_told_results = item.rule.compare(item, results, targets)
         for sheet in declared.handed_in:
-            sheet_id = sheet.id
-            row = recognised.get(sheet_id, {}).get(code)
-            if row is not None:
-                leads = _counts(declared, sheet, code, row)
-                stated = results.get(sheet.unit_id, Answer()).points or ZERO
-                points_by_sheet[sheet_id][code] = (
-                    compared.get(sheet.unit_id, stated) if leads else ZERO
-                )
+            row = recognised.get(sheet.id, {}).get(code)
+            if row is None:
+                continue
+            result = row.answer or results.get(sheet.unit_id, Answer())
+            compared = by_told_results
+            if row.answer and row.answer != results.get(sheet.unit_id):
+                # A result that its unit has not been told yet changes only that unit's points.
+                compared = item.rule.compare(item, {**results, sheet.unit_id: result}, targets)
+            points = compared.get(sheet.unit_id, result.points or ZERO)
+            points_by_sheet[sheet.id][code] = (
+                points if _counts(declared, sheet, code, row) else ZERO
+            )
     return points_by_sheet
 
 
@@ -269,6 +275,15 @@ def _grounds(session: Session, period: Period) -> dict[int, tuple[str, ...]]:
 # -- score table -----------------------------------------------------------------------------------
 
 
+class PeriodGap(Enum):
+    """Why a unit has no result of a period from which a longer one is derived."""
+
+    NOT_SUBMITTED = auto()
+    """It counts 0, unless points are entered for it."""
+    NOT_COUNTED = auto()
+    """It is left out of the unit's average."""
+
+
 @dataclass(frozen=True, slots=True)
 class TableItem:
     """One unit's item in the score table. A layer is absent if it is unscored or hidden.
@@ -282,6 +297,8 @@ class TableItem:
     why: str = ""
     reasons: Mapping[Layer, str] = field(default_factory=dict, hash=False)
     """Each layer's own reason: a later change may undo a part of an earlier one."""
+    gap: PeriodGap | None = None
+    """Only in a derived period, whose items are shorter periods."""
 
     @property
     def differs(self) -> bool:
@@ -330,6 +347,8 @@ class TableRow:
     """The unit gets no rank because it leaves the cluster."""
     left_on: date | None = None
     """The unit's first day outside the cluster, if it has left."""
+    lacks_cross_scores: bool = False
+    """Cross-scoring is closed, and the unit has received no scores, or too few to count."""
 
     @property
     def listed_name(self) -> str:
@@ -389,6 +408,8 @@ class ScoreTable:
     are_honours_decided: bool = False
     """The units have decided every honour in the rows; none only follows from a rank."""
     takes_objections_until_count: bool = False
+    asked_of_peers: frozenset[str] = frozenset()
+    """The items of the period's cross-scoring; none unless that has been opened."""
 
     def table_for(self, row: TableRow) -> CriteriaTable:
         """Return the criteria table that a row's items belong to."""

@@ -1,0 +1,31 @@
+"""Read back a typed result of an item whose points come from comparing all units."""
+
+from handlers.scoring.sheets.item_view import format_answer
+from handlers.screen import to_plain_text
+from handlers.turn import Turn
+from models.criteria.rules.answers import from_json
+from models.scoring.actions.appraisal import parse_recognition
+from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
+from models.scoring.queries.appraised_total import preview_result_points
+
+_RESULT_LENGTH = 120
+
+
+def read_back_value(turn: Turn, appraisal: AppraisalView, item: AppraisedItem, typed: str) -> str:
+    """Return typed points as they are, and a typed result with its unit and its points."""
+    if not (typed and item.computed):
+        return typed
+
+    given = parse_recognition(item, typed).answer
+    result = item.state.answer if given is None else from_json(given)
+    if result is None:
+        return typed
+
+    t = turn.t
+    points = preview_result_points(turn.session, appraisal, item.code, result)
+    words = t(
+        "%(result)s, giving %(points)s points",
+        result=format_answer(item.state.item, result, t),
+        points=t.points(points),
+    )
+    return to_plain_text(words, _RESULT_LENGTH)
