@@ -33,7 +33,7 @@ from models.people.queries.members import (
 from models.scoring import access as scoring_access
 from models.scoring.actions import derived_periods
 from models.scoring.actions import period as act
-from models.scoring.queries.derived_periods import load_source_periods
+from models.scoring.queries.derived_periods import PeriodParts, load_source_periods
 from models.scoring.queries.period import PeriodState, find_cancelled, periods_in
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.queries.progress_board import (
@@ -169,7 +169,7 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
     parts = load_source_periods(turn.session, cluster_id, year, code)
     if parts is not None:
         access.require(turn.me, cluster_id, Right.RUN, year)
-        return view.render_component_periods(cluster_id, year, code, parts, turn.t)
+        return _render_parts(turn, cluster_id, year, code, parts)
     if code not in _list_period_codes(turn, cluster_id, year):
         raise PeriodNotInTable
     durations = OFFERED_FOR_A_WEEK if code.is_week else OFFERED_DAYS
@@ -183,6 +183,18 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
     ]
     cancelled_id = find_cancelled(turn.session, cluster_id, year, code) if is_head else None
     return view.ask_due(cluster_id, year, code, offers, turn.t, planned, cancelled_id)
+
+
+def _render_parts(
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, parts: PeriodParts
+) -> Screen:
+    """Show the periods that would be added up, and the units that have not submitted in them."""
+    planned = PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=turn.now)
+    units = list_period_units(turn.session, planned, turn.today)
+    names = unit_names(turn.session, units, turn.today)
+    short_names = {unit_id: names[unit_id][1] for unit_id in units}
+    warnings = view.warn_of_unsubmitted(parts, short_names, year, turn.t)
+    return view.render_component_periods(cluster_id, year, code, parts, turn.t, warnings)
 
 
 @on.act("period.sample")
@@ -233,7 +245,7 @@ def preview_period(
     parts = load_source_periods(turn.session, cluster_id, year, code)
     if parts is not None:
         access.require(turn.me, cluster_id, Right.RUN, year)
-        return view.render_component_periods(cluster_id, year, code, parts, turn.t)
+        return _render_parts(turn, cluster_id, year, code, parts)
     if due_at <= turn.now:
         raise DateInPast(due_at)
     if code.value in opened_codes(turn.session, cluster_id, year):

@@ -21,7 +21,18 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, lay_out_news, lay_out_period, list_warnings
-from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.scoring.score_table.method_words import name_periods
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    shorten_names,
+    to_plain_text,
+)
 from models.criteria.rules.settings import AVERAGE
 from models.scoring.queries.derived_periods import PeriodParts
 from models.scoring.queries.period import PeriodState
@@ -163,7 +174,12 @@ def ask_due(
 
 
 def render_component_periods(
-    cluster_id: int, year: int, code: PeriodCode, parts: PeriodParts, t: Translator
+    cluster_id: int,
+    year: int,
+    code: PeriodCode,
+    parts: PeriodParts,
+    t: Translator,
+    warnings: Sequence[Entry] = (),
 ) -> Screen:
     """Show the shorter periods that make up a result; offer its table once all are agreed."""
     layout = Layout(
@@ -175,6 +191,7 @@ def render_component_periods(
             *_list_periods(Status(t("table agreed"), "good"), tuple(parts.agreed), year, t),
             *_list_periods(Status(t("to be agreed first"), "waiting"), parts.missing, year, t),
             *_list_periods(Status(t("never opened, not counted")), parts.left_out, year, t),
+            *warnings,
         ),
         footnote=t("The units see the table once you open it to them.")
         if parts.is_complete
@@ -184,6 +201,34 @@ def render_component_periods(
     create = button(t("✅ Create the score table"), "period.taken", *args, style="primary")
     rows = (*([(create,)] if parts.is_complete else []), make_back_row(t, "period.new", cluster_id))
     return compose(layout, rows, route=pack("period.due", *args))
+
+
+def warn_of_unsubmitted(
+    parts: PeriodParts, names: Mapping[int, str], year: int, t: Translator
+) -> tuple[Entry, ...]:
+    """Name the units whose missing periods would count 0, and those that would get no rank."""
+    if not parts.is_complete:
+        return ()
+
+    gaps = [
+        f"{name} ({to_plain_text(name_periods(codes, year, t), ROOM_FOR_UNITS)})"
+        for unit_id, name in names.items()
+        if parts.has_result(unit_id) and (codes := parts.list_unsubmitted(unit_id))
+    ]
+    unscored = [name for unit_id, name in names.items() if not parts.has_result(unit_id)]
+    return list_warnings(
+        gaps
+        and t(
+            "Not submitted, so counted as 0: %(units)s. You can enter the missing points once the "
+            "table is created.",
+            units="; ".join(shorten_names(gaps, ROOM_FOR_UNITS)),
+        ),
+        unscored
+        and t(
+            "No sheet in any period, so not ranked: %(units)s.",
+            units=t.joined(shorten_names(unscored, ROOM_FOR_UNITS)),
+        ),
+    )
 
 
 def _list_periods(
@@ -197,6 +242,8 @@ def _list_periods(
 
 LISTED = 12
 """Up to this many periods get a line each; more are joined in one line."""
+ROOM_FOR_UNITS = 700
+"""Characters that the units in one warning share."""
 
 
 def render_added_up(period: PeriodState, t: Translator) -> Screen:

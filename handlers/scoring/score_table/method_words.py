@@ -1,6 +1,8 @@
 """How a score table's final points were found, and where that is not the adopted method."""
 
-from markupsafe import Markup
+from collections.abc import Sequence
+
+from markupsafe import Markup, escape
 
 from handlers.criteria.final_score_words import describe_final_score, name_method
 from handlers.formatting import period_name
@@ -22,7 +24,6 @@ from models.scoring.tables import PeriodCode
 _USUAL_ORDER = list_precedence(read_final_score({}))
 _ROOM_FOR_NAMES = 400
 _PERIODS_NAMED = 4
-"""More periods than this are only counted in a unit's row."""
 
 
 def has_usual_method(table: ScoreTable) -> bool:
@@ -129,10 +130,16 @@ def note_missing_scores(table: ScoreTable, row: TableRow, t: Translator) -> Mark
     """Say briefly which scores a unit's total lacks, for its row on a screen."""
     if row.lacks_cross_scores:
         return t("no cross-scores")
-    periods = _name_periods(table, _list_gaps(row, PeriodGap.NOT_SUBMITTED), t)
-    if len(periods) > _PERIODS_NAMED:
-        return t("%(count)s periods not submitted", count=len(periods))
-    return t("not submitted: %(periods)s", periods=t.joined(periods)) if periods else NO_WORDS
+    if codes := _list_gaps(row, PeriodGap.NOT_SUBMITTED):
+        return t("not submitted: %(periods)s", periods=name_periods(codes, table.period.year, t))
+    return NO_WORDS
+
+
+def name_periods(codes: Sequence[str], year: int, t: Translator) -> Markup:
+    """Name a few periods of a year for a screen, or count many."""
+    if len(codes) > _PERIODS_NAMED:
+        return t.n("%(count)s period", "%(count)s periods", len(codes))
+    return _join_periods(codes, year, t)
 
 
 def list_method_remarks(table: ScoreTable, t: Translator) -> list[Markup]:
@@ -157,7 +164,7 @@ def _explain_gaps(table: ScoreTable, row: TableRow, t: Translator) -> list[Marku
     uncounted = _list_gaps(row, PeriodGap.NOT_COUNTED)
 
     def name(codes: list[str]) -> dict[str, str]:
-        return {"unit": row.name, "periods": t.joined(_name_periods(table, codes, t))}
+        return {"unit": row.name, "periods": _join_periods(codes, table.period.year, t)}
 
     remarks = []
     if zeros:
@@ -175,5 +182,5 @@ def _list_gaps(row: TableRow, gap: PeriodGap) -> list[str]:
     return [code for code, item in row.items.items() if item.gap is gap]
 
 
-def _name_periods(table: ScoreTable, codes: list[str], t: Translator) -> list[str]:
-    return [period_name(PeriodCode(code), table.period.year, t) for code in codes]
+def _join_periods(codes: Sequence[str], year: int, t: Translator) -> Markup:
+    return escape(t.joined(period_name(PeriodCode(code), year, t) for code in codes))

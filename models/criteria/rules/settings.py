@@ -48,7 +48,8 @@ SIZES = (
 """Every period that can be scored, the shortest first: weeks, months, quarters, half a year."""
 PERIODS = frozenset().union(*SIZES)
 AVERAGE = "average"
-ADDED_UP = frozenset({AVERAGE, "sum"})  # how a period is derived from shorter ones
+SUM = "sum"
+ADDED_UP = frozenset({AVERAGE, SUM})  # how a period is derived from shorter ones
 LAYERS = frozenset({"self", "cross", "standing", "agreed"})
 FORMATS = frozenset({"pdf", "docx", "xlsx", "image", "url", "system"})
 FINAL_METHODS = frozenset({"agreed", "standing", "mean_cross", "weighted"})

@@ -2,27 +2,32 @@
 
 import hashlib
 from datetime import datetime
-from decimal import Decimal
 
 from sqlalchemy import func
 from sqlmodel import Session, select
 
 from models.criteria.queries import current_set, read_table_document, serialize_table
 from models.criteria.rules.answers import Answer, to_json
-from models.criteria.rules.derived_periods import table_of_periods
+from models.criteria.rules.derived_periods import Data, raise_highest, table_of_periods
 from models.criteria.rules.settings import AVERAGE
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.scoring.actions.period_helpers import log_change
-from models.scoring.queries.derived_periods import PeriodParts, load_source_periods
+from models.scoring.actions.period_helpers import log_change, refresh_period
+from models.scoring.actions.score_table.versions import begin_version
+from models.scoring.queries.derived_periods import (
+    PeriodParts,
+    find_derived_periods,
+    load_source_periods,
+    reload_source_periods,
+)
 from models.scoring.queries.period import find_period
 from models.scoring.queries.period_units import list_period_units
-from models.scoring.queries.progress_board import period_sheets
+from models.scoring.queries.progress_board import period_sheets, table_for
 from models.scoring.refusals import PeriodExists, PeriodNotInTable, PeriodsNotAgreed
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Entry, Period, PeriodCode, Sheet, SheetState
+from models.scoring.tables import Appraisal, Entry, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date
 from models.shared.points import ZERO
 from models.shared.topic_names import cluster_topic, group_topic
@@ -46,11 +51,12 @@ def add_up(
         raise PeriodNotInTable
     if not parts.is_complete:
         raise PeriodsNotAgreed
+    document = _build_table(session, cluster_id, year, code, parts)
     period = Period(
         cluster_id=cluster_id,
         year=year,
         code=code,
-        criteria_set_id=_table(session, cluster_id, year, code, parts, now),
+        criteria_set_id=_store_table(session, cluster_id, year, document, now),
         opened_at=now,
         opened_by=me.person_id,
         due_at=now,
@@ -62,11 +68,14 @@ def add_up(
     session.add(period)
     session.flush()  # the sheets need the period's id
     for unit_id in list_period_units(session, period, local_date(now)):
-        _sheet(session, me, period, unit_id, parts, now)
-    session.flush()  # their points are added up from what is stored
-    sheets = period_sheets(session, period)
-    for sheet in sheets.handed_in:
-        sheet.points = max(sheets.totals(sheet).final, ZERO)
+        sheet = Sheet(
+            period_id=period.id,
+            unit_id=unit_id,
+            state=SheetState.DRAFT,
+            countable=len(parts.agreed),
+        )
+        session.add(sheet)
+    _store_results(session, period, parts, me.person_id, now)
     log_change(
         session,
         me,
@@ -80,32 +89,58 @@ def add_up(
     return period.id
 
 
-def _table(
-    session: Session,
-    cluster_id: int,
-    year: int,
-    code: PeriodCode,
-    parts: PeriodParts,
-    now: datetime,
-) -> int:
-    """Store the derived period's criteria table, with a version below 1 so it is never in force."""
+def refresh_derived_periods(session: Session, part: Period, person_id: int, now: datetime) -> None:
+    """Carry a period's new agreed totals into the unlocked periods that are derived from it.
+
+    A table that is open to the units gets a new version if any of its results changes.
+    """
+    for period in find_derived_periods(session, part):
+        session.refresh(period, with_for_update=True)
+        if period.stage.is_fixed or not reload_results(session, period, person_id, now):
+            continue
+        if period.stage is Stage.REVIEW:
+            begin_version(session, period, now)
+        log_change(session, None, period, "refreshed", now, new={"from_period": part.code.value})
+        refresh_period(session, None, period, now)
+
+
+def reload_results(session: Session, period: Period, person_id: int, now: datetime) -> bool:
+    """Give a derived period's sheets their parts' newest totals; return whether any changed.
+
+    The caller holds the period's lock, and its table is not locked.
+    """
+    parts = reload_source_periods(session, period)
+    if any(item.highest < parts.highest for item in table_for(session, period).table.items):
+        document = read_table_document(session.get_one(CriteriaSet, period.criteria_set_id))
+        raised = raise_highest(document, parts.highest)
+        period.criteria_set_id = _store_table(session, period.cluster_id, period.year, raised, now)
+    return _store_results(session, period, parts, person_id, now)
+
+
+def _build_table(
+    session: Session, cluster_id: int, year: int, code: PeriodCode, parts: PeriodParts
+) -> Data:
     source = read_table_document(current_set(session, cluster_id, year))
+    worth = {part.value: points for part, points in parts.worth.items()}
+    return table_of_periods(source, code, parts.how, worth, parts.highest)
+
+
+def _store_table(
+    session: Session, cluster_id: int, year: int, document: Data, now: datetime
+) -> int:
+    """Store a derived period's criteria table, with a version below 1 so it is never in force."""
     lowest = session.exec(
         select(func.min(CriteriaSet.version)).where(
             CriteriaSet.cluster_id == cluster_id, CriteriaSet.year == year
         )
     ).one()
-    highest = max(
-        (points for given in parts.agreed.values() for points in given.values()), default=ZERO
-    )
-    worth = {part.value: points for part, points in parts.worth.items()}
-    content = serialize_table(table_of_periods(source, code, parts.how, worth, highest))
+    content = serialize_table(document)
     row = CriteriaSet(
         cluster_id=cluster_id,
         year=year,
         version=min(lowest, 1) - 1,
         state=SetState.FROZEN,
-        title=str(source["title_vi"]),
+        title=str(document["title_vi"]),
         content=content,
         content_hash=hashlib.sha256(content.encode()).hexdigest(),
         adopted_at=now,
@@ -116,38 +151,59 @@ def _table(
     return row.id
 
 
-def _sheet(
-    session: Session, me: Actor, period: Period, unit_id: int, parts: PeriodParts, now: datetime
+def _store_results(
+    session: Session, period: Period, parts: PeriodParts, person_id: int, now: datetime
+) -> bool:
+    """Make the parts' totals the answers of the period's sheets; return whether any changed.
+
+    The sheet of a unit that has no total at all stays a draft.
+    """
+    stored = period_sheets(session, period)
+    has_changed = False
+    for sheet in stored.sheets:
+        answers = _map_answers(parts, sheet.unit_id)
+        earlier = stored.answers_of(sheet)
+        for code in (part.value for part in parts.agreed):
+            if answers.get(code) != earlier.get(code):
+                _store_answer(session, sheet, code, answers.get(code), person_id, now)
+                has_changed = True
+        sheet.state = SheetState.SUBMITTED if answers else SheetState.DRAFT
+        sheet.answered = len(answers)
+        sheet.appraised_at = (sheet.appraised_at or now) if answers else None
+
+    session.flush()  # their points are added up from what is stored
+    sheets = period_sheets(session, period)
+    for sheet in sheets.sheets:
+        sheet.points = max(sheets.totals(sheet).final, ZERO)
+    return has_changed
+
+
+def _map_answers(parts: PeriodParts, unit_id: int) -> dict[str, Answer]:
+    """Map the parts to a unit's answers. One that it did not submit has none, and so counts 0.
+
+    A part from before the unit joined is left out of an average, and adds nothing to a sum.
+    """
+    if not parts.has_result(unit_id):
+        return {}
+    unsubmitted = parts.list_unsubmitted(unit_id)
+    excused = Answer(not_assigned=True) if parts.how == AVERAGE else Answer(actual=ZERO)
+    return {
+        part.value: Answer(actual=totals[unit_id]) if unit_id in totals else excused
+        for part, totals in parts.agreed.items()
+        if part not in unsubmitted
+    }
+
+
+def _store_answer(
+    session: Session, sheet: Sheet, code: str, answer: Answer | None, person_id: int, now: datetime
 ) -> None:
-    """Add a unit's sheet with its results; it stays a draft if the unit has no score at all."""
-    given = {part.value: finals.get(unit_id) for part, finals in parts.agreed.items()}
-    scored = any(points is not None for points in given.values())
-    sheet = Sheet(
-        period_id=period.id,
-        unit_id=unit_id,
-        state=SheetState.SUBMITTED if scored else SheetState.DRAFT,
-        answered=len(given) if scored else 0,
-        countable=len(given),
-        appraised_at=now if scored else None,
-    )
-    session.add(sheet)
-    session.flush()  # the entries need the sheet's id
-    for part, points in given.items() if scored else ():
-        answer = _answer(points, parts.how)
-        session.add(
-            Entry(
-                sheet_id=sheet.id,
-                code=part,
-                answer=to_json(answer),
-                version=1,
-                by=me.person_id,
-                at=now,
-            )
-        )
-
-
-def _answer(points: Decimal | None, how: str) -> Answer:
-    """Turn a period's result into an answer. A missing one is skipped in an average, else zero."""
-    if points is None and how == AVERAGE:
-        return Answer(not_assigned=True)
-    return Answer(actual=points or ZERO)
+    """Store a part's result, and drop the appraisal of the result that it replaces."""
+    key = (sheet.id, code)
+    entry = session.get(Entry, key) or Entry(sheet_id=sheet.id, code=code, by=person_id, at=now)
+    entry.answer = None if answer is None else to_json(answer)
+    entry.version += 1
+    entry.by = person_id
+    entry.at = now
+    session.add(entry)
+    if appraisal := session.get(Appraisal, key):
+        session.delete(appraisal)

@@ -24,11 +24,13 @@ from models.record.actions import append_entry
 from models.record.rules import hash_value
 from models.record.tables import RecordEntry
 from models.scoring import access
+from models.scoring.actions.derived_periods import refresh_derived_periods, reload_results
 from models.scoring.actions.outside_bodies import notify_outside_bodies
 from models.scoring.actions.period_helpers import list_period_heads, list_period_topics, log_change
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
 from models.scoring.actions.sheets.reinstating import reinstate_returned_sheets
 from models.scoring.actions.sheets.submission import compute_leaders
+from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.score_table.reopening import (
     describe_request,
@@ -86,17 +88,21 @@ def store_agreed_table(
 
     The record's entry has every unit's final score, rank and grade and the hash of the whole table,
     and is posted in the group. Call it late in the transaction. If the clock acts (`me` is none),
-    the version is stored in the name of `mover_id`, who put the table to the vote.
+    the version is stored in the name of `mover_id`, who put the table to the vote. Unlocked periods
+    that are derived from this one take over its totals.
     """
+    person_id = me.person_id if me else mover_id
     session.add(
         TableVersion(
             period_id=period.id,
             version=period.version,
             at=now,
-            by=me.person_id if me else mover_id,
+            by=person_id,
             content=json.dumps(content, ensure_ascii=False, sort_keys=True),
         )
     )
+    refresh_derived_periods(session, period, person_id, now)
+
     units = content["units"]
     codes = map_unit_codes(session, [unit["unit"] for unit in units])
     lines = [
@@ -430,6 +436,8 @@ def unlock_table(
     period.locked_at = period.published_at = None
     record_step(session, me, period, "table-reopened", now, more={"why": why} if why else None)
     freeze_targets(session, period)
+    if is_of_periods(period):  # its parts may have been corrected while it was locked
+        reload_results(session, period, me.person_id, now)
     begin_version(session, period, now)
     _moved(session, me, period, audit_verbs.TABLE_REOPENED, now, why=why, until=until.isoformat())
 

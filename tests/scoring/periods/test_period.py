@@ -337,12 +337,14 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await head.tap("Lập bảng điểm")
     await head.tap("Xem bảng tổng hợp điểm")
 
-    assert "\nCục Thống kê: 90,51\nKho bạc Nhà nước: 95,5\nNgân hàng" in head.card
+    assert (
+        "\nCục Thống kê: 90,51\nKho bạc Nhà nước: 47,75 · không nộp bảng Quý IV/2026\n" in head.card
+    )
     assert "\n👉 Cục Thuế · chưa nộp bảng" in head.card
 
     member = await stage.joins("Kho bạc")
 
-    assert "95,5 điểm, lấy từ các kỳ" in member.card
+    assert "47,75 điểm, lấy từ các kỳ" in member.card
 
     with pytest.raises(ComesOfPeriods):  # the unit would score its quarters itself
         stage.do(lambda s: returns(s, head, stage.period().id, stage.clock()))
@@ -352,7 +354,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await member.seeks("Điểm của đơn vị")
     await member.tap("Bảng tổng hợp điểm")
 
-    assert "1. Ngân hàng Nhà nước: 118,4" in member.card
+    assert "2. Ngân hàng Nhà nước: 59,2" in member.card
 
 
 def returns(session, head, period_id, now):

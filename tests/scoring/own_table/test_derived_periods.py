@@ -1,0 +1,213 @@
+"""A year that is the average or the sum of its quarters."""
+
+from copy import copy
+from datetime import date, timedelta
+from decimal import Decimal
+from io import BytesIO
+
+import pytest
+from openpyxl import load_workbook
+from sqlalchemy import update
+
+from bot.files.import_export import import_criteria
+from models.criteria.rules.answers import Answer
+from models.people.tables import Membership
+from models.scoring.actions import stage_changes
+from models.scoring.actions.appraisal import agree_rest
+from models.scoring.actions.score_table import correcting
+from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
+from models.scoring.tables import Period, PeriodCode, Reopening
+from tests.criteria.rules.criteria_tables import document_of
+from tests.databases import CLUSTER
+from tests.scoring.own_table.own_table_helpers import (
+    CUSTOMS,
+    FLAG,
+    TREASURY,
+    amends_in_excel,
+    imports_table,
+    locks_table,
+    read_agreed,
+    reads_pdf,
+    revenue,
+)
+from tests.scoring.period_changes.steps import as_deputy, as_head
+from tests.scoring.short_table_helpers import adopt_short_table, derive_period, lock_table
+from tests.scoring.way import PeriodDriver
+
+WHY = "theo bảng giấy của đơn vị"
+
+
+def lock_quarter(stage, code, answers=None, but=()):
+    way = PeriodDriver(stage, code=code, days=1, grace=0)
+    way.submit_all(answers, but=but)
+    stage.clock.advance(timedelta(days=2))
+    way.close()
+    way.open()
+    lock_table(way)
+    return way
+
+
+def follow_year(quarter):
+    """Return a driver of the period that was opened last."""
+    year = copy(quarter)
+    year.period_id = quarter.stage.period().id
+    return year
+
+
+async def skips_a_quarter(stage):
+    """The treasury has 100 points in the second quarter, and submits nothing in the third."""
+    head = await imports_table(stage)
+    periods = [
+        ("Kỳ chấm", "SK6", {"Mã": "Q2", "Kỳ chấm": "Quý II"}),
+        ("Kỳ chấm", "Q3", {"Kỳ chấm": "Quý III"}),
+        ("Kỳ chấm", "TK", {"Lấy từ các kỳ": "Trung bình các kỳ"}),
+    ]
+    await amends_in_excel(head, rows=periods)
+    lock_quarter(stage, PeriodCode.Q2, revenue(30, 31, 40, 38, 35, 20, 21, 22))
+    quarter = lock_quarter(stage, PeriodCode.Q3, revenue(*[30] * 8), but=(TREASURY,))
+    await head.seeks("Mở đợt tự chấm điểm")
+    await head.tap("Tổng kết năm")
+    return head, quarter
+
+
+async def test_a_skipped_quarter_counts_nothing_and_the_papers_say_so(stage):
+    head, quarter = await skips_a_quarter(stage)
+
+    assert "Không nộp bảng nên tính 0 điểm: Kho bạc Nhà nước (Quý III/2026)." in head.card
+
+    await head.tap("Lập bảng điểm")
+    year = follow_year(quarter)
+    await locks_table(head, year)
+
+    assert f"1. Ngân hàng Nhà nước: 94 · → {FLAG}" in head.card  # (98 + 90) / 2
+    assert "8. Kho bạc Nhà nước: 50 · không nộp bảng Quý III/2026" in head.card
+
+    paper = await reads_pdf(head, year)
+    await head.tap("Excel")
+    notes = [cell.value for cell in load_workbook(BytesIO(head.files[-1][1])).active["A"]]
+    remark = "Kho bạc Nhà nước tỉnh: không nộp bảng Quý III/2026, tính 0 điểm."
+
+    assert "Điểm cuối cùng là trung bình điểm của 2 kỳ." in paper
+    assert remark in paper
+    assert remark in notes
+    assert "chỉ tiêu" not in paper
+
+
+async def test_the_head_enters_the_points_of_a_skipped_quarter(stage):
+    head, quarter = await skips_a_quarter(stage)
+    for label in ("Lập bảng điểm", "Xem bảng tổng hợp điểm", "Kho bạc", "Q3", "Thẩm định"):
+        await head.tap(label)
+    await head.enter(f"92 vì {WHY}")
+    year = follow_year(quarter)
+    await locks_table(head, year)
+    paper = await reads_pdf(head, year)
+
+    assert read_agreed(stage, year)[TREASURY] == "96.00"
+    assert "không nộp bảng Quý III/2026; điểm được nhập bổ sung." in paper
+    assert WHY in paper
+
+
+# -- by the actions themselves ---------------------------------------------------------------------
+
+
+def adopt_quarters(stage, how):
+    quarters = [{"code": code, "name_vi": code} for code in ("Q2", "Q3")]
+    year_end = {"code": "TK", "name_vi": "Tổng kết", "from_periods": how}
+    adopt_short_table(stage, periods=[*quarters, year_end])
+
+
+def start_year(stage, how="average"):
+    """Derive the year. The customs have 90 points in both quarters, and the others 100."""
+    adopt_quarters(stage, how)
+    fewer = {CUSTOMS: {"I.1": Answer(Decimal(30))}}
+    second = lock_quarter(stage, PeriodCode.Q2, fewer)
+    derive_period(lock_quarter(stage, PeriodCode.Q3, fewer))
+    return second, follow_year(second)
+
+
+def correct_customs(quarter, points):
+    sheet_id = quarter.sheet_of("Hải quan")
+    as_head(quarter, correcting.ask_correction, sheet_id, "I.1", points, WHY)
+    request_id = max(request.id for request in quarter.stage.rows(Reopening))
+    as_deputy(quarter, correcting.apply_correction, quarter.period_id, request_id)
+
+
+def read_total(year, place=CUSTOMS):
+    def read(session):
+        period = session.get(Period, year.period_id)
+        standings = compute_unfiltered_score_table(session, period)[2].standings
+        unit_id = year.sheets(session)[place].unit_id
+        return next(standing.final for standing in standings if standing.unit_id == unit_id)
+
+    return year.stage.do(read)
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("how", "joined_on", "total"),
+    [
+        ("average", date(2026, 6, 30), 50),
+        ("average", date(2026, 7, 1), 100),
+        ("sum", date(2026, 7, 1), 100),
+    ],
+)
+def test_only_a_quarter_from_before_a_unit_joined_is_left_out(flat, how, joined_on, total):
+    adopt_quarters(flat, how)
+    second = lock_quarter(flat, PeriodCode.Q2, but=(CUSTOMS,))
+    third = lock_quarter(flat, PeriodCode.Q3)
+    unit_id = flat.do(second.sheets)[CUSTOMS].unit_id
+    flat.do(
+        lambda s: s.execute(update(Membership).filter_by(unit_id=unit_id).values(from_on=joined_on))
+    )
+    derive_period(third)
+    year = follow_year(third)
+
+    assert read_total(year, place=[x.unit_id for x in flat.do(year.sheets)].index(unit_id)) == total
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(("how", "total"), [("average", 93), ("sum", 186)])
+def test_a_corrected_quarter_reaches_a_year_whose_sheet_was_accepted(flat, how, total):
+    quarter, year = start_year(flat, how)
+    as_head(year, agree_rest, year.sheet_of("Hải quan"), "")
+    correct_customs(quarter, "36")
+
+    assert read_total(year) == total
+    assert flat.do(year.sheets)[CUSTOMS].points == total
+
+
+async def test_a_corrected_quarter_begins_a_new_version_of_an_open_year(either_stage):
+    quarter, year = start_year(either_stage)
+    year.open()
+    correct_customs(quarter, "36")
+
+    assert (read_total(year), either_stage.period().version) == (93, 2)
+
+
+@pytest.mark.in_ci
+def test_a_locked_year_takes_a_corrected_quarter_only_once_it_is_reopened(flat):
+    quarter, year = start_year(flat)
+    year.open()
+    lock_table(year)
+    correct_customs(quarter, "36")
+
+    assert (read_total(year), flat.period().version) == (90, 1)
+
+    as_head(year, stage_changes.ask_reopening, year.period_id, WHY)
+    until = flat.clock() + timedelta(days=1)
+    as_deputy(year, stage_changes.confirm_reopening, year.period_id, until)
+
+    assert (read_total(year), flat.period().version) == (93, 2)
+
+
+def test_a_corrected_quarter_may_be_higher_than_any_before(flat):
+    table = document_of(("I.1", "points", 100, {"highest": 120}))
+    year_end = {"code": "TK", "name_vi": "Tổng kết", "from_periods": "sum"}
+    table["periods"] = [{"code": "Q2", "name_vi": "Quý II"}, year_end]
+    table["scale"] |= {"may_exceed_base": True}
+    flat.do(lambda s: import_criteria(s, CLUSTER, table, flat.clock(), adopted=True))
+    quarter = lock_quarter(flat, PeriodCode.Q2, revenue(*[100] * 8))
+    derive_period(quarter)
+    correct_customs(quarter, "115")
+
+    assert read_total(follow_year(quarter)) == 115
