@@ -54,8 +54,7 @@ from models.scoring.queries.appraisal import (
     load_appraisal,
     load_exchange_with_item,
 )
-from models.scoring.queries.appraised_total import sum_appraised
-from models.scoring.queries.score_table.scores import gather_scores
+from models.scoring.queries.appraised_total import map_computed_points, sum_appraised
 from models.scoring.queries.sheets.evidence import cross_duplicates, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import list_item_history
 from models.scoring.rules.appraiser_replies import (
@@ -144,10 +143,9 @@ def _render_item(turn: Turn, appraisal: AppraisalView, item: AppraisedItem) -> S
     shows_uses = evidence and not appraisal.from_outside
     uses = cross_duplicates(turn.session, turn.me, opened, turn.today) if shows_uses else {}
     shared = [piece for piece in evidence if piece.evidence_id in uses]
-    computed = None
-    if item.computed and item.judgement is not None:
-        layers = gather_scores(turn.session, opened.period).layers.get(sheet_id, {})
-        computed = layers.get(Layer.STANDING, {}).get(item.code)
+    computed = (
+        map_computed_points(turn.session, appraisal).get(item.code) if item.computed else None
+    )
     screen = item_view.render_item(appraisal, item, shared, uses, computed, turn.t)
     return add_rule_repair(screen, turn, appraisal.sheet, item.state)
 

@@ -33,11 +33,7 @@ def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
     for item in view.differing:
         if item.judgement and item.judgement.points is not None:
             points[item.code] = item.judgement.points
-    if computed := [code for code, item in items.items() if item.computed and item.judgement]:
-        period = session.get_one(Period, sheet.status.period.period_id)
-        layers = gather_scores(session, period).layers.get(sheet.status.sheet_id, {})
-        standing = layers.get(Layer.STANDING, {})
-        points |= {code: standing[code] for code in computed if code in standing}
+    points |= map_computed_points(session, view)
     sums = sum_points(
         sheet.loaded.table,
         {
@@ -52,15 +48,33 @@ def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
     return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO), sums.by_group)
 
 
+def map_computed_points(session: Session, view: AppraisalView) -> dict[str, Decimal]:
+    """Map a sheet's appraised computed items to the points that they have once it is sent."""
+    results = {
+        code: Recognised(None, item.judgement.answer, item.judgement.reason)
+        for code, item in view.items.items()
+        if item.computed and item.judgement
+    }
+    return _try_results(session, view, results) if results else {}
+
+
 def preview_result_points(
     session: Session, view: AppraisalView, code: str, result: Answer
 ) -> Decimal:
     """Return the points of a computed item if this result were recognised, without saving it."""
+    tried = Recognised(None, result, "…")  # with a reason, a result needs no evidence
+    return _try_results(session, view, {code: tried}).get(code, ZERO)
+
+
+def _try_results(
+    session: Session, view: AppraisalView, results: Mapping[str, Recognised]
+) -> dict[str, Decimal]:
     status = view.sheet.status
     period = session.get_one(Period, status.period.period_id)
-    tried = Recognised(None, result, "…")  # with a reason, a result needs no evidence
-    scores = gather_scores(session, period, {(status.sheet_id, code): tried})
-    return scores.layers[status.sheet_id][Layer.STANDING][code]
+    tried = {(status.sheet_id, code): result for code, result in results.items()}
+    layers = gather_scores(session, period, tried).layers.get(status.sheet_id, {})
+    standing = layers.get(Layer.STANDING, {})
+    return {code: standing[code] for code in results if code in standing}
 
 
 def sum_appraised_for_unit(session: Session, view: AppraisalView) -> Decimal:

@@ -81,7 +81,10 @@ class PeriodScores:
 
 
 def gather_scores(session: Session, period: Period, results: Results | None = None) -> PeriodScores:
-    """Gather every layer of a period; `results` are tried in place of the appraised ones."""
+    """Gather every layer of a period.
+
+    `results` are tried in place of the appraised ones, as if their units had been told them.
+    """
     declared = period_sheets(session, period)
     recognised = load_period_appraisals(session, period)
     for (sheet_id, code), result in (results or {}).items():
@@ -89,7 +92,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
     peers = _peers(session, period)
     agreed = _agreed(session, period)
     totals = {sheet.id: declared.totals(sheet) for sheet in declared.handed_in}
-    standing = _standing(declared, recognised)
+    standing = _standing(declared, recognised, results or {})
     layers: dict[int, dict[Layer, Points]] = {}
     for sheet_id, total in totals.items():
         own = {
@@ -144,7 +147,7 @@ def load_period_appraisals(session: Session, period: Period) -> dict[int, dict[s
 
 
 def _standing(
-    declared: PeriodSheets, recognised: Mapping[int, Mapping[str, Recognised]]
+    declared: PeriodSheets, recognised: Mapping[int, Mapping[str, Recognised]], tried: Results
 ) -> dict[int, Points]:
     """Return appraised points by sheet, comparing units by their appraised results where needed."""
     points_by_sheet = {
@@ -154,34 +157,32 @@ def _standing(
     for code, item in declared.loaded.items.items():
         if not isinstance(item.rule, Compared):
             continue
-        results = _results(declared, recognised, code)
-        targets = declared.map_targets(code)
-        by_told_results = item.rule.compare(item, results, targets)
+        results = _results(declared, recognised, code, tried)
+        compared = item.rule.compare(item, results, declared.map_targets(code))
         for sheet in declared.handed_in:
-            row = recognised.get(sheet.id, {}).get(code)
-            if row is None:
-                continue
-            result = row.answer or results.get(sheet.unit_id, Answer())
-            compared = by_told_results
-            if row.answer and row.answer != results.get(sheet.unit_id):
-                # A result that its unit has not been told yet changes only that unit's points.
-                compared = item.rule.compare(item, {**results, sheet.unit_id: result}, targets)
-            points = compared.get(sheet.unit_id, result.points or ZERO)
-            points_by_sheet[sheet.id][code] = (
-                points if _counts(declared, sheet, code, row) else ZERO
-            )
+            sheet_id = sheet.id
+            row = recognised.get(sheet_id, {}).get(code)
+            if row is not None:
+                leads = _counts(declared, sheet, code, row)
+                stated = results.get(sheet.unit_id, Answer()).points or ZERO
+                points_by_sheet[sheet_id][code] = (
+                    compared.get(sheet.unit_id, stated) if leads else ZERO
+                )
     return points_by_sheet
 
 
 def _results(
-    declared: PeriodSheets, recognised: Mapping[int, Mapping[str, Recognised]], code: str
+    declared: PeriodSheets,
+    recognised: Mapping[int, Mapping[str, Recognised]],
+    code: str,
+    tried: Results,
 ) -> dict[int, Answer]:
     """Map unit ids to an item's appraised result, or to the declared one if it is unchanged."""
     results: dict[int, Answer] = {}
     for sheet in declared.handed_in:
         # Not before its unit is told: the change in others' points would reveal it to the head.
         told = sheet.appraised_at is not None or declared.period.stage.is_open
-        row = recognised.get(sheet.id, {}).get(code) if told else None
+        row = recognised.get(sheet.id, {}).get(code) if told else tried.get((sheet.id, code))
         given = row.answer if row and row.answer else declared.answers_of(sheet).get(code)
         if given is not None and _counts(declared, sheet, code, row):
             results[sheet.unit_id] = given
