@@ -13,7 +13,7 @@ from handlers.i18n import Translator
 from handlers.route import decode_moment
 from handlers.upload import Upload as Upload  # noqa: PLC0414 - handlers import it with Turn
 from models.people.access import Actor, Seat, get_year_kind
-from models.people.refusals import Stranger
+from models.people.refusals import NoSeat, Stranger
 from models.people.tables import identify_channel
 from models.shared.dates import local_date
 from models.shared.refusals import FileNotExpected, TextTooLong, UnknownButton
@@ -154,7 +154,7 @@ class Turn:
         """The seat for which the person is acting. Raises Stranger if there is none."""
         seat = self.me.seat
         if seat is None:
-            raise Stranger
+            raise NoSeat if self.me.former else Stranger
         return seat
 
     @property

@@ -18,7 +18,7 @@ from models.meetings.queries.meeting import (
 from models.meetings.tables import MeetingKind
 from models.people.access import Right, get_led_year, has_right
 from models.people.queries.features import load_features
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, list_members_and_leavers, member_units
 from models.people.rules.features import Feature
 from models.scoring import access
 from models.scoring.queries.progress_board import (
@@ -168,6 +168,17 @@ class Facts:
 
     @cached_property
     def units(self) -> tuple[MemberUnit, ...]:
+        """The units that a text can name: the members, and those that left but are still scored.
+
+        A name that a new unit has taken over means the new one.
+        """
+        by_name: dict[str, MemberUnit] = {}
+        for unit in list_members_and_leavers(self.session, self.cluster, self.turn.today):
+            by_name.setdefault(unit.name, unit)
+        return tuple(by_name.values())
+
+    @cached_property
+    def members(self) -> tuple[MemberUnit, ...]:
         """The cluster's units."""
         return member_units(self.session, self.cluster, self.turn.today)
 

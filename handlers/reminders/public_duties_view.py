@@ -24,7 +24,7 @@ class PublicDuties:
 
     duties: Sequence[Duty]
     units: Mapping[int, str]
-    """The short names of all member units."""
+    """The short names of all member units, and of any former one that has a duty."""
     page: str
     """The address of the page, if others can open it."""
 

@@ -75,6 +75,7 @@ async def test_offered_screens_open_without_writing(stage):
         "criteria.table:{cluster}:{year}",  # needs a named year; see test_follow_ups.py
         "ask.answer:stand_in",  # needs a meeting; see tests/voting/open_votes/test_stand_ins.py
         "ask.answer:replied",  # needs its wording; see test_open_fields.py
+        "ranking.own:{table}",  # needs a unit that has left; see test_former_members.py
         # These need a dispute or a unit alone.
         # tests/scoring/appraising/test_typed_rulings.py opens them.
         *("ask.answer:objected", "appraisal.exchange:{named_explanation}"),

@@ -171,9 +171,9 @@ def tell_offices(facts: Facts) -> Answer:
         for unit in facts.units
         if office in unit.offices
     )
-    names = ", ".join(member.short_name for member in facts.units)
+    names = ", ".join(member.short_name for member in facts.members)
     members = t(
-        "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
+        "Units (%(count)s): %(names)s.", count=len(facts.members), names=to_plain_text(names, 900)
     )
     link = button(t("Calendar"), "calendar.show", facts.cluster)
     return join_lines(*holders, *_name_successors(facts), *_name_elected(facts), members), link

@@ -147,7 +147,7 @@ class CommandKind(ABC):
 
     def list_units(self, facts: Facts) -> list[int]:
         """Return the units that the command can be about."""
-        return [unit.unit_id for unit in facts.units]
+        return [unit.unit_id for unit in facts.members]
 
     def ask_text(self, facts: Facts) -> Markup:
         """Ask for the free text."""

@@ -34,6 +34,8 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Right, may
 from models.people.refusals import NotYourCluster
+from models.people.tables import Cluster
+from models.scoring.tables import Period
 from models.shared.refusals import UnknownButton
 from models.voting.queries.criteria_changes import compare_versions
 from models.voting.queries.voted_criteria import find_adopting_vote
@@ -46,14 +48,27 @@ def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
         raise NotYourCluster
     if version.state == SetState.DRAFT and not version.put_to_vote_at:
         access.require(turn.me, version.cluster_id, Right.RUN)
-    else:
+    elif set_id not in _list_kept_versions(turn, version.cluster_id):
         access.seat_in(turn.me, version.cluster_id)
     return version
+
+
+def _list_kept_versions(turn: Turn, cluster_id: int) -> list[int]:
+    """List the ids of the criteria by which the reader's unit is still scored after leaving."""
+    return [
+        turn.session.get_one(Period, place.period_id).criteria_set_id
+        for seat in turn.me.former
+        if seat.cluster_id == cluster_id
+        for place in seat.places
+    ]
 
 
 @on.show("criteria.table")
 def show_current_criteria(turn: Turn, cluster_id: int, named_year: int | None = None) -> Screen:
     """Show a year's criteria; by default those under review, else this year's or the latest."""
+    kept = _list_kept_versions(turn, cluster_id)
+    if kept and not access.list_own_unit_ids(turn.me, cluster_id):
+        return show_criteria_part(turn, kept[-1], 0, 0)
     access.seat_in(turn.me, cluster_id)
     if named_year:
         return _show_named_year(turn, cluster_id, named_year)
@@ -111,7 +126,7 @@ def export_criteria(turn: Turn, set_id: int) -> Screen:
         lacks_vote=lacks_vote(turn, version),
         passed_at=vote.closed_at if vote else None,
     )
-    cluster_name = access.seat_in(turn.me, version.cluster_id).cluster_name
+    cluster_name = turn.session.get_one(Cluster, version.cluster_id).name
     name = build_file_name("bang-tieu-chi", cluster_name, str(version.year), "pdf")
     return _render_part(turn, version, 0, 0).with_files(File(name, make))
 

@@ -17,6 +17,7 @@ from models.criteria.tables import SetState
 from models.people.access import Right, get_chaired_year, may
 from models.people.queries.members import MemberUnit, member_units
 from models.people.tables import Cluster
+from models.scoring.queries.period_units import list_year_units
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions import motion as act
@@ -210,7 +211,8 @@ def remove_option(turn: Turn, motion_id: int, version: int, key: str, page: int)
 def ask_proposed_unit(turn: Turn, motion_id: int, page: int) -> Screen:
     """Ask which unit the motion proposes for an honour."""
     item = _load_draft(turn, motion_id)
-    return view.ask_proposed_unit(item, _list_members(turn, motion_id), page, turn.t)
+    units = _list_year_units(turn, _load_motion(turn, motion_id))
+    return view.ask_proposed_unit(item, units, page, turn.t)
 
 
 @on.show("agenda.honours")
@@ -218,11 +220,17 @@ def ask_proposed_honour(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Ask for which honour the unit is proposed."""
     item = _load_draft(turn, motion_id)
     motion = _load_motion(turn, motion_id)
-    members = member_units(turn.session, motion.cluster_id, turn.today)
-    name = next((unit.name for unit in members if unit.unit_id == unit_id), None)
+    name = next(
+        (unit.name for unit in _list_year_units(turn, motion) if unit.unit_id == unit_id), None
+    )
     if name is None:
         raise UnknownButton
     return view.ask_proposed_honour(item, unit_id, name, _list_honours(turn, motion), turn.t)
+
+
+def _list_year_units(turn: Turn, motion: Motion) -> list[MemberUnit]:
+    year = load_standing_session(turn, motion.session_id).year
+    return list_year_units(turn.session, motion.cluster_id, year, turn.today)
 
 
 def _list_honours(turn: Turn, motion: Motion) -> tuple[Honour, ...]:

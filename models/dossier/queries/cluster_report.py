@@ -23,7 +23,7 @@ from models.movements.queries import (
     list_unit_progress,
 )
 from models.people.access import Actor
-from models.people.queries.members import member_units, unit_names
+from models.people.queries.members import unit_names
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import EmulationYear, Office, OfficeTerm
 from models.pledges.queries.agreement import (
@@ -36,6 +36,7 @@ from models.pledges.rules.agreement import AgreementItem
 from models.pledges.tables import Agreement
 from models.practices.queries import PracticeState, list_cluster_practices
 from models.reports.queries.report import ReportState, list_unit_reports
+from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.tables import select_columns
@@ -143,7 +144,7 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
             if practice.year == half.year and practice.at <= until
         ),
         proposed,
-        _figures(session, half.cluster_id, half.year, now),
+        _figures(session, half, now),
         _before(session, half.cluster_id, half.year - 1, now),
         theme=(year.theme or "") if year else "",
         tasks=agreement.contents if agreement else (),
@@ -217,16 +218,16 @@ def _movements(session: Session, cluster_id: int, year: int) -> list[MovementSta
     ]
 
 
-def _figures(session: Session, cluster_id: int, year: int, now: datetime) -> Figures:
+def _figures(session: Session, half: Half, now: datetime) -> Figures:
+    cluster_id, year, _ = half
     today = local_date(now)
-    day = min(today, load_year_kind(session, cluster_id).last_day(year))
     agreement_id = find_current_agreement_id(session, cluster_id, year)
     signed = None
     if agreement_id is not None:
         signed = agreement_state(session, session.get_one(Agreement, agreement_id), today).signed
     proposed = list_proposals(session, cluster_id, year)
     return Figures(
-        len(member_units(session, cluster_id, day)),
+        len(list_period_units(session, plan_review(*half), today)),
         signed,
         len(_movements(session, cluster_id, year)),
         len(_meetings(session, cluster_id, year, now)),
@@ -235,7 +236,7 @@ def _figures(session: Session, cluster_id: int, year: int, now: datetime) -> Fig
 
 
 def _before(session: Session, cluster_id: int, year: int, now: datetime) -> Figures | None:
-    figures = _figures(session, cluster_id, year, now)
+    figures = _figures(session, Half(cluster_id, year, PeriodCode.YEAR_END), now)
     known = figures.signed is not None or figures.movements or figures.meetings or figures.proposals
     return figures if known else None
 

@@ -25,6 +25,7 @@ from models.people.tables import (
     speaks_in_review,
     valid_on,
 )
+from models.people.visibility import list_kept_places
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.shared.text import fold_text, sort_key
 
@@ -105,6 +106,19 @@ def member_units(session: Session, cluster_id: int, today: date) -> tuple[Member
     return tuple(
         MemberUnit(unit_id, *names[unit_id], offices.get(unit_id, frozenset())) for unit_id in units
     )
+
+
+def load_units(session: Session, unit_ids: Sequence[int], today: date) -> list[MemberUnit]:
+    """Load present or former members under that day's names, without their offices."""
+    names = unit_names(session, unit_ids, today)
+    return [MemberUnit(unit_id, *names[unit_id], frozenset()) for unit_id in unit_ids]
+
+
+def list_members_and_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
+    """List the cluster's units, and then those that have left but are still scored."""
+    members = member_units(session, cluster_id, today)
+    leavers = {place.unit_id for place in list_kept_places(session, [cluster_id], today)}
+    return [*members, *load_units(session, sorted(leavers), today)] if leavers else [*members]
 
 
 def unit_names(

@@ -60,8 +60,12 @@ def list_duties(
     def map_deadlines(calendar: YearCalendar, state: StepState) -> dict[int, datetime]:
         key = (calendar.cluster_id, calendar.year)
         if state.by_units:
-            owing = (unit_id for unit_id in calendar.units if unit_id not in state.done_by)
-            return {unit_id: due_for(state.at, joined[key[0], unit_id]) for unit_id in owing}
+            return {
+                unit_id: due_for(state.at, joined[key[0], unit_id])
+                for unit_id in calendar.units
+                if unit_id not in state.done_by
+                and joined[key[0], unit_id] <= calendar.year_kind.last_day(calendar.year)
+            }
         if state.step is YearStep.HANDOVER and key in givers:
             return {givers[key]: state.at}
         last = min(state.at, end_of_day(calendar.year_kind.last_day(calendar.year)))

@@ -8,9 +8,9 @@ from models.shared.duties import Duty, DutyKind
 
 
 def is_duty_of_scored_unit(duty: Duty) -> bool:
-    """Say whether a unit owes this because it is scored: its sheet, cross-scores, or a reply."""
+    """Say whether a unit has this because it is scored: a sheet, cross-scores, a reply, a right."""
     if duty.kind is DutyKind.ANSWER:
-        return bool(duty.about["what"] == ExchangeKind.QUESTION)
+        return duty.about["what"] == ExchangeKind.QUESTION or "optional" in duty.about
     return duty.kind in (DutyKind.SHEET, DutyKind.CROSS)
 
 

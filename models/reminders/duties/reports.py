@@ -2,15 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
+from typing import Any
 
+from sqlalchemy import Row
 from sqlmodel import Session
 
 from models.people.rules.features import Feature
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import PLANNED
+from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
+from models.shared.period_days import find_period_days
 from models.shared.tables import fetch_prepared
 from models.year.queries.calendar_state import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -47,7 +51,18 @@ def list_duties(
         if row.cluster_id == calendar.cluster_id
         and row.from_on <= local_date(state.at)
         and (*key, code, row.unit_id) not in given
+        and _is_unit_of_review(survey, calendar, code, row)
     ]
+
+
+def _is_unit_of_review(
+    survey: Survey, calendar: YearCalendar, code: PeriodCode, member: Row[Any]
+) -> bool:
+    """Say whether a review is about a member. Only one that joined after its end is looked up."""
+    if member.from_on <= find_period_days(code, calendar.year, calendar.year_kind)[1]:
+        return True
+    review = plan_review(calendar.cluster_id, calendar.year, code)
+    return member.unit_id in list_period_units(survey.session, review, local_date(survey.now))
 
 
 def find_next_duty_times(

@@ -1,7 +1,7 @@
 """Load the units' mid-year and year-end reports, with other facts about each unit's year."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
@@ -11,13 +11,14 @@ from sqlmodel import Session, col, select
 from models.movements.queries import list_cluster_movements, list_unit_progress
 from models.people import access
 from models.people.access import Actor, Right, has_right, list_own_unit_ids
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, load_units, member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Person
 from models.pledges.queries.agreement import agreement_state, find_current_agreement_id
 from models.pledges.tables import Agreement
 from models.reports.rules import PARTS, Words
 from models.reports.tables import UnitReport
+from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import NOT_CANCELLED, Period, PeriodCode, Sheet, SheetState
 from models.shared.tables import select_columns
 from models.year.queries.half_years import Half, find_dossier_sent_day
@@ -106,9 +107,11 @@ def load_reports(session: Session, me: Actor, half: Half, today: date) -> Report
 
 
 def list_unit_reports(session: Session, half: Half, today: date) -> tuple[ReportState, ...]:
-    """List every member unit's report and facts in the roster's order, without checking rights."""
+    """List the reports and facts of a review's units in the roster's order; no right is checked.
+
+    A later member is among them only if it has begun a report.
+    """
     name = session.get_one(Cluster, half.cluster_id).name
-    units = member_units(session, half.cluster_id, today)
     rows = {
         row.unit_id: (row, by)
         for row, by in session.exec(
@@ -121,7 +124,11 @@ def list_unit_reports(session: Session, half: Half, today: date) -> tuple[Report
             )
         )
     }
-    known = _known(session, half, today)
+    members = (unit.unit_id for unit in member_units(session, half.cluster_id, today))
+    reviewed = list_period_units(session, plan_review(*half), today)
+    unit_ids = list(dict.fromkeys([*reviewed, *(x for x in members if x in rows)]))
+    units = load_units(session, unit_ids, today)
+    known = _known(session, half, units, today)
     return tuple(
         _state(half, name, unit, rows.get(unit.unit_id), known[unit.unit_id]) for unit in units
     )
@@ -167,7 +174,9 @@ def list_report_periods(
 # -- other facts about each unit -------------------------------------------------------------------
 
 
-def _known(session: Session, half: Half, today: date) -> Mapping[int, UnitFacts]:
+def _known(
+    session: Session, half: Half, units: Sequence[MemberUnit], today: date
+) -> Mapping[int, UnitFacts]:
     sheets = {
         row.unit_id: row
         for row in session.execute(
@@ -186,7 +195,7 @@ def _known(session: Session, half: Half, today: date) -> Mapping[int, UnitFacts]
     signed = _signed(session, half, today)
     moving = _moving(session, half, today)
     facts_by_unit: dict[int, UnitFacts] = defaultdict(UnitFacts)
-    for unit in member_units(session, half.cluster_id, today):
+    for unit in units:
         sheet = sheets.get(unit.unit_id)
         done = sheet is not None and sheet.state is SheetState.SUBMITTED
         facts_by_unit[unit.unit_id] = UnitFacts(

@@ -6,10 +6,11 @@ from typing import NamedTuple
 from sqlalchemy import func
 from sqlmodel import Session, select
 
-from models.people.queries.members import member_units
+from models.people.queries.members import MemberUnit, load_units, member_units
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import OfficeTerm
 from models.scoring.queries.period import is_of_periods
+from models.scoring.rules.periods import usual_due
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import local_date
 from models.shared.period_days import find_last_day
@@ -31,6 +32,17 @@ def list_period_units(session: Session, period: Period | PlannedPeriod, today: d
     """
     day = min(find_membership_day(session, period), today)
     return [unit.unit_id for unit in member_units(session, period.cluster_id, day)]
+
+
+def plan_review(cluster_id: int, year: int, code: PeriodCode) -> PlannedPeriod:
+    """Describe the mid-year or year-end period, whether it has been opened or not."""
+    return PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=usual_due(code, year))
+
+
+def list_year_units(session: Session, cluster_id: int, year: int, today: date) -> list[MemberUnit]:
+    """List the units that can be proposed for a year's honours, under today's names."""
+    review = plan_review(cluster_id, year, PeriodCode.YEAR_END)
+    return load_units(session, list_period_units(session, review, today), today)
 
 
 def find_membership_day(session: Session, period: Period | PlannedPeriod) -> date:

@@ -11,9 +11,9 @@ from models.scoring.queries.period_units import (
     PlannedPeriod,
     find_joining_deadline,
     find_membership_day,
+    plan_review,
 )
 from models.scoring.queries.progress_board import list_cluster_periods
-from models.scoring.rules.periods import usual_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.year.queries.calendar_rows import load_records
@@ -72,8 +72,7 @@ def _find_unopened_review(session: Session, cluster_id: int, today: date) -> Pla
     is_scored = code in list_scored_periods(session, records, year)
     if not is_scored or find_period(session, cluster_id, year, code):
         return None
-    due_at = usual_due(code, year, records.get_year_kind(cluster_id))
-    return PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=due_at)
+    return plan_review(cluster_id, year, code)
 
 
 def _describe_period(

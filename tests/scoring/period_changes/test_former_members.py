@@ -7,6 +7,7 @@ import pytest
 from models.people.access import load_actor
 from models.people.queries.members import list_representatives
 from models.people.refusals import NotYourCluster
+from models.reminders.queries import load_snapshot
 from models.scoring import access
 from models.scoring.refusals import OwnUnit
 from models.scoring.tables import Exchange, PeriodCode, SheetState
@@ -136,7 +137,12 @@ async def test_a_leaver_submits_sees_its_result_and_objects_but_does_not_vote(ei
     await stage.later(minutes=1)
     await leaver.send("/start")
     await leaver.tap("Điểm của đơn vị")
-    assert "Hạng" in leaver.card
+    result = leaver.card
+    assert "Hạng 1/8" in result  # 30 and 60 points, against 40 and 30
+
+    await leaver.send("/start")
+    await leaver.send("điểm của tôi")
+    assert leaver.card == result
 
     await leaver.tap_data(f"objections.object:{sheet.id}:1")
     await leaver.send("Đề nghị xem lại minh chứng")
@@ -154,3 +160,58 @@ async def test_a_leaver_submits_sees_its_result_and_objects_but_does_not_vote(ei
     sitting.open(sitting.add())
     voters = {elector.unit_id for elector in stage.rows(Elector)}
     assert voters == set(cluster.ids.values()) - {sheet.unit_id}
+
+
+async def test_a_leaver_reads_its_deadline_and_criteria_but_nothing_of_the_cluster(stage):
+    await stage.head()
+    leaver = await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    cluster.open_scoring()
+    await stage.later(minutes=1)
+
+    await leaver.send("hạn nộp khi nào")
+    assert "Hạn: 23:59 ngày 15/01/2027" in leaver.card
+
+    await leaver.tap_data(f"criteria.table:{cluster.cluster_id}")
+    assert "I.2" in leaver.card
+
+    await leaver.tap_data(f"meeting.list:{cluster.cluster_id}")
+    assert "không tham gia" in leaver.card
+
+    await leaver.send("/start")
+    await leaver.send("/bieuquyet")
+    assert "nhưng không biểu quyết" in leaver.card
+    assert "mã tham gia" not in leaver.card
+
+
+async def test_the_head_names_a_leaver_to_remind_it(stage):
+    head, leaver = await stage.head(), await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    cluster.open_scoring()
+    await stage.later(minutes=1)
+
+    await head.send(f"nhắc {LEAVER} nộp bảng")
+    assert LEAVER in head.card
+    await head.tap("Gửi lời nhắc")
+    await stage.later(minutes=1)
+
+    assert "chưa nộp bảng" in leaver.texts[-1]
+
+
+@pytest.mark.in_ci
+def test_a_leaver_that_is_not_scored_is_not_reminded_to_object(flat):
+    cluster = ChangingCluster(flat)
+    way = cluster.open_scoring(date(2026, 12, 30))
+    way.submit_all()
+    cluster.change_from(date(2026, 12, 31), END, "Dự trữ")
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    move_clock(flat, date(2027, 1, 5))
+    way.close()
+    way.open()
+
+    duties = flat.do(lambda s: load_snapshot(s, cluster.cluster_id, flat.clock())).duties
+    reminded = {duty.unit_id for duty in duties if duty.thing == f"object:{way.period_id}"}
+
+    assert (cluster.find(LEAVER) in reminded, cluster.find("Dự trữ") in reminded) == (True, False)

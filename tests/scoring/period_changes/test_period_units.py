@@ -6,10 +6,13 @@ import pytest
 from sqlmodel import col, delete, update
 
 from models.people.tables import Membership, OfficeTerm
+from models.reports.queries.report import list_unit_reports
 from models.scoring.actions.membership import align_sheets
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.tables import PeriodCode, Sheet, SheetState
 from models.shared.dates import end_of_day
+from models.voting.rules.motion import MotionKind
+from models.year.queries.half_years import Half
 from tests.people.units_helpers import ADD, END, MERGE
 from tests.scoring.period_changes.january_helpers import (
     LEAVER,
@@ -18,6 +21,7 @@ from tests.scoring.period_changes.january_helpers import (
     ChangingCluster,
     move_clock,
 )
+from tests.voting.sessions import SessionDriver
 
 JULY = date(2026, 7, 1)
 
@@ -114,6 +118,48 @@ def test_a_period_of_an_earlier_release_loses_no_sheet_and_gains_the_leavers(fla
     align(cluster)
 
     assert cluster.list_scored(way) == set(cluster.ids.values())
+
+
+def test_the_years_reports_are_those_of_its_units(flat):
+    cluster = ChangingCluster(flat)
+    of_the_year = list(cluster.ids.values())
+    cluster.change_from(NEW_YEAR, MERGE, LEAVER, "Dự trữ", name=NEWCOMER)
+    year_end = Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END)
+
+    reports = flat.do(lambda session: list_unit_reports(session, year_end, date(2027, 1, 5)))
+
+    assert [report.unit_id for report in reports] == of_the_year
+
+
+def test_a_later_member_owes_no_registration_for_the_year_before(flat):
+    cluster = ChangingCluster(flat)
+    move_clock(flat, date(2026, 1, 5))
+    cluster.in_force()
+    cluster.change_from(date(2026, 12, 31), ADD, name="Sở Cũ")
+    cluster.change_from(NEW_YEAR, ADD, name=NEWCOMER)
+    move_clock(flat, date(2027, 1, 5))
+
+    def owes(name):
+        return "step:2026:registration" in {
+            x.thing for x in cluster.list_duties(cluster.find(name))
+        }
+
+    assert (owes("Sở Cũ"), owes(NEWCOMER)) == (True, False)
+
+
+async def test_only_the_years_units_can_be_proposed_for_its_honours(stage):
+    head = await stage.head()
+    cluster = ChangingCluster(stage)
+    cluster.change_from(NEW_YEAR, MERGE, LEAVER, "Dự trữ", name=NEWCOMER)
+    sitting = SessionDriver(stage)
+    motion_id = sitting.add(MotionKind.HONOUR)
+    move_clock(stage, date(2027, 1, 5))
+
+    await head.tap_data(f"agenda.honours:{motion_id}:{cluster.find(LEAVER)}")
+    assert LEAVER in head.card
+
+    await head.tap_data(f"agenda.honours:{motion_id}:{cluster.find(NEWCOMER)}")
+    assert NEWCOMER not in head.card
 
 
 async def begin_change(stage, *labels):

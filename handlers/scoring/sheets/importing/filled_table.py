@@ -20,9 +20,12 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable
-from models.people.queries.members import MemberUnit, list_year_heads, member_units, unit_names
+from models.people.queries.members import (
+    MemberUnit,
+    list_members_and_leavers,
+    list_year_heads,
+)
 from models.people.tables import Cluster
-from models.people.visibility import list_kept_places
 from models.scoring.queries.sheets.preview import preview_points
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import NotOurWorkbook
@@ -94,13 +97,7 @@ def list_named_units(
     """List the units whose sheet the uploaded table may be, by its heading, name and caption."""
     upload = turn.require_upload()
     session = turn.session
-    members = [unit.unit_id for unit in member_units(session, cluster_id, turn.today)]
-    leavers = [place.unit_id for place in list_kept_places(session, [cluster_id], turn.today)]
-    names = unit_names(session, [*members, *leavers], turn.today)
-    units = [
-        MemberUnit(unit_id, *names[unit_id], frozenset())
-        for unit_id in dict.fromkeys([*members, *leavers])
-    ]
+    units = list_members_and_leavers(session, cluster_id, turn.today)
     owners = list_file_owners(
         read_heading(filled),
         [upload.name, upload.caption],

@@ -63,7 +63,7 @@ def list_confirming_units(
     session: Session, period: Period, asker: Actor, unit_id: int | None, today: date
 ) -> list[MemberUnit]:
     """List the second offices of a new request; `unit_id` is the unit whose points it changes."""
-    own = list_own_unit_ids(asker, period.cluster_id)
+    own = list_own_unit_ids(asker.for_period(period.id), period.cluster_id)
     return list_second_offices(
         session, period.cluster_id, own, today, is_about_own_points=unit_id in own
     )
