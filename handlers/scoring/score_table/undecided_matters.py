@@ -5,7 +5,6 @@ from markupsafe import Markup
 from handlers.formatting import office_name
 from handlers.screen import NO_WORDS
 from handlers.turn import Turn
-from models.elections.queries.election import OFFICE_OF
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.tables import Period, PeriodCode
 from models.voting.queries.due_decisions import load_period_review
@@ -22,8 +21,8 @@ def warn_of_undecided_matters(turn: Turn, period: Period, *, with_offices: bool 
     names = [strip_honour_prefix(t.pick(honour.vi, honour.en)) for honour in honours]
     if with_offices:
         review = load_period_review(turn.session, period, turn.now)
-        for kind in list_undecided_offices(turn.session, review):
-            office = office_name(OFFICE_OF[kind], review.cluster.kind, t)
+        for vacant in list_undecided_offices(turn.session, review):
+            office = office_name(vacant, review.cluster.kind, t)
             election = t(
                 "Election of the %(office)s for %(year)s", office=office, year=period.year + 1
             )

@@ -5,12 +5,13 @@ from collections import Counter
 from sqlmodel import Session
 
 from models.criteria.rules.settings import Honour
+from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_list import identify_honour, list_honour_motions
 from models.honours.queries.honours import GONE, find_proposal_basis, list_proposals
+from models.people.tables import Office
 from models.voting.queries.conferences.programme import list_motions
 from models.voting.queries.due_decisions import ReviewState, list_vacant_offices
 from models.voting.queries.void_votes import has_asked_units
-from models.voting.rules.motion import MotionKind
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState
 
@@ -38,11 +39,11 @@ def _is_inconclusive(motion: Motion) -> bool:
     return motion.state is not MotionState.CLOSED or read_count(motion.result).seats_left > 0
 
 
-def list_undecided_offices(session: Session, review: ReviewState) -> list[MotionKind]:
-    """List the elections that were held in a review's year, and have left their office vacant."""
+def list_undecided_offices(session: Session, review: ReviewState) -> list[Office]:
+    """List the offices that an election in a review's year has left vacant."""
     motions = list_motions(session, cluster_id=review.cluster.id, year=review.year)
     return [
-        kind
+        OFFICE_OF[kind]
         for kind in list_vacant_offices(session, review)
         if any(motion.kind is kind and has_asked_units(session, motion) for motion in motions)
     ]
