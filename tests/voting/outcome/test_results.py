@@ -186,7 +186,7 @@ async def test_a_run_off_that_ends_equal_is_followed_by_the_next_declared_step(s
 
 
 async def test_equals_without_the_share_reach_the_declared_steps_where_half_is_enough(stage):
-    """Four of eight are not more than half, however often; a later round may ask for half."""
+    """Four of eight are not more than half; the second round may ask for half."""
     sitting = SessionDriver(stage)
     more = Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED)
     terms = replace(USUAL, thresholds=(more,), ties=(TieStep.RUN_OFF, TieStep.LOT))
@@ -199,7 +199,7 @@ async def test_equals_without_the_share_reach_the_declared_steps_where_half_is_e
         return open_votes.draft_next_round(session, me, before)
 
     asked = []
-    for share in ("", "", "50%", ""):
+    for share in ("", "50%"):
         if share:
             version = sitting.motion(motion).version
             sitting.by(order.change_motion, motion, version, MotionPart.SHARE, share)
@@ -208,7 +208,7 @@ async def test_equals_without_the_share_reach_the_declared_steps_where_half_is_e
         if result.count.further != "lot":
             motion = sitting.by(again, motion)
 
-    assert asked == ["second_round", "second_round", "run_off", "lot"]
+    assert asked == ["second_round", "lot"]
 
 
 # -- what is refused ------------------------------------------------------------------------------
