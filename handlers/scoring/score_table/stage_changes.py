@@ -22,6 +22,7 @@ from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
 from handlers.scoring.score_table.ranking import show_table
+from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -144,7 +145,10 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
         )
     elif period.stage is Stage.LOCKED and not state.approval.needs_vote:
         elections = list_elections_to_record(turn.session, turn.me, period, turn.now)
-        question = view.confirm_publishing(state, turn.t, records_terms=bool(elections))
+        undecided = warn_of_undecided_matters(turn, period)
+        question = view.confirm_publishing(
+            state, turn.t, records_terms=bool(elections), undecided=undecided
+        )
     else:
         return show_table(turn, period_id)
     if pending is None:

@@ -240,11 +240,14 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
     return compose(layout, rows, route=pack("agreeing.next", period_id), is_dialog=True)
 
 
-def confirm_publishing(state: ScoreTable, t: Translator, *, records_terms: bool = False) -> Screen:
-    """Ask before the result is published."""
+def confirm_publishing(
+    state: ScoreTable, t: Translator, *, records_terms: bool = False, undecided: str = ""
+) -> Screen:
+    """Ask before the result is published; `undecided` names the matters that have no winner."""
     period = state.period
     body = join_lines(
         t("All units will be notified that the result is final."),
+        undecided,
         records_terms and t("The terms of the elected units are recorded with it."),
     )
     rows = (

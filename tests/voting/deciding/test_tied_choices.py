@@ -75,7 +75,7 @@ async def test_under_the_clusters_majority_it_ends_without_a_winner(stage):
 
     await order_vote(head, "Bầu")
     assert "Giới thiệu đơn vị nào" in head.card
-    for route in ("decide.publishing:1",):
+    for route in ("decide.publishing:1", "agreeing.next:1"):
         await head.tap_data(route)
         assert "chưa có kết quả: Bầu Cụm trưởng năm 2027" in head.card
     assert [motion.round for motion in stage.rows(Motion)] == [1, 1, 2]
