@@ -237,6 +237,14 @@ class Screen:
         notices = join_paragraphs(notice, self.notice)
         return replace(self, text=text, secret_version=secret, toast=toast, notice=notices)
 
+    def extend_notice(self, sentence: Markup) -> "Screen":
+        """Return a copy with a sentence below its notice, which keeps its tone."""
+        own = self.notice.removesuffix(self.drawn_notice).strip()
+        if not own:
+            return self.with_notice(sentence)
+        notice = join_paragraphs(own, sentence, self.drawn_notice)
+        return replace(self, notice=notice, text=self.text.replace(self.notice, notice, 1))
+
     def with_files(self, *files: File) -> "Screen":
         """Return a copy that is shown after these files have been sent."""
         return replace(self, files=(*self.files, *files))

@@ -17,7 +17,6 @@ from bot.zalo.keywords import read_answer
 from bot.zalo.meeting_questions import ask_next_question, name_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
 from bot.zalo.stored_prompt import Prompt
-from handlers.intents.conversation_keys import REMINDER
 from handlers.route import pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
@@ -34,8 +33,6 @@ from models.voting.rules.motion import NO, Method, VotingForm
 
 _LONGEST = 120
 """A longer text is not about a vote merely because it has a code in it."""
-_WAYS_TO_BALLOT = ("ballot.show", "ballot.list")
-"""A reply that offers one of these would cost her a message to see the codes again."""
 _GUESSES = ("ask.offer", "results.")
 """Where agreeing words lead if they are taken for a request."""
 
@@ -110,14 +107,10 @@ class BallotReply:
         return self._offer_hearing(reply, ballot, [NO], reason)
 
     def _remind_of_vote(self, ballot: CodedBallot, reply: Screen) -> Screen:
-        """Say above another reply what stands; in doubt, repeat the question with its codes."""
+        """Add to another reply what stands; in doubt, repeat the question with its codes."""
         if not ballot.line.voted:
-            is_receipt = REMINDER in reply.kept or reply.notice_tone.confirms
-            if is_receipt and reply.route == self._card.route:
-                return reply.with_notice(ballot.ask_again())
-            is_offer = reply.route.startswith(("ballot.", "ask."))
-            if is_offer and any(button.to.startswith(_WAYS_TO_BALLOT) for button in reply.buttons):
-                return self._ask_again(ballot)
+            if reply.route == self._card.route:
+                return reply.extend_notice(ballot.ask_again())
             if reply.route.startswith("ask.offer"):  # a guess at what she wants is no answer
                 return reply.with_notice(ballot.ask_again())
         return reply.with_notice(ballot.point_to_codes())
