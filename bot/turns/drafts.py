@@ -31,7 +31,8 @@ class Drafts:
         self._saved = {
             draft["key"]: draft
             for draft in card.drafts or ()
-            if draft["person"] == card.person_id  # the chat may have been somebody else's
+            if "key" in draft  # the others are those of `waiting_inputs.py`
+            and draft["person"] == card.person_id  # the chat may have been somebody else's
             and turn.today - date.fromisoformat(draft["on"]) <= KEPT_FOR
         }
         shown = identify_draft(card.route, card.kept)
@@ -56,7 +57,8 @@ class Drafts:
                 "person": self._card.person_id,
                 "on": self.turn.today.isoformat(),
             }
-        drafts = list(self._saved.values())[-DRAFTS_AT_MOST:] or None
+        others = [draft for draft in self._card.drafts or () if "key" not in draft]
+        drafts = [*list(self._saved.values())[-DRAFTS_AT_MOST:], *others] or None
         if drafts != self._card.drafts:
             self._card.drafts = drafts
             if self.turn.by_page:

@@ -9,7 +9,7 @@ from markupsafe import Markup
 from bot.channel import LARGEST_FILE
 from bot.sending.cards import is_current_message
 from bot.sending.screen_json import restore_buttons
-from bot.turns import quotes
+from bot.turns import quotes, waiting_inputs
 from bot.turns.captions import direct_by_caption
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
@@ -22,7 +22,7 @@ from handlers.home.groups import telegram_group
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.conversation import interpret_text, is_text_doubtful
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, hide_conversation
-from handlers.intents.current_screen import Reply, TypingPlace, keep_unsaved_answers
+from handlers.intents.current_screen import HOME, Reply, TypingPlace
 from handlers.intents.disputed_proposals import mark_disputed_proposal
 from handlers.intents.fields.read_back import mark_as_guessed
 from handlers.intents.fields.unconfirmed_text import (
@@ -46,7 +46,7 @@ from handlers.routing_tables import (
     IDEMPOTENT_ACTS,
     ROUTES,
 )
-from handlers.scoring.sheets.attachments import file_targets, unassigned_files
+from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
 from handlers.scoring.sheets.importing.unexpected_criteria import may_send_criteria
@@ -122,6 +122,8 @@ def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
         return replace(result, screen=heed_correction(turn, event, card, result.screen))
     if event.kind == "command" and (result := _handle_command_as_request(turn, event, card)):
         return result
+    if event.kind == "tap":
+        turn = _prepare_press(turn, event, card)
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
     drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
@@ -130,13 +132,23 @@ def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     return replace(result, screen=screen)
 
 
+def _prepare_press(turn: Turn, event: Event, card: Card) -> Turn:
+    """Return the turn with the input to which a button leads back. Raises InputWaits."""
+    if is_current_message(card, event.message_id):
+        waiting_inputs.end_input_by_press(turn, card, event.text)
+    if get_route_name(event.text) not in ROUTES:
+        waiting_inputs.check_nothing_waits(turn, card, event.text)
+    resumed = waiting_inputs.find_resumed_input(turn, card, event.text)
+    return turn if resumed is None else replace(turn, kept=resumed)
+
+
 def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> HandlerResult:
     if event.kind == "tap":
         return _handle_tap(turn, event, card)
     if event.kind == "added":
         return HandlerResult(telegram_group.show_group_status(turn), below=True)
     if event.kind == "command":
-        return _handle_command(turn, event, card)
+        return _handle_command(turn, event)
     if event.kind == "file":
         return _handle_file(turn, event, card)
     if event.kind == "filled":
@@ -168,6 +180,8 @@ def heed_correction(turn: Turn, event: Event, card: Card, screen: Screen) -> Scr
     """Stop urging the card's proposal if a text has failed to correct it."""
     if event.kind != "text" or not screen.notice or is_encrypted(card.screen):
         return screen
+    if get_route_name(screen.route) != get_route_name(card.route):
+        return screen  # a new proposal, though the item may have offered the same answer
     return mark_disputed_proposal(turn, event.text, restore_buttons(card.screen), screen)
 
 
@@ -206,14 +220,12 @@ def _is_still_offered(event: Event, card: Card) -> bool:
     return is_shown and get_route_name(event.text) == "join.accept"
 
 
-def _handle_command(turn: Turn, event: Event, card: Card) -> HandlerResult:
+def _handle_command(turn: Turn, event: Event) -> HandlerResult:
     if not event.private:
         status = telegram_group.show_group_status(turn)
         return HandlerResult(replace(status, thread=event.thread), below=True)
     name = event.command if _has_handler(event) else "start"  # a stranger or a code can only join
-    screen = COMMANDS[name](replace(turn, text=event.text))
-    place = _describe_place(turn, event, card)
-    return HandlerResult(keep_unsaved_answers(turn, place, screen.route) or screen, below=True)
+    return HandlerResult(COMMANDS[name](replace(turn, text=event.text)), below=True)
 
 
 def _has_handler(event: Event) -> bool:
@@ -303,6 +315,8 @@ def _open_screen(
     route = target if isinstance(target, str) else target.link.to
     if unpack(route)[0] not in ROUTES:
         raise UnknownButton
+    if isinstance(target, str) and target != HOME:  # a button's own words
+        waiting_inputs.end_input_by_press(turn, card, route)
     screen = open_typed_route(turn, event, card, route)
     if isinstance(target, ScreenOpening):
         if target.is_only_offered(screen):
@@ -317,12 +331,9 @@ def _open_screen(
 
 
 def open_typed_route(turn: Turn, event: Event, card: Card, route: str) -> Screen:
-    """Show the screen that a text asks for, as a press would if the card has a button to it."""
-    screen = handle_event(turn, replace(event, kind="tap", text=route), card).screen
-    place = _describe_place(turn, event, card)
-    if any(button.to == route for button in place.buttons):
-        return screen
-    return keep_unsaved_answers(turn, place, screen.route) or screen
+    """Show the screen that a text asks for, as a press on an old message would."""
+    press = replace(event, kind="tap", text=route, message_id=-1)
+    return handle_event(turn, press, card).screen
 
 
 def _get_screen(event: Event, card: Card) -> StoredScreen:
@@ -356,6 +367,7 @@ def _handle_text(turn: Turn, event: Event, card: Card) -> HandlerResult:
     is_doubtful = event.is_forwarded or is_text_doubtful(in_conversation, card.asks)
     typed = replace(typed, text=join_pending_text(in_conversation, card.asks))
     screen = submit_text(typed, card.route, card.asks, is_doubtful=is_doubtful)
+    waiting_inputs.end_input_by_field(turn, card, screen)
     return HandlerResult(heed_correction(turn, event, card, screen), below=False, taken=True)
 
 
@@ -424,9 +436,7 @@ def _pass_upload(turn: Turn, name: str, card: Card) -> Screen:
 
     if name == WORKBOOK_HANDLER and not turn.args:
         return workbook.import_unexpected_workbook(turn, card.topic)
-    screen = FILES[name](turn)
-    has_own_item = name in ("evidence.take", "explaining.take")
-    return unassigned_files.recall_waiting_files(turn, screen) if has_own_item else screen
+    return FILES[name](turn)
 
 
 def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[str, tuple[str, ...]]:

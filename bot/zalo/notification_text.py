@@ -39,6 +39,7 @@ from bot.zalo.question_codes import (
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
+from handlers.on import HOLDING
 from handlers.reminders.letters import find_letter_link
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
@@ -66,8 +67,6 @@ _CALLS = (
     "consultation",
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
-_PROPOSALS = ("ask.command", "sheet.propose")
-"""These read back what she has typed, which would be lost with them."""
 _RESTING = (allowed_routes.HOME, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
 
@@ -313,7 +312,8 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
     is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
     is_confirming = before.find_act() and not is_resting
     asks_nothing = all(map(_asks_nothing, news))
-    if (is_confirming and card.asks) or card.route.startswith(_PROPOSALS):
+    reads_back = card.route.startswith("ask.command") or get_route_name(card.route) in HOLDING
+    if (is_confirming and card.asks) or reads_back:
         return True
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
         is_fetching = not card.route.startswith("sheet.") and _is_recent(card, now, FETCHING_PAPER)

@@ -13,6 +13,7 @@ from bot.sending.cards import CardDelivery, store_and_claim_card
 from bot.sending.screen_json import checksum_screen, serialize_screen
 from bot.turns.captions import direct_by_caption
 from bot.turns.events import Event
+from bot.turns.input_guard import guard_unsaved_input
 from bot.turns.outcome import Effects
 from bot.turns.repeated_texts import (
     READINGS,
@@ -20,7 +21,7 @@ from bot.turns.repeated_texts import (
     note_leading_text,
     refuse_repeated_text,
 )
-from bot.turns.routing import handle_event, render_card_route
+from bot.turns.routing import HandlerResult, handle_event, render_card_route
 from bot.zalo import allowed_routes, dialogs, verbs
 from bot.zalo.advertised_words import serve_advertised_word
 from bot.zalo.ballot_replies import BallotReply
@@ -120,6 +121,18 @@ def handle_message(
     turn: Turn, event: Event, card: Card, reading: timedelta = timedelta()
 ) -> Screen:
     """Return the screen that a message leads to. Raises what `handle_event` raises."""
+
+    def serve() -> HandlerResult:
+        return HandlerResult(_serve_message(turn, event, card, reading), below=True)
+
+    screen = guard_unsaved_input(turn, event, card, serve).screen
+    is_own_text = event.kind == "text" and not (event.from_group or event.withheld)
+    if not is_own_text or fold_text(event.text) in WORDS:
+        return screen
+    return note_leading_text(turn, event.text, card, screen)
+
+
+def _serve_message(turn: Turn, event: Event, card: Card, reading: timedelta) -> Screen:
     prompt = forget_old_exchanges(Prompt.from_stored(card.screen), turn.now)
     if screen := _decline_message(turn, event, card):
         return screen
@@ -128,8 +141,7 @@ def handle_message(
     elif route := event.kind == "text" and WORDS.get(fold_text(event.text)):
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
-        screen = _serve_text(turn, event, card, prompt, reading * READINGS)
-        return note_leading_text(turn, event.text, card, screen)
+        return _serve_text(turn, event, card, prompt, reading * READINGS)
     elif event.kind == "text" and turn.is_seated:
         ballot = BallotReply(turn, event, card).answer_group_message()
         return ballot or handle_event(turn, event, card).screen

@@ -19,13 +19,13 @@ from handlers.intents.reply_view import (
     explain_control_words,
 )
 from handlers.intents.request import extract_meaningful_words
+from handlers.on import CONCLUDING, HOLDING
 from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets.part import postpone_item, read_field_numbers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
 HOME = "home.show"
-_PROPOSING = ("sheet.propose", "sheet.doubt", "sheet.again", "sheet.numbers")
 _VOTING = ("ballot.tap", "ballot.pick", "ballot.toggle", "ballot.rank", "ballot.cast")
 
 Reply = str | ScreenOpening | Screen
@@ -84,9 +84,9 @@ class TypingPlace:
         return self.is_at_sheet and any(unpack(self.asks)[1][1:2])
 
     @property
-    def proposes_answer(self) -> bool:
-        """Whether answers to items of the own sheet have been read back, and are not saved."""
-        return self.route.startswith(_PROPOSING)
+    def awaits_confirmation(self) -> bool:
+        """Whether its route has declared that it reads back unsaved input."""
+        return get_route_name(self.route) in HOLDING
 
     @property
     def exchange(self) -> LastQuestion:
@@ -134,20 +134,6 @@ def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
     return screen.with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
 
 
-def keep_unsaved_answers(turn: Turn, place: TypingPlace, route: str) -> Screen | None:
-    """Ask about the answers on screen, if a route would offer to submit the sheet without them."""
-    if place.proposes_answer and get_route_name(route) == "sheet.check":
-        return ask_to_settle_answer(turn, place)
-    return None
-
-
-def ask_to_settle_answer(turn: Turn, place: TypingPlace) -> Screen:
-    """Keep an unconfirmed answer on screen, in place of a step that would lose it."""
-    # Of a screen that is only redrawn, Zalo would send the notice without the choices.
-    proposal = replace(place.redraw(), is_redrawn=False, below=True)
-    return proposal.with_notice(turn.t("Nothing was saved. Please settle this answer first."))
-
-
 def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:
     """Return the route of the one button whose label is these words; else an empty one."""
     routes = {
@@ -158,11 +144,12 @@ def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:
     return routes.pop() if len(routes) == 1 and not "".join(words).isdecimal() else ""
 
 
-def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Screen:
+def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Screen | ScreenOpening:
     """Reply above a screen that stays as it is."""
     answered = requests[0].offers[0].to if requests[0].is_sure else ""
-    if question := keep_unsaved_answers(turn, place, answered):
-        return question
+    if place.awaits_confirmation and get_route_name(answered) in CONCLUDING:
+        # A button to it would only lead to the request to settle the input first.
+        return ScreenOpening(requests[0].offers[0], is_explicit=True)
 
     screen = place.redraw()
     for request in reversed(requests):

@@ -72,7 +72,9 @@ def _propose_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | None:
     What she has typed and not yet confirmed keeps the word, since it would otherwise be lost.
     """
     choice = read_yes_or_no(turn.text)
-    is_confirming = place.holds_input or place.proposes_answer or {COMMAND, PROPOSAL} & {*turn.kept}
+    is_confirming = (
+        place.holds_input or place.awaits_confirmation or {COMMAND, PROPOSAL} & {*turn.kept}
+    )
     if choice is None or is_confirming:
         return None
     if turn.by_page and is_last_letter_unseen(turn.session, turn.chat_id):

@@ -17,6 +17,7 @@ from handlers.scoring.typed_points import Subject, check_reason, load_ruling
 from handlers.scoring.typed_points_view import lay_out_proposal, store_ruling
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, Work
 from models.scoring.rules.appraiser_replies import names_points, only_agrees, only_keeps
 from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
@@ -88,6 +89,19 @@ def load_confirmed_rulings(turn: Turn, shown: int, version: int, stamp: str) -> 
     if rulings.stamp != stamp or not rulings.rows:
         raise StaleCard
     return rulings
+
+
+def describe_rulings(
+    turn: Turn, sheet: ScoredSheet, shown: int, version: int | None, work: Work
+) -> UnsavedInput:
+    """Describe the points that the screen proposes, or the reason that waits for its points."""
+    numbers = sorted({*load_rulings(turn, shown, version).rows, shown})
+    codes = to_plain_text(", ".join(sheet.judge(number).item.code for number in numbers))
+    return UnsavedInput(
+        name=turn.t("the points for %(codes)s of %(unit)s", codes=codes, unit=sheet.unit_name),
+        parts={f"{work}:{sheet.key}:{number}": sheet.get_version(number) for number in numbers},
+        work=work,
+    )
 
 
 def _drop_rejected(pending: RulingList, text: str, subjects: Sequence[Subject]) -> RulingList:

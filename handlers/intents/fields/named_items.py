@@ -20,6 +20,7 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply
 from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress
+from handlers.intents.withdrawals import TAKES_BACK
 from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
@@ -71,7 +72,6 @@ _ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
 """“em ạ” without its diacritic, and the stars of “3 sao”."""
 _DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)")
 _PLAIN_POINTS = re.compile(r"(?:duoc |dat |cham )?[0-9]+(?:,[0-9]{1,2})?(?: diem)?")
-_TAKES_BACK = "^không|^sai|nhầm"
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
 
@@ -88,7 +88,7 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
         return None
     if _is_lone_answer(place, turn.text) or (sheet := _find_open_sheet(turn, place)) is None:
         return None
-    pending = _load_pending(turn, place, is_rejected=bool(amendment or sentence.find(_TAKES_BACK)))
+    pending = _load_pending(turn, place, is_rejected=bool(amendment or sentence.find(TAKES_BACK)))
     if not amendment and (order := read_sheet_order(turn.text)):
         adds_rest = order is SheetOrder.ALL_MET and pending.figures
         return _propose(turn, place, sheet, pending, [], has_rest=True) if adds_rest else None

@@ -3,7 +3,7 @@
 The first three only press a button that is on screen, so they claim nothing that was not shown.
 """
 
-from handlers.intents.current_screen import Reply, TypingPlace, ask_to_settle_answer
+from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
@@ -95,12 +95,6 @@ def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPres
     return place.redraw().with_notice(turn.t("There is nothing to undo."))
 
 
-def _find_unconfirmed_code(place: TypingPlace, sheet: SheetView) -> str:
-    """Return the code of the item whose typed answer waits to be confirmed; else nothing."""
-    item = sheet.loaded.item_by_number(place.exchange.item)
-    return item.code if item and place.proposes_answer else ""
-
-
 def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "") -> Reply:
     """Open the list of what “the rest” would be, in a `part` or from the item on screen."""
     t = turn.t
@@ -109,9 +103,6 @@ def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "
     if sheet.status.editable and not sheet.allows_parts:
         raise ItemByItemRequired
     claims = list_claims(sheet, states)
-    if _find_unconfirmed_code(place, sheet) in (claim.code for claim in claims):
-        return ask_to_settle_answer(turn, place)
-
     pages = [find_page(sheet, claim.code) for claim in claims]
     own = find_page(sheet, here.code) if here else None
     if not pages or (own and own not in pages):

@@ -21,6 +21,7 @@ from handlers.scoring.layouts import keep_to_notice
 from handlers.scoring.period_changes.common import fit_deadline_to_schedule
 from handlers.scoring.proposed_rulings import (
     ScoredSheet,
+    describe_rulings,
     join_rulings,
     load_confirmed_rulings,
     load_rulings,
@@ -41,6 +42,7 @@ from handlers.scoring.typed_points_view import (
 )
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may
 from models.scoring.access import require_sheet_to_judge
@@ -297,7 +299,16 @@ def _render_proposal(
     )
 
 
-@on.show("appraisal.why")
+def _describe_points(
+    turn: Turn, sheet_id: int, number: int, version: int | None = None
+) -> UnsavedInput | None:
+    appraisal = _load_appraisal(turn, sheet_id)
+    if not view.can_appraise(appraisal):
+        return None
+    return describe_rulings(turn, _describe_sheet(appraisal), number, version, Work.APPRAISAL)
+
+
+@on.show("appraisal.why", holds=_describe_points)
 def show_proposed_points(
     turn: Turn, sheet_id: int, number: int, version: int | None = None
 ) -> Screen:
@@ -352,7 +363,7 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     return replace(screen, unasked=True)
 
 
-@on.act("appraisal.rest")
+@on.act("appraisal.rest", concludes=Work.APPRAISAL)
 def agree_with_rest(turn: Turn, sheet_id: int, part: int, item_count: int) -> Screen:
     """Agree with the waiting items of a part (from 1) or, with 0, of the sheet.
 
@@ -376,7 +387,7 @@ def _say_sheet_changed(turn: Turn, appraisal: AppraisalView) -> Screen:
     return _render_sheet(turn, appraisal).with_notice(notice)
 
 
-@on.act("appraisal.accept", word=Word.ACCEPT)
+@on.act("appraisal.accept", word=Word.ACCEPT, concludes=Work.APPRAISAL)
 def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) -> Screen:
     """Recognise the waiting items as declared, tell the unit, and show the next sheet that waits.
 
@@ -409,7 +420,7 @@ def send_result(turn: Turn, sheet_id: int) -> bool:
     return act.send_appraisal(turn.session, turn.me, sheet_id, turn.now, until)
 
 
-@on.act("appraisal.tell")
+@on.act("appraisal.tell", concludes=Work.APPRAISAL)
 def notify_unit(turn: Turn, sheet_id: int) -> Screen:
     """Send the result of the appraisal to the unit, and say whether it goes out."""
     is_new = send_result(turn, sheet_id)

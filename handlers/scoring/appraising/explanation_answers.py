@@ -16,6 +16,7 @@ from handlers.scoring.typed_points import (
 )
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
 from models.scoring.actions.appraisal import parse_recognition
 from models.scoring.queries.appraisal import (
@@ -54,7 +55,7 @@ def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
     return _render_answer(turn, exchange, ruling)
 
 
-@on.show("appraisal.granting")
+@on.show("appraisal.granting", holds=describe_kept_text("typed", "why"))
 def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again; the explanation if there is none."""
     return _render_answer(turn, load_exchange(turn, exchange_id), load_ruling(turn))

@@ -12,6 +12,7 @@ from handlers.scoring.appraising import explanations_view as view
 from handlers.scoring.sheets.attachments.evidence import convert_upload
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
 from models.scoring.queries.appraisal import (
     AppraisalView,
@@ -48,7 +49,7 @@ def read_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
     return _preview_explanation(turn, sheet_id, number, many_lines(turn.text))
 
 
-@on.show("explaining.sure")
+@on.show("explaining.sure", holds=describe_kept_text("said"))
 def confirm_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the unsent explanation again, or the item once it is sent."""
     return _preview_explanation(turn, sheet_id, number, turn.kept_text("said"))

@@ -11,6 +11,7 @@ from handlers.scoring.cross_scoring import cross_view as view
 from handlers.scoring.period_changes.common import read_period_state
 from handlers.scoring.proposed_rulings import (
     ScoredSheet,
+    describe_rulings,
     join_rulings,
     load_confirmed_rulings,
     load_rulings,
@@ -31,6 +32,7 @@ from handlers.scoring.typed_points_view import (
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, Work
 from models.people.queries.members import unit_names
 from models.scoring import access
 from models.scoring.access import require_own_cross_task
@@ -186,7 +188,16 @@ def _render_proposal(
     return view.propose_points(task, item, ruling, version, turn.t, needs_comment=is_far)
 
 
-@on.show("cross.why")
+def _describe_points(
+    turn: Turn, task_id: int, number: int, version: int | None = None
+) -> UnsavedInput | None:
+    task = _load_task(turn, task_id)
+    if not task.editable:
+        return None
+    return describe_rulings(turn, _describe_sheet(task), number, version, Work.CROSS_SCORES)
+
+
+@on.show("cross.why", holds=_describe_points)
 def show_proposed_points(
     turn: Turn, task_id: int, number: int, version: int | None = None
 ) -> Screen:
@@ -239,7 +250,7 @@ def confirm_accept_remaining_items(turn: Turn, task_id: int) -> Screen:
     return view.confirm_accept_remaining_items(task, turn.t)
 
 
-@on.act("cross.rest")
+@on.act("cross.rest", concludes=Work.CROSS_SCORES)
 def agree_with_rest(turn: Turn, task_id: int, item_count: int) -> Screen:
     """Give the unscored items their declared points; ask again if their number has changed."""
     if len(_load_task(turn, task_id).missing) != item_count:
@@ -250,7 +261,7 @@ def agree_with_rest(turn: Turn, task_id: int, item_count: int) -> Screen:
     return show_cross_scoring_task(turn, task_id).with_notice(notice)
 
 
-@on.act("cross.submit")
+@on.act("cross.submit", concludes=Work.CROSS_SCORES)
 def submit_scores(turn: Turn, task_id: int, seal: int) -> Screen:
     """Submit the scores that were on screen; if `seal` shows a change since, show them again."""
     task = _load_task(turn, task_id)

@@ -20,6 +20,7 @@ from handlers.scoring.sheets.submitting import submission_view
 from handlers.scoring.sheets.submitting.receipt_view import warn_of_papers
 from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.people.queries.members import list_review_speakers
 from models.reports.queries.papers import list_papers
 from models.scoring import access
@@ -126,7 +127,7 @@ def read_return_reason(turn: Turn, sheet_id: int) -> Screen:
     return _preview_return(turn, sheet_id, checked_reason(turn.text))
 
 
-@on.show("board.reasoned")
+@on.show("board.reasoned", holds=describe_kept_text("why"))
 def confirm_return(turn: Turn, sheet_id: int) -> Screen:
     """Show the confirmation again, with the reason that was typed."""
     return _preview_return(turn, sheet_id, turn.kept_text("why"))

@@ -21,6 +21,7 @@ from handlers.scoring.typed_points import (
 from handlers.scoring.typed_points_view import say_unchanged
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.honours.queries.proposed import voted_honours
@@ -212,7 +213,7 @@ def read_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = F
     return preview_ruling(turn, sheet_id, number, ruling, for_vote=for_vote)
 
 
-@on.show("agreeing.correcting", "objections.rechanged")
+@on.show("agreeing.correcting", "objections.rechanged", holds=describe_kept_text("typed", "why"))
 def preview_request(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
     """Show the unsaved change again."""
     return preview_ruling(turn, sheet_id, number, load_ruling(turn), for_vote=for_vote)

@@ -19,6 +19,7 @@ from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
@@ -71,7 +72,7 @@ def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     return confirm_objection(replace(turn, kept={"said": text, "typed": typed}), sheet_id, number)
 
 
-@on.show("objections.resaid")
+@on.show("objections.resaid", holds=describe_kept_text("said"))
 def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the unsent objection again."""
     row, item = _load_item(turn, sheet_id, number)
@@ -182,7 +183,7 @@ def _prepare_vote(turn: Turn, objection: Objection, item: Item) -> Screen:
     return view.ask_accepted_points(objection, item, read_proposal(objection).reason, turn.t)
 
 
-@on.show("objections.answered")
+@on.show("objections.answered", holds=describe_kept_text("typed", "why"))
 def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again."""
     objection, judged = _load_disputed_item(turn, exchange_id)

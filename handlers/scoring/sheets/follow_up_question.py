@@ -4,6 +4,7 @@ from handlers import on
 from handlers.scoring.sheets import follow_up_question_view as view
 from handlers.scoring.sheets.item import find_known_target_of, show_item
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
+from handlers.scoring.sheets.unsaved_answers import describe_answer
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count
@@ -15,7 +16,7 @@ def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[SheetView, ItemS
     return sheet, sheet.items[get_item_code(sheet, number)]
 
 
-@on.show("sheet.target")
+@on.show("sheet.target", holds=describe_answer)
 def ask_target(turn: Turn, sheet_id: int, number: int, result: str) -> Screen:
     """Ask for the target that goes with a result; show the item if it needs none."""
     sheet, state = _load_item(turn, sheet_id, number)
@@ -35,7 +36,7 @@ def ask_count(turn: Turn, sheet_id: int, number: int, position: int = 1) -> Scre
     return view.ask_count(sheet, state, position, turn.t)
 
 
-@on.show("sheet.which")
+@on.show("sheet.which", holds=describe_answer)
 def ask_which_fault(turn: Turn, sheet_id: int, number: int, times: int) -> Screen:
     """Ask which violation a count is for; show the item if it has only one."""
     sheet, state = _load_item(turn, sheet_id, number)

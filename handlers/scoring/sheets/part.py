@@ -24,6 +24,7 @@ from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting.submission import render_checklist
 from handlers.screen import Rows, Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import Work
 from models.scoring.actions.sheets import parts as act
 from models.scoring.queries.sheets.claims import identify_batch, list_claims
 from models.scoring.queries.sheets.sheet import SheetView
@@ -88,7 +89,7 @@ def _check_place(sheet: SheetView, part_index: int, page: int) -> PartPage:
     return PartPage(part_index, page)
 
 
-@on.act("sheet.rest", light=True)
+@on.act("sheet.rest", light=True, concludes=Work.SHEET)
 def confirm_rest(
     turn: Turn, sheet_id: int, part_index: int, page: PageNumber, batch: int
 ) -> Screen:

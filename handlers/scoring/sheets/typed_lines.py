@@ -19,6 +19,7 @@ from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_an
 from handlers.scoring.sheets.saving import confirm_and_advance, save_answer
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.typed_lines_view import ask_meaning
+from handlers.scoring.sheets.unsaved_answers import describe_lines
 from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.refusals import TargetNeeded
@@ -94,7 +95,7 @@ def ask_what_numbers_mean(
     return replace(ask_meaning(sheet, ambiguous, turn.t), kept={"numbers": lines, "whole": is_form})
 
 
-@on.show("sheet.numbers")
+@on.show("sheet.numbers", holds=describe_lines)
 def show_ambiguous_lines(turn: Turn, sheet_id: int) -> Screen:
     """Ask again whether the typed numbers are results or points."""
     lines = turn.kept_text("numbers")
@@ -138,7 +139,7 @@ def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
     return view.confirm_doubtful_answers(sheet, lost, doubts, turn.text, turn.t)
 
 
-@on.show("sheet.again")
+@on.show("sheet.again", holds=describe_lines)
 def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False) -> Screen:
     """Ask again whether the typed lines, or those read from a sentence, are to be saved."""
     lines = turn.kept_text("typed")

@@ -95,14 +95,13 @@ async def test_a_parts_list_asks_among_its_own_items(stage):
     assert list_codes(stage) == ["II.1.1"] * 2
 
 
-async def test_a_list_that_follows_an_answer_offers_that_item_first(stage):
+async def test_a_list_that_follows_an_answer_gives_the_photo_to_that_item(stage):
     phone = await at_first_part(stage)
     await go_to(phone, GRADE)
     await phone.tap(phone.buttons[0])
     await phone.send_photo(PAGES[0])
 
-    assert phone.buttons[0].startswith("I.2.1")
-    assert list_codes(stage) == []
+    assert list_codes(stage) == ["I.2.1"]
 
 
 async def test_an_answer_that_counts_nothing_without_evidence_takes_the_photo_unasked(stage):

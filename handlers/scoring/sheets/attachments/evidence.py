@@ -144,8 +144,6 @@ def attach_file(
     if result:
         question = ask_target(turn, sheet_id, number, result)
         return question.with_notice(turn.t("✅ The evidence has been received."))
-    if unconfirmed := turn.kept_text(answer_confirmation_view.make_doubt_key(sheet_id, number)):
-        return _confirm_answer(turn, sheet_id, number, unconfirmed, seen)
     return acknowledge_evidence(turn, sheet_id, attached, asked or other)
 
 

@@ -16,8 +16,10 @@ from handlers.scoring.sheets.attachments.file_targets import (
 from handlers.scoring.sheets.attachments.unassigned_files_view import NOWHERE, FileOrigin
 from handlers.scoring.sheets.loading import find_named_item, load_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
+from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names
 from models.reports.actions import report
@@ -126,7 +128,25 @@ def _render_question(
     )
 
 
-@on.show("filing.where")
+def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
+    files = get_held_files(turn.kept, sheet_id)
+    if not files:
+        return None
+    # A workbook may be the filled table, which its corrected copy replaces.
+    parts = (
+        name_table_part(sheet_id) if file["kind"] == "xlsx" else name_file_part(file["sha256"])
+        for file in files
+    )
+    return UnsavedInput(
+        name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
+        parts=dict.fromkeys(parts, 0),
+        work=Work.SHEET,
+        is_file=True,
+        ends_at_field=True,
+    )
+
+
+@on.show("filing.where", holds=_describe_files)
 def ask_item(
     turn: Turn, sheet_id: int, part: int = 0, answered: int = 0, page: PageNumber = 0
 ) -> Screen:
@@ -137,14 +157,7 @@ def ask_item(
     return _render_question(turn, sheet_id, files, FileOrigin(part, answered), page)
 
 
-def recall_waiting_files(turn: Turn, receipt: Screen) -> Screen:
-    """Ask again about files without an item, after a later one was attached by its caption."""
-    if "filing" not in turn.kept:
-        return receipt
-    return ask_item(turn, turn.kept["filing"]).with_notice(receipt.notice)
-
-
-@on.show("filing.parts")
+@on.show("filing.parts", holds=_describe_files)
 def list_parts(turn: Turn, sheet_id: int) -> Screen:
     """Offer the sheet's parts, through which any item is found for the waiting files."""
     sheet = load_sheet(turn, sheet_id)

@@ -19,8 +19,10 @@ from handlers.scoring.sheets.batch.files import (
 from handlers.scoring.sheets.importing.filled_table_view import warn_of_other_unit
 from handlers.scoring.sheets.on_behalf.proxy import show_units
 from handlers.scoring.sheets.submitting.submission import show_checklist
+from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, Work
 from models.people.refusals import NotForYou
 from models.scoring.queries.progress_board import latest_period
 from models.scoring.queries.sheets.sheet import sheet_status
@@ -128,14 +130,28 @@ def _render_list(turn: Turn, period: Period, files: Sequence[BatchFile], page: i
     return view.render_list(state, files, plan_batch(turn, files), page, turn.t)
 
 
-@on.show("batch.show")
+def _describe_files(turn: Turn, period_id: int) -> UnsavedInput | None:
+    files = _get_files(turn, _load_period(turn, period_id))
+    if not files:
+        return None
+    parts = [name_file_part(file.sha256) for file in files]
+    parts += [name_table_part(sheet_id) for file in files for sheet_id in file.sheets]
+    return UnsavedInput(
+        name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
+        parts=dict.fromkeys(parts, 0),
+        work=Work.SHEET,
+        is_file=True,
+    )
+
+
+@on.show("batch.show", holds=_describe_files)
 def show_list(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """List the waiting files, each with its unit and the total that saving would leave."""
     period = _load_period(turn, period_id)
     return _render_list(turn, period, _get_files(turn, period), page)
 
 
-@on.show("batch.whose")
+@on.show("batch.whose", holds=_describe_files)
 def ask_unit(turn: Turn, period_id: int, key: str, page: PageNumber = 0) -> Screen:
     """Ask whose sheet a waiting file is."""
     period = _load_period(turn, period_id)

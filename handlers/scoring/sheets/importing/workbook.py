@@ -13,7 +13,7 @@ from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, WorkbookChange, compare_workbook
 from handlers.scoring.sheets import sheet_view as view
-from handlers.scoring.sheets.attachments import file_targets, unassigned_files
+from handlers.scoring.sheets.attachments import evidence, file_targets, unassigned_files
 from handlers.scoring.sheets.attachments.unassigned_files_view import FileOrigin
 from handlers.scoring.sheets.importing import workbook_view
 from handlers.scoring.sheets.importing.filled_grid import (
@@ -33,8 +33,10 @@ from handlers.scoring.sheets.importing.unexpected_criteria import try_as_criteri
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
 from handlers.scoring.sheets.submitting.submission import show_checklist
+from handlers.scoring.sheets.unsaved_answers import name_table_part
 from handlers.screen import File, Screen, to_plain_text
 from handlers.turn import Turn, Upload
+from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.answers import from_json, to_json
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
@@ -118,7 +120,12 @@ def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: 
     origin = FileOrigin(part, answered)
     if is_waiting and turn.require_upload().kind != "txt":
         return unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
-    return _preview_table(turn, sheet_id) or _ask_what_it_proves(turn, sheet_id, origin)
+    if preview := _preview_table(turn, sheet_id):
+        return preview
+    # Below a part's list it proves the item just answered, as it does below the next item.
+    if part and answered and not held and turn.require_upload().kind != "xlsx":
+        return evidence.attach_file(turn, sheet_id, answered)
+    return _ask_what_it_proves(turn, sheet_id, origin)
 
 
 def _read_table(turn: Turn, sheet: SheetView, upload: Upload) -> FilledTable | None:
@@ -233,7 +240,18 @@ def _serialize_changes(changes: Sequence[WorkbookChange]) -> dict[str, Any]:
     }
 
 
-@on.show("workbook.preview")
+def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
+    if not _is_current(turn.kept, load_sheet(turn, sheet_id)):
+        return None
+    return UnsavedInput(
+        name=turn.t("the points in the file that you sent"),
+        parts={name_table_part(sheet_id): 0},
+        work=Work.SHEET,
+        is_file=True,
+    )
+
+
+@on.show("workbook.preview", holds=_describe_preview)
 def show_preview(turn: Turn, sheet_id: int, page: int) -> Screen:
     """Show a page of the workbook's changes, if the sheet has not changed since."""
     sheet = load_sheet(turn, sheet_id)

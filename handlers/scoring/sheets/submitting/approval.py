@@ -13,6 +13,7 @@ from handlers.scoring.sheets.submitting import approval_view as view
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import Work
 from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring.actions.sheets import approval as act
@@ -27,7 +28,7 @@ def set_approval_required(turn: Turn, cluster_id: int, required: bool) -> Screen
     return representatives.list_units(turn, cluster_id)
 
 
-@on.act("approval.hand")
+@on.act("approval.hand", concludes=Work.SHEET)
 def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
     """Send the sheet to the unit's leader, if its total is still the one shown."""
     if to_hundredths(load_sheet(turn, sheet_id).points) != hundredths:
@@ -40,7 +41,7 @@ def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
     return sheet.show_sheet(turn, sheet_id).with_notice(confirmation)
 
 
-@on.act("approval.submit", idempotent=True)
+@on.act("approval.submit", idempotent=True, concludes=Work.SHEET)
 def approve_and_submit(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     """Submit the sheet that the leader was shown; if it has changed since, show it first."""
     state = load_sheet(turn, sheet_id)

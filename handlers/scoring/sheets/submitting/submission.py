@@ -14,6 +14,7 @@ from handlers.scoring.sheets.submitting.receipt_view import render_receipt
 from handlers.scoring.sheets.submitting.shortfall_view import render_shortfalls
 from handlers.screen import Screen, button
 from handlers.turn import Turn
+from handlers.unsaved_input import Work
 from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring import access
@@ -28,7 +29,7 @@ from models.shared.points import to_hundredths
 from models.shared.refusals import UnknownButton
 
 
-@on.show("sheet.check")
+@on.show("sheet.check", concludes=Work.SHEET)
 def show_checklist(turn: Turn, sheet_id: int) -> Screen:
     """Show the checklist before submitting, or the overview if the sheet cannot be changed."""
     sheet = load_sheet(turn, sheet_id)
@@ -57,7 +58,7 @@ def _list_full_marks(sheet: SheetView) -> list[Claim]:
     return [x for x in list_claims(sheet, sheet.missing()) if not x.answer.not_assigned]
 
 
-@on.act("sheet.full", light=True)
+@on.act("sheet.full", light=True, concludes=Work.SHEET)
 def confirm_full_marks(turn: Turn, sheet_id: int, batch: int) -> Screen:
     """Give full marks to the items without an answer, if they are still the `batch` on screen."""
     claims = _list_full_marks(load_sheet(turn, sheet_id))
@@ -72,7 +73,7 @@ def show_shortfalls(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
     return render_shortfalls(load_sheet(turn, sheet_id), page, turn.t)
 
 
-@on.act("sheet.submit")
+@on.act("sheet.submit", concludes=Work.SHEET)
 def submit_sheet(turn: Turn, sheet_id: int, hundredths: int | None = None) -> Screen:
     """Submit the sheet if its total is still the one shown; otherwise show the checklist again."""
     sheet = load_sheet(turn, sheet_id)

@@ -1,0 +1,231 @@
+"""Keeps unsaved input through whatever interrupts it, for text, files and buttons alike.
+
+Input ends by its writer's own yes, no or back, by newer input for the same thing, or with a
+sentence that says that it was not saved. Anything else is served beside it, and it is offered
+again. A step that concludes its work brings it back first.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any
+
+from markupsafe import Markup
+
+from bot.turns.events import Event
+from bot.turns.routing import HandlerResult, render_card_route
+from bot.turns.waiting_inputs import (
+    InputWaits,
+    WaitingInput,
+    find_waiting,
+    load_waiting,
+    store_waiting,
+)
+from handlers.intents import unsaved_input_view as view
+from handlers.intents.conversation_keys import CONVERSATION_KEYS, DISPUTED, PROPOSAL
+from handlers.intents.fields.unconfirmed_text import TextProposal
+from handlers.intents.withdrawals import is_cancelling, is_taking_back
+from handlers.on import CONCLUDING, HOLDING, ROUTES
+from handlers.route import get_route_name, unpack
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
+from models.shared.messaging_tables import Card
+from models.shared.refusals import Refusal
+from models.shared.topic_names import read_topic_id, sheet_topic
+
+MOST_OFFERS = 3
+"""After so many offers, input is mentioned again only when its work is concluded."""
+_PASSING_KEYS = CONVERSATION_KEYS - {PROPOSAL, DISPUTED}
+"""What a card keeps of the reply that stands above the input."""
+
+
+def guard_unsaved_input(
+    turn: Turn, event: Event, card: Card, serve: Callable[[], HandlerResult]
+) -> HandlerResult:
+    """Let `serve` handle an event, and return its reply with what must be said of unsaved input."""
+    if not (event.private and turn.is_seated):
+        return serve()
+
+    guard = _InputGuard(turn, event, card)
+    try:
+        result = serve()
+    except InputWaits as waits:
+        return HandlerResult(guard.ask_before_act(waits.work), below=event.kind != "tap")
+    return replace(result, screen=guard.complete_reply(result.screen))
+
+
+class _InputGuard:
+    """A chat's waiting inputs during one event."""
+
+    def __init__(self, turn: Turn, event: Event, card: Card) -> None:
+        self._turn = turn
+        self._event = event
+        self._card = card
+        self._shown_route = card.route
+        self._inputs = load_waiting(turn, card)
+        self._lost: list[WaitingInput] = []
+        # An earlier release, or another tab of the browser, may have drawn the screen.
+        if find_waiting(self._inputs, card.route) is None:
+            self._remember(card.route, card.kept, card.asks)
+            store_waiting(card, self._inputs)
+
+    def ask_before_act(self, work: str) -> Screen:
+        """Return the input that an act would have passed over; else say that it is lost."""
+        self._inputs = load_waiting(self._turn, self._card)
+        screen = self._ask_to_settle(work) or self._show_whole(self._card)
+        return self._finish(screen)
+
+    def complete_reply(self, reply: Screen) -> Screen:
+        """Return the reply, or the input below the reply's receipt."""
+        self._inputs = load_waiting(self._turn, self._card)  # without what she has just settled
+        held = self._remember(reply.route, reply.kept, reply.asks)
+        others = [waiting for waiting in self._inputs if waiting is not held]
+        left = find_waiting(others, self._shown_route)
+        if read_topic_id(reply.topic, sheet_topic) is not None:
+            self._drop_outdated(others, reply)
+        if left and left in self._inputs:
+            self._drop_withdrawn(left)
+
+        if held is None and (screen := self._bring_back(reply)):
+            return self._finish(screen)
+        return self._finish(self._offer(reply, held))
+
+    def _remember(self, route: str, kept: Mapping[str, Any], asks: str) -> WaitingInput | None:
+        """Store the input that a screen holds, in place of older input for the same things."""
+        if PROPOSAL not in kept and get_route_name(route) not in HOLDING:
+            return None
+
+        kept = {key: value for key, value in kept.items() if key not in _PASSING_KEYS}
+        held = find_waiting(self._inputs, route)
+        if held is None or held.kept != kept:
+            if (unsaved := self._describe(route, kept)) is None:
+                return None
+            held = WaitingInput(
+                route=route,
+                kept=kept,
+                name=str(unsaved.name),
+                parts=dict(unsaved.parts) or {route: 0},
+                work=str(unsaved.work or ""),
+                ending_field=asks if unsaved.ends_at_field else "",
+                person=self._card.person_id,
+                on=self._turn.today.isoformat(),
+            )
+        held = replace(held, offers=0)
+        others = [x for x in self._inputs if not x.parts.keys() <= held.parts.keys()]
+        self._inputs = [*others, held]
+        return held
+
+    def _describe(self, route: str, kept: Mapping[str, Any]) -> UnsavedInput | None:
+        """Describe a screen's input as things stand now; None if it cannot be saved any more."""
+        describe = HOLDING.get(get_route_name(route))
+        if describe is None:
+            return describe_text(TextProposal(*kept[PROPOSAL]).text, self._turn.t)
+        try:
+            return describe(replace(self._turn, args=unpack(route)[1], kept=kept))
+        except Refusal:
+            return None
+
+    def _drop_outdated(self, inputs: list[WaitingInput], reply: Screen) -> None:
+        """End the inputs that cannot be saved any more, or whose items were answered anew."""
+        for waiting in inputs:
+            unsaved = self._describe(waiting.route, waiting.kept)
+            if unsaved is None:
+                self._lose(waiting)
+            elif _is_overtaken(waiting, unsaved):
+                self._inputs.remove(waiting)
+                if not reply.notice_tone.confirms:  # so the newer answer is a colleague's
+                    self._lost.append(waiting)
+
+    def _drop_withdrawn(self, waiting: WaitingInput) -> None:
+        """End the input that has just left the screen, if her words have taken it back."""
+        text = self._event.text if self._event.kind == "text" else ""
+        if is_cancelling(text):
+            self._inputs.remove(waiting)
+        elif is_taking_back(text):
+            self._lose(waiting)
+
+    def _lose(self, waiting: WaitingInput) -> None:
+        self._inputs.remove(waiting)
+        self._lost.append(waiting)
+
+    def _bring_back(self, reply: Screen) -> Screen | None:
+        """Return the input that takes the place of a reply, below its receipt; else None."""
+        left = find_waiting(self._inputs, self._shown_route)
+        is_receipt = reply.notice_tone.confirms
+        screen = None
+        if work := CONCLUDING.get(get_route_name(reply.route)):
+            screen = self._ask_to_settle(work)
+        elif left and self._event.kind == "file":
+            screen = self._redraw(left)
+            return screen.with_notice(reply.notice) if screen and is_receipt else None
+        elif left and not is_receipt and _leads_to_conclusion(reply, left.work):
+            screen = self._ask_to_settle(left.work)
+        return screen.with_notice(reply.notice) if screen and is_receipt else screen
+
+    def _ask_to_settle(self, work: str) -> Screen | None:
+        """Show the newest input of a work that can still be saved; None if there is none."""
+        for waiting in [x for x in reversed(self._inputs) if x.work == work]:
+            unsaved = self._describe(waiting.route, waiting.kept)
+            screen = unsaved and self._redraw(waiting)
+            if unsaved and screen:
+                self._remember(screen.route, screen.kept, screen.asks)
+                return screen.with_notice(view.ask_to_settle(unsaved, self._turn.t))
+            self._lose(waiting)
+        return None
+
+    def _redraw(self, waiting: WaitingInput) -> Screen | None:
+        """Draw an input's screen; None if its route now shows something else."""
+        screen = self._show_whole(Card(route=waiting.route, kept=waiting.kept))
+        return screen if get_route_name(screen.route) == get_route_name(waiting.route) else None
+
+    def _show_whole(self, card: Card) -> Screen:
+        # Of a screen that is only redrawn, Zalo would send the notice without the choices.
+        screen = render_card_route(self._turn, card)
+        return replace(screen, below=self._turn.by_zalo, unasked=True)
+
+    def _offer(self, reply: Screen, held: WaitingInput | None) -> Screen:
+        """Add the way back to the newest input that is not on screen."""
+        if _is_ballot(reply):  # its receipt will offer the input
+            return reply
+        others = [waiting for waiting in self._inputs if waiting is not held]
+        for waiting in others:
+            if get_route_name(waiting.route) not in HOLDING:  # no route draws a proposed text
+                self._lose(waiting)
+
+        due = [x for x in others if x in self._inputs and x.offers < MOST_OFFERS]
+        if not due or (reply.is_redrawn and due[-1].offers):
+            return reply
+        waiting = due[-1]
+        if self._event.kind != "file":  # of an album, she reads only the last reply
+            self._inputs[self._inputs.index(waiting)] = replace(waiting, offers=waiting.offers + 1)
+        return view.offer_input(self._turn, reply, _read_name(waiting), waiting.route)
+
+    def _finish(self, screen: Screen) -> Screen:
+        """Store the inputs that still wait, and name those that were lost."""
+        waiting = [x for x in self._inputs if x.work or x.offers < MOST_OFFERS]
+        store_waiting(self._card, waiting)
+        for lost in self._lost:
+            screen = view.say_not_saved(self._turn, screen, _read_name(lost))
+        return screen
+
+
+def _is_overtaken(waiting: WaitingInput, unsaved: UnsavedInput) -> bool:
+    """Say whether everything that an input would change has changed since it was entered."""
+    versions = waiting.parts.items()
+    return all(unsaved.parts.get(part, version) != version for part, version in versions)
+
+
+def _leads_to_conclusion(reply: Screen, work: str) -> bool:
+    """Say whether a screen of a sheet has a button that concludes this work at once."""
+    acts = {get_route_name(button.to) for button in reply.buttons} - ROUTES.keys()
+    is_of_sheet = read_topic_id(reply.topic, sheet_topic) is not None
+    return is_of_sheet and work in map(CONCLUDING.get, acts)
+
+
+def _is_ballot(screen: Screen) -> bool:
+    """Say whether a screen waits for a choice in a vote, to which nothing may be added."""
+    return bool(screen.secret_version) or any(button.role == "option" for button in screen.buttons)
+
+
+def _read_name(waiting: WaitingInput) -> Markup:
+    return Markup(waiting.name)  # noqa: S704 - stored as HTML

@@ -1,0 +1,106 @@
+"""Stores the input that awaits confirmation beside the card, until its writer has settled it.
+
+It is stored as soon as a screen holds it, so it outlives whatever replaces that screen, be it a
+reply, a notification or a redraw. `bot/turns/input_guard.py` decides what the replies say of it.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass
+from datetime import date
+from typing import Any
+
+from bot.sending.screen_json import restore_buttons
+from bot.turns.drafts import KEPT_FOR
+from handlers.on import CONCLUDING
+from handlers.route import get_route_name
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.unsaved_input import Work
+from models.shared.messaging_tables import Card
+
+MOST_WAITING = 10
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class WaitingInput:
+    """An `UnsavedInput`, with what draws its screen again."""
+
+    route: str
+    kept: dict[str, Any]
+    name: str
+    parts: dict[str, int]
+    work: str
+    ending_field: str
+    """The field whose text saves or replaces it, if there is one."""
+    person: int | None
+    on: str
+    """The day on which it was entered."""
+    offers: int = 0
+    """How often it has been offered since it left the screen."""
+
+
+class InputWaits(Exception):  # noqa: N818 - a state of the turn, not an error
+    """An act would conclude the work to which unsaved input belongs, and has not run."""
+
+    def __init__(self, work: Work) -> None:
+        super().__init__(work)
+        self.work = work
+
+
+def load_waiting(turn: Turn, card: Card) -> list[WaitingInput]:
+    """Return the inputs that wait in a chat, the newest last."""
+    stored = (WaitingInput(**draft["input"]) for draft in card.drafts or () if "input" in draft)
+    return [
+        waiting
+        for waiting in stored
+        if waiting.person == card.person_id  # the chat may have been somebody else's
+        and turn.today - date.fromisoformat(waiting.on) <= KEPT_FOR
+    ]
+
+
+def store_waiting(card: Card, inputs: Sequence[WaitingInput]) -> None:
+    """Replace the inputs that wait in a chat."""
+    others = [draft for draft in card.drafts or () if "input" not in draft]
+    drafts = [*others, *({"input": asdict(x)} for x in inputs[-MOST_WAITING:])] or None
+    if drafts != card.drafts:  # even an equal value would be written
+        card.drafts = drafts
+
+
+def find_waiting(inputs: Sequence[WaitingInput], route: str) -> WaitingInput | None:
+    """Return the newest of the inputs that this route draws."""
+    return next((waiting for waiting in reversed(inputs) if waiting.route == route), None)
+
+
+def find_resumed_input(turn: Turn, card: Card, pressed: str) -> Mapping[str, Any] | None:
+    """Return what was kept with the input to which a button leads back; else None."""
+    waiting = find_waiting(load_waiting(turn, card), pressed)
+    return waiting.kept if waiting else None
+
+
+def end_input_by_press(turn: Turn, card: Card, pressed: str) -> None:
+    """Forget the input on screen if one of that screen's own buttons is pressed."""
+    inputs = load_waiting(turn, card)
+    shown = find_waiting(inputs, card.route)
+    if shown is None:
+        return
+    # The buttons of a notice belong to the reply that stands above the input.
+    if any(x.to == pressed and x.role != "notice" for x in restore_buttons(card.screen)):
+        store_waiting(card, [waiting for waiting in inputs if waiting is not shown])
+
+
+def end_input_by_field(turn: Turn, card: Card, reply: Screen) -> None:
+    """Forget the input on screen if its field has settled it, or has led where its “no” leads."""
+    inputs = load_waiting(turn, card)
+    shown = find_waiting(inputs, card.route)
+    if shown is None:
+        return
+    is_declined = any(x.to == reply.route and not x.role for x in restore_buttons(card.screen))
+    if is_declined or shown.ending_field == card.asks:
+        store_waiting(card, [waiting for waiting in inputs if waiting is not shown])
+
+
+def check_nothing_waits(turn: Turn, card: Card, pressed: str) -> None:
+    """Raise InputWaits if an act would pass over unsaved input."""
+    work = CONCLUDING.get(get_route_name(pressed))
+    if work and any(waiting.work == work for waiting in load_waiting(turn, card)):
+        raise InputWaits(work)

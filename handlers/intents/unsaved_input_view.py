@@ -1,0 +1,35 @@
+"""What a reply says of input that still awaits confirmation, or that has been dropped."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.screen import Button, Screen, to_plain_text
+from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
+
+
+def ask_to_settle(unsaved: UnsavedInput, t: Translator) -> Markup:
+    """Say above some input that it must be settled before the step that was asked for."""
+    if unsaved.is_file:
+        return t("Not saved yet: %(input)s. Please save or discard it first.", input=unsaved.name)
+    return t("Not saved yet: %(input)s. Please settle this first.", input=unsaved.name)
+
+
+def offer_input(turn: Turn, screen: Screen, name: Markup, route: str) -> Screen:
+    """Add to a screen that some input is not saved yet, and the button that leads back to it."""
+    resume = Button(to_plain_text(turn.t("Return to what is unsaved")), route, role="notice")
+    screen = replace(screen, rows=(*screen.rows[:-1], (resume,), *screen.rows[-1:]))
+    return _add_sentence(turn, screen, turn.t("Not saved yet: %(input)s.", input=name))
+
+
+def say_not_saved(turn: Turn, screen: Screen, name: Markup) -> Screen:
+    """Add to a screen that some input has been dropped."""
+    return _add_sentence(turn, screen, turn.t("⚠️ I have not saved %(input)s.", input=name))
+
+
+def _add_sentence(turn: Turn, screen: Screen, sentence: Markup) -> Screen:
+    # Zalo would send a lone notice without the screen, if that has not changed.
+    needs_screen = turn.by_zalo and not screen.notice
+    return replace(screen.extend_notice(sentence), below=screen.below or needs_screen)

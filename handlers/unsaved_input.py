@@ -1,0 +1,55 @@
+"""What a route declares about input that awaits confirmation; `bot/turns` enforces it."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Concatenate
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.screen import to_plain_text
+from handlers.turn import Turn
+
+
+class Work(StrEnum):
+    """What is confirmed or handed in as a whole, and so must not leave any input behind."""
+
+    SHEET = "sheet"
+    APPRAISAL = "appraisal"
+    CROSS_SCORES = "cross_scores"
+
+
+@dataclass(frozen=True, slots=True)
+class UnsavedInput:
+    """The input that a screen holds."""
+
+    name: Markup
+    """What a sentence calls it: “the answer for I.5”."""
+    parts: Mapping[str, int] = field(default_factory=dict)
+    """What it would change, each with its present version. Newer input for them replaces it."""
+    work: Work | None = None
+    is_file: bool = False
+    ends_at_field: bool = False
+    """Whatever the screen's own field accepts has saved or replaced it."""
+
+
+Describer = Callable[Concatenate[Turn, ...], UnsavedInput | None]
+"""Takes a route's leading arguments; returns None if the screen holds nothing that can be saved."""
+
+
+def describe_text(text: str, t: Translator) -> UnsavedInput | None:
+    """Describe a text that its field has read back; None if it is empty."""
+    if not text:
+        return None
+    return UnsavedInput(t("the text “%(text)s”", text=to_plain_text(text)), ends_at_field=True)
+
+
+def describe_kept_text(*keys: str) -> Describer:
+    """Return the describer of a screen that keeps what was typed under these keys."""
+
+    def describe(turn: Turn) -> UnsavedInput | None:
+        texts = (turn.kept_text(key) for key in keys)
+        return describe_text(", ".join(filter(None, texts)), turn.t)
+
+    return describe

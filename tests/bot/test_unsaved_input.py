@@ -1,0 +1,315 @@
+"""Input that awaits confirmation outlives every interruption, and ends only with her knowledge."""
+
+import pytest
+
+from handlers import routing_tables  # noqa: F401 - registers the routes
+from handlers.on import HOLDING
+from models.scoring.tables import Appraisal, Evidence, Submission
+from models.voting.rules.motion import VotingForm
+from tests.bot.unsaved_input_helpers import (
+    NEED_FILES,
+    WAYS,
+    at_first_part,
+    name_screen,
+    read_points,
+)
+from tests.criteria.own_tables import word_file
+from tests.documents.sample_files import picture
+from tests.scoring.appraising.appraisal_helpers import UNIT
+from tests.scoring.sheets.filled_tables import fill, open_own_table
+from tests.scoring.sheets.parts_helpers import read_answers
+from tests.scoring.sheets.sheet_helpers import at_item
+from tests.statements import record_statements
+from tests.voting.room import SparseSitting
+from tests.zalo.vote_helpers import call_vote, list_votes
+
+UNSAVED = "Chưa lưu"
+RESUME = "Xem lại phần chưa lưu"
+SETTLE = "xác nhận hoặc sửa mục này trước"
+DROPPED = "Bot không lưu"
+CHANNELS = pytest.mark.parametrize("channel", ["zalo", "telegram"])
+CASES = [
+    (route, channel)
+    for route in WAYS
+    for channel in ("zalo", "telegram")
+    if channel == "telegram" or route not in NEED_FILES
+]
+
+
+async def ask_question(person):
+    await person.send("khi nào họp?")
+    assert "họp" in person.text
+
+
+async def cast_vote(person):
+    motion = await call_vote(SparseSitting(person.stage))
+    await person.agree_in_vote()
+    assert [*list_votes(person.stage)] == [motion]
+
+
+async def go_home(person):
+    await person.send("menu")
+    assert name_screen(person) == "home.show"
+
+
+async def send_command(person):
+    await person.send("/hannop")
+
+
+async def order_submitting(person):
+    before = len(person.stage.rows(Submission))
+    await person.send("nộp bảng")
+    assert len(person.stage.rows(Submission)) == before
+
+
+async def send_photo(person):
+    await person.send_photo(picture(size=(31, 17)))
+
+
+INTERRUPTIONS = (ask_question, cast_vote, go_home, send_command, order_submitting, send_photo)
+
+
+def test_every_route_that_holds_input_is_tried():
+    assert HOLDING.keys() - {"objections.rechanged"} == WAYS.keys()  # an old name of the last
+
+
+@pytest.mark.parametrize(("route", "channel"), CASES)
+async def test_input_is_still_offered_after_every_interruption(stage, route, channel):
+    person = await WAYS[route](stage, channel)
+    assert name_screen(person) == route, person.text
+    held = person.card
+
+    for interrupt in INTERRUPTIONS:
+        await interrupt(person)
+        if RESUME in str(person.card.screen["rows"]):
+            assert UNSAVED in person.text, interrupt.__name__
+            await person.choose(RESUME)
+
+        if interrupt is send_photo and route.startswith(("filing.", "batch.")):
+            assert ".jpg" in person.text  # it has joined the files that wait
+        else:
+            assert person.card.route == held.route, interrupt.__name__
+            assert person.card.kept.items() >= held.kept.items(), interrupt.__name__
+
+
+@pytest.mark.in_ci
+@CHANNELS
+async def test_a_correction_outlives_the_photo_that_proves_it(stage, channel):
+    person = await at_first_part(stage, channel)
+    for text in ("P1.2=3", "sửa mục P1.2 thành 2"):
+        await person.send(text)
+    await person.send_photo(picture())
+
+    assert "Đã nhận minh chứng" in person.text
+    assert [row.code for row in stage.rows(Evidence)] == ["P1.2"]
+
+    await person.send("nộp")
+    assert SETTLE in person.text
+
+    await person.choose("Đúng, lưu")
+    assert read_points(stage) == {"P1.2": 2}
+    assert not person.card.drafts
+
+
+@pytest.mark.in_ci
+@CHANNELS
+@pytest.mark.parametrize("words", ["ĐẠT HẾT", "còn lại đạt hết"])
+async def test_confirming_a_part_gives_no_full_marks_to_an_unsaved_item(stage, channel, words):
+    person = await at_first_part(stage, channel)
+    await person.send("mục P1.2 chúng tôi chỉ được 2 điểm thôi")
+    assert name_screen(person) == "sheet.propose"
+
+    await person.send(words)
+    await person.choose("Đúng, lưu")
+
+    assert read_points(stage)["P1.2"] == 2
+
+
+@CHANNELS
+async def test_a_part_is_confirmed_once_the_answer_that_was_left_is_declined(stage, channel):
+    person = await at_first_part(stage, channel)
+    for text in ("mục P1.2 chúng tôi chỉ được 2 điểm thôi", "menu"):
+        await person.send(text)
+    await person.open(person.first_part)
+    await person.send("đạt hết")
+
+    assert SETTLE in person.text
+    assert read_points(stage) == {}
+
+    await person.send("không")
+    await person.open(person.first_part)
+    assert UNSAVED not in person.text
+    await person.send("đạt hết")
+
+    assert read_points(stage) == {f"P1.{row}": 10 for row in range(1, 5)}
+
+
+@pytest.mark.in_ci
+@pytest.mark.by_page_too
+async def test_an_imported_table_is_settled_before_submitting(stage):
+    open_own_table(stage)
+    phone = await stage.joins(UNIT)
+    await phone.send_file("bang.docx", word_file(fill()))
+    await phone.send("nộp bảng")
+
+    assert "Chưa lưu điểm trong tệp đồng chí đã gửi" in phone.card
+    assert read_answers(stage) == {}
+
+    await phone.tap(phone.buttons[0])
+    assert phone.points == "86"
+    assert UNSAVED not in phone.card
+
+
+@CHANNELS
+async def test_photos_below_a_list_go_to_the_item_just_answered(stage, channel):
+    person = await at_first_part(stage, channel)
+    for text in ("P1.2", "7"):
+        await person.send(text)
+    await person.send_photo(picture())
+    await person.send_photo(picture(size=(31, 17)))
+
+    assert [row.code for row in stage.rows(Evidence)] == ["P1.2", "P1.2"]
+
+
+@CHANNELS
+async def test_photos_without_an_item_are_settled_before_a_part_is_confirmed(stage, channel):
+    person = await at_first_part(stage, channel)
+    await person.send_photo(picture())
+    await person.send("ĐẠT HẾT")
+
+    assert name_screen(person) == "filing.where"
+    assert read_points(stage) == {}
+
+    await person.send("P1.3")
+    assert [row.code for row in stage.rows(Evidence)] == ["P1.3"]
+    assert not person.card.drafts
+
+
+@CHANNELS
+@pytest.mark.parametrize(
+    ("text", "points"),
+    [("vâng", {"P1.2": 2}), ("không", {}), ("quay lại", {}), ("hủy", {}), ("3", {"P1.2": 3})],
+)
+async def test_her_own_reply_ends_the_input_without_a_remark(stage, channel, text, points):
+    person = await at_first_part(stage, channel)
+    await person.send("mục P1.2 chúng tôi chỉ được 2 điểm thôi")
+    await person.send(text)
+
+    assert read_points(stage) == points
+    assert not person.card.drafts
+    assert RESUME not in str(person.card.screen)
+    assert DROPPED not in person.text
+
+
+@CHANNELS
+async def test_an_answer_to_another_item_leaves_the_input_waiting(stage, channel):
+    person = await at_first_part(stage, channel)
+    for text in ("mục P1.2 chúng tôi chỉ được 2 điểm thôi", "P1.3=5"):
+        await person.send(text)
+
+    assert "Chưa lưu câu trả lời cho mục P1.2." in person.text
+
+    await person.choose(RESUME)
+    await person.choose("Đúng, lưu")
+    assert read_points(stage) == {"P1.2": 2, "P1.3": 5}
+
+
+async def test_an_answer_that_was_left_gives_way_to_a_later_one_for_its_item(stage):
+    person = await at_first_part(stage, "telegram")
+    for text in ("mục P1.2 chúng tôi chỉ được 2 điểm thôi", "/tucham", "menu", "/tucham", "P1.2=4"):
+        await person.send(text)
+
+    assert read_points(stage) == {"P1.2": 4}
+    assert not person.card.drafts
+
+
+async def test_input_that_cannot_be_saved_any_more_is_said_to_be_lost(stage):
+    open_own_table(stage)
+    phone = await stage.joins(UNIT)
+    await phone.send_file("bang.docx", word_file(fill()))
+    for text in ("menu", "/tucham", "II.2=8"):
+        await phone.send(text)
+
+    assert "⚠️ Bot không lưu điểm trong tệp đồng chí đã gửi." in phone.card
+
+
+async def test_a_proposed_text_that_is_left_is_said_to_be_lost(stage):
+    phone = await at_item(stage, 1)
+    await phone.tap("Ghi chú")
+    await phone.send("Theo báo cáo số 15")
+    await phone.send("/start")
+
+    assert "⚠️ Bot không lưu nội dung “Theo báo cáo số 15”." in phone.card
+
+
+async def test_the_offer_stops_after_three_replies_and_returns_before_submitting(stage):
+    person = await WAYS["sheet.propose"](stage, "telegram")
+    offers = []
+    for _ in range(4):
+        await person.send("/start")
+        offers.append(RESUME in person.phone.buttons)
+    await person.send("/nop")
+
+    assert offers == [True, True, True, False]
+    assert SETTLE in person.text
+
+
+async def test_a_secret_ballot_is_left_alone_and_its_receipt_offers_the_input(stage):
+    person = await WAYS["sheet.propose"](stage, "telegram")
+    await call_vote(SparseSitting(stage), form=VotingForm.SECRET)
+    await person.send("/bieuquyet")
+    await person.choose("Đồng ý")
+    assert UNSAVED not in person.text
+
+    await person.choose("Xác nhận")
+    assert RESUME in person.phone.buttons
+
+
+@CHANNELS
+async def test_a_sheet_is_not_accepted_over_unsaved_points(stage, channel):
+    person = await WAYS["appraisal.why"](stage, channel)
+    sheet_id = person.card.route.split(":")[1]
+    await person.send("menu")
+    await person.open(f"appraisal.whole:{sheet_id}")
+    await person.choose("ông nhận")
+
+    assert "Chưa lưu điểm mục I.1.1 của" in person.text
+    assert name_screen(person) == "appraisal.why"
+    assert stage.rows(Appraisal) == []
+
+    await person.choose("ưu mục I.1.1")
+    assert [row.code for row in stage.rows(Appraisal)] == ["I.1.1"]
+
+
+@CHANNELS
+async def test_a_sheet_of_36_items_takes_one_message_for_each_step(stage, channel):
+    person = await at_first_part(stage, channel, sizes=(12, 12, 12))
+    before = person.card.wanted
+    steps = []
+    for part in (1, 2, 3):
+        steps += [f"P{part}.2", "7", f"mục P{part}.5 chúng tôi chỉ được 6 điểm thôi", "vâng"]
+        steps.append("đạt hết")
+    steps += ["không có", "nộp"]
+    for text in steps:
+        await person.send(text)
+    if channel == "telegram":
+        await person.choose("Nộp")
+
+    assert [row.points for row in stage.rows(Submission)] == [360 - 3 * (3 + 4)]
+    assert person.card.wanted - before == len(steps) + (channel == "telegram")
+
+
+@CHANNELS
+async def test_waiting_input_adds_no_statement_to_a_vote(stage, channel):
+    person = await at_first_part(stage, channel)
+    counts = []
+    for text in ("menu", "menu", "mục P1.2 chúng tôi chỉ được 2 điểm thôi"):
+        await person.open(person.first_part)
+        await person.send(text)
+        await call_vote(SparseSitting(stage))
+        with record_statements(stage.database.engine) as statements:
+            await person.agree_in_vote()
+        counts.append(statements)
+
+    assert RESUME in str(person.card.screen["rows"])
+    assert [x for x in counts[2] if "sheet" in x] == [x for x in counts[1] if "sheet" in x]
