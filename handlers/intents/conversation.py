@@ -27,6 +27,7 @@ from handlers.intents.fields.draft_edits import edit_draft
 from handlers.intents.fields.named_cuts import propose_named_cuts
 from handlers.intents.fields.named_items import propose_named_items
 from handlers.intents.fields.open_field import handle_request_in_open_field
+from handlers.intents.fields.second_thoughts import offer_correction
 from handlers.intents.fields.sheet_shortcuts import serve_sheet_order
 from handlers.intents.fields.unconfirmed_text import (
     get_kind,
@@ -127,6 +128,7 @@ def interpret_text(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         or serve_plain_yes(turn, place)
         or serve_score_change(turn, place)
         or serve_screen_request(turn, place)
+        or offer_correction(turn, place)
     ):
         return reply
     if not place.asks:
@@ -207,6 +209,8 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     if not requests[0].is_understood and "?" not in turn.text and find_called_ballot(turn, place):
         raise NotUnderstood  # small talk in reply would sound as if the vote had been taken
     reply = _serve_read_message(turn, place, requests)
+    if turn.by_zalo:  # which adds the ballot's codes
+        return reply
     may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
 

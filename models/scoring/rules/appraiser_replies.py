@@ -63,6 +63,14 @@ class Address(NamedTuple):
     rest: str
 
 
+class LoneFigure(NamedTuple):
+    """The only figure of a sentence."""
+
+    text: str
+    is_count: bool
+    """It counts something or changes the points, and so is not the points themselves."""
+
+
 class Order(Enum):
     """What a sentence asks for the whole sheet."""
 
@@ -389,6 +397,23 @@ def split_off_address(text: str) -> Address:
         not code,
         rest.strip() if _has_substance(rest) or _read_stance(rest) is not Stance.NONE else "",
     )
+
+
+def find_lone_figure(text: str) -> LoneFigure | None:
+    """Return a sentence's only figure, unless it is denied, numbers something or has a reason."""
+    reply = normalize("NFC", text).strip()[:WORDS_AT_MOST]
+    figures = [match for match in _AMOUNT.finditer(reply) if match["number"][0].isdigit()]
+    if len(figures) != 1 or BECAUSE.search(reply):
+        return None
+
+    [figure] = figures
+    before, after = reply[: figure.start()], reply[figure.end() :]
+    is_denied = re.search(_NOT, re.split(_SIGN, before)[-1], re.IGNORECASE)
+    if is_denied or _ENDS_IN_LABEL.search(before) or any(map(str.isdigit, before + after)):
+        return None
+    stands_alone = figure["unit"] or _COUNTS_NOTHING.match(after)
+    is_difference = _DIFFERENCE.search(reply) is not None
+    return LoneFigure(_format_amount(figure), is_count=is_difference or not stands_alone)
 
 
 def split_off_difference(text: str) -> tuple[PointsDelta | None, str]:

@@ -1,0 +1,119 @@
+"""Offer a short message with one figure as the correction of the figure that was just given.
+
+No wording marks such a message: “sorry, I meant 3” is one because it names nothing else, and asks
+for nothing else.
+"""
+
+from dataclasses import replace
+
+from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.definitions import ITEM, UNIT
+from handlers.intents.facts import Facts
+from handlers.intents.fields.item_answers import PROPOSING, is_supposed, read_figures
+from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, submit_text
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.slots import mark_slots
+from handlers.intents.parsing.splitting import read_message
+from handlers.intents.replies import ScreenOpening
+from handlers.route import get_route_name, unpack
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
+from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
+from handlers.scoring.typed_points import ANSWER_FIELD, SCORING_FIELD, load_ruling
+from handlers.screen import button
+from handlers.turn import Turn
+from models.criteria.rules.item_names import find_item_names
+from models.criteria.rules.partial_answers import is_answer
+from models.scoring.queries.sheets.sheet import ItemState
+from models.scoring.rules.appraiser_replies import LoneFigure, find_lone_figure
+from models.shared.leftovers import find_leftovers
+from models.shared.text import strip_courtesies
+
+_MOST_WORDS = 8
+"""A longer message says more than a figure, and the rest of it must not be dropped."""
+_OF_FIGURES = frozenset({"answer", "correct", "item", "score", "what_if"})
+"""The intents for which the classifier takes a figure that is given."""
+_AS_CORRECTION = "{} mới đúng"
+"""How the fields of appraisers are told that points replace the last ones, whose reason stays."""
+
+
+def offer_correction(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Propose a text's figure in place of the last one; None if the text may mean anything else."""
+    words = strip_courtesies(turn.text).split()
+    if not 1 < len(words) <= _MOST_WORDS or "=" in turn.text:
+        return None
+    figure = find_lone_figure(turn.text)
+    if figure is None or find_leftovers([turn.text.replace(figure.text, "")]):
+        return None
+
+    if get_kind(place.asks) in (SCORING_FIELD, ANSWER_FIELD):
+        return _correct_points(turn, place, figure)
+    if get_route_name(place.route) == "sheet.again":
+        return _correct_listed_answer(turn, place, figure)
+    # The field of the next item offers the figure for both items.
+    is_at_list = place.is_at_sheet and not (place.is_at_item or place.awaits_confirmation)
+    if is_at_list or get_route_name(place.route) == "sheet.check":
+        return _correct_saved_answer(turn, place, figure)
+    return None
+
+
+def _correct_points(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
+    """Give an appraiser's field the figure, unless it counts something or is read there anyway."""
+    kind = SCORING_FIELD if get_kind(place.asks) is SCORING_FIELD else ANSWER_FIELD
+    if figure.is_count or (kind.claims and kind.claims(turn.text)):
+        return None
+    if kind is ANSWER_FIELD and not load_ruling(turn).value:  # nothing was read back
+        return None
+
+    correction = replace(turn, text=_AS_CORRECTION.format(figure.text))
+    if _has_other_matter(turn, place) or not is_readable(correction, place.asks):
+        return None
+    return submit_text(correction, place.route, place.asks)
+
+
+def _correct_listed_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
+    """Read a list of answers back again, with the figure in its last row."""
+    sheet = load_sheet(turn, int(unpack(place.route)[1][0]))
+    lines = replace(turn, text=turn.kept_text("typed")).parse_pairs(len(turn.kept_text("typed")))
+    items = [(sheet.loaded.find(key), text) for key, text in lines]
+    figures = {sheet.items[item.code].number: text for item, text in items if item}
+    if not figures or len(figures) != len(lines) or _has_other_matter(turn, place):
+        return None
+
+    number = [*figures][-1]
+    if not (answer := _read_answer(turn, sheet.items[get_item_code(sheet, number)], figure)):
+        return None
+    rest = ProposedAnswers.load(turn).rest
+    return propose_answers(sheet, ProposedAnswers({**figures, number: answer}, rest), turn.t)
+
+
+def _correct_saved_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
+    """Propose the figure for the item that the writer has just answered by itself."""
+    sheet_id = int(unpack(place.asks or place.route)[1][0])
+    sheet = load_sheet(turn, sheet_id)
+    if sheet.undo is None or sheet.undo.batch or _has_other_matter(turn, place):
+        return None
+
+    state = sheet.items[sheet.undo.code]
+    if not (answer := _read_answer(turn, state, figure)):
+        return None
+    return ScreenOpening(button("", PROPOSING, sheet_id, state.number, answer), is_explicit=True)
+
+
+def _read_answer(turn: Turn, state: ItemState, figure: LoneFigure) -> str:
+    """Return the answer that the text gives an item; empty if the item can take none from it."""
+    texts = [turn.text] if figure.is_count else [turn.text, figure.text]
+    answers = (read_figures(state, text) for text in texts)
+    return next((x for x in answers if x and is_answer(state.item, x, state.target)), "")
+
+
+def _has_other_matter(turn: Turn, place: TypingPlace) -> bool:
+    """Say whether a text names an item or a unit, asks something, or is clearly a request."""
+    facts = Facts(turn)
+    sentence = mark_slots(facts, turn.text)
+    names_item = facts.criteria and find_item_names(turn.text, facts.criteria.table.items)
+    if names_item or sentence.find(f"{ITEM}|{UNIT}"):
+        return True
+    if grammar.is_question(sentence) or is_supposed(sentence):
+        return True
+    request = read_message(turn, turn.text, place.exchange)[0]
+    return request.is_understood and _OF_FIGURES.isdisjoint(request.intents)
