@@ -9,8 +9,9 @@ from models.people.queries.members import list_representatives
 from models.people.refusals import NotYourCluster
 from models.reminders.queries import load_snapshot
 from models.scoring import access
+from models.scoring.actions import cross_round
 from models.scoring.refusals import OwnUnit
-from models.scoring.tables import Exchange, PeriodCode, SheetState
+from models.scoring.tables import CrossTask, Exchange, PeriodCode, SheetState
 from models.voting.tables import Elector
 from tests.people.units_helpers import ADD, END, MERGE
 from tests.scoring.period_changes.january_helpers import (
@@ -215,3 +216,40 @@ def test_a_leaver_that_is_not_scored_is_not_reminded_to_object(flat):
     reminded = {duty.unit_id for duty in duties if duty.thing == f"object:{way.period_id}"}
 
     assert (cluster.find(LEAVER) in reminded, cluster.find("Dự trữ") in reminded) == (True, False)
+
+
+async def test_a_leaver_cross_scores_and_its_result_shows_no_other_period(stage):
+    await stage.head()
+    leaver = await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    mid_year = cluster.open_scoring(date(2026, 11, 10), PeriodCode.MID_YEAR)
+    mid_year.submit_all()
+    mid_year.close()
+    mid_year.open()
+    lock_table(mid_year)
+    way = cluster.open_scoring(date(2026, 12, 28))
+    way.submit_all()
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    move_clock(stage, date(2027, 1, 5))
+    way.close()
+    stage.do(lambda session: way._open_round(session, 1))
+    await stage.later(minutes=1)
+
+    await leaver.send("/start")
+    await leaver.tap("Việc cần làm")
+    await leaver.tap("Chấm")
+    await leaver.tap("1 mục còn lại")
+    await leaver.tap("Như đơn vị tự chấm")
+    await leaver.tap("📤 Nộp")
+    [task] = stage.rows(CrossTask, rater_unit_id=cluster.find(LEAVER))
+    assert task.submitted_at is not None
+    assert cluster.list_duties(cluster.find(LEAVER)) == []
+
+    move_clock(stage, date(2027, 1, 11))
+    stage.do(lambda s: cross_round.close_round(s, way.head(s), way.period_id, stage.clock()))
+    way.open()
+    await stage.later(minutes=1)
+    await leaver.send("/start")
+    await leaver.tap("Điểm của đơn vị")
+    assert "Đồng hạng 1/8" in leaver.card
+    assert "Sơ kết" not in leaver.card
