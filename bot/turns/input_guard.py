@@ -175,7 +175,8 @@ class _InputGuard:
 
     def _redraw(self, waiting: WaitingInput) -> Screen | None:
         """Draw an input's screen; None if its route now shows something else."""
-        screen = self._show_whole(Card(route=waiting.route, kept=waiting.kept))
+        card = Card(chat_id=self._card.chat_id, route=waiting.route, kept=waiting.kept)
+        screen = self._show_whole(card)
         return screen if get_route_name(screen.route) == get_route_name(waiting.route) else None
 
     def _show_whole(self, card: Card) -> Screen:
@@ -219,7 +220,7 @@ def _leads_to_conclusion(reply: Screen, work: str) -> bool:
     """Say whether a screen of a sheet has a button that concludes this work at once."""
     acts = {get_route_name(button.to) for button in reply.buttons} - ROUTES.keys()
     is_of_sheet = read_topic_id(reply.topic, sheet_topic) is not None
-    return is_of_sheet and work in map(CONCLUDING.get, acts)
+    return is_of_sheet and any(CONCLUDING.get(act) == work for act in acts)
 
 
 def _is_ballot(screen: Screen) -> bool:

@@ -419,7 +419,8 @@ def _takes_order_for_text(wording: Wording) -> bool:
 
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:
     if _takes_order_for_text(wording):
-        parts = {kind: runs for kind, runs in wording.parts.items() if kind != FreeTextKind.TEXT}
+        parts = dict(wording.parts)
+        parts.pop(FreeTextKind.TEXT, None)
         wording = replace(wording, parts=parts)
     frame = wording.frame
     text = wording.quote(FreeTextKind.TEXT)

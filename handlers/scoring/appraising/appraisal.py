@@ -305,7 +305,8 @@ def _describe_points(
     appraisal = _load_appraisal(turn, sheet_id)
     if not view.can_appraise(appraisal):
         return None
-    return describe_rulings(turn, _describe_sheet(appraisal), number, version, Work.APPRAISAL)
+    sheet = _describe_sheet(turn, appraisal)
+    return describe_rulings(turn, sheet, number, version, Work.APPRAISAL)
 
 
 @on.show("appraisal.why", holds=_describe_points)

@@ -41,9 +41,9 @@ def draft_honour_changes(
     NotForYou, NotYourCluster, SessionDropped.
     """
     agenda = lock_agenda(session, me, session_id, Right.RUN)
-    for draft in list_honour_motions(session, agenda.cluster_id, agenda.year):
-        if draft.state is MotionState.DRAFT and INSTEAD_OF in draft.subject:
-            delete_motion(session, me, draft.session_id, draft.id, draft.version, now)
+    for old in list_honour_motions(session, agenda.cluster_id, agenda.year):
+        if old.state is MotionState.DRAFT and INSTEAD_OF in old.subject:
+            delete_motion(session, me, old.session_id, old.id, old.version, now)
 
     motions = []
     first_place = find_last_agenda_position(session, session_id) + 1
