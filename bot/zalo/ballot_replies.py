@@ -12,7 +12,7 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from bot.turns.events import Event
-from bot.turns.routing import render_card_route
+from bot.zalo.dialogs import redraw_unsent
 from bot.zalo.keywords import read_answer
 from bot.zalo.meeting_questions import ask_next_question, name_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
@@ -267,7 +267,7 @@ class BallotReply:
         if self._card.route.startswith("ballot."):
             place, further = _lead_on_from_receipt(show_ballot(replace(turn, kept={}), *vote))
         else:
-            place = render_card_route(turn, self._card)
+            place = redraw_unsent(turn, self._card)
             further = []
         screen = replace(place.with_notice(receipts), is_redrawn=True)
         waiting = [*self._prompt.waiting, *further]
@@ -294,7 +294,7 @@ class BallotReply:
     def _reply(self, ballot: CodedBallot, notice: Markup) -> Screen:
         """Put a notice on the screen that she is at, or on the ballot if she lacks its codes."""
         if ballot.letter:
-            place = render_card_route(self._turn, self._card)
+            place = redraw_unsent(self._turn, self._card)
             return replace(place.with_notice(notice), is_redrawn=True)
         return resume_ballot(
             replace(self._turn, kept={}), ballot.state.motion_id, ballot.line.unit_id

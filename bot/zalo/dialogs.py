@@ -63,6 +63,16 @@ def ask_again(turn: Turn, card: Card) -> Screen:
     return replace(screen, is_redrawn=False, below=True)
 
 
+def redraw_unsent(turn: Turn, card: Card) -> Screen:
+    """Return the card's screen for a reply of which only the notice is sent.
+
+    A notification has the route of the screen that it is about. It stays as it is if that screen
+    takes a text, since its question was never asked.
+    """
+    screen = render_card_route(turn, card)
+    return restore_screen(card) if screen.asks and not card.asks else screen
+
+
 def _is_own_dialog(card: Card) -> bool:
     """Say whether a card shows one of this module's dialogs, which lead back to their own route."""
     return any(b.role == "back" and b.to == card.route for b in restore_buttons(card.screen))
