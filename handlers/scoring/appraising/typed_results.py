@@ -3,7 +3,7 @@
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
-from models.criteria.rules.answers import from_json
+from models.criteria.rules.answers import Answer, from_json
 from models.scoring.actions.appraisal import parse_recognition
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
 from models.scoring.queries.appraised_total import preview_result_points
@@ -18,9 +18,13 @@ def read_back_value(turn: Turn, appraisal: AppraisalView, item: AppraisedItem, t
 
     given = parse_recognition(item, typed).answer
     result = item.state.answer if given is None else from_json(given)
-    if result is None:
-        return typed
+    return typed if result is None else describe_result(turn, appraisal, item, result)
 
+
+def describe_result(
+    turn: Turn, appraisal: AppraisalView, item: AppraisedItem, result: Answer
+) -> str:
+    """Word a result with its unit and the points that it would give, as plain text."""
     t = turn.t
     points = preview_result_points(turn.session, appraisal, item.code, result)
     words = t(

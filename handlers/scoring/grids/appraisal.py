@@ -7,6 +7,7 @@ from handlers.criteria.scoring_words import explain_scoring
 from handlers.grid import Cell, Column, Edit, NotSavedError, Row, RowDetail, Summary, write_number
 from handlers.layout import Figure, Status
 from handlers.scoring.appraising.appraisal_view import can_appraise, format_declared_points
+from handlers.scoring.appraising.typed_results import describe_result
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.rule_repair import offer_rule_repair
@@ -113,8 +114,10 @@ class AppraisalGrid(SheetGrid):
         columns["evidence"] = self.count_evidence(appraised.state) or t("View")
         hint = join_lines(
             mark_stated_points(appraised.state, t),
-            appraised.computed
-            and t("Enter the result; the points are calculated once the unit is notified."),
+            appraised.computed and t("Enter the result; the points are calculated from it."),
+            judgement
+            and judgement.answer
+            and describe_result(self.turn, self.view, appraised, judgement.answer),
             appraised.scored_by and t("🏛 Scored by %(body)s", body=appraised.scored_by),
             appraised.waits and t("A question or explanation is awaiting a reply."),
         )

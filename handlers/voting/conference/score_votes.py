@@ -26,7 +26,6 @@ from handlers.voting.deciding.roll_first import render_roll_question
 from handlers.voting.deciding.words import name_review_session
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
-from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
 from models.voting.queries.due_decisions import (
@@ -67,7 +66,7 @@ def open_vote_on_change(
     t = in_cluster_language(turn, opened.period.cluster_id).t
     effect = weigh_change(turn, opened, item.code, ruling, turn.me)
     unit = to_plain_text(effect.pair_rows()[0][0].name, 150)
-    title = _word_title(effect, unit, ruling.value, t)
+    title = _word_title(effect, unit, t)
     group_title = t(
         "Change item %(code)s of %(unit)s as shown on your private ballot",
         code=item.code,
@@ -121,7 +120,7 @@ def change_points_and_restart_vote(
     return open_planned_vote(plan_vote(turn, review, Decision.TABLE)).with_notice(table.notice)
 
 
-def _word_title(change: ChangeEffect, unit: str, typed: str, t: Translator) -> str:
+def _word_title(change: ChangeEffect, unit: str, t: Translator) -> str:
     old, new = (format_points(points, t) for points in change.points)
     title = t(
         "Change item %(code)s of %(unit)s from %(old)s to %(new)s points",
@@ -130,6 +129,6 @@ def _word_title(change: ChangeEffect, unit: str, typed: str, t: Translator) -> s
         old=old,
         new=new,
     )
-    if isinstance(change.item.rule, Compared):
-        title += " " + t("(appraised result: %(result)s)", result=typed)
+    if change.result:
+        title += " " + t("(appraised result: %(result)s)", result=change.result)
     return to_plain_text(title, TITLE_LIMIT)
