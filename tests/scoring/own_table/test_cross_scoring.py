@@ -4,7 +4,7 @@ import pytest
 
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
-from models.scoring.tables import CrossTask
+from models.scoring.tables import CrossTask, PeriodCode
 from tests.documents.papers import text_of
 from tests.remembered import remembered_conversation
 from tests.scoring.own_table.own_table_helpers import (
@@ -115,6 +115,16 @@ async def test_the_head_is_warned_before_a_table_opens_without_its_cross_scores(
     assert f"Điểm cuối cùng tính {WITHOUT_PEERS}." in head.card
     assert f"Điểm cuối cùng tính {WITHOUT_PEERS}." in paper
     assert WARNING in paper
+
+
+async def test_a_mid_year_that_weighs_the_appraisal_is_not_offered_to_skip_it(stage):
+    head = await adopts_weights(stage)
+    way = PeriodDriver(stage, code=PeriodCode.MID_YEAR)
+    way.submit_all()
+    await stage.settle()
+    await head.tap_data(f"agreeing.close:{way.period_id}")
+
+    assert head.buttons == ["✅ Chốt tự chấm điểm", "◀️ Để sau"]
 
 
 async def test_without_a_method_of_its_own_a_table_only_shows_the_cross_scores(stage):
