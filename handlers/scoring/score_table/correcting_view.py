@@ -202,9 +202,13 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
 
 
 def _list_new_result(change: ChangeEffect, t: Translator) -> list[Entry]:
+    return [Entry(t("New result"), describe_new_result(change, t))] if change.result else []
+
+
+def describe_new_result(change: ChangeEffect, t: Translator) -> Markup:
+    """Give a computed item's new result with its unit and its points."""
     points = format_points(change.points[1], t)
-    value = t("%(result)s, giving %(points)s points", result=change.result, points=points)
-    return [Entry(t("New result"), value)] if change.result else []
+    return t("%(result)s, giving %(points)s points", result=change.result, points=points)
 
 
 def _format_rank(row: TableRow, t: Translator) -> str:

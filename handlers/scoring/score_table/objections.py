@@ -14,6 +14,7 @@ from handlers.layout import Entry
 from handlers.scoring.layouts import add_entries, join_with_dots, list_warnings
 from handlers.scoring.score_table import objections_view as view
 from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
+from handlers.scoring.score_table.correcting_view import describe_new_result
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_unit_scores
 from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
@@ -21,6 +22,7 @@ from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from models.criteria.rules.items import parse_given_points
+from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.refusals import NotYourCluster
@@ -78,6 +80,11 @@ def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     row, item = _load_item(turn, sheet_id, number)
     text = turn.kept_text("said")
     typed = turn.kept_text("typed")
+    if typed and isinstance(item.rule, Compared):
+        opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+        change = weigh_change(turn, opened, item.code, Ruling(typed, text), turn.me)
+        typed_result = describe_new_result(change, turn.t)
+        return view.confirm_objection(row, item, number, text, turn.t, typed, typed_result)
     return view.confirm_objection(row, item, number, text, turn.t, typed)
 
 

@@ -83,15 +83,20 @@ def _name_other_unit(objection: Objection, t: Translator) -> Markup:
 
 
 def confirm_objection(
-    row: TableRow, item: Item, number: int, text: str, t: Translator, typed: str = ""
+    row: TableRow,
+    item: Item,
+    number: int,
+    text: str,
+    t: Translator,
+    typed: str = "",
+    read_back: str = "",
 ) -> Screen:
-    """Read the objection back before it is sent, with the points that it proposes."""
-    present = (
-        ""
-        if isinstance(item.rule, Compared)
-        else f"{format_points(row.items[item.code].final, t)} → "
-    )
-    proposal = (Entry(t("Proposed change"), present + typed),) if typed else ()
+    """Read the objection back before it is sent, with the points that it proposes.
+
+    `read_back` stands for the typed value, if that is a result.
+    """
+    change = read_back or f"{format_points(row.items[item.code].final, t)} → {typed}"
+    proposal = (Entry(t("Proposed change"), change),) if typed else ()
     args = (row.sheet_id, number)
     send = button(t("📨 Send the objection"), "objections.objected", *args, style="primary")
     return compose(

@@ -215,3 +215,9 @@ async def test_a_result_is_read_back_in_a_list_and_in_the_open_table(stage):
     await head.send(f"115 vì {WHY}")
 
     assert "Kết quả mới: 115%, được 35 điểm" in head.card
+
+    unit = await stage.joins(UNIT)
+    await unit.tap_data(f"objections.object:{way.sheet_of(UNIT)}:1")
+    await unit.send(f"120 vì {WHY}")
+
+    assert "120%, được 40 điểm" in unit.card
