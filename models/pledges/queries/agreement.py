@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
-from models.people.access import Actor
+from models.people.access import Actor, get_chaired_meeting
 from models.people.queries.members import member_units, unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
@@ -148,6 +148,17 @@ _PRESENT = (
     .limit(1)
 )
 _CONTENTS = _PRESENT.add_columns(col(Agreement.contents))
+
+
+def get_signing_year(me: Actor, cluster_id: int, year: int) -> int:
+    """Return the year by which the actor's rights over a year's agreement are judged.
+
+    It is signed at the conference of the year before, which an outgoing head or the deputy may
+    chair, or else at a meeting of its own year that reviews nothing.
+    """
+    chaired = get_chaired_meeting(me, cluster_id)
+    is_signing = chaired is not None and chaired.year == year and not chaired.period_code
+    return year if is_signing else year - 1
 
 
 def find_current_agreement_id(session: Session, cluster_id: int, year: int) -> int | None:

@@ -14,15 +14,17 @@ from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call
 from models.meetings.refusals import ChairNotVacant
-from models.meetings.tables import MeetingKind
+from models.meetings.tables import Meeting, MeetingKind
 from models.people.access import Right
 from models.people.queries.consent import find_approvers
 from models.people.refusals import NotForYou
 from models.people.tables import ConsentRequest, OfficeTerm
+from models.scoring.actions import stage_changes
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, ScoreChange
 from models.shared.dates import local_date
+from models.shared.messaging_tables import Card
 from models.voting.actions import agenda
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.queries.minutes import load_minutes
@@ -147,6 +149,22 @@ async def test_the_chair_gives_no_right_beyond_its_meeting(stage):
     stage.clock.advance(timedelta(days=1))
     with pytest.raises(NotForYou):
         meeting.by(rollcall.end_meeting, meeting.id, who=DEPUTY)
+
+
+async def test_the_deputy_who_chairs_a_signing_puts_up_the_years_agreement(stage):
+    meeting = Gathering(stage)
+    stage.do(lambda s: s.get_one(Meeting, meeting.id).sqlmodel_update({"kind": "signing"}).id)
+    way = score_units(stage)
+    deputy = await stage.joins(DEPUTY)
+    stage.clock.set(STARTS)
+    meeting.by(take_chair, meeting.id, who=DEPUTY)
+
+    await deputy.send("/start")
+    await deputy.tap_data(f"agreement.new:{meeting.cluster_id}:2026")
+
+    assert stage.rows(Card, chat_id=deputy.user_id)[0].route.startswith("agreement.")
+    with pytest.raises(NotForYou):
+        meeting.by(stage_changes.lock_agreed_table, way.period_id, who=DEPUTY)
 
 
 async def test_the_deputy_in_the_chair_is_not_her_own_second_office(stage):
