@@ -12,6 +12,7 @@ from handlers.dossier.dossier_steps import offer_next_dossier_task
 from handlers.field_kinds import ForOthers, OwnValue
 from handlers.screen import NAMES_SHOWN, Button, File, Screen, button, to_plain_text
 from handlers.turn import Turn
+from handlers.voting.conference.chair_question import offer_naming_chair
 from handlers.voting.papers.count_files import issue_count_minutes
 from models.dossier.actions import dossier as act
 from models.dossier.actions.dossier_facts import accept_spellings
@@ -132,7 +133,11 @@ def send_archive(turn: Turn, cluster_id: int, year: int, number: int = 0) -> Scr
 def show_paper(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Show one paper of the dossier."""
     progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
-    return view.render_paper(progress, name, turn.t)
+    screen = view.render_paper(progress, name, turn.t)
+    if name in (PaperKind.MINUTES, PaperKind.COUNT) and progress.check(name).gaps:
+        for meeting_id in progress.dossier.paper(PaperKind.MINUTES).refs:
+            screen = offer_naming_chair(turn, screen, meeting_id)
+    return screen
 
 
 @on.show("dossier.draft", needs="file")

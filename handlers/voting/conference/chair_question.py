@@ -15,7 +15,7 @@ from handlers.year.layout_parts import make_rows
 from models.meetings.queries.chair import Attendee
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.tables import Meeting, Reply
-from models.people.access import Right
+from models.people.access import Right, may
 from models.record.rules import hash_value
 from models.voting.queries.minutes import NOBODY, list_possible_chairs, load_meeting_signers
 from models.voting.queries.motion import has_roll
@@ -86,3 +86,14 @@ def list_answers_before_closing(turn: Turn, meeting: Meeting) -> list[Button]:
     if load_meeting_signers(turn.session, meeting).is_chair_listed:
         return []
     return list_chair_answers(turn, meeting)
+
+
+def offer_naming_chair(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
+    """Lead from a screen with a meeting's papers to the question, if they lack their chair."""
+    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    if not (has_roll(meeting) and may(turn.me, meeting.cluster_id, Right.PREPARE, meeting.year)):
+        return screen
+    if load_meeting_signers(turn.session, meeting).chair != NOBODY:
+        return screen
+    ask = button(turn.t("Name the chair"), "chair.who", meeting_id)
+    return replace(screen, rows=((ask,), *screen.rows))

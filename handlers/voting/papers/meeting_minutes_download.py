@@ -15,6 +15,7 @@ from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
+from handlers.voting.conference.chair_question import offer_naming_chair
 from handlers.voting.papers.later_corrections import find_closing_table
 from handlers.voting.papers.meeting_decisions_view import render_decisions
 from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as minutes_paper
@@ -38,7 +39,9 @@ def send_minutes(turn: Turn, meeting_id: int, with_annex: bool = False) -> Scree
         return show_decisions(turn, meeting_id)
 
     state = load_readable_roll(turn, meeting_id)
-    screen = view.render_attendance(state, 0, turn.now, turn.t)
+    screen = offer_naming_chair(
+        turn, view.render_attendance(state, 0, turn.now, turn.t), meeting_id
+    )
     return screen.with_files(*_make_handouts(turn, state, with_annex=with_annex))
 
 

@@ -72,6 +72,11 @@ async def test_papers_leave_an_unknown_chair_blank_until_she_is_named(stage):
 
     assert [find_chair_line(paper) for paper in read_papers(hall.phone)] == ["…" * 8 + "."] * 2
 
+    for route in (f"rollcall.minutes:{hall.meeting.id}", "dossier.paper:1:2026:minutes"):
+        await hall.phone.tap_data(route, hall.card.message_id)
+        assert hall.card.screen["rows"][0][0]["label"] == "Ghi người chủ trì"
+
+    await hall.show()
     await hall.follow("Ghi người chủ trì")
     await hall.tap(hall.meeting.person(HEAD), "Tải biên bản")
 
