@@ -30,8 +30,8 @@ from models.shared.channel_status import TrafficProof
 from models.shared.refusals import DateInFuture, NoSuchDay
 from models.shared.tables import select_columns
 from models.shared.topic_names import cluster_topic
-from models.voting.queries.minutes import NOBODY, Signatory
 from models.voting.queries.motion import _check_elector, _load_seats, _load_votable
+from models.voting.queries.signers import NOBODY, Signatory
 from models.voting.rules.motion import MotionTerms
 from models.voting.rules.voters import choose_voters
 from models.voting.tables import Elector, Motion

@@ -17,8 +17,8 @@ from models.meetings.queries.meeting import meeting_for
 from models.meetings.tables import Meeting, Reply
 from models.people.access import Right, may
 from models.record.rules import hash_value
-from models.voting.queries.minutes import NOBODY, list_possible_chairs, load_meeting_signers
 from models.voting.queries.motion import has_roll
+from models.voting.queries.signers import NOBODY, list_possible_chairs, load_meeting_signers
 
 
 def identify_attendee(attendee: Attendee) -> str:

@@ -17,7 +17,7 @@ from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right, reload_rights
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
-from models.voting.queries.minutes import list_possible_chairs
+from models.voting.queries.signers import list_possible_chairs
 
 
 @on.act("chair.name", light=True)

@@ -51,7 +51,8 @@ from models.criteria.rules.settings import Layer
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
-from models.voting.queries.minutes import REVIEWS, Minutes
+from models.voting.queries.minutes import Minutes
+from models.voting.queries.signers import REVIEWS
 from models.voting.rules.conference import StepKind
 
 CODE = "BB"

@@ -4,7 +4,8 @@ from handlers.documents.paper.letterhead import format_job_title
 from handlers.documents.paper_content import to_paper_text
 from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
-from models.voting.queries.minutes import Issuing, Signatory
+from models.voting.queries.minutes import Issuing
+from models.voting.queries.signers import Signatory
 
 
 def get_real_name(member: Signatory) -> str:

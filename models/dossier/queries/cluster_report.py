@@ -41,7 +41,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import end_of_day, local_date
 from models.shared.tables import select_columns
 from models.voting.queries.criteria_changes import CriteriaChanges
-from models.voting.queries.minutes import find_office_day
+from models.voting.queries.signers import find_office_day
 from models.voting.queries.voted_criteria import find_passed_changes
 from models.voting.tables import Motion
 from models.year.queries.half_years import Half

@@ -15,7 +15,8 @@ from models.people.access import Actor
 from models.people.queries.members import list_representatives, unit_names
 from models.people.tables import Office, OfficeTerm
 from models.shared.dates import local_date
-from models.voting.queries.minutes import Issuing, Signatory, load_issuer
+from models.voting.queries.minutes import Issuing, load_issuer
+from models.voting.queries.signers import Signatory
 from models.voting.tables import Motion, ReviewSession
 
 
