@@ -186,14 +186,18 @@ def load_meeting_signers(session: Session, meeting: Meeting) -> MeetingSigners:
 
 
 def list_possible_chairs(session: Session, meeting: Meeting) -> list[Attendee]:
-    """List the leaders and attendees of the head's and the deputy's units."""
+    """List the leaders and attendees of the head's and the deputy's units.
+
+    Of absent units only the head's is listed, since she may have forgotten to tick herself in.
+    """
     day = local_date(meeting.starts_at)
     units = {unit.unit_id: unit for unit in list_roll_units(session, meeting, day)}
     people = list_representatives(session, meeting.cluster_id, day)
     candidates: dict[str, Attendee] = {}
-    for unit_id in _map_holders(session, meeting).values():
+    for office, unit_id in _map_holders(session, meeting).items():
         unit = units.get(unit_id)
-        if unit is None or (meeting.closed_at and not unit.stays):
+        may_be_added = office is Office.HEAD and meeting.closed_at is None
+        if unit is None or not (unit.stays or may_be_added):
             continue
         for attendee in (*list_leaders(unit, people), *list_named_attendees(unit)):
             candidates.setdefault(f"{unit_id}:{attendee.name}", attendee)
