@@ -27,7 +27,13 @@ from handlers.screen import (
 from handlers.turn import Turn
 from models.people.access import Right, may, seat_in
 from models.people.actions.questions_to_head import ask_head, reply_to
-from models.people.queries.questions_to_head import InquiryState, list_inquiries, load_inquiry
+from models.people.queries.lost_people import is_head_lost
+from models.people.queries.questions_to_head import (
+    InquiryState,
+    list_inquiries,
+    load_inquiry,
+    may_reply,
+)
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.shared.refusals import StaleCard
@@ -37,6 +43,18 @@ from models.shared.topic_names import cluster_topic
 
 def _name_head(turn: Turn, cluster_id: int) -> Markup:
     return office_name(Office.HEAD, seat_in(turn.me, cluster_id).cluster_kind, turn.t)
+
+
+def say_if_deputy_reads(turn: Turn, cluster_id: int) -> str:
+    """Warn that what is written to the head goes to the deputy, if nothing reaches the head."""
+    if not is_head_lost(turn.session, cluster_id, turn.today):
+        return ""
+    kind = seat_in(turn.me, cluster_id).cluster_kind
+    return turn.t(
+        "Messages do not reach the %(head)s just now, so the %(deputy)s will get this.",
+        head=office_name(Office.HEAD, kind, turn.t),
+        deputy=office_name(Office.DEPUTY, kind, turn.t),
+    )
 
 
 def _find_unsent(turn: Turn, asks: str) -> str:
@@ -50,7 +68,7 @@ def _render_question(turn: Turn, cluster_id: int, text: str) -> Screen:
     asks = pack("ask.typed", cluster_id)
     layout = Layout(
         t("Ask the %(head)s", head=_name_head(turn, cluster_id)),
-        body=text and quote(text),
+        body=join_lines(text and quote(text), say_if_deputy_reads(turn, cluster_id)),
         question=t("Send this, or type it anew.") if text else t("Type your question."),
         footnote=t("It is sent with your name. The reply comes here."),
     )
@@ -105,16 +123,16 @@ def _describe_state(inquiry: InquiryState, t: Translator) -> Status:
 def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
     t = turn.t
     inquiry = load_inquiry(turn.session, turn.me, inquiry_id, turn.today)
-    may_reply = not inquiry.reply and may(turn.me, inquiry.cluster_id, Right.RUN)
-    reply = reply if may_reply else ""
-    asks = pack("ask.drafted", inquiry_id) if may_reply else ""
+    is_asked = not inquiry.reply and may_reply(turn.session, turn.me, inquiry_id)
+    reply = reply if is_asked else ""
+    asks = pack("ask.drafted", inquiry_id) if is_asked else ""
     prompt = t("Send this, or type it anew.") if reply else t("Type your reply.")
     layout = Layout(
         t("Question to the %(head)s", head=_name_head(turn, inquiry.cluster_id)),
         context=_name_asker(inquiry, t),
         status=_describe_state(inquiry, t),
         body=_quote_exchange(replace(inquiry, reply=reply or inquiry.reply), t),
-        question=prompt if may_reply else "",
+        question=prompt if is_asked else "",
     )
     send = button(
         t("Send the reply"), "ask.reply", inquiry_id, hash_typed_text(reply), style="primary"
@@ -139,8 +157,7 @@ def show_inquiry(turn: Turn, inquiry_id: int) -> Screen:
 @on.text("ask.drafted", kind=OwnDraft(_read_typed_text, takes_questions=True))
 def preview_reply(turn: Turn, inquiry_id: int) -> Screen:
     """Show the head's typed reply, and ask before sending it."""
-    inquiry = load_inquiry(turn.session, turn.me, inquiry_id, turn.today)
-    if not may(turn.me, inquiry.cluster_id, Right.RUN):
+    if not may_reply(turn.session, turn.me, inquiry_id):
         raise NotForYou
     return _render_inquiry(turn, inquiry_id, many_lines(turn.text))
 
@@ -200,5 +217,7 @@ def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Bring the reply to the person who asked."""
     t = turn.t
     inquiry = load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
-    title = t("💬 The %(head)s has replied.", head=_name_head(turn, inquiry.cluster_id))
+    kind = seat_in(turn.me, inquiry.cluster_id).cluster_kind
+    office = office_name(Office(params.get("office", Office.HEAD)), kind, t)
+    title = t("💬 The %(head)s has replied.", head=office)
     return compose(Layout(title, body=_quote_exchange(inquiry, t)))

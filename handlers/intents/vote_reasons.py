@@ -10,11 +10,12 @@ from handlers.intents.commands.confirmation import render_command
 from handlers.intents.commands.slot_filling import draft_objection
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import hash_typed_text
+from handlers.intents.question_to_head import say_if_deputy_reads
 from handlers.layout import Layout
 from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.score_table.ranking import show_own_result
-from handlers.screen import Screen, button, compose, to_plain_text
+from handlers.screen import Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.casting.dissent import (
@@ -87,9 +88,8 @@ def _render_reason(turn: Turn, reason: UnsentReason) -> Screen:
     rows = [make_back_row(t, "ballot.show", *vote)]
     if reason.text:
         message = _write_message(turn, state, line, reason.text)
-        layout = Layout(
-            layout.title, body=quote(message), question=t("Send this, or type it anew.")
-        )
+        body = join_lines(quote(message), say_if_deputy_reads(turn, state.cluster_id))
+        layout = Layout(layout.title, body=body, question=t("Send this, or type it anew."))
         digest = hash_typed_text(message)
         send = button(t("Send the reason"), "ask.send_reason", *vote, digest, style="primary")
         rows.insert(0, (send,))

@@ -16,9 +16,11 @@ from models.admin.actions.clusters import ADMINISTRATOR
 from models.people.queries.consent import (
     compute_answer_deadline,
     find_approvers,
+    is_stranded,
     list_backers,
     list_backing_units,
 )
+from models.people.queries.lost_people import list_lost_people
 from models.people.queries.members import list_representatives, unit_names
 from models.people.queries.seats import name_person
 from models.people.rules.consent import ConsentKind, ConsentState
@@ -164,7 +166,8 @@ def _name_unit(session: Session, unit_id: int, day: date) -> str:
 
 def name_approvers(session: Session, request: ConsentRequest, today: date, t: Translator) -> Markup:
     """Say whom to call, the unit's own people first, and how the operator can stand in."""
-    approvers = find_approvers(session, request, today)
+    lost = list_lost_people(session, request.cluster_id, today)
+    approvers = set(find_approvers(session, request, today)) - lost
     people = [
         person
         for person in list_representatives(session, request.cluster_id, today)
@@ -178,11 +181,23 @@ def name_approvers(session: Session, request: ConsentRequest, today: date, t: Tr
     return join_lines(
         people and t("These people can confirm it: %(names)s.", names="; ".join(names)),
         _describe_other_units_say(session, request, today, t),
-        t(
-            "If nobody of the unit or of the deputy's unit can, ask whoever runs the server to "
-            "confirm request No. %(number)s, with the command “thidua consent %(number)s”.",
+        _point_to_operator(session, request, today, t),
+    )
+
+
+def _point_to_operator(
+    session: Session, request: ConsentRequest, today: date, t: Translator
+) -> Markup:
+    if is_stranded(session, request, today):
+        return t(
+            "If it cannot wait, ask the administrator or whoever runs the server: the command "
+            "“thidua consent %(number)s” confirms it at once.",
             number=str(request.id),
-        ),
+        )
+    return t(
+        "If nobody of the unit or of the deputy's unit can, ask whoever runs the server to "
+        "confirm request No. %(number)s, with the command “thidua consent %(number)s”.",
+        number=str(request.id),
     )
 
 
@@ -194,6 +209,8 @@ def _describe_other_units_say(
         return t("After %(day)s, any other unit can confirm it.", day=t.date(last_day))
     if list_backing_units(request):
         return t("One more unit has to confirm it.")
+    if today <= last_day and list_backers(session, request, today):
+        return t("It takes two other units together.")
     if len(list_backers(session, request, max(today, last_day + timedelta(days=1)))) > 1:
         return t("After %(day)s, two other units together can confirm it.", day=t.date(last_day))
     return Markup()

@@ -325,11 +325,14 @@ def write_joined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
 @on.letter("unreachable")
 def write_unreachable_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Tell the head that messages do not reach a person, unless they do again."""
-    cluster_id, speaker, place = load_managed_seat(turn, params["mandate"])
+    """Tell the head or her deputy that messages do not reach a person, unless they do again."""
+    cluster_id, speaker, place = load_managed_seat(turn, params["mandate"], Right.SEE_BOARD)
     if speaker.reachable:
         return None
-    return view.render_unreachable_letter(speaker.name, place, cluster_id, turn.t)
+    letter = view.render_unreachable_letter(speaker.name, place, cluster_id, turn.t)
+    if access.may(turn.me, cluster_id, Right.INVITE):
+        return letter
+    return replace(letter, rows=())  # its button opens the head's list
 
 
 @on.letter("missing")

@@ -16,7 +16,7 @@ from handlers.reminders.reminders import RETIRED_LETTERS
 from handlers.route import unpack
 from models.dossier.tables import Dossier
 from models.people.queries.members import unit_names
-from models.people.tables import Account, Invitation, Person, Pin
+from models.people.tables import Account, Invitation, Mandate, Person, Pin
 from models.shared.audit import Audit
 from models.shared.channel_status import NEARLY_FULL
 from models.shared.messaging_tables import Letter
@@ -55,7 +55,7 @@ UNDATED = """
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
-    successor-waits began-anew honours-added
+    head-lost successor-waits began-anew honours-added
 """
 """The letters that need not name a date."""
 
@@ -145,6 +145,20 @@ def play_year_without_successor(play):
     play.database.do(play.inspect)
 
 
+def play_lost_head(play):
+    def block_all(session):
+        head_unit = session.get_one(Mandate, 1).unit_id
+        people = select(Mandate.person_id).filter_by(unit_id=head_unit)
+        for account in session.exec(select(Account).where(col(Account.person_id).in_(people))):
+            account.unreachable_at = play.now
+        play.inspect(session)
+
+    open_period(play)
+    play.wait(days=8, minutes=30)
+    play.unqueued = [(3, "head-lost", {"cluster": 1})]
+    play.database.do(block_all)
+
+
 def play_lapsed_request(play):
     play.head.press("people.end:7")
     play.wait(days=8)
@@ -175,6 +189,7 @@ PLAYED = {
         **SCENARIOS,
         "troubles": play_troubles,
         "successor": play_waiting_successor,
+        "lost_head": play_lost_head,
         "lapse": play_lapsed_request,
         "acting_head": play_year_without_successor,
         "corrections": play_second_election,

@@ -2,6 +2,7 @@
 
 import pytest
 
+from bot.playground.telegram.user_actions import set_blocked
 from handlers.i18n import translator
 from handlers.reminders.duty_view import NO_NAMES, name_duty
 from handlers.reminders.public_wording import PublicTranslator
@@ -9,7 +10,7 @@ from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest, Mandate, Role
 from models.shared.duties import Duty, DutyKind
 from tests.people.consents import answer, invite, seat, sees, use
-from tests.people.seats_helpers import gather, list_readers, press, voter_changes
+from tests.people.seats_helpers import DEPUTY, gather, list_readers, press, voter_changes
 from tests.record.record_helpers import checked
 from tests.stage import MONDAY
 
@@ -51,6 +52,52 @@ async def test_after_three_working_days_two_other_units_confirm(either_stage):
     assert (seat(newcomer), seat(people.leader)) == (held, None)
     assert voter_changes(stage) == [("kho-bac", "replaced", "units")]
     assert "đã đổi người bỏ phiếu: thanh-hoa-kho-bac" in checked(stage)
+
+
+@pytest.mark.in_ci
+async def test_if_nobody_is_left_to_confirm_other_units_are_asked_at_once(either_stage):
+    stage = either_stage
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    first, second = await stage.joins("Hải quan"), await stage.joins("Bảo hiểm")
+    [officer] = stage.rows(Mandate, unit_id=seat(deputy).unit_id, role=Role.OFFICER)
+    set_blocked(stage.world, deputy.person, blocked=True)
+    await stage.settle()
+    newcomer = await use(stage.stranger(), invite(head, officer.id))
+
+    assert "Cần hai đơn vị khác cùng xác nhận" in newcomer.card
+    assert sees(first, "không còn ai ở đây để trả lời")
+
+    await first.tap("Tôi xác nhận")
+    assert seat(newcomer) is None
+    await second.tap("Tôi xác nhận")
+    assert seat(newcomer).mandate_id == officer.id
+
+
+@pytest.mark.parametrize("is_blocked", [False, True])
+async def test_the_days_stay_for_who_is_replaced_and_the_head_chases_nobody(stage, is_blocked):
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    first, second = await stage.joins("Hải quan"), await stage.joins("Bảo hiểm")
+    stage.open_period(days=3)
+    set_blocked(stage.world, deputy.person, is_blocked)
+    await stage.settle()
+    newcomer = await use(stage.stranger(), invite(head, seat(deputy).mandate_id))
+    await answer(first)
+    await answer(second)
+
+    assert seat(newcomer) is None
+    assert sees(head, "nhờ quản trị viên hoặc người quản lý máy chủ")
+
+    known = len(head.texts)
+    for _ in range(3):
+        await stage.later(days=1, hours=1)
+    reminders = "\n".join(head.texts[known:])
+    assert "Hải quan" in reminders
+    assert DEPUTY not in reminders
+
+    await stage.later(days=1)
+    await answer(first)
+    await answer(second)
+    assert seat(newcomer).role == Role.LEADER
 
 
 async def test_the_unit_can_refuse_until_the_second_confirmation(stage):

@@ -14,6 +14,7 @@ from handlers.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.actions.channels import zalo_group as act
+from models.people.queries.consent import list_waiting, map_stranded_units
 from models.people.queries.zalo_group import GROUP_INVITATION, list_notified_units, load_group
 from models.people.rules.zalo_posts import PostTopic
 from models.reminders.rules.group_reminders import find_topic, is_public
@@ -103,6 +104,9 @@ def warn_of_unreached_units(situation: Situation) -> tuple[Entry, ...]:
     unreached = {duty.unit_id for duty in pressing if not group.gets(find_topic(duty))}
     if unreached:
         unreached -= list_notified_units(turn.session, cluster_id, turn.today)
+    if unreached and situation.survey.has.seat_request:
+        requests = list_waiting(turn.session, cluster_id, turn.now)
+        unreached -= map_stranded_units(turn.session, requests, turn.today).get(cluster_id, set())
     names = [
         member.short_name
         for member in situation.survey.records.members

@@ -4,10 +4,11 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, row_for, seat_in
+from models.people.access import Actor, Right, may, row_for, seat_in
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
-from models.people.queries.members import office_people
-from models.people.refusals import AlreadyReplied, NobodyToAsk, TooManyInquiries
+from models.people.queries.lost_people import list_head_or_deputy_people
+from models.people.queries.questions_to_head import make_letter_key, may_reply
+from models.people.refusals import AlreadyReplied, NobodyToAsk, NotForYou, TooManyInquiries
 from models.people.tables import Inquiry, Office
 from models.shared.dates import local_date
 from models.shared.text import many_lines
@@ -19,11 +20,12 @@ WAITING_AT_MOST = 5
 def ask_head(session: Session, me: Actor, cluster_id: int, text: str, now: datetime) -> int:
     """Send a question to the head's people, and return its id; the same one is sent once.
 
-    Raises NobodyToAsk, TooManyInquiries, and what `many_lines` raises.
+    If nothing reaches them, the deputy gets it. Raises NobodyToAsk, TooManyInquiries, and what
+    `many_lines` raises.
     """
     seat = seat_in(me, cluster_id)
     text = many_lines(text)
-    heads = set(office_people(session, cluster_id, local_date(now), Office.HEAD)) - {me.person_id}
+    heads = set(list_head_or_deputy_people(session, cluster_id, local_date(now))) - {me.person_id}
     if not heads:
         raise NobodyToAsk
     mine = select(Inquiry).where(
@@ -39,13 +41,15 @@ def ask_head(session: Session, me: Actor, cluster_id: int, text: str, now: datet
     )
     session.add(row)
     session.flush()  # the letters name its id
-    enqueue_daytime_letters(session, now, "inquiry", _name_letter(row), heads, inquiry=row.id)
+    enqueue_daytime_letters(session, now, "inquiry", make_letter_key(row), heads, inquiry=row.id)
     return row.id
 
 
 def reply_to(session: Session, me: Actor, inquiry_id: int, text: str, now: datetime) -> None:
-    """Send the head's reply to the asker. Raises AlreadyReplied if another one was sent."""
-    row = row_for(session, me, Inquiry, inquiry_id, Right.RUN, lock=True)
+    """Send the reply to the asker. Raises NotForYou, and AlreadyReplied if another was sent."""
+    row = row_for(session, me, Inquiry, inquiry_id, lock=True)
+    if not may_reply(session, me, inquiry_id):
+        raise NotForYou
     text = many_lines(text)
     if row.replied_at is not None:
         if row.reply != text:
@@ -54,12 +58,8 @@ def reply_to(session: Session, me: Actor, inquiry_id: int, text: str, now: datet
     row.reply = text
     row.replied_by = me.person_id
     row.replied_at = now
-    enqueue_daytime_letters(
-        session, now, "inquiry-reply", _name_letter(row), [row.person_id], inquiry=row.id
-    )
+    office = Office.HEAD if may(me, row.cluster_id, Right.RUN) else Office.DEPUTY
+    facts = {"inquiry": row.id, "office": office.value}
+    key = make_letter_key(row)
+    enqueue_daytime_letters(session, now, "inquiry-reply", key, [row.person_id], **facts)
     invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
-
-
-def _name_letter(row: Inquiry) -> str:
-    """Build a letter's key; the id alone could repeat, as SQLite reuses a deleted last id."""
-    return f"{row.id}:{row.person_id}"

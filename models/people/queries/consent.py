@@ -1,13 +1,14 @@
 """Whose consent a change of seats needs, who can give it, and which requests wait for it."""
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may
+from models.people.queries.lost_people import list_lost_people
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
@@ -131,9 +132,10 @@ def find_approvers(
 def list_backers(session: Session, request: ConsentRequest, today: date) -> set[int]:
     """List the people of other units, two of which can admit a newcomer whose own unit is silent.
 
+    They are asked once the days for an answer are over, or at once if nobody is left to give one.
     A unit that has backed the request already is left out, as are the head's and the asker's.
     """
-    if not _may_be_backed(request) or today <= local_date(compute_answer_deadline(request)):
+    if not _is_open_to_backers(session, request, today):
         return set()
 
     cluster_id = request.cluster_id
@@ -158,6 +160,42 @@ def list_backers(session: Session, request: ConsentRequest, today: date) -> set[
         for person_id, units in seats.items()
         if person_id not in barred_people and units.isdisjoint(barred_units)
     }
+
+
+def _is_open_to_backers(session: Session, request: ConsentRequest, today: date) -> bool:
+    """Say whether the days for an answer are over, or there is nobody to wait for."""
+    if not _may_be_backed(request):
+        return False
+    is_overdue = today > local_date(compute_answer_deadline(request))
+    return is_overdue or not list_awaited_people(session, request, today)
+
+
+def list_awaited_people(session: Session, request: ConsentRequest, today: date) -> set[int]:
+    """List those who can answer a request alone, and are still there.
+
+    The person who would be replaced is waited for even if nothing reaches her, to protect her seat.
+    """
+    lost = list_lost_people(session, request.cluster_id, today) - {request.details.get("replaces")}
+    return set(_find_direct_approvers(session, request, today)) - lost
+
+
+def is_stranded(session: Session, request: ConsentRequest, today: date) -> bool:
+    """Say whether nobody could confirm a newcomer alone, except the person being replaced."""
+    if not _may_be_backed(request):
+        return False
+    return list_awaited_people(session, request, today) <= {request.details["replaces"]}
+
+
+def map_stranded_units(
+    session: Session, requests: Iterable[ConsentRequest], today: date
+) -> dict[int, frozenset[int]]:
+    """Map clusters to their units whose newcomer `is_stranded` by one of the waiting requests."""
+    units: dict[int, frozenset[int]] = {}
+    for request in requests:
+        if is_stranded(session, request, today):
+            known = units.get(request.cluster_id, frozenset())
+            units[request.cluster_id] = known.union(request.awaited)
+    return units
 
 
 def list_backing_units(request: ConsentRequest) -> list[int]:
@@ -186,12 +224,12 @@ def list_people_to_ask(session: Session, request: ConsentRequest, today: date) -
     """List those of a request's approvers who are written to, and reminded."""
     approvers = set(find_approvers(session, request, today))
     is_addition = _may_be_backed(request) and not request.details["replaces"]
-    if not is_addition or today > local_date(compute_answer_deadline(request)):
+    if not is_addition or _is_open_to_backers(session, request, today):
         return approvers
 
     # A further colleague is the unit's own business, as long as it has somebody to answer.
     own = joined_people(session, request.cluster_id, today, unit_id=request.units[0])
-    return approvers.intersection(own) or approvers
+    return list_awaited_people(session, request, today).intersection(own) or approvers
 
 
 def _find_direct_approvers(

@@ -1,4 +1,4 @@
-"""Questions to a cluster's head. Only the asker and the head may read them."""
+"""Questions to a cluster's head. Only the asker, the head and whoever was sent them read them."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -8,7 +8,8 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, may, row_for, seat_in
 from models.people.queries.members import unit_names
 from models.people.refusals import NotForYou
-from models.people.tables import Inquiry, Person
+from models.people.tables import Inquiry, Office, Person
+from models.shared.messaging_tables import Letter
 
 LISTED_AT_MOST = 30
 
@@ -25,10 +26,26 @@ class InquiryState:
     reply: str
 
 
+def make_letter_key(row: Inquiry) -> str:
+    """Build a letter's key; the id alone could repeat, as SQLite reuses a deleted last id."""
+    return f"{row.id}:{row.person_id}"
+
+
+def may_reply(session: Session, me: Actor, inquiry_id: int) -> bool:
+    """Say whether the actor is the head, or a deputy who got the question in her place."""
+    row = row_for(session, me, Inquiry, inquiry_id)
+    if may(me, row.cluster_id, Right.RUN):
+        return True
+    if Office.DEPUTY not in seat_in(me, row.cluster_id).offices:
+        return False
+    letter = select(Letter.id).where(Letter.key == f"inquiry:{make_letter_key(row)}:{me.person_id}")
+    return session.exec(letter).first() is not None
+
+
 def load_inquiry(session: Session, me: Actor, inquiry_id: int, today: date) -> InquiryState:
     """Return a question that the actor asked or may answer. Raises NotForYou."""
     row = row_for(session, me, Inquiry, inquiry_id)
-    if row.person_id != me.person_id and not may(me, row.cluster_id, Right.RUN):
+    if row.person_id != me.person_id and not may_reply(session, me, inquiry_id):
         raise NotForYou
     return _describe(session, [row], today)[0]
 

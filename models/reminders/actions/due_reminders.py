@@ -15,6 +15,7 @@ from sqlmodel import Session, col
 from sqlmodel import select as select_rows
 
 from models.announcements.queries import find_missing_confirmations
+from models.people.actions.channels.reachability import report_lost_head
 from models.people.outbox import enqueue_group_news, list_clusters_with_group
 from models.people.tables import Cluster, Mandate
 from models.reminders.actions.notifications import list_office_recipients
@@ -27,6 +28,7 @@ from models.reminders.rules.plan import (
     find_latest_reminders,
     find_next_check_time,
     find_step_to_pass_on,
+    has_step_for_head,
 )
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Alarm, Letter, LetterState
@@ -93,6 +95,8 @@ def queue_due_reminders(
         pass_on_letters += _make_pass_on_letters(snapshot, since, now, reminded)
         for person, slot in reminded.items():
             due[person] = max(slot, due.get(person, slot))
+        if snapshot.stand_ins and has_step_for_head(snapshot, since, now):
+            report_lost_head(session, alarm.cluster_id, now)
         if alarm.cluster_id in clusters_with_group:
             _queue_group_posts(session, snapshot, since, now)
         alarm.ran_until = now

@@ -8,6 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.actions.channels.push import enqueue_pushes
+from models.people.actions.channels.reachability import report_lost_head
 from models.people.outbox import enqueue_daytime_letter
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.tables import AddressProblem, NotificationAddress
@@ -141,12 +142,14 @@ def ask_to_tell_by_hand(session: Session, person_id: int, now: datetime) -> None
     """Ask the head's and secretary's people to tell a person by hand.
 
     Called when the person's last notification address has failed. Queues a letter at most once a
-    day, which is dropped if the person has no duties.
+    day, which is dropped if the person has no duties. If that was the head, the deputy is told.
     """
     today = local_date(now)
     person = access.load_person_as_actor(session, person_id, today)
     clusters = {seat.cluster_id for seat in person.everywhere if seat.unit_id} if person else set()
     for cluster_id, book in sorted(load_snapshots(session, sorted(clusters), now).items()):
+        if book.is_at_desk(person_id):
+            report_lost_head(session, cluster_id, now)
         desk = [
             recipient.person_id
             for recipient in list_office_recipients(book)
@@ -162,6 +165,9 @@ def ask_to_tell_by_hand(session: Session, person_id: int, now: datetime) -> None
 
 
 def list_office_recipients(book: ReminderSnapshot) -> list[Recipient]:
-    """Return the head's and secretary's people who get notifications; all of them if none does."""
-    desk = [person for person in book.people if person.unit_id in book.desk]
+    """Return the head's and secretary's people who get notifications; all of them if none does.
+
+    The deputy's people are among them while nothing reaches the head.
+    """
+    desk = [person for person in book.people if person.unit_id in book.desk | book.stand_ins]
     return [recipient for recipient in desk if recipient.has_notifications] or desk

@@ -25,16 +25,26 @@ def list_awaited_consents(
     session: Session, cluster_ids: Sequence[int], now: datetime
 ) -> list[Duty]:
     """List one duty for each waiting request and each person who is asked to answer it."""
+    return make_consent_duties(session, list_waiting_requests(session, cluster_ids, now), now)
+
+
+def list_waiting_requests(
+    session: Session, cluster_ids: Sequence[int], now: datetime
+) -> list[ConsentRequest]:
+    """List these clusters' requests that can still be answered, the oldest first."""
     query = select(ConsentRequest).where(
         col(ConsentRequest.cluster_id).in_(cluster_ids),
         ConsentRequest.state == ConsentState.WAITING,
     )
-    return [
-        duty
-        for request in session.exec(query.order_by(col(ConsentRequest.id))).all()
-        if is_waiting(session, request, now)
-        for duty in _make_duties(session, request, now)
-    ]
+    requests = session.exec(query.order_by(col(ConsentRequest.id))).all()
+    return [request for request in requests if is_waiting(session, request, now)]
+
+
+def make_consent_duties(
+    session: Session, requests: Sequence[ConsentRequest], now: datetime
+) -> list[Duty]:
+    """Make one duty for each of these requests and each person who is asked to answer it."""
+    return [duty for request in requests for duty in _make_duties(session, request, now)]
 
 
 def _make_duties(session: Session, request: ConsentRequest, now: datetime) -> Iterator[Duty]:

@@ -77,6 +77,10 @@ class ReminderSnapshot:
     held: frozenset[tuple[str, datetime]] = frozenset()
     more_at: datetime | None = None
     """When a new duty will next arise merely because time passes."""
+    stand_ins: frozenset[int] = frozenset()
+    """The deputy's unit while nothing reaches the head; otherwise empty."""
+    stranded: frozenset[int] = frozenset()
+    """Units that nobody should chase, as their newcomer waits for a consent that they lack."""
 
     @cached_property
     def of_unit(self) -> Mapping[int, list[Recipient]]:
@@ -168,7 +172,7 @@ class ReminderSnapshot:
                 yield person, True
             elif duty.person_id is not None and slot.audience & UNIT:
                 yield person, True  # nobody else of the unit could do it
-        if Audience.HEAD in slot.audience:
+        if Audience.HEAD in slot.audience and duty.unit_id not in self.stranded:
             for desk in self.desk - {duty.unit_id}:
                 for person in self.of_unit.get(desk, []):
                     yield person, False
@@ -266,7 +270,17 @@ def find_latest_reminders(
 def is_unreached(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool:
     """Return whether that slot of a member's duty notifies nobody of the unit."""
     told = (person for person, own in book.addressed(duty, slot) if own)
-    return duty.is_members and not any(person.has_notifications for person in told)
+    is_notified = any(person.has_notifications for person in told)
+    return duty.is_members and not is_notified and duty.unit_id not in book.stranded
+
+
+def has_step_for_head(book: ReminderSnapshot, since: datetime, now: datetime) -> bool:
+    """Return whether a step has come after `since` that the head should act on or know of."""
+    for duty in book.duties:
+        slot = _find_due_step(duty, book.steps(duty, min(book.zones)), since, now)
+        if slot and (duty.unit_id in book.desk or Audience.HEAD in slot.audience):
+            return True
+    return False
 
 
 def find_step_to_pass_on(book: ReminderSnapshot, since: datetime, now: datetime) -> datetime | None:

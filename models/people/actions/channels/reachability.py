@@ -1,4 +1,4 @@
-"""Record whether an account can be written to, and tell the heads."""
+"""Record whether an account can be written to, and tell the heads or their deputies."""
 
 from datetime import datetime
 
@@ -7,8 +7,12 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.actions.channels.bot_account import send_missing_people_list
-from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.members import office_people
+from models.people.outbox import enqueue_daytime_letters, enqueue_letters, invalidate_screens
+from models.people.queries.lost_people import (
+    is_head_lost,
+    list_head_or_deputy_people,
+    list_stand_ins,
+)
 from models.people.tables import (
     Office,
 )
@@ -34,22 +38,37 @@ def set_reachable(session: Session, user_id: int, now: datetime, *, reachable: b
 
 def _tell_heads(session: Session, person_id: int, now: datetime, *, lost: bool) -> None:
     """Redraw the lists of people, and tell the heads if the person has become unreachable."""
+    session.flush()  # who is lost is read from the accounts
     today = local_date(now)
     person = access.load_person_as_actor(session, person_id, today)
     for seat in person.everywhere if person else ():
         invalidate_screens(session, cluster_topic(seat.cluster_id))
         if not lost and Office.HEAD in seat.offices:
             send_missing_people_list(session, seat.cluster_id, [person_id], now)
-        if lost:
-            heads = office_people(session, seat.cluster_id, today)
-            enqueue_letters(
-                session,
-                now,
-                "unreachable",
-                f"{person_id}:{today.isoformat()}",
-                [head_id for head_id in heads if head_id != person_id],
-                mandate=seat.mandate_id,
-            )
+        if not lost:
+            continue
+        if Office.HEAD in seat.offices and report_lost_head(session, seat.cluster_id, now):
+            continue
+        heads = list_head_or_deputy_people(session, seat.cluster_id, today)
+        enqueue_letters(
+            session,
+            now,
+            "unreachable",
+            f"{person_id}:{today.isoformat()}",
+            [head_id for head_id in heads if head_id != person_id],
+            mandate=seat.mandate_id,
+        )
+
+
+def report_lost_head(session: Session, cluster_id: int, now: datetime) -> bool:
+    """Tell the deputy, at most once a week, if nothing reaches the head; return whether so."""
+    today = local_date(now)
+    if not is_head_lost(session, cluster_id, today):
+        return False
+    readers = list_stand_ins(session, cluster_id, today)
+    key = f"{cluster_id}:{today:%G-%V}"
+    enqueue_daytime_letters(session, now, "head-lost", key, readers, cluster=cluster_id)
+    return True
 
 
 def mark_unreachable(session: Session, chat_id: int, now: datetime) -> None:

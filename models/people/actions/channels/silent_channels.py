@@ -5,7 +5,7 @@ from datetime import date, datetime
 from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_daytime_letters
-from models.people.queries.members import office_people
+from models.people.queries.lost_people import list_head_or_deputy_people
 from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import Account, AddressKind, Mandate, NotificationAddress, valid_on
 from models.shared.dates import local_date
@@ -21,7 +21,7 @@ def enqueue_channel_warning(
     """
     today = local_date(now)
     for cluster_id in _list_dependent_clusters(session, channel, today):
-        heads = office_people(session, cluster_id, today)
+        heads = list_head_or_deputy_people(session, cluster_id, today)
         enqueue_daytime_letters(
             session,
             now,

@@ -10,7 +10,7 @@ from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.delivery_settings import Bar, find_group_restriction
-from models.people.queries.members import office_people
+from models.people.queries.lost_people import list_head_or_deputy_people
 from models.people.refusals import GroupTaken
 from models.people.tables import Account, Cluster
 from models.shared import audit_verbs
@@ -104,7 +104,7 @@ def record_group_restriction(session: Session, chat_id: int, bar: Bar, now: date
         invalidate_screens(session, group_topic(cluster_id))
     if bar:
         people = (
-            office_people(session, cluster_id, local_date(now))
+            list_head_or_deputy_people(session, cluster_id, local_date(now))
             if cluster_id is not None
             else _who_added(session, chat_id)
         )
