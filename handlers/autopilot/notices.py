@@ -37,14 +37,18 @@ def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask for what a coming review lacks, or how a past one went."""
     review = _load_review(turn, params)
     question = Question(params["question"])
-    if question not in review.list_questions():
-        return None
+    return _ask_question(turn, review, question) if question in review.list_questions() else None
 
-    is_head = access.may(turn.me, params["cluster"], Right.RUN)
+
+def _ask_question(turn: Turn, review: Review, question: Question) -> Screen:
+    cluster_id = review.calendar.cluster_id
+    is_head = access.may(turn.me, cluster_id, Right.RUN)
     match question:
         case Question.OUTCOME:
             ask = view.ask_for_successor if review.conference.is_settled else view.ask_whether_held
             return ask(review, turn.t)
+        case Question.NEW_DATE:
+            return view.ask_for_new_date(review, turn.t)
         case Question.TABLE:
             return view.ask_for_table(review, turn.t)
         case Question.CONFERENCE:
@@ -52,7 +56,7 @@ def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         case Question.DEADLINE:
             return view.ask_for_deadline(review, turn.t, is_head=is_head)
         case Question.CONSENT:
-            was_unused = find_unused_period(turn.session, params["cluster"]) is not None
+            was_unused = find_unused_period(turn.session, cluster_id) is not None
             return view.ask_for_consent(review, turn.t, is_head=is_head, was_unused=was_unused)
 
 

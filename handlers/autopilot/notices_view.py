@@ -13,7 +13,12 @@ from handlers.autopilot.view import (
 from handlers.formatting import office_name, period_name
 from handlers.i18n import Translator
 from handlers.layout import Layout
-from handlers.meetings.outcome_view import offer_outcomes, write_outcome_question
+from handlers.meetings.outcome_view import (
+    offer_new_date,
+    offer_outcomes,
+    write_date_question,
+    write_outcome_question,
+)
 from handlers.navigation import home_button
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.year.layout_parts import make_rows
@@ -154,6 +159,14 @@ def ask_whether_held(review: Review, t: Translator) -> Screen:
     key = Half(calendar.cluster_id, calendar.year, review.code)
     choices = offer_outcomes(key, called.ref if called else None, t)
     return _render_letter(review, title, body, choices)
+
+
+def ask_for_new_date(review: Review, t: Translator) -> Screen:
+    """Ask for the day of a conference that was put off without one."""
+    calendar = review.calendar
+    title, body = write_date_question(review.conference, calendar.year, t)
+    dating = offer_new_date(Half(calendar.cluster_id, calendar.year, review.code), t)
+    return _render_letter(review, title, body, [dating])
 
 
 def ask_for_successor(review: Review, t: Translator) -> Screen:

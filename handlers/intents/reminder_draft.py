@@ -31,7 +31,7 @@ from models.people import access
 from models.reminders.actions import requested as act
 from models.reminders.actions.schedules import Snooze, find_snooze_end, snooze_duties_until
 from models.reminders.queries import own_duties
-from models.reminders.refusals import OtherRhythm
+from models.reminders.refusals import ConferenceUndated, OtherRhythm
 from models.reminders.requested import (
     Addressees,
     Matter,
@@ -131,6 +131,8 @@ def _compute_first_time(turn: Turn, draft: Draft) -> Draft:
     timing = draft.timing
     if isinstance(timing, ReviewOffset):
         review = load_review_date(turn.session, timing.cluster, timing.year, timing.step, turn.now)
+        if review.is_called_off:
+            raise ConferenceUndated
         return draft.with_time(timing.count_from(review.at), timing)
     if timing and timing.day:
         at = timing.find_next(turn.now, on_working_days=bool(draft.cluster))

@@ -1,4 +1,4 @@
-"""The question whether a conference was held, as a letter, home and the meeting put it."""
+"""The questions whether a conference was held, and when it will be, as letters and screens ask."""
 
 from datetime import datetime
 
@@ -34,3 +34,17 @@ def offer_outcomes(review: Half, meeting_id: int | None, t: Translator) -> tuple
     if meeting_id is not None:
         return held, button(label, "meeting.part", meeting_id, MeetingField.STARTS)
     return held, button(label, "calendar.move", cluster_id, year, REVIEW_OF[code].conference.value)
+
+
+def write_date_question(conference: StepState, year: int, t: Translator) -> tuple[Markup, Markup]:
+    """Return the title and the body of the question about a conference that has lost its day."""
+    name = conference.step.said(t)
+    title = t("%(conference)s %(year)s has no new date yet", conference=name, year=year)
+    return title, t("If it is still to be held, please choose its day. The units will be told.")
+
+
+def offer_new_date(review: Half, t: Translator) -> Button:
+    """Return the button that gives a review's conference a day again."""
+    cluster_id, year, code = review
+    label = t("📅 Set the conference date")
+    return button(label, "schedule.day", cluster_id, code.value, year, style="primary")

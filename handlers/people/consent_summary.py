@@ -190,8 +190,8 @@ def _point_to_operator(
 ) -> Markup:
     if is_stranded(session, request, today):
         return t(
-            "If it cannot wait, ask the administrator or whoever runs the server: the command "
-            "“thidua consent %(number)s” confirms it at once.",
+            "If it cannot wait, ask the administrator or whoever runs the server to confirm "
+            "request No. %(number)s, with the command “thidua consent %(number)s”.",
             number=str(request.id),
         )
     return t(

@@ -31,6 +31,7 @@ from models.people.queries.members import list_representatives, member_units, un
 from models.reminders.actions import requested as act
 from models.reminders.queries import list_all_duties, load_snapshots, own_duties
 from models.reminders.requested import (
+    UNDATED,
     Addressees,
     Matter,
     PendingReminder,
@@ -48,6 +49,8 @@ _ABOUT_SHEET = re.compile(r"\b(?:tu cham|cham (?:diem|tiep)|bang diem|nop bang|s
 
 def format_reminder_time(turn: Turn, at: datetime) -> str:
     """Format hour, weekday and date, by which a misread time is noticed."""
+    if at == UNDATED:
+        return turn.t("(waits for a date)")
     return f"{turn.t.time(at)} {turn.t.day(at, turn.now)}"
 
 
@@ -247,11 +250,12 @@ def show_pending_reminders(turn: Turn) -> Screen:
 def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
     """Cancel one of the person's reminders. A list would give its letter in Zalo to the next."""
     reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)
-    notice = turn.t(
-        "✅ The reminder at %(when)s is cancelled: %(what)s",
-        when=format_reminder_time(turn, reminder.at),
-        what=_describe_matter(turn, reminder),
-    )
+    what = _describe_matter(turn, reminder)
+    if reminder.at == UNDATED:
+        notice = turn.t("✅ The reminder is cancelled: %(what)s", what=what)
+    else:
+        when = format_reminder_time(turn, reminder.at)
+        notice = turn.t("✅ The reminder at %(when)s is cancelled: %(what)s", when=when, what=what)
     if isinstance(reminder.timing, Rhythm):
         notice = join_lines(notice, turn.t("It will not repeat."))
     rows = ((make_list_button(turn),), make_home_row(turn.t))

@@ -51,7 +51,9 @@ def name_offset(offset: ReviewOffset, review: ReviewDate, now: datetime, t: Tran
         YearStep.YEAR_REVIEW: t("the year-end conference"),
     }[offset.step]
     day = t.day(review.at, now)
-    if review.is_expected:
+    if review.is_called_off:
+        day = t("no date yet")
+    elif review.is_expected:
         day = t("expected on %(day)s", day=day)
     event = Markup("{} ({})").format(name, day)
 

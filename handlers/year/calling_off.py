@@ -1,6 +1,7 @@
 """The head cancels a conference that has only a date, or puts it off without a new one."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -12,6 +13,7 @@ from handlers.year.calendar import load_visible_calendar, show_calendar_step
 from models.meetings.actions import planned_conference as act
 from models.people import access
 from models.people.access import Right
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.open_conferences import YearConference
 from models.year.rules.steps import YearStep
 
@@ -43,5 +45,20 @@ def call_off_conference(
 def write_cancellation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Say that a conference is called off, unless it has got a new date since."""
     calendar = load_visible_calendar(turn, params["cluster"], params["year"])
+    state = find_cancelled_conference(calendar, params)
+    return view.render_cancellation_letter(calendar, state, turn.t) if state else None
+
+
+def find_cancelled_conference(
+    calendar: YearCalendar, params: Mapping[str, Any]
+) -> StepState | None:
+    """Return the conference that a letter or post calls off, with the day that it had.
+
+    None if it has got a new date since.
+    """
     state = calendar.get_conference(YearStep(params["step"]))
-    return view.render_cancellation_letter(calendar, state, turn.t) if state.is_called_off else None
+    if state.is_called_off:
+        return state
+    if params.get("was") and not calendar.is_dated(state):  # its date has left the calendar
+        return replace(state, at=datetime.fromisoformat(params["was"]))
+    return None

@@ -45,17 +45,21 @@ def confirm_calling_off(calendar: YearCalendar, state: StepState, t: Translator)
 def render_cancellation_letter(calendar: YearCalendar, state: StepState, t: Translator) -> Screen:
     """Tell a member that a conference has lost its date."""
     name = name_with_year(YearConference(calendar.year, state.step), t)
-    news = t(
-        "The conference of %(when)s is cancelled. You will be told if it gets a new date.",
-        when=format_step_date(state.at, t),
-    )
     layout = Layout(
         t("Date cancelled: %(conference)s", conference=name),
         context=calendar.cluster_name,
-        body=join_lines(news, _describe_deadlines(state, t)),
+        body=join_lines(say_day_cancelled(state, t), _describe_deadlines(state, t)),
     )
     link = button(t("See the calendar"), "calendar.show", calendar.cluster_id, calendar.year)
     return compose(layout, make_rows(link))
+
+
+def say_day_cancelled(state: StepState, t: Translator) -> Markup:
+    """Say which day a conference has lost."""
+    return t(
+        "The conference of %(when)s is cancelled. You will be told if it gets a new date.",
+        when=format_step_date(state.at, t),
+    )
 
 
 def _describe_deadlines(state: StepState, t: Translator) -> Markup:

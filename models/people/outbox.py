@@ -192,6 +192,19 @@ def enqueue_group_news(
         enqueue_telegram_news(session, at, kind, key, cluster_id, **params)
 
 
+def has_group_news(session: Session, kind: str, subject: str, cluster_id: int) -> bool:
+    """Say whether a cluster's groups have had a post whose key begins with that subject."""
+    in_zalo = select_columns(GroupPost.id).where(
+        col(GroupPost.cluster_id) == cluster_id,
+        col(GroupPost.key).startswith(f"{cluster_id}:{kind}:{subject}:", autoescape=True),
+    )
+    in_telegram = select_columns(Letter.id).where(
+        col(Letter.cluster_id) == cluster_id,
+        col(Letter.key).startswith(f"{GROUP_NEWS}:{kind}:{subject}:", autoescape=True),
+    )
+    return bool(session.scalar(select_columns(in_zalo.exists() | in_telegram.exists())))
+
+
 def enqueue_telegram_news(
     session: Session, at: datetime, kind: str, key: str, cluster_id: int, /, **params: Any
 ) -> None:

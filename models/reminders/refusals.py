@@ -59,3 +59,7 @@ class CrossScoringRunning(Refusal):
 
 class ConsultationRunning(Refusal):
     words = "A draft is out for comments. Please end the consultation before switching it off."
+
+
+class ConferenceUndated(Refusal):
+    words = "That conference has no date just now. Please name a day for the reminder instead."

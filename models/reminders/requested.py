@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from enum import StrEnum
 
 from sqlmodel import Session, col, select
@@ -24,6 +24,8 @@ OWN_REMINDER = "own-reminder"
 UNITS_REMINDER = "units-reminder"
 """When a letter of this kind is due, the units are reminded, and it becomes the receipt."""
 REQUESTED_KINDS = (OWN_REMINDER, UNITS_REMINDER)
+UNDATED = datetime(2999, 1, 1, tzinfo=UTC)
+"""The time of a reminder that is counted from a conference, while that has no day."""
 SHOWN_FOR = timedelta(days=7)
 """How long the words of a delivered reminder stay in the list."""
 MOST_SHOWN = 5

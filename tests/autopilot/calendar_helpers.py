@@ -4,6 +4,7 @@ from datetime import date, datetime
 
 from models.autopilot.actions.daily_run import run_calendar
 from models.meetings.actions.meeting import call_meeting, create_draft
+from models.meetings.actions.planned_conference import call_off_conference
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.meetings.tables import MeetingKind
 from models.people.tables import Cluster
@@ -12,7 +13,8 @@ from models.shared.dates import ZONE
 from models.shared.messaging_tables import Card
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import ReviewSession
-from models.year.rules.steps import at_hour
+from models.year.queries.open_conferences import YearConference
+from models.year.rules.steps import YearStep, at_hour
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 
@@ -45,6 +47,12 @@ def call_conference(stage, day):
         call_meeting(session, head, draft, now)
 
     Year(stage).does(call)
+
+
+def call_off(year, step=YearStep.YEAR_REVIEW, shown_at=None):
+    conference = YearConference(year.year, step)
+    shown_at = shown_at or year.state(step).at
+    year.does(lambda s, me: call_off_conference(s, me, 1, conference, shown_at, year.stage.clock()))
 
 
 def change_cluster(stage, **values):

@@ -4,15 +4,19 @@ from datetime import date, timedelta
 
 import pytest
 
-from models.meetings.actions.planned_conference import call_off_conference
 from models.scoring.tables import PeriodCode
 from models.shared.messaging_tables import Letter
-from models.year.queries.open_conferences import YearConference
 from models.year.queries.review_deadlines import load_schedule
 from models.year.refusals import NoConferenceToCancel, StepHasMeeting, StepMovedMeanwhile
 from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import YearStep, at_hour
-from tests.autopilot.calendar_helpers import call_conference, count_texts, run_on, set_conference
+from tests.autopilot.calendar_helpers import (
+    call_conference,
+    call_off,
+    count_texts,
+    run_on,
+    set_conference,
+)
 from tests.home.walking import draw
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
@@ -22,12 +26,6 @@ from tests.zalo.zalo_chat_helpers import join_without_page, notified
 FRIDAY = date(2026, 12, 4)
 REVIEW = YearStep.YEAR_REVIEW
 NEWS = "Hủy lịch: Hội nghị tổng kết năm 2026"
-
-
-def call_off(year, step=REVIEW, shown_at=None):
-    conference = YearConference(year.year, step)
-    shown_at = shown_at or year.state(step).at
-    year.does(lambda s, me: call_off_conference(s, me, 1, conference, shown_at, year.stage.clock()))
 
 
 @pytest.mark.by_page_too

@@ -18,6 +18,7 @@ from handlers.reminders.public_duties_view import describe_public_duties, format
 from handlers.reminders.reminders import load_public_duties
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
+from handlers.year.calling_off import find_cancelled_conference
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
 from models.people.outbox import GROUP_NEWS
 from models.people.queries.zalo_group import load_group
@@ -33,6 +34,8 @@ from models.voting.queries.conferences.scoring_session import takes_objections_u
 from models.voting.queries.open_votes import list_open_vote_progress
 from models.voting.queries.record import is_covered_in_zalo, load_record_entry
 from models.voting.rules.motion import VotingForm
+from models.year.queries.calendar import year_calendar
+from models.year.rules.steps import YearStep
 
 Params = Mapping[str, Any]
 
@@ -103,6 +106,16 @@ def _write_meeting_eve(turn: Turn, cluster_id: int, params: Params) -> Markup:
     if notice.is_cancelled or notice.starts_at != datetime.fromisoformat(params["starts"]):
         return Markup()
     return _write_meeting(turn, cluster_id, {**params, "news": "near"})
+
+
+def _write_conference(turn: Turn, cluster_id: int, params: Params) -> Markup:
+    calendar = year_calendar(turn.session, cluster_id, params["year"], turn.now)
+    if cancelled := find_cancelled_conference(calendar, params):
+        return view.say_conference_cancelled(calendar.year, cancelled, turn.t)
+    state = calendar.get_conference(YearStep(params["step"]))
+    if state.link or state.starts_at <= turn.now:  # an invitation has its own post
+        return Markup()
+    return view.say_conference_moved(calendar.year, state, turn.t)
 
 
 def _write_table(turn: Turn, _cluster_id: int, params: Params) -> Markup:
@@ -219,7 +232,13 @@ def _treat_as_opening(kind: str, params: Params, topics: Sequence[PostTopic]) ->
     return "ballot-opened", {"agenda": int(numbers[0]), "opening": int(numbers[1])}
 
 
-SUBJECT_PARAMS = {"due": "thing", "meeting": "meeting", "table": "period", "checkpoint": "year"}
+SUBJECT_PARAMS = {
+    "due": "thing",
+    "meeting": "meeting",
+    "conference": "conference",
+    "table": "period",
+    "checkpoint": "year",
+}
 """For each kind, the parameter that is equal in posts of which one is enough."""
 _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "linked": _write_greeting,
@@ -228,6 +247,7 @@ _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "period-cancelled": _write_cancellation,
     "meeting": _write_meeting,
     "meeting-eve": _write_meeting_eve,
+    "conference": _write_conference,
     "table": _write_table,
     "checkpoint": _write_checkpoint,
     "backup-restored": _write_restore,

@@ -11,10 +11,14 @@ from handlers.reminders.public_duties_view import NAMES_ROOM, format_link
 from handlers.route import pack
 from handlers.scoring.objection_time import announce_objection_time
 from handlers.screen import join_lines, shorten_names
+from handlers.year.calling_off_view import say_day_cancelled
+from handlers.year.review_deadlines_view import name_with_year
 from models.meetings.queries.notices import MeetingNotice
 from models.people.rules.zalo_posts import PostTopic
 from models.scoring.queries.score_table.published import PublicTable
 from models.scoring.rules.stages import Stage
+from models.year.queries.calendar_state import StepState
+from models.year.queries.open_conferences import YearConference
 
 
 def greet_group(cluster_name: str, t: Translator) -> Markup:
@@ -49,6 +53,24 @@ def describe_meeting(
         now < notice.answer_by
         and t("Please say by %(when)s who will come.", when=t.moment(notice.answer_by)),
         format_link(page, pack("invited.show", notice.meeting_id), t),
+    )
+
+
+def say_conference_moved(year: int, state: StepState, t: Translator) -> Markup:
+    """Give the new day of a conference that has only a date."""
+    name = name_with_year(YearConference(year, state.step), t)
+    return join_lines(
+        bold(t("📅 Meeting changed: %(title)s", title=name)),
+        t("Begins at %(when)s", when=t.moment(state.starts_at)),
+    )
+
+
+def say_conference_cancelled(year: int, state: StepState, t: Translator) -> Markup:
+    """Say that a conference has lost its date."""
+    name = name_with_year(YearConference(year, state.step), t)
+    return join_lines(
+        bold(Markup("❌ {}").format(t("Date cancelled: %(conference)s", conference=name))),
+        say_day_cancelled(state, t),
     )
 
 

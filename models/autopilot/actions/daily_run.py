@@ -43,6 +43,8 @@ def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
             review = Review(session, calendar, code, now)
             if is_outcome_unknown(session, calendar, code, now):
                 _ask_once(review, Question.OUTCOME)
+            if review.needs_new_date:
+                _ask_once(review, Question.NEW_DATE)
             if review.is_near:
                 _prepare_review(session, cluster_id, calendar.year, code, now)
         # Until last year's conference is over, its dates may move and it may elect a successor.
@@ -141,6 +143,8 @@ def _make_question_key(review: Review, question: Question) -> str:
     calendar = review.calendar
     if question is Question.OUTCOME:
         return f"outcome:{review.code.value}:{local_date(review.conference.at)}"
+    if question is Question.NEW_DATE:
+        return f"new-date:{review.code.value}:{review.conference.undated_at:%Y-%m-%d}"
 
     never_scored = question is Question.TABLE and not find_previous_adopted_table(
         review.session, calendar.cluster_id, calendar.year + 1

@@ -21,7 +21,7 @@ def is_outcome_unknown(
 ) -> bool:
     """Say whether a conference's day has lately passed, and only the head knows how it went."""
     conference = calendar.state(REVIEW_OF[code].conference)
-    if conference.is_called_off and not conference.is_waived:
+    if calendar.awaits_date(code, now) or (conference.is_called_off and not conference.is_waived):
         return False
 
     is_recent = 0 < days_between(conference.at, now) <= ASKED_WITHIN.days

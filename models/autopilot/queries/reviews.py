@@ -24,7 +24,7 @@ from models.criteria.tables import CriteriaSet
 from models.people.tables import OpeningMode
 from models.scoring.queries.period import find_cancelled, is_self_scored
 from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import days_between, local_date
 from models.voting.queries.voted_criteria import is_rejected
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import load_records
@@ -50,6 +50,8 @@ class Question(StrEnum):
     """Whether scoring may open by itself."""
     OUTCOME = "outcome"
     """Whether the conference was held and, at year-end, who comes next."""
+    NEW_DATE = "new-date"
+    """When a conference that was called off will be held."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,10 +174,19 @@ class Review:
         postponed = self.session.get(CalendarStep, key)
         return postponed.at if postponed and usual < postponed.at < self.sheets.at else usual
 
+    @property
+    def needs_new_date(self) -> bool:
+        """Whether its conference was called off a week ago or more, and still awaits a day."""
+        undated_at = self.conference.undated_at
+        is_due = undated_at is not None and days_between(undated_at, self.now) >= NOTICE.days
+        return is_due and self.calendar.awaits_date(self.code, self.now)
+
     def list_questions(self) -> Iterator[Question]:
         """Yield what the head should be asked by now, the most basic question first."""
         if is_outcome_unknown(self.session, self.calendar, self.code, self.now):
             yield Question.OUTCOME
+        if self.needs_new_date:
+            yield Question.NEW_DATE
         if not self.is_near:
             return
         if self.awaits_opening and self.table is None:

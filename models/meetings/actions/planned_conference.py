@@ -4,14 +4,13 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.meetings.rules import is_soon
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
-from models.people.queries.members import list_other_people
+from models.people.outbox import recheck_reminders
 from models.shared.dates import local_date
 from models.shared.tables import insert_new
 from models.year.actions.calendar import invalidate_year_screens, lock_year, log_year_change
+from models.year.actions.conference_news import announce_cancellation
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import LinkKind, StepState, YearCalendar
 from models.year.queries.open_conferences import YearConference
@@ -41,7 +40,8 @@ def call_off_conference(
     """Leave a review's conference or the launch without a day, until it is given a new one.
 
     Who: that year's head. When: it is not held, and still has the day of `shown_at`. Does: ends its
-    reminders and tells everybody; deadlines and sheets stay. A second time changes nothing.
+    reminders and tells everybody; what is counted from it waits, but announced deadlines and sheets
+    stay. A second time changes nothing.
     Refuses: NotForYou, NotYourCluster, StepHasMeeting, NoConferenceToCancel, StepMovedMeanwhile.
     """
     year, step = conference
@@ -61,18 +61,6 @@ def call_off_conference(
     old = state.at.isoformat()
     log_year_change(session, me, (cluster_id, year), "undated-step", now, part=step.value, old=old)
 
-    _tell_members(session, me, calendar, state, now)
+    announce_cancellation(session, me, calendar, step, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
-
-
-def _tell_members(
-    session: Session, me: Actor, calendar: YearCalendar, state: StepState, now: datetime
-) -> None:
-    people = list_other_people(session, me, calendar.cluster_id, local_date(now))
-    key = f"{calendar.cluster_id}:{calendar.year}:{state.step.value}:{now.isoformat()}"
-    facts = {"cluster": calendar.cluster_id, "year": calendar.year, "step": state.step.value}
-    if is_soon([state.starts_at], now):
-        enqueue_letters(session, now, "conference-cancelled", key, people, **facts)
-    else:
-        enqueue_daytime_letters(session, now, "conference-cancelled", key, people, **facts)

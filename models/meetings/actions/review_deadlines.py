@@ -31,6 +31,7 @@ from models.year.actions.calendar import (
     start_calendar,
 )
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
+from models.year.actions.conference_news import tell_groups_of_change
 from models.year.queries.beginning import load_beginning
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import YearCalendar
@@ -218,6 +219,8 @@ def _tell_members(
     old = before.state(step)
     was_known = before.is_dated(old) or before.find_status(step, now) is ConferenceStatus.PAST
     facts["moved"] = was_known and old.starts_at != conference_at
+    if old.starts_at != conference_at or old.is_called_off:
+        tell_groups_of_change(session, before, step, now)
 
     if not proposal.deadlines:
         steps = [[step.value, conference_at.isoformat()]]
@@ -258,25 +261,34 @@ def _list_dates(
     if Milestone.SCORING in deadlines:
         deadlines.setdefault(Milestone.LATE, deadlines[Milestone.SCORING])
     steps = {review.conference: proposal.conference_at}
-    if code is PeriodCode.YEAR_END and deadlines:
-        _, last_day = first_and_last_day(calendar.year, YearStep.DOSSIER, calendar.year_kind)
-        last = end_of_day(last_day)
-        dossier = min(end_of_working_day(proposal.conference_at, DAYS_FOR_DOSSIER), last)
-        plan = calendar.plan
-        steps |= {
-            YearStep.GUIDANCE: min(plan[YearStep.GUIDANCE], *deadlines.values()),
-            YearStep.CROSS: deadlines.get(Milestone.APPRAISAL, plan[YearStep.CROSS]),
-            YearStep.PREPARATORY: deadlines[Milestone.OBJECTIONS],
-            YearStep.DOSSIER: dossier,
-            YearStep.HANDOVER: max(plan[YearStep.HANDOVER], dossier),
-        }
-        # A date that the head has typed stays, as long as it is on its side of the conference.
-        for step, is_before in ((YearStep.PREPARATORY, True), (YearStep.DOSSIER, False)):
-            state = calendar.state(step)
-            if state.is_chosen and (state.starts_at <= proposal.conference_at) == is_before:
-                del steps[step]
+    if code is PeriodCode.YEAR_END:
+        steps |= _list_steps_around(calendar, proposal.conference_at, deadlines)
     dates = {step.value: at for step, at in steps.items() if step not in calendar.done}
     return dates | {review.get_code(milestone): at for milestone, at in deadlines.items()}
+
+
+def _list_steps_around(
+    calendar: YearCalendar, conference_at: datetime, deadlines: Deadlines
+) -> dict[YearStep, datetime]:
+    """Date the steps that are counted from the closing conference."""
+    plan = calendar.plan
+    steps = {}
+    if deadlines:
+        steps[YearStep.GUIDANCE] = min(plan[YearStep.GUIDANCE], *deadlines.values())
+        steps[YearStep.CROSS] = deadlines.get(Milestone.APPRAISAL, plan[YearStep.CROSS])
+        steps[YearStep.PREPARATORY] = deadlines[Milestone.OBJECTIONS]
+    if deadlines or calendar.has_dossier_after_conference:
+        _, last_day = first_and_last_day(calendar.year, YearStep.DOSSIER, calendar.year_kind)
+        dossier = min(end_of_working_day(conference_at, DAYS_FOR_DOSSIER), end_of_day(last_day))
+        steps[YearStep.DOSSIER] = dossier
+        steps[YearStep.HANDOVER] = max(plan[YearStep.HANDOVER], dossier)
+
+    # A date that the head has typed stays, as long as it is on its side of the conference.
+    for step, is_before in ((YearStep.PREPARATORY, True), (YearStep.DOSSIER, False)):
+        state = calendar.state(step)
+        if state.is_chosen and (state.starts_at <= conference_at) == is_before:
+            steps.pop(step, None)
+    return steps
 
 
 def _store_dates(

@@ -56,6 +56,7 @@ POST_RULES = {
     "due": PostRule(PostTopic.REMINDERS, _BRIEFLY),
     "period-cancelled": PostRule(PostTopic.REMINDERS, _BRIEFLY),
     "meeting": PostRule(PostTopic.MEETINGS, _BRIEFLY),
+    "conference": PostRule(PostTopic.MEETINGS, _BRIEFLY),
     "meeting-eve": PostRule(PostTopic.MEETINGS, _BRIEFLY),
     "backup-restored": PostRule(PostTopic.VOTES, _BRIEFLY),
     "ballot-opened": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.VOTES),

@@ -15,6 +15,7 @@ from models.people.queries.members import office_people
 from models.reminders.actions.requested import carry_out_units_reminder
 from models.reminders.requested import (
     REQUESTED_KINDS,
+    UNDATED,
     UNITS_REMINDER,
     get_needed_right,
     list_owed_things,
@@ -40,7 +41,8 @@ _COUNTED_FROM_REVIEWS = (
 def follow_reviews(session: Session, cluster_ids: Sequence[int], now: datetime) -> None:
     """Move the waiting reminders that are counted from these clusters' reviews along with them.
 
-    One whose new time has passed is due at once. Repeating it changes nothing.
+    One whose new time has passed is due at once, and one whose conference has no day waits for it.
+    Repeating it changes nothing.
     """
     letters = session.exec(_COUNTED_FROM_REVIEWS, params={"now": now, "clusters": cluster_ids})
     for letter in letters.all():
@@ -50,7 +52,7 @@ def follow_reviews(session: Session, cluster_ids: Sequence[int], now: datetime) 
 
 def _follow_review(session: Session, letter: Letter, offset: ReviewOffset, now: datetime) -> None:
     review = load_review_date(session, offset.cluster, offset.year, offset.step, now)
-    at = offset.count_from(review.at)
+    at = UNDATED if review.is_called_off else offset.count_from(review.at)
     if at != datetime.fromisoformat(letter.params["promised"]):
         _reschedule(letter, at, now)
 
@@ -58,6 +60,11 @@ def _follow_review(session: Session, letter: Letter, offset: ReviewOffset, now: 
 def carry_out_reminder(session: Session, letter: Letter, now: datetime) -> Letter | None:
     """Do what a due requested reminder asks, and return the letter to send to its owner, if any."""
     timing = read_timing(letter)
+    if isinstance(timing, ReviewOffset) and "reminded" not in letter.params:
+        _follow_review(session, letter, timing, now)  # the review may only just have changed
+        if letter.not_before > now:
+            return None
+
     due: Letter | None = letter
     if isinstance(timing, Rhythm):
         due = _advance_series(session, letter, timing, now)

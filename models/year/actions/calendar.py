@@ -25,6 +25,7 @@ from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
+from models.year.actions.conference_news import announce_cancellation, tell_groups_of_change
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import LinkKind, YearCalendar
 from models.year.queries.conferences import CONFERENCE_OF
@@ -369,6 +370,9 @@ def move_step(
         stored.is_chosen = True
     start_calendar(session, cluster_id, year, now)
     _tell(session, me, calendar, step, changes, now)
+    for change in changes:
+        if change.step in CONFERENCE_OF:
+            tell_groups_of_change(session, calendar, change.step, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
     return changes
@@ -380,11 +384,13 @@ def drop_preparatory_date(
     """Take back the date that the head has given the preparatory meeting.
 
     Who: the cluster's head. When: the meeting is not called and the year can do without it; else
-    nothing changes. Does: ends its reminders. Refuses: NotForYou, NotYourCluster.
+    nothing changes. Does: ends its reminders, and tells everybody. Refuses: NotForYou,
+    NotYourCluster.
     """
     access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
-    if not year_calendar(session, cluster_id, year, now).can_drop_preparatory:
+    calendar = year_calendar(session, cluster_id, year, now)
+    if not calendar.can_drop_preparatory:
         return
     row = session.get_one(CalendarStep, (cluster_id, year, YearStep.PREPARATORY.value))
     log_year_change(
@@ -392,6 +398,7 @@ def drop_preparatory_date(
     )
     session.delete(row)
     session.flush()  # the calendar is read again without the row
+    announce_cancellation(session, me, calendar, YearStep.PREPARATORY, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
 

@@ -15,6 +15,7 @@ from models.scoring.tables import PeriodCode, Sheet
 from models.shared.dates import end_of_working_day, local_date
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.calendar_state import (
+    AFTER_CONFERENCE,
     MEETING_OF,
     PERIOD_OF,
     STEP_OF,
@@ -80,6 +81,7 @@ def build_calendar(
     launch = _find_launch(steps, records, now, had_agreement=had_agreement)
     steps = _mark_called_off(steps, launch, records)
     steps = _waive_conferences(steps, records)
+    steps = _follow_closing_conference(steps, records)
     steps = _follow_late_vote(steps, records)
 
     own = {sheet.period_id: sheet for sheet in sheets}
@@ -148,11 +150,27 @@ def _mark_called_off(
     if launch and launch.is_called_off and not launch.is_sent:
         conferences.add(launch.step)
     return [
-        replace(state, is_called_off=True)
+        replace(state, is_called_off=True, undated_at=_find_undating_time(state.step, records))
         if state.step in conferences and _is_called_off(state, records)
         else state
         for state in steps
     ]
+
+
+def _find_undating_time(step: YearStep, records: YearRecords) -> datetime | None:
+    """Return when a review's conference was called off, unless the cluster has done without it."""
+    code = next((code for code, review in REVIEW_OF.items() if review.conference is step), None)
+    periods = {row.period: row for row in records.periods}
+    is_overtaken = code is PeriodCode.MID_YEAR and PeriodCode.YEAR_END in periods
+    if code is None or is_overtaken or records.dossiers:
+        return None
+
+    times = [row.cancelled_at for row in records.dates if row.code == step and row.cancelled_at]
+    times += [row.at for row in records.cancelled if row.kind is CONFERENCE_OF[step]]
+    cancelled_at: datetime = max(times)
+    period = periods.get(code)
+    is_decided = period and period.is_approved and period.locked_at
+    return None if is_decided and periods[code].locked_at > cancelled_at else cancelled_at
 
 
 def _replace_expected(
@@ -255,6 +273,30 @@ def _waive_conferences(steps: Iterable[StepState], records: YearRecords) -> list
     ]
 
 
+def _follow_closing_conference(steps: list[StepState], records: YearRecords) -> list[StepState]:
+    """Let the stored dates that were counted from the closing conference wait or move with it.
+
+    They are only expected while it has no day, and keep behind an invitation for a later day.
+    """
+    conference = next(state for state in steps if state.step is YearStep.YEAR_REVIEW)
+    dated_at = next((row.at for row in records.dates if row.code == conference.step), None)
+    if dated_at is None:
+        return steps
+
+    def follow(state: StepState) -> StepState:
+        is_counted = state.step in AFTER_CONFERENCE and state.at > dated_at
+        if not is_counted or state.is_chosen or state.done:
+            return state
+        if conference.is_called_off:
+            return replace(state, is_suggested=True)
+        if conference.link and local_date(conference.at) > local_date(dated_at):
+            earliest = end_of_working_day(conference.at, DAYS_FOR_DOSSIER)
+            return replace(state, at=max(state.at, earliest))
+        return state
+
+    return [follow(state) for state in steps]
+
+
 def _follow_late_vote(steps: list[StepState], records: YearRecords) -> list[StepState]:
     """Expect the dossier and the handover no sooner after a vote than after a conference."""
     period = next((row for row in records.periods if row.period is PeriodCode.YEAR_END), None)
@@ -266,7 +308,7 @@ def _follow_late_vote(steps: list[StepState], records: YearRecords) -> list[Step
         return steps
 
     earliest = end_of_working_day(period.locked_at, DAYS_FOR_DOSSIER)
-    early = (step for step in (YearStep.DOSSIER, YearStep.HANDOVER) if states[step].at < earliest)
+    early = (step for step in AFTER_CONFERENCE if states[step].at < earliest)
     return _replace_expected(steps, dict.fromkeys(early, earliest), DateSource.DERIVED)
 
 

@@ -13,6 +13,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
 from models.shared.years import YearKind
 from models.year.queries.conferences import CONFERENCE_OF, ConferenceStatus
+from models.year.queries.current_review import WAITS_FOR_HEAD
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
 )
@@ -43,6 +44,8 @@ PERIOD_OF: Mapping[YearStep, PeriodCode] = MappingProxyType(
 STEP_OF: Mapping[PeriodCode, YearStep] = MappingProxyType(
     {code: step for step, code in PERIOD_OF.items()}
 )
+AFTER_CONFERENCE = (YearStep.DOSSIER, YearStep.HANDOVER)
+"""The steps that are counted from the closing conference, unless the head types their dates."""
 _SHEETS_OF = {review.conference: STEP_OF[code] for code, review in REVIEW_OF.items()}
 _ENDS_WITH = {
     step: code
@@ -99,6 +102,8 @@ class StepState:
     """Whether it is a self-scoring in which every unit has submitted, even if it is still open."""
     is_called_off: bool = False
     """Whether it is a conference that was cancelled; `at` is then the day that it had."""
+    undated_at: datetime | None = None
+    """When a review's conference was called off; None once the cluster has gone on without it."""
 
     @property
     def starts_at(self) -> datetime:
@@ -249,6 +254,26 @@ class YearCalendar:
         has_own_day = state.source is not DateSource.USUAL
         return state.is_settled or (has_own_day and self.has_ended(code, now))
 
+    def awaits_date(self, code: PeriodCode, now: datetime) -> bool:
+        """Say whether a review's conference has lately lost its day, and may get a new one."""
+        state = self.state(REVIEW_OF[code].conference)
+        if state.undated_at is None or not self.reminds_of_reviews:
+            return False
+        return now <= max(state.at, state.undated_at) + WAITS_FOR_HEAD
+
+    @property
+    def has_dossier_after_conference(self) -> bool:
+        """Whether the dossier has a binding date that was set to follow the closing conference."""
+        dossier = self.state(YearStep.DOSSIER)
+        is_later = dossier.at > self.state(YearStep.YEAR_REVIEW).at
+        return YearStep.YEAR_REVIEW in self.scheduled or (is_later and not dossier.is_suggested)
+
+    def waits_for_conference(self, state: StepState) -> bool:
+        """Say whether a step cannot be done before the closing conference has a day again."""
+        conference = self.state(YearStep.YEAR_REVIEW)
+        is_counted = state.step in AFTER_CONFERENCE and state.is_suggested
+        return is_counted and conference.is_called_off and not conference.is_waived
+
     def is_launch_day(self, state: StepState) -> bool:
         """Say whether a step's date is only the day of the launch, and no agreement's deadline."""
         return state.step is YearStep.SIGNING and self.launch is not None and not state.is_sent
@@ -376,7 +401,8 @@ class YearCalendar:
         """Say whether a step is required and can be done by a date that is still ahead."""
         if state.done or state.at <= now:
             return False
-        return not (self.is_optional(state) or self.waits_for_sheets(state))
+        is_waiting = self.waits_for_sheets(state) or self.waits_for_conference(state)
+        return not (self.is_optional(state) or is_waiting)
 
     def present(self, now: datetime) -> StepState | None:
         """Return the current step: the first one that is under way or still ahead."""
