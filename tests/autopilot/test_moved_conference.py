@@ -8,7 +8,8 @@ from models.announcements.tables import Announcement
 from models.meetings.actions.meeting import cancel_meeting, change_meeting
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting
-from models.shared.dates import local_date
+from models.shared.dates import local_date, to_local_time
+from models.shared.messaging_tables import Letter, LetterState
 from models.year.actions.calendar import drop_preparatory_date
 from models.year.rules.steps import YearStep, at_hour
 from tests.autopilot.calendar_helpers import (
@@ -137,6 +138,26 @@ async def test_a_reminder_waits_for_the_conferences_new_day(stage):
     assert stage.rows(Announcement) == []
     await run_on(stage, 2027, 1, 17)
     assert len(stage.rows(Announcement)) == 1
+
+
+@pytest.mark.parametrize(
+    ("order", "times"),
+    [
+        ("dời lời nhắc in tài liệu sang 9h ngày 5/1", ["05/01/2027 09:00"]),
+        ("hủy lời nhắc in tài liệu", []),
+    ],
+)
+async def test_a_waiting_reminder_can_be_given_a_day_or_cancelled(stage, order, times):
+    head = await stage.head()
+    set_conference(stage, FIRST)
+    await head.send("2 ngày trước tổng kết nhắc tôi in tài liệu")
+    call_off(Year(stage, 2026))
+    await stage.later(minutes=1)
+    await head.send(order)
+
+    waiting = stage.rows(Letter, kind="own-reminder", state=LetterState.WAITING)
+    assert [f"{to_local_time(letter.not_before):%d/%m/%Y %R}" for letter in waiting] == times
+    assert "2999" not in head.text
 
 
 @pytest.mark.in_ci

@@ -4,6 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
+from models.meetings.rules import is_soon
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import recheck_reminders
@@ -61,6 +62,7 @@ def call_off_conference(
     old = state.at.isoformat()
     log_year_change(session, me, (cluster_id, year), "undated-step", now, part=step.value, old=old)
 
-    announce_cancellation(session, me, calendar, step, now)
+    is_urgent = is_soon([state.starts_at], now)
+    announce_cancellation(session, me, calendar, step, now, is_urgent=is_urgent)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)

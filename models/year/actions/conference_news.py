@@ -4,7 +4,6 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.meetings.rules import is_soon
 from models.people.access import Actor
 from models.people.outbox import (
     enqueue_daytime_letters,
@@ -19,15 +18,24 @@ from models.year.rules.steps import YearStep
 
 
 def announce_cancellation(
-    session: Session, me: Actor, before: YearCalendar, step: YearStep, now: datetime
+    session: Session,
+    me: Actor,
+    before: YearCalendar,
+    step: YearStep,
+    now: datetime,
+    *,
+    is_urgent: bool = False,
 ) -> None:
-    """Tell the cluster's people and groups that a conference has lost the day that it had."""
+    """Tell the cluster's people and groups that a conference has lost the day that it had.
+
+    Urgent news does not wait for the end of people's quiet hours.
+    """
     state = before.get_conference(step)
     people = list_other_people(session, me, before.cluster_id, local_date(now))
     key = f"{before.cluster_id}:{before.year}:{step.value}:{now.isoformat()}"
     was = state.at.isoformat()
     facts = {"cluster": before.cluster_id, "year": before.year, "step": step.value, "was": was}
-    if is_soon([state.starts_at], now):
+    if is_urgent:
         enqueue_letters(session, now, "conference-cancelled", key, people, **facts)
     else:
         enqueue_daytime_letters(session, now, "conference-cancelled", key, people, **facts)
