@@ -43,6 +43,7 @@ from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
 from models.reminders.actions import requested as act
 from models.reminders.requested import (
+    UNDATED,
     Addressees,
     PendingReminder,
     find_text_just_reminded,
@@ -218,6 +219,8 @@ def _has_named_time(reminder: PendingReminder, name: Sentence, now: datetime) ->
             return False
         return all(named.step is timing.step and named.days == timing.days for named in distances)
 
+    if reminder.at == UNDATED:
+        return not name.find("|".join(times.REMINDER_TIMES))
     at = times.read_reminder_time(name, now, reminder.at)
     tolerance = timedelta(hours=0 if name.find(times.HOUR) else 3)  # “sáng mai”
     return at is not None and abs(at - reminder.at) <= tolerance
@@ -227,8 +230,9 @@ def _move_reminder(
     turn: Turn, place: TypingPlace, reminder: PendingReminder, when: Sentence
 ) -> Screen:
     whom = reminder.addressees or Addressees(0)
+    at = None if reminder.at == UNDATED else reminder.at
     draft = replace(
-        _note_origin(turn, place).with_time(reminder.at, reminder.timing),
+        _note_origin(turn, place).with_time(at, reminder.timing),
         text=reminder.text,
         cluster=whom.cluster,
         units=[*whom.units],

@@ -207,7 +207,8 @@ async def test_without_a_day_the_head_is_asked_for_one_and_nothing_is_overdue(st
     letters = [text for text in head.texts[1:] if "chưa có ngày mới" in text]
     assert len(letters) == 1
     assert count_texts(head, "Chưa có kết quả bầu") == 0
-    assert [x for x in year.rung_for("dossier") if x.is_overdue(stage.clock())] == []
+    dossiers = [duty.is_overdue(stage.clock()) for duty in year.rung_for("dossier")]
+    assert dossiers == ([False] if way == "after the lock" else [])
 
     await head.send("/start")
     # A decided year leads to its dossier, since the conference may have been cancelled for good.

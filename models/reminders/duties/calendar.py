@@ -85,6 +85,8 @@ def _is_owed(calendar: YearCalendar, state: StepState, now: datetime) -> bool:
     # Once the agreement is sent, the head's part is done, and the units owe their signatures.
     if not state.asked or state.done or state.is_sent or calendar.is_optional(state):
         return False
+    if calendar.waits_for_conference(state):
+        return False
     if calendar.is_launch_day(state) and calendar.passed(state, now):
         return False
     ends = max(state.at, calendar.state(YearStep.HANDOVER).at)
