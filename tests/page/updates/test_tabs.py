@@ -276,6 +276,14 @@ async def test_a_letter_is_new_until_its_readers_browser_has_shown_it(stage, hea
     assert tab.tree.xpath("//*[@id='earlier']/article/@id")[-1:] == letters
 
 
+async def test_a_page_beside_the_chat_counts_only_others_letters(either_stage):
+    async with served(either_stage) as url:
+        head = await join_as_head(either_stage, url)  # her own opening has sent her a letter
+        await send_news(either_stage)
+
+        assert 'data-count="1"' in (await head.wire.get("/may")).text
+
+
 async def test_without_a_script_a_letter_is_new_until_she_does_something(stage, head):
     await send_news(stage)
     assert (await Tab(head).open("home.show")).texts("unread")
