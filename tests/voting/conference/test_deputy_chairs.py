@@ -29,6 +29,7 @@ from models.voting.actions import agenda
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.queries.minutes import load_minutes
 from models.voting.queries.motion import session_for
+from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.actions.legal_basis import set_basis
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.meetings.meetings import STARTS, Gathering
@@ -219,3 +220,19 @@ def read_minutes(meeting):
         return render_minutes_docx(load_minutes(session, roll, now), translator("vi"))
 
     return split_annex(meeting.by(render))[0]
+
+
+async def test_the_deputy_counts_a_vote_on_the_table_that_was_opened_on_the_eve(stage):
+    way = score_units(stage)
+    way.open()
+    hall = Hall(stage, await stage.joins(DEPUTY))
+    stage.clock.set(STARTS - timedelta(hours=12))
+    remote = SessionDriver(stage)
+    motion = remote.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, title="Thông qua bảng điểm")
+    remote.open(motion, minutes=20 * 60)
+    remote.cast_all(motion, *["yes"] * 8)
+    await hall.arrive()
+
+    await hall.follow("Bắt đầu họp, chủ trì thay", "Có mặt đủ", "Kiểm phiếu")
+
+    assert stage.rows(Period)[0].stage is Stage.LOCKED

@@ -12,6 +12,7 @@ from models.voting.refusals import MoreBallotsThanUnits
 from models.voting.rules.motion import Absent, MotionKind, VotingForm
 from models.voting.rules.paper_count_and_lots import count_ballots_in_room
 from models.voting.tables import Motion, PaperCount
+from tests.honours.honours_helpers import FLAG
 from tests.voting.outcome.tellers_helpers import put
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL, SessionDriver
@@ -140,3 +141,33 @@ async def test_tellers_in_zalo_are_led_past_a_latecomer_and_a_mismatch(stage):
     assert "Mời đồng chí kiểm phiếu giấy" in first.last
     assert "Quy chế năm 2027" in first.last
     assert "MENU" not in first.last
+
+
+async def test_a_slip_of_honours_waits_for_the_roll_with_its_numbers(stage):
+    teller, head = await stage.joins("Kho bạc"), await stage.head()
+    room = Room(stage, LATE)
+    motions = [
+        room.add(
+            MotionKind.HONOUR,
+            VotingForm.PAPER,
+            terms=TERMS,
+            subject={"unit": room.unit(name), "honour": FLAG},
+        )
+        for name in ("Hải quan", "Ngân hàng")
+    ]
+    room.open()
+    await stage.later(seconds=5)
+    await teller.send("/start")
+    await teller.tap_data(f"tellers.show:{motions[0]}")
+    await teller.send("8 8; 8; 7 1")
+    await teller.tap("Xác nhận")
+    await stage.later(seconds=5)
+
+    assert stage.rows(PaperCount) == []
+
+    await head.tap("Điểm danh bổ sung")
+    await head.tap(LATE)
+    await stage.later(seconds=5)
+    await teller.tap("Xác nhận")
+
+    assert [count.numbers["option:yes"] for count in stage.rows(PaperCount)] == [8, 7]
