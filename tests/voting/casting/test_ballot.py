@@ -479,6 +479,7 @@ async def test_drafts_and_other_clusters_motions_stay_closed(stage):
 
 
 async def test_paper_ballots_are_not_cast_in_the_chat(stage):
+    await stage.joins("Cục Thuế")  # or else the voter would be told that the head is gone
     phone, sitting = await ready(stage)
     motion = sitting.add(form=VotingForm.PAPER)
     sitting.open()
