@@ -143,33 +143,47 @@ class App:
             self._record_letter_results, gather
         )
         self.card_sender = CardSender(
-            ways,
-            clock,
-            self.shown,
-            self._mark_unreachable,
-            self._record_new_chat_id,
-            self._record_missing_right,
+            channel=ways,
+            clock=clock,
+            results=self.shown,
+            on_gone=self._mark_unreachable,
+            on_migrated=self._record_new_chat_id,
+            on_bar=self._record_missing_right,
         )
         self.letter_sender = LetterSender(
-            database,
-            ways,
-            clock,
-            rng,
-            self.holder,
-            self.posted,
-            self._mark_unreachable,
-            self._record_new_chat_id,
-            pace or RateLimiter(),
-            address,
+            database=database,
+            channel=ways,
+            clock=clock,
+            rng=rng,
+            holder=self.holder,
+            results=self.posted,
+            on_gone=self._mark_unreachable,
+            on_migrated=self._record_new_chat_id,
+            limiter=pace or RateLimiter(),
+            address=address,
         )
         self.notifiers = notifiers or {}
         notifications = self.notification_sender = NotificationSender(
-            database, self.notifiers, clock, rng, self.holder, address, lambda: ways.username
+            database=database,
+            notifiers=self.notifiers,
+            clock=clock,
+            rng=rng,
+            holder=self.holder,
+            address=address,
+            get_bot_name=lambda: ways.username,
         )
         self.push_sender = PushSender(database, pusher, clock, rng, address)
         self.group_sender = GroupSender(database, self.notifiers, clock, rng, address)
         places = NotifierContacts(self.notifiers, pushes=pusher is not None)
-        self.dispatcher = Dispatcher(ways, rng, self.holder, keys, reading, address, places)
+        self.dispatcher = Dispatcher(
+            channel=ways,
+            rng=rng,
+            holder=self.holder,
+            keys=keys,
+            reading=reading,
+            page=address,
+            notifier_contacts=places,
+        )
         self._page = page
         self._token_is_valid = True
         if page is not None:
@@ -186,13 +200,13 @@ class App:
         self.lanes = Lanes(self._serve_lane, self._prepare_turn)
         self._fetched: dict[int, Prepared] = {}
         self.upkeep = Upkeep(
-            database,
-            clock,
-            machine,
-            self.holder,
-            self.dispatcher,
-            self.card_sender,
-            self.lanes,
+            database=database,
+            clock=clock,
+            machine=machine,
+            holder=self.holder,
+            dispatcher=self.dispatcher,
+            card_sender=self.card_sender,
+            lanes=self.lanes,
         )
         self.presence = self.upkeep.presence
         self.reminders = ReminderJobs(database, ways, clock, rng, address)

@@ -37,12 +37,12 @@ def _make_mail(config: Config) -> Notifier:
 
     password = config.smtp_password
     server = MailServer(
-        config.smtp_host,
-        config.smtp_port,
-        config.smtp_sender,
-        config.smtp_user,
-        password.get_secret_value() if password else "",
-        config.smtp_security,
+        host=config.smtp_host,
+        port=config.smtp_port,
+        sender=config.smtp_sender,
+        user=config.smtp_user,
+        password=password.get_secret_value() if password else "",
+        security=config.smtp_security,
     )
     return Mail(server)
 

@@ -68,20 +68,27 @@ def make_callbacks(app: App) -> Callbacks:
     accept = TelegramTrial(app).accept
     lease = ReceiverLease(app.database, "telegram", app.holder)
     return Callbacks(
-        accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock, lease
+        accept=accept,
+        on_alive=app.on_alive,
+        is_ready=app.is_ready,
+        on_telegram=app.on_telegram,
+        on_token=app.on_token,
+        on_receiving=report,
+        clock=app.clock,
+        lease=lease,
     )
 
 
 def schedule_silence_alarm(app: App, config: Config) -> SilenceAlarm:
     """Have the app look every hour for channels that have fallen silent."""
     alarm = SilenceAlarm(
-        app.database,
-        app.clock,
-        app.holder,
-        config.list_channels(),
-        app.notifiers.get(AddressKind.MAIL),
-        config.push_contact,
-        translator(config.language),
+        database=app.database,
+        clock=app.clock,
+        holder=app.holder,
+        channels=config.list_channels(),
+        mail=app.notifiers.get(AddressKind.MAIL),
+        operator=config.push_contact,
+        t=translator(config.language),
     )
     app.jobs.add_job("silence", alarm.warn, CronTrigger(minute=40, timezone="UTC"))
     return alarm
@@ -195,13 +202,13 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
     visits = AdminVisits(database, system_clock)
     admin = Services(
-        config,
-        database,
-        store,
-        system_clock,
-        visits,
-        lambda: app.ways.username,
-        app.dispatcher.notifier_contacts,
+        config=config,
+        database=database,
+        store=store,
+        clock=system_clock,
+        visits=visits,
+        bot_name=lambda: app.ways.username,
+        notifier_contacts=app.dispatcher.notifier_contacts,
     )
     try:
         if telegram is not None:
@@ -209,12 +216,12 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         async with AsyncExitStack() as stack:
             if page is not None:
                 site = Site(
-                    database,
-                    page,
-                    app.accept,
-                    keys,
-                    system_clock,
-                    config.public_url,
+                    database=database,
+                    page=page,
+                    accept=app.accept,
+                    keys=keys,
+                    clock=system_clock,
+                    address=config.public_url,
                     mails=AddressKind.MAIL in notifiers and app.dispatcher.mail_signs_in,
                     store=store,
                     more_routes=list_admin_routes(admin),

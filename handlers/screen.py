@@ -295,7 +295,17 @@ def button(
     uncut = to_plain_text(label, len(label))
     short = to_plain_text(uncut)
     full_label = uncut if uncut != short else ""
-    return Button(short, pack(name, *args), "", style, role, selected, badge, full_label, number)
+    return Button(
+        label=short,
+        to=pack(name, *args),
+        url="",
+        style=style,
+        role=role,
+        selected=selected,
+        badge=badge,
+        full_label=full_label,
+        number=number,
+    )
 
 
 def to_plain_text(words: str | Markup, limit: int = LABEL_LIMIT) -> str:

@@ -81,16 +81,20 @@ def load_overview(session: Session, now: datetime) -> Overview:
         return int(session.execute(query).scalar_one())
 
     return Overview(
-        _clusters(session, now),
-        many(select_columns(func.count(col(Account.unreachable_at)))),
-        updates[0],
-        updates[1],
-        letters[0],
-        letters[1],
-        many(select_columns(func.count()).where(col(Card.shown) < Card.wanted, ~col(Card.dead))),
-        many(select_columns(func.count()).where(col(PendingNotification.due_at) <= now)),
-        many(select_columns(func.count()).select_from(Letter).where(*failed)),
-        tuple(session.scalars(errors.order_by(col(Inbox.update_id))).all()),
+        clusters=_clusters(session, now),
+        unreachable=many(select_columns(func.count(col(Account.unreachable_at)))),
+        updates_waiting=updates[0],
+        updates_since=updates[1],
+        letters_waiting=letters[0],
+        letters_since=letters[1],
+        cards_waiting=many(
+            select_columns(func.count()).where(col(Card.shown) < Card.wanted, ~col(Card.dead))
+        ),
+        rings_waiting=many(
+            select_columns(func.count()).where(col(PendingNotification.due_at) <= now)
+        ),
+        letters_failed=many(select_columns(func.count()).select_from(Letter).where(*failed)),
+        errors=tuple(session.scalars(errors.order_by(col(Inbox.update_id))).all()),
         delivery_faults=list_delivery_faults(session, now - LATELY),
     )
 
@@ -125,13 +129,13 @@ def _clusters(session: Session, now: datetime) -> tuple[ClusterState, ...]:
         invited = sum(not person.joined and person.id in coded for person in here)
         states.append(
             ClusterState(
-                row.code,
-                row.name,
-                len(units),
-                len(units & set(joined)),
-                len(here),
-                len(joined),
-                invited,
+                code=row.code,
+                name=row.name,
+                units=len(units),
+                units_joined=len(units & set(joined)),
+                people=len(here),
+                joined=len(joined),
+                invited=invited,
             )
         )
     return tuple(states)

@@ -192,35 +192,37 @@ def load_personal_data(
         select(Letter).where(Letter.person_id == person_id).order_by(col(Letter.id).desc())
     ).all()
     return PersonalData(
-        person_id,
-        person.name,
-        person.locale,
-        person.zone,
-        (person.quiet_from, person.quiet_to),
-        _seats(session, person_id, now),
-        tuple(WayIn(a.channel, a.user_id, a.made_at, a.unreachable_at) for a in accounts),
-        tuple((device.kind, device.made_at, device.seen_at) for device in devices),
-        (*((row.kind.value, row.address or row.asked) for row in address_rows), *pushed),
-        session.get(Pin, person_id) is not None,
-        tuple(
+        person_id=person_id,
+        name=person.name,
+        locale=person.locale,
+        zone=person.zone,
+        quiet=(person.quiet_from, person.quiet_to),
+        seats=_seats(session, person_id, now),
+        ways=tuple(WayIn(a.channel, a.user_id, a.made_at, a.unreachable_at) for a in accounts),
+        devices=tuple((device.kind, device.made_at, device.seen_at) for device in devices),
+        addresses=(*((row.kind.value, row.address or row.asked) for row in address_rows), *pushed),
+        has_pin=session.get(Pin, person_id) is not None,
+        messages=tuple(
             MessageSummary(
-                letter.kind,
-                letter.made_at,
-                letter.not_before,
-                letter.state,
-                letter.sent_at,
-                letter.error,
+                kind=letter.kind,
+                made_at=letter.made_at,
+                not_before=letter.not_before,
+                state=letter.state,
+                sent_at=letter.sent_at,
+                error=letter.error,
             )
             for letter in letters
         ),
-        () if brief else _work(session, person_id),
-        () if brief else _papers(session, person_id),
-        tuple(
+        work=() if brief else _work(session, person_id),
+        papers=() if brief else _papers(session, person_id),
+        reminders=tuple(
             (letter.not_before, letter.params["text"])
             for letter in letters
             if "promised" in letter.params and letter.params.get("text")
         ),
-        tuple(dict.fromkeys(mail.address for mail in list_paper_mails(session, person_id))),
+        paper_addresses=tuple(
+            dict.fromkeys(mail.address for mail in list_paper_mails(session, person_id))
+        ),
     )
 
 
@@ -238,14 +240,14 @@ def _seats(session: Session, person_id: int, now: datetime) -> tuple[SeatHeld, .
         codes |= map_unused_code_expiries(session, cluster_id, now)
     return tuple(
         SeatHeld(
-            mandate.id,
-            cluster,
-            names.get(mandate.unit_id or 0, ("", ""))[0],
-            mandate.role,
-            mandate.title,
-            mandate.from_on,
-            mandate.to_on,
-            codes.get(mandate.id),
+            mandate_id=mandate.id,
+            cluster=cluster,
+            unit=names.get(mandate.unit_id or 0, ("", ""))[0],
+            role=mandate.role,
+            title=mandate.title,
+            from_on=mandate.from_on,
+            to_on=mandate.to_on,
+            code_until=codes.get(mandate.id),
         )
         for mandate, cluster in rows
     )

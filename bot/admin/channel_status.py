@@ -86,13 +86,13 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
             "HTTPS address."
         ).unescape()
     return ProofText(
-        traffic.unescape(),
-        advice,
-        state.unescape(),
-        tone,
-        _describe_receiving(proof, t),
-        bool(proof.webhook_fault),
-        warning,
+        traffic=traffic.unescape(),
+        advice=advice,
+        state=state.unescape(),
+        tone=tone,
+        receiving=_describe_receiving(proof, t),
+        has_fallen_back=bool(proof.webhook_fault),
+        warning=warning,
     )
 
 

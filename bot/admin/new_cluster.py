@@ -81,7 +81,15 @@ async def take_form(visit: Visit) -> Response:
         return _show_units(visit, form)
     named = add_short_names(list(form.units.values()))
     units = [_check_unit(visit, unit) for unit in named]
-    new = NewCluster(name, council, first.year, units, visit.t.locale, first.year_kind, first.step)
+    new = NewCluster(
+        name=name,
+        council=council,
+        year=first.year,
+        units=units,
+        locale=visit.t.locale,
+        year_kind=first.year_kind,
+        first_step=first.step,
+    )
     return redirect_to(f"/cum/{await visit.run(partial(create_cluster, new=new, now=visit.now))}")
 
 

@@ -61,7 +61,15 @@ def invite(
     with exit_on_error(), open_migrated_database(config) as database:
         from bot.commands.invitation_codes import InviteOptions, create_invitations
 
-        asked = InviteOptions(clusters or [], heads, everyone, new, unit, days, end_earlier)
+        asked = InviteOptions(
+            clusters=clusters or [],
+            heads=heads,
+            joined=everyone,
+            without_code=new,
+            unit=unit,
+            days=days,
+            end_others=end_earlier,
+        )
         made = create_invitations(database, config, asked, output or [])
     t = get_translator()
     if not output:

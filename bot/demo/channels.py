@@ -68,7 +68,14 @@ async def run_pages_mail_and_zalo(
     office = AccountPlatform(clock, APP, SECRET, KEY, government=True)
     app = OaApp(APP, SECRET, KEY, office.first_refresh_token())
     transport = httpx.ASGITransport(office.app)
-    account = OfficialAccount(app, database, clock, "http://oa", "http://oauth", transport)
+    account = OfficialAccount(
+        app=app,
+        database=database,
+        clock=clock,
+        api="http://oa",
+        oauth="http://oauth",
+        transport=transport,
+    )
     came = {AddressKind.MAIL: post.arrivals, AddressKind.ZALO_BOT: platform.arrivals}
     came[AddressKind.ZALO_OA] = office.arrivals
     async with AsyncExitStack() as stack:
@@ -78,7 +85,9 @@ async def run_pages_mail_and_zalo(
             AddressKind.ZALO_BOT: ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app)),
             AddressKind.ZALO_OA: account,
         }
-        pages = Pages(stack, world, database, store, keys, accept)
+        pages = Pages(
+            stack=stack, world=world, database=database, store=store, keys=keys, accept=accept
+        )
         address = await pages.open_for_links()
 
         async def open_window(persona: Persona, note: str, way: str = "") -> Window:

@@ -81,12 +81,12 @@ class Pages:
         """Open a port, and make the cookie with which a browser can be signed in there."""
         port = await self._listen()
         return Window(
-            user_id,
-            name,
-            note,
-            way,
-            port,
-            (name_plain_http_cookie(port), secrets.token_urlsafe(32)),
+            id=user_id,
+            first_name=name,
+            note=note,
+            way=way,
+            port=port,
+            cookie=(name_plain_http_cookie(port), secrets.token_urlsafe(32)),
         )
 
     async def _listen(self) -> int:

@@ -107,7 +107,14 @@ def report_import(
     if "source" not in data:
         return []
     table = Editable(
-        0, "", 0, SetState.DRAFT, data, read_table(data), read_lines(data), can_undo=False
+        set_id=0,
+        stamp="",
+        version=0,
+        state=SetState.DRAFT,
+        data=data,
+        table=read_table(data),
+        lines=read_lines(data),
+        can_undo=False,
     )
     unused = (describe_entry(table.lines[at], LISTED, t) for at in table.unused)
     parts = (describe_sums(table, t), describe_rules(table, t), *unused)

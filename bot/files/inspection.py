@@ -91,7 +91,15 @@ def _upload(
     name: str, kind: UploadKind, mime: str, extension: str, content: bytes, caption: str
 ) -> Upload:
     sha256 = hashlib.sha256(content).hexdigest()
-    return Upload(safe_name(name, extension), kind, mime, len(content), sha256, content, caption)
+    return Upload(
+        name=safe_name(name, extension),
+        kind=kind,
+        mime=mime,
+        size=len(content),
+        sha256=sha256,
+        content=content,
+        caption=caption,
+    )
 
 
 def _kinds(content: bytes) -> tuple[frozenset[str], str]:

@@ -80,7 +80,15 @@ class PaperKeeper:
 def _issue_paper(session: Session, paper: Unstored, now: datetime) -> None:
     """Store a paper's edition as its issuer could see it on the day of issue."""
     issuer = load_person_as_actor(session, paper.by, local_date(paper.at))
-    turn = Turn(session, now, choose_translator(), SystemRandom(), "", 0, person=issuer)
+    turn = Turn(
+        session=session,
+        now=now,
+        t=choose_translator(),
+        rng=SystemRandom(),
+        bot_name="",
+        chat_id=0,
+        person=issuer,
+    )
     with suppress(Refusal):  # the issuer lost the seat that day: the first reader stores it
         ISSUERS[paper.kind](turn, *paper.key)
 

@@ -73,7 +73,14 @@ class PaperSender:
 
     def _word_mail(self, session: Session, mail: PaperMail) -> tuple[str, str, File]:
         """Return subject, text and file. Raises a Refusal if the asker may no longer read it."""
-        blank = Turn(session, self._clock(), choose_translator(), SystemRandom(), "", 0)
+        blank = Turn(
+            session=session,
+            now=self._clock(),
+            t=choose_translator(),
+            rng=SystemRandom(),
+            bot_name="",
+            chat_id=0,
+        )
         turn = make_reader_turn(blank, mail.person_id)
         paper = load_paper(turn, mail.paper, mail.subject_id)
         subject, text = write_mail(paper, turn.me.name, turn.t)

@@ -64,7 +64,15 @@ class PushSender:
 
     def _claim_batch(self, session: Session) -> list[push_queue.OutgoingPush]:
         t = choose_translator()
-        blank = Turn(session, self._clock(), t, self._rng, "", 0, page=self._address)
+        blank = Turn(
+            session=session,
+            now=self._clock(),
+            t=t,
+            rng=self._rng,
+            bot_name="",
+            chat_id=0,
+            page=self._address,
+        )
         return push_queue.claim_due_pushes(blank)
 
     async def _send_and_record(

@@ -114,7 +114,13 @@ class NotificationQueue:
             .with_for_update(skip_locked=True)
         ).all()
         blank = Turn(
-            session, now, choose_translator(), self.rng, self.get_bot_name(), 0, page=self.page
+            session=session,
+            now=now,
+            t=choose_translator(),
+            rng=self.rng,
+            bot_name=self.get_bot_name(),
+            chat_id=0,
+            page=self.page,
         )
         own = [self._prepare_code_or_test(blank, address_row) for address_row in rows]
         alerts = [

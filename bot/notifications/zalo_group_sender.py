@@ -109,7 +109,16 @@ class GroupSender:
         topics = [topic for topic in PostTopic if topic not in read_topics(group.muted)]
         posts = {post.id: post for post in _select_posts(session, group, cluster, now)}
         t = load_cluster_translator(cluster)
-        turn = Turn(session, now, t, self._rng, "", 0, private=False, page=self._page)
+        turn = Turn(
+            session=session,
+            now=now,
+            t=t,
+            rng=self._rng,
+            bot_name="",
+            chat_id=0,
+            private=False,
+            page=self._page,
+        )
         waiting = [(post.id, post.kind, post.params) for post in posts.values()]
         written = [
             MessageSection(
@@ -123,7 +132,9 @@ class GroupSender:
         if not taken:
             return None
         text, bold = split_bold("\n\n".join(sections))
-        content = Notification(group.address or "", "", text, taken[0].key, now, bold)
+        content = Notification(
+            address=group.address or "", subject="", text=text, key=taken[0].key, at=now, bold=bold
+        )
         attempts = max(post.attempts for post in taken)
         return OutgoingPost(cluster.id, [post.id for post in taken], attempts, content)
 

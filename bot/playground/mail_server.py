@@ -89,12 +89,12 @@ class LocalMailServer:
         key = str(message["Message-ID"])
         self.arrivals += [
             ArrivedMessage(
-                "mail",
-                recipient,
-                text,
-                self._clock(),
-                subject,
-                key,
+                way="mail",
+                address=recipient,
+                text=text,
+                at=self._clock(),
+                subject=subject,
+                key=key,
                 has_file=message.is_multipart(),
             )
             for recipient in recipients

@@ -148,7 +148,15 @@ def claim_due_letters(
         col(Letter.id).not_in(but),
     )
     rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
-    blank = Turn(session, now, choose_translator(), rng, bot_name, 0, page=page)
+    blank = Turn(
+        session=session,
+        now=now,
+        t=choose_translator(),
+        rng=rng,
+        bot_name=bot_name,
+        chat_id=0,
+        page=page,
+    )
     letters = []
     for row in rows:
         due = _carry_out(blank, row)
@@ -277,7 +285,15 @@ def claim_outdated_letters(
     Those that quiet hours hold back are written on their readers' pages here, and need no sending.
     """
     rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, most)
-    blank = Turn(session, now, choose_translator(), rng, bot_name, 0, page=page)
+    blank = Turn(
+        session=session,
+        now=now,
+        t=choose_translator(),
+        rng=rng,
+        bot_name=bot_name,
+        chat_id=0,
+        page=page,
+    )
     unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
     pages = [_show_on_page(blank, letter) for letter in unsent]
     add_changes(session, [chat_topic(chat) for chat in pages if chat])

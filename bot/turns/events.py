@@ -203,13 +203,13 @@ def _parse_update(raw: Json) -> Event | None:
 
 def _make_event(kind: Kind, chat: Json, user: Json, message_id: int = 0, **more: Any) -> Event:
     return Event(
-        kind,
-        chat["id"],
-        chat["type"] == PRIVATE,
-        user["id"],
-        user["first_name"],
-        user.get("language_code", ""),
-        message_id,
+        kind=kind,
+        chat_id=chat["id"],
+        private=chat["type"] == PRIVATE,
+        user_id=user["id"],
+        first_name=user["first_name"],
+        language=user.get("language_code", ""),
+        message_id=message_id,
         **more,
     )
 
@@ -279,14 +279,14 @@ def _find_file(message: Json) -> FileRef | None:
 
 def _make_file_ref(kind: Literal["photo", "document"], file: Json, message: Json) -> FileRef:
     return FileRef(
-        file["file_id"],
-        file["file_unique_id"],
-        kind,
-        file.get("file_name", ""),
-        file.get("file_size", 0),
-        file.get("mime_type", ""),
-        message.get("caption", ""),
-        message.get("media_group_id", ""),
+        id=file["file_id"],
+        unique_id=file["file_unique_id"],
+        kind=kind,
+        name=file.get("file_name", ""),
+        size=file.get("file_size", 0),
+        mime=file.get("mime_type", ""),
+        caption=message.get("caption", ""),
+        album=message.get("media_group_id", ""),
     )
 
 

@@ -117,7 +117,16 @@ class ZaloChats(TextOnlyChannel):
         if person is None or not person.everywhere:
             return None
         t = load_zalo_translator(person.locale)
-        return Turn(session, now, t, SystemRandom(), "", chat, person=person, page=self._page)
+        return Turn(
+            session=session,
+            now=now,
+            t=t,
+            rng=SystemRandom(),
+            bot_name="",
+            chat_id=chat,
+            person=person,
+            page=self._page,
+        )
 
     async def _find(self, chat: int) -> ZaloLink:
         link = await self._database.run(partial(find_reply_address, chat=chat))

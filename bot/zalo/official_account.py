@@ -287,12 +287,12 @@ def read_event(event: object) -> ZaloMessage | None:
     number = read_id(get_json_path(message, "msg_id"))
     sent_at = read_time(get_json_path(event, "timestamp"))
     return ZaloMessage(
-        AddressKind.ZALO_OA,
-        address,
-        number,
-        text,
-        sent_at,
-        url,
+        kind=AddressKind.ZALO_OA,
+        address=address,
+        number=number,
+        text=text,
+        sent_at=sent_at,
+        photo=url,
         file_name=file_name,
         is_voice=name == "user_send_audio",
     )

@@ -92,7 +92,14 @@ def build_menu(
     if last_key in lettered and is_light(lettered[last_key].to) and not is_sheet:
         letters.remove(last_key)
         lettered = dict(zip(letters, main, strict=False))
-    return Menu(answers, verb, words, _number_lines(listed), lettered, more)
+    return Menu(
+        answers=answers,
+        verb=verb,
+        words=words,
+        numbered=_number_lines(listed),
+        lettered=lettered,
+        more=more,
+    )
 
 
 def is_light(route: str) -> bool:

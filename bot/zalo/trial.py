@@ -49,12 +49,12 @@ class ZaloTrial(TrialRunner):
         """Give a message to the doorway unless it is the trial's; return the direct reply."""
         is_taken = await self.take(
             TrialMessage(
-                message.address,
-                message.number,
-                message.text,
-                message.photo,
-                message.group,
-                message.sent_at,
+                writer=message.address,
+                number=message.number,
+                text=message.text,
+                photo=message.photo,
+                group=message.group,
+                sent_at=message.sent_at,
                 has_paused_polling=message is self._paused_by,
             )
         )

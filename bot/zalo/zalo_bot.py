@@ -446,7 +446,13 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
     if place == "PRIVATE":
         is_voice = name == "message.voice.received"
         return ZaloMessage(
-            AddressKind.ZALO_BOT, address, number, text, sent_at, photo, is_voice=is_voice
+            kind=AddressKind.ZALO_BOT,
+            address=address,
+            number=number,
+            text=text,
+            sent_at=sent_at,
+            photo=photo,
+            is_voice=is_voice,
         )
     # A name has spaces, so only a known one can be cut out whole.
     name = re.escape(bot_name) if bot_name else r"\S+"
@@ -454,5 +460,12 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
     writer = read_id(get_json_path(message, "from", "id"))
     is_mention = bool(mentions) or text.startswith("@")
     return ZaloMessage(
-        AddressKind.ZALO_BOT, writer, number, words.strip(" ,:"), sent_at, "", address, is_mention
+        kind=AddressKind.ZALO_BOT,
+        address=writer,
+        number=number,
+        text=words.strip(" ,:"),
+        sent_at=sent_at,
+        photo="",
+        group=address,
+        is_mention=is_mention,
     )

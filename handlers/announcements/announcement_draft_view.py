@@ -63,7 +63,15 @@ def read_draft(kept: Mapping[str, Any], cluster_id: int) -> AnnouncementDraft | 
     units = kept["units"]
     (sha256, name, kind) = kept["file"]
     chosen = None if units is None else tuple(units)
-    return AnnouncementDraft(cluster_id, kept["stamp"], kept["said"], sha256, name, kind, chosen)
+    return AnnouncementDraft(
+        cluster_id=cluster_id,
+        draft_id=kept["stamp"],
+        said=kept["said"],
+        sha256=sha256,
+        file_name=name,
+        file_kind=kind,
+        units=chosen,
+    )
 
 
 def _make_draft_screen(

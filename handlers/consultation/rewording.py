@@ -31,7 +31,7 @@ def _load_rewording(
     *kept_for, unconfirmed = turn.kept.get("wording") or [""]
     if not typed and kept_for == [consultation_id, key, comment_id]:
         typed = unconfirmed
-    return Rewording(state, state.table, key, row, comment, typed)
+    return Rewording(state=state, table=state.table, key=key, row=row, comment=comment, typed=typed)
 
 
 @on.show("consult.wording")

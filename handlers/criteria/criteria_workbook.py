@@ -381,7 +381,14 @@ def write_criteria_workbook(data: Mapping[str, Any]) -> bytes:
     writer = Writer()
     title = str(data.get("title_vi") or "Bảng tiêu chí")
     sheets = writer.write(
-        WorkbookContent(MARK, title, GUIDE, lists, INFORMATION, collect_form_values(data))
+        WorkbookContent(
+            mark=MARK,
+            title=title,
+            guide=GUIDE,
+            lists=lists,
+            form=INFORMATION,
+            values=collect_form_values(data),
+        )
     )
     _format_items_sheet(writer, sheets[ITEMS.title], lists[0][1])
     sheets[ITEMS.title].activate()

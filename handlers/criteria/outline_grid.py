@@ -76,22 +76,22 @@ class OutlineGrid(Grid):
         is_draft = table.state == SetState.DRAFT
         differences = table.differences[:DIFFERENCES_SHOWN]
         return Summary(
-            t("Criteria table %(year)s", year=table.data["year"]),
-            Status(t("Version %(number)s", number=table.version)),
-            t("Unsent draft")
+            title=t("Criteria table %(year)s", year=table.data["year"]),
+            status=Status(t("Version %(number)s", number=table.version)),
+            context=t("Unsent draft")
             if is_draft
             else t("A change makes a new draft. This version stays as it is."),
-            Figure(t.points(table.total), t("points")),
-            (
+            figure=Figure(t.points(table.total), t("points")),
+            links=(
                 button(t("Other actions"), "outline.show", table.set_id),
                 button(t("Done editing"), "criteria.preview", table.set_id, style="primary"),
             ),
-            {
+            subtotals={
                 key: write_number(line.points, t)
                 for key, index in self.indexes.items()
                 if (line := table.lines[index]).area == SECTIONS and line.is_heading
             },
-            join_lines(*(describe_sum_mismatch(stated, t) for stated in differences)),
+            warning=join_lines(*(describe_sum_mismatch(stated, t) for stated in differences)),
         )
 
     def list_keys(self) -> Iterable[str]:

@@ -24,7 +24,21 @@ def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
     if item.kind is RuleKind.BINARY:
         return t("Met: %(points)s points; not met: 0 points.", points=t.points(item.max))
     return explain_scoring(
-        ItemState(item, 0, code, None, False, None, "", 0, "", None, None, False), t
+        ItemState(
+            item=item,
+            number=0,
+            part=code,
+            answer=None,
+            complete=False,
+            points=None,
+            note="",
+            version=0,
+            by="",
+            at=None,
+            target=None,
+            not_assigned=False,
+        ),
+        t,
     )
 
 

@@ -137,12 +137,12 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
     hint = t("Change the type of a column or row, and the totals update straight away.")
     of_file = (*issues, *(replace(remark, remedies=()) for remark in remarks))
     return FileGrid(
-        describe_status(review, issues, t),
-        f"{describe_numbers(review, t)} {hint.unescape()}",
-        tuple(sections),
-        summarize_draft(review.draft, t),
-        tuple(ask_about(issue, review, t) for issue in of_file if issue.row == NO_ROW),
-        tuple(_list_controls(review, t)),
+        status=describe_status(review, issues, t),
+        hint=f"{describe_numbers(review, t)} {hint.unescape()}",
+        sections=tuple(sections),
+        summary=summarize_draft(review.draft, t),
+        questions=tuple(ask_about(issue, review, t) for issue in of_file if issue.row == NO_ROW),
+        controls=tuple(_list_controls(review, t)),
         is_compact=True,
         is_open=bool(issues),
     )

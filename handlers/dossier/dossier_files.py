@@ -162,7 +162,15 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
     )
     names = len(find_corrected_names(turn.session, dossier.cluster_id, year_began))
     return DossierSnapshot(
-        dossier, turn.now, dated, issuer, report, table, details, differences, names
+        dossier=dossier,
+        at=turn.now,
+        dated=dated,
+        issuer=issuer,
+        report=report,
+        table=table,
+        details=details,
+        differences=differences,
+        corrected_names=names,
     )
 
 

@@ -75,7 +75,14 @@ def _set_review_offset(turn: Turn, draft: Draft, when: Sentence) -> Draft | None
     if distances and (year := _choose_year(turn, distances[0])):
         named = distances[0]
         cluster_id = turn.seat.cluster_id
-        offset = ReviewOffset(cluster_id, year, named.step, named.days, hour, named.minutes)
+        offset = ReviewOffset(
+            cluster=cluster_id,
+            year=year,
+            step=named.step,
+            days=named.days,
+            hour=hour,
+            minutes=named.minutes,
+        )
     elif not distances and isinstance(draft.timing, ReviewOffset):
         offset = replace(draft.timing, hour=hour, minutes=0)
     else:

@@ -42,7 +42,15 @@ def read_draft(on_card: Mapping[str, Any], cluster_id: int) -> MovementDraft | N
     )
     reports = tuple(map(date.fromisoformat, on_card["report_on"]))
     return MovementDraft(
-        cluster_id, on_card["stamp"], theme, name, goal, starts, ends, register_by, reports
+        cluster_id=cluster_id,
+        draft_id=on_card["stamp"],
+        theme=theme,
+        name=name,
+        goal=goal,
+        starts=starts,
+        ends=ends,
+        register=register_by,
+        reports=reports,
     )
 
 

@@ -35,14 +35,14 @@ class MovementDraft:
         if not (self.starts and self.ends and self.register):
             raise UnknownButton
         return MovementPlan(
-            self.draft_id,
-            self.name,
-            self.goal,
-            self.theme,
-            self.starts,
-            self.ends,
-            self.register,
-            self.reports,
+            stamp=self.draft_id,
+            name=self.name,
+            goal=self.goal,
+            theme=self.theme,
+            starts_on=self.starts,
+            ends_on=self.ends,
+            register_by=self.register,
+            report_on=self.reports,
         )
 
 

@@ -357,7 +357,14 @@ def make_join_duty_key(movement: MovementState, unit_id: int) -> str:
     """Return the key of a unit's duty to register."""
     subject = f"join:{movement.movement_id}"
     ref = str(movement.movement_id)
-    return Duty(DutyKind.MOVEMENT, subject, ref, movement.cluster_id, unit_id, movement.at).key
+    return Duty(
+        kind=DutyKind.MOVEMENT,
+        thing=subject,
+        ref=ref,
+        cluster_id=movement.cluster_id,
+        unit_id=unit_id,
+        due_at=movement.at,
+    ).key
 
 
 def render_end_letter(movement: MovementState, today: date, t: Translator) -> Screen:

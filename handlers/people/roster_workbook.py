@@ -209,7 +209,15 @@ def build_roster_workbook(data: Mapping[str, Any]) -> bytes:
     title = str(values.get("cluster.name") or "Cụm, khối thi đua")
     writer = Writer()
     sheets = writer.write(
-        WorkbookContent(MARK, title, GUIDE, lists, CLUSTER, values, form_first=True)
+        WorkbookContent(
+            mark=MARK,
+            title=title,
+            guide=GUIDE,
+            lists=lists,
+            form=CLUSTER,
+            values=values,
+            form_first=True,
+        )
     )
     sheets[CLUSTER.title].activate()
     return writer.finish()

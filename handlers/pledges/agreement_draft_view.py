@@ -64,7 +64,14 @@ def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
     draft_id, sign_by_text = values["at"][2:]
     sign_by = datetime.fromisoformat(sign_by_text) if sign_by_text else None
     contents = as_contents(values["contents"])
-    return AgreementDraft(cluster_id, year, draft_id, contents, sign_by, values.get("place", ""))
+    return AgreementDraft(
+        cluster_id=cluster_id,
+        year=year,
+        draft_id=draft_id,
+        contents=contents,
+        sign_by=sign_by,
+        place=values.get("place", ""),
+    )
 
 
 def render_draft(

@@ -145,7 +145,13 @@ def _load_draft(
     titles, targets = unit.last.said if unit.last else ((), ())
     expected_version = unit.last.registration_id if unit.last else 0
     draft = RegistrationDraft(
-        cluster_id, year, unit_id, turn.draft_id, titles, targets, expected_version=expected_version
+        cluster_id=cluster_id,
+        year=year,
+        unit_id=unit_id,
+        draft_id=turn.draft_id,
+        titles=titles,
+        targets=targets,
+        expected_version=expected_version,
     )
     return draft, unit
 

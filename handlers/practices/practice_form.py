@@ -25,14 +25,14 @@ class PracticeDraft:
     def to_tell(self) -> ToTell:
         """Convert the draft into the input of the action that publishes it."""
         return ToTell(
-            self.draft_id,
-            self.name,
-            self.said,
-            self.results,
-            self.sha256,
-            self.file_name,
-            self.file_kind,
-            self.file_size,
+            stamp=self.draft_id,
+            name=self.name,
+            said=self.said,
+            results=self.results,
+            sha256=self.sha256,
+            file_name=self.file_name,
+            file_kind=self.file_kind,
+            file_size=self.file_size,
         )
 
 

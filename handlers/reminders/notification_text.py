@@ -111,14 +111,16 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
     first = ranked[0]
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     return Alert(
-        first.cluster,
-        to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
-        explain_checkpoint(next(filter(None, heads), None), turn.t).striptags(),
-        turn.page.rstrip("/") + url_of(first.route) if turn.page and first.route else turn.page,
-        _join_further_lines(ranked, turn.t),
-        first.route,
-        first.action,
-        tuple(meetings),
+        cluster=first.cluster,
+        what=to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
+        checkpoint=explain_checkpoint(next(filter(None, heads), None), turn.t).striptags(),
+        link=turn.page.rstrip("/") + url_of(first.route)
+        if turn.page and first.route
+        else turn.page,
+        also=_join_further_lines(ranked, turn.t),
+        route=first.route,
+        action=first.action,
+        meetings=tuple(meetings),
     )
 
 

@@ -325,12 +325,12 @@ def find_audience(
         if speaker.reachable
     }
     return AnnouncementAudience(
-        units,
-        len(members),
-        len(moments) - len(later),
-        len(later),
-        min(later, default=None),
-        tuple(unit.short_name for unit in units if unit.unit_id not in heard),
+        units=units,
+        members=len(members),
+        at_once=len(moments) - len(later),
+        later=len(later),
+        from_when=min(later, default=None),
+        silent=tuple(unit.short_name for unit in units if unit.unit_id not in heard),
     )
 
 

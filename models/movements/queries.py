@@ -269,7 +269,14 @@ def _on_home(reports: Sequence[Row[Any]], today: date) -> OnHome:
     reported = frozenset(report.due_on for report in reports if report.due_on)
     days = parse_report_days(row.report_on)
     wanted = next_report(days, local_date(row.at), today, reported) if row.at else None
-    return OnHome(row.id, row.name, row.at is not None, row.register_by, row.percent, wanted)
+    return OnHome(
+        movement_id=row.id,
+        name=row.name,
+        registered=row.at is not None,
+        register_by=row.register_by,
+        percent=row.percent,
+        next_report=wanted,
+    )
 
 
 # -- movement card --------------------------------------------------------------------------------

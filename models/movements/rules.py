@@ -53,7 +53,16 @@ def as_plan(kept: Mapping[str, Any]) -> MovementPlan:
     """Rebuild the plan that `serialize_plan` serialized."""
     first, last, by, *reports = map(date.fromisoformat, kept["days"])
     stamp, name, goal, theme = kept["words"]
-    return MovementPlan(stamp, name, goal, theme, first, last, by, tuple(reports))
+    return MovementPlan(
+        stamp=stamp,
+        name=name,
+        goal=goal,
+        theme=theme,
+        starts_on=first,
+        ends_on=last,
+        register_by=by,
+        report_on=tuple(reports),
+    )
 
 
 def quarter_ends(starts_on: date, ends_on: date) -> tuple[date, ...]:

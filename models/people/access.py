@@ -423,12 +423,12 @@ def _actor(session: Session, rows: Sequence[Row[Any]], today: date, chat: int = 
     if body is None and not member_seats:
         body = next(iter(others), None)
     return Actor(
-        first.id,
-        first.name,
-        first.locale,
-        first.loud,
-        at_hand,
-        member_seats,
+        person_id=first.id,
+        name=first.name,
+        locale=first.locale,
+        loud=first.loud,
+        seat=at_hand,
+        seats=member_seats,
         reachable=getattr(first, "unreachable_at", None) is None,
         chat=chat,
         outside=outside,

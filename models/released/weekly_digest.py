@@ -72,9 +72,9 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
     names = _short_names(session, {duty.unit_id for duty in book.duties}, now)
     period = latest_period(session, cluster_id)
     return WeekState(
-        where,
-        until,
-        _group_duties(
+        desk=where,
+        until=until,
+        due=_group_duties(
             [
                 duty
                 for duty in book.duties
@@ -82,10 +82,12 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
             ],
             names,
         ),
-        _steps(session, book, now, until),
-        _group_duties([duty for duty in book.duties if duty.is_overdue(now)], names),
-        tuple(reminder for reminder in plan_reminders(book, now) if reminder.at < until),
-        period.id if period and period.stage in (Stage.SCORING, Stage.APPRAISAL) else None,
+        steps=_steps(session, book, now, until),
+        behind=_group_duties([duty for duty in book.duties if duty.is_overdue(now)], names),
+        planned=tuple(reminder for reminder in plan_reminders(book, now) if reminder.at < until),
+        period_id=period.id
+        if period and period.stage in (Stage.SCORING, Stage.APPRAISAL)
+        else None,
     )
 
 

@@ -154,7 +154,12 @@ def plan_carry_over(
     consulted = find_open_consultation(session, cluster_id, year, ConsultedKind.CRITERIA, now)
     consultation_id = consulted[0] if consulted and source is not TableSource.IN_FORCE else None
     return CarryOver(
-        calendar, dates, source, summarize_version(session, table), table.stamp, consultation_id
+        calendar=calendar,
+        dates=dates,
+        source=source,
+        table=summarize_version(session, table),
+        stamp=table.stamp,
+        consultation_id=consultation_id,
     )
 
 

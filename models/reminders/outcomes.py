@@ -70,7 +70,16 @@ def _is_done(session: Session, key: str, now: datetime) -> bool:
     subject, _, detail = rest.partition(":")
     if kind not in _CHECKS:
         return False
-    duty = _Ended(session, now, int(cluster_id), kind, int(subject), detail, ref, int(unit_id))
+    duty = _Ended(
+        session=session,
+        now=now,
+        cluster_id=int(cluster_id),
+        kind=kind,
+        subject=int(subject),
+        detail=detail,
+        ref=ref,
+        unit_id=int(unit_id),
+    )
     return _CHECKS[kind](duty)
 
 

@@ -91,7 +91,14 @@ def slot_state(
     lost = list_unreachable_units(book, reminder.thing)
     units = {*reminder.units, *lost, reader.unit_id, *(item.duty.unit_id for item in items)}
     names = _short_names(session, units, now)
-    return SlotState(where, reminder, names, lost, reader.unit_id, items)
+    return SlotState(
+        desk=where,
+        planned=reminder,
+        units=names,
+        unheard=lost,
+        reader_unit=reader.unit_id,
+        items=items,
+    )
 
 
 def _short_names(session: Session, unit_ids: Iterable[int], now: datetime) -> dict[int, str]:

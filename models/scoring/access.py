@@ -222,7 +222,15 @@ def list_entries(session: Session, period_id: int) -> dict[int, ProxyEntry]:
 
 
 def _read_entry(row: ProxySheet, by: str, confirmer: str | None) -> ProxyEntry:
-    proxy = Proxy(row.number, row.by, by, row.at, row.received_on, confirmer or "", row.replacing)
+    proxy = Proxy(
+        number=row.number,
+        person_id=row.by,
+        by=by,
+        at=row.at,
+        received_on=row.received_on,
+        confirmed_by=confirmer or "",
+        replacing=row.replacing,
+    )
     answers = {code: from_json(answer) for code, answer in row.answers.items()}
     return ProxyEntry(proxy, answers, row.notes)
 
@@ -246,15 +254,15 @@ def _open(session: Session, sheet_id: int, today: date, *, lock: bool = False) -
         targets = period.read_targets(sheet.unit_id)
     entry = _find_entry(session, sheet)
     opened[sheet_id] = OpenSheet(
-        sheet,
-        period,
-        cluster_name,
-        content_hash,
-        unit_name,
-        targets,
-        entry,
-        item_by_item,
-        midyear_id,
+        sheet=sheet,
+        period=period,
+        cluster_name=cluster_name,
+        content_hash=content_hash,
+        unit_name=unit_name,
+        targets=targets,
+        entry=entry,
+        item_by_item=item_by_item,
+        midyear_id=midyear_id,
     )
     return opened[sheet_id]
 

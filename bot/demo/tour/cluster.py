@@ -47,12 +47,12 @@ class Names:
 
 NAMES = {
     "vi": Names(
-        "Cụm thi đua số 1",
-        "CTĐ1",
-        "Hội đồng Thi đua - Khen thưởng tỉnh",
-        "Hội nghị tổng kết năm 2026",
-        "Thủ trưởng đơn vị",
-        (
+        cluster="Cụm thi đua số 1",
+        short="CTĐ1",
+        council="Hội đồng Thi đua - Khen thưởng tỉnh",
+        meeting="Hội nghị tổng kết năm 2026",
+        title="Thủ trưởng đơn vị",
+        units=(
             ("Cục Thuế", "Phạm Thị Lan"),
             ("Hải quan", "Trần Văn Minh"),
             ("Kho bạc", "Lê Thu Hoa"),
@@ -62,12 +62,12 @@ NAMES = {
         ),
     ),
     "en": Names(
-        "Emulation Cluster 1",
-        "EC1",
-        "Provincial Emulation Council",
-        "Year-end meeting 2026",
-        "Director",
-        (
+        cluster="Emulation Cluster 1",
+        short="EC1",
+        council="Provincial Emulation Council",
+        meeting="Year-end meeting 2026",
+        title="Director",
+        units=(
             ("Tax Office", "Lan Pham"),
             ("Customs", "Minh Tran"),
             ("Treasury", "Hoa Le"),
@@ -118,7 +118,15 @@ def seed_cluster(
     )
 
     punctual = Cast((head, *others))
-    month = Month(punctual, store, now, rng, CODE, head.seat.key[1], others[0].seat.key[1])
+    month = Month(
+        cast=punctual,
+        store=store,
+        now=now,
+        rng=rng,
+        cluster=CODE,
+        head_unit=head.seat.key[1],
+        deputy_unit=others[0].seat.key[1],
+    )
     month = open_month(session, month, OPENED_DAYS_AGO, -DUE_IN_DAYS)
     session.flush()  # the sheets are looked for by plain queries
     declared = {
@@ -133,7 +141,13 @@ def seed_cluster(
         raise LookupError("no reminder is scheduled")
     meeting_at = now + timedelta(days=MEETING_IN_DAYS)
     return TourCluster(
-        head, in_zalo, in_telegram, tuple(others), month.period_id, reminder_at, meeting_at
+        head=head,
+        in_zalo=in_zalo,
+        in_telegram=in_telegram,
+        others=tuple(others),
+        period_id=month.period_id,
+        reminder_at=reminder_at,
+        meeting_at=meeting_at,
     )
 
 

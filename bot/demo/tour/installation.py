@@ -75,7 +75,14 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
 
         bot = DemoBot(database, store, keys, clock)
         page_servers = await stack.enter_async_context(AsyncExitStack())
-        pages = Pages(page_servers, world, database, store, keys, bot.accept)
+        pages = Pages(
+            stack=page_servers,
+            world=world,
+            database=database,
+            store=store,
+            keys=keys,
+            accept=bot.accept,
+        )
         address = await pages.open_for_links()
         head, zalo = [
             await pages.open_window(persona.user_id, persona.seat.speaker.name)
@@ -104,4 +111,15 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
             receive_zalo_messages(notifiers, Doorway(database, clock, address, bot.accept))
         )
         stack.push_async_exit(page_servers)  # open pages must not outlast the database
-        yield Installation(app, world, pages, cluster, head, zalo, clock, store, keys, language)
+        yield Installation(
+            app=app,
+            world=world,
+            pages=pages,
+            cluster=cluster,
+            head=head,
+            zalo=zalo,
+            clock=clock,
+            store=store,
+            keys=keys,
+            language=language,
+        )

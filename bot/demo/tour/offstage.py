@@ -126,7 +126,14 @@ class Offstage:
         _, unit, _ = late.seat.key
         store = self._installation.store
         month = Month(
-            Cast((late,)), store, self._clock(), SystemRandom(), CODE, "", "", self._period.id
+            cast=Cast((late,)),
+            store=store,
+            now=self._clock(),
+            rng=SystemRandom(),
+            cluster=CODE,
+            head_unit="",
+            deputy_unit="",
+            period_id=self._period.id,
         )
         # The visitor may have submitted this sheet, or ended self-scoring without it.
         with suppress(Refusal), self._session.begin_nested():

@@ -175,7 +175,14 @@ def _read_button(
     status = stored.get("badge")
     badge = Status(sanitize_html(status.get("label", "")), status["tone"]) if status else None
     return Action(
-        label.replace(" ▶️", " ›"), stored.get("to", ""), url, style, role, selected, badge, sign
+        label=label.replace(" ▶️", " ›"),
+        to=stored.get("to", ""),
+        url=url,
+        style=style,
+        role=role,
+        selected=selected,
+        badge=badge,
+        sign=sign,
     )
 
 

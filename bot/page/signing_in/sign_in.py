@@ -417,7 +417,16 @@ class Door:
         # A code is made by a form, whose origin is the address as the browser knows it.
         place = request.headers.get("origin", "")
         links = await self._database.run(partial(list_links, number=who))
-        shown = drawing.Devices(browsers, chats, here, code, place, in_zalo(request), links, error)
+        shown = drawing.Devices(
+            browsers=browsers,
+            chats=chats,
+            here=here,
+            code=code,
+            place=place,
+            in_zalo=in_zalo(request),
+            zalo=links,
+            error=error,
+        )
         new_letters = await self._database.run(partial(count_new_letters, chat_id=who, device=here))
         page = drawing.render_devices(shown, await self._t(request), new_letters)
         return respond_with_html(page, 422 if error else 200)

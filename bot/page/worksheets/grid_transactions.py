@@ -87,7 +87,12 @@ def take_snapshot(grid: Grid, route: str, keys: Collection[str] | None = None) -
     rows = [grid.read_row(key) for key in grid.list_keys() if keys is None or key in keys]
     route = pack(unpack(route)[0], grid.subject_id)
     return WorksheetSnapshot(
-        route, revision, type(grid), grid.name_columns(), grid.summarize(), rows
+        route=route,
+        revision=revision,
+        kind=type(grid),
+        columns=grid.name_columns(),
+        summary=grid.summarize(),
+        rows=rows,
     )
 
 

@@ -154,7 +154,7 @@ class World:
             "date": int(now.timestamp()),
             **content,
         }
-        post = Post(data["message_id"], sender, data, now, 0, file)
+        post = Post(id=data["message_id"], sender=sender, data=data, at=now, version=0, file=file)
         for member in chat.members:
             if member not in {sender, self.bot_id}:
                 chat.unread[member] += 1

@@ -124,13 +124,13 @@ def _read_workbook(content: bytes) -> OpenedWorkbook:
         raise NotOurWorkbook
     criteria = marks.get("criteria", "")
     return OpenedWorkbook(
-        _parse_id(marks["sheet"]),
-        _parse_id(marks["unit"]),
-        marks["stamp"],
-        rows,
-        criteria,
-        before,
-        "numbers" not in marks,
+        sheet_id=_parse_id(marks["sheet"]),
+        unit_id=_parse_id(marks["unit"]),
+        checksum=marks["stamp"],
+        rows=rows,
+        criteria=criteria,
+        before=before,
+        numbers_levels="numbers" not in marks,
     )
 
 

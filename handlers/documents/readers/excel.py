@@ -160,16 +160,18 @@ def _read_xlsx_sheet(sheet: Any, grid: SheetCells) -> _Sheet:
         column for column in sheet.column_dimensions.values() if column.hidden or not column.width
     ]
     return _Sheet(
-        sheet.title,
-        cells,
-        sheet.sheet_state != "visible",
-        {
+        title=sheet.title,
+        cells=cells,
+        hidden=sheet.sheet_state != "visible",
+        hidden_rows={
             at - 1
             for at, dimension in sheet.row_dimensions.items()
             if dimension.hidden or dimension.height == 0
         },
-        {at for column in columns for at in range(column.min - 1, min(column.max, MOST_COLUMNS))},
-        [
+        hidden_columns={
+            at for column in columns for at in range(column.min - 1, min(column.max, MOST_COLUMNS))
+        },
+        merged=[
             (range(merged.min_row - 1, merged.max_row), range(merged.min_col - 1, merged.max_col))
             for merged in sheet.merged_cells.ranges
         ],
@@ -208,12 +210,14 @@ def _read_xls_sheet(sheet: Any) -> _Sheet:
         if (filled := _find_filled(sheet.row_values(row)))
     }
     return _Sheet(
-        sheet.name,
-        cells,
-        bool(sheet.visibility),
-        {at for at, info in sheet.rowinfo_map.items() if info.hidden},
-        {at for at, info in sheet.colinfo_map.items() if info.hidden or not info.width},
-        [(range(*bounds[:2]), range(*bounds[2:])) for bounds in sheet.merged_cells],
+        title=sheet.name,
+        cells=cells,
+        hidden=bool(sheet.visibility),
+        hidden_rows={at for at, info in sheet.rowinfo_map.items() if info.hidden},
+        hidden_columns={
+            at for at, info in sheet.colinfo_map.items() if info.hidden or not info.width
+        },
+        merged=[(range(*bounds[:2]), range(*bounds[2:])) for bounds in sheet.merged_cells],
     )
 
 

@@ -95,13 +95,13 @@ def _read_levels(node: Element) -> dict[int, _Level]:
         depth = int(level.get(f"{W}ilvl", "0"))
         properties = read_properties(level)
         levels[depth] = _Level(
-            properties.get("numFmt", "decimal"),
-            properties.get("lvlText", ""),
-            read_integer(properties, "start"),
-            read_integer(properties, "lvlRestart", depth),
-            is_style_property_on(properties, "isLgl"),
-            properties.get("pStyle"),
-            read_integer(read_properties(level.find(f"{W}pPr")), "ind.left"),
+            kind=properties.get("numFmt", "decimal"),
+            text=properties.get("lvlText", ""),
+            start=read_integer(properties, "start"),
+            restart_above=read_integer(properties, "lvlRestart", depth),
+            all_arabic=is_style_property_on(properties, "isLgl"),
+            style=properties.get("pStyle"),
+            indent=read_integer(read_properties(level.find(f"{W}pPr")), "ind.left"),
         )
     return levels
 

@@ -133,12 +133,12 @@ def _describe_sheet(task: TaskView) -> ScoredSheet:
         return item.needs_comment(act.parse_cross_points(item, typed))
 
     return ScoredSheet(
-        "cross",
-        task.task_id,
-        task.unit_name,
-        lambda n: _describe_judged_item(task, task.by_key(str(n))),
-        lambda n: task.by_number(n).version,
-        needs_comment,
+        routes="cross",
+        key=task.task_id,
+        unit_name=task.unit_name,
+        judge=lambda n: _describe_judged_item(task, task.by_key(str(n))),
+        get_version=lambda n: task.by_number(n).version,
+        needs_reason=needs_comment,
     )
 
 

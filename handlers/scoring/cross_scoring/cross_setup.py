@@ -100,7 +100,14 @@ def _build_draft(turn: Turn, period: Period, state: SetUp, **changes: Any) -> vi
     is_current = drawn_for == (units, per_unit, barred)
     if not is_current or not is_assignment_valid(pairs, state.units, per_unit, state.barred):
         pairs = _draw_pairs(turn, state, per_unit)
-    return view.RoundDraft(period.id, per_unit, due_at, pairs, tuple(units), barred)
+    return view.RoundDraft(
+        period_id=period.id,
+        per_unit=per_unit,
+        due_at=due_at,
+        pairs=pairs,
+        units=tuple(units),
+        barred=barred,
+    )
 
 
 def _draw_pairs(turn: Turn, state: SetUp, per_unit: int) -> tuple[tuple[int, int], ...]:

@@ -81,19 +81,19 @@ class AppraisalGrid(SheetGrid):
                 t("Check and finish"), "appraisal.whole", self.subject_id, style="primary"
             )
         return Summary(
-            self.found.unit_name,
-            Status(t("Result sent"), "good")
+            title=self.found.unit_name,
+            status=Status(t("Result sent"), "good")
             if is_notified
             else Status(t("Being appraised"), "waiting"),
-            t(
+            context=t(
                 "%(done)s/%(all)s items · self-scored %(points)s",
                 done=view.progress[0],
                 all=view.progress[1],
                 points=t.points(view.sheet.points),
             ),
-            Figure(t.points(sums.total), t("provisional")),
-            (link,),
-            self.write_subtotals({**sums.by_part, **sums.by_group}),
+            figure=Figure(t.points(sums.total), t("provisional")),
+            links=(link,),
+            subtotals=self.write_subtotals({**sums.by_part, **sums.by_group}),
         )
 
     def read_item(self, item: Item) -> Row:

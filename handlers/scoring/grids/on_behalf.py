@@ -66,14 +66,14 @@ class ProxyGrid(SheetGrid):
         t = self.t
         view = preview_draft(self.turn, self.found, self.draft)
         return Summary(
-            t("Entering for %(unit)s", unit=self.found.unit_name),
-            Status(t("Entered"), "good")
+            title=t("Entering for %(unit)s", unit=self.found.unit_name),
+            status=Status(t("Entered"), "good")
             if is_saved(self.turn, self.found, self.draft)
             else Status(t("Unsent draft"), "waiting"),
-            t("Fill in the total, or the parts, or the items."),
-            Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
-            (button(t("Check and save"), "proxy.show", self.subject_id, style="primary"),),
-            self.write_subtotals({**view.totals.by_part, **view.totals.by_group}),
+            context=t("Fill in the total, or the parts, or the items."),
+            figure=Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
+            links=(button(t("Check and save"), "proxy.show", self.subject_id, style="primary"),),
+            subtotals=self.write_subtotals({**view.totals.by_part, **view.totals.by_group}),
         )
 
     def list_keys(self) -> Iterable[str]:

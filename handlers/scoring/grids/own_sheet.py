@@ -135,20 +135,20 @@ class OwnGrid(SheetGrid):
             links.append(button(t("Other actions"), "sheet.show", self.subject_id))
         is_submitted = status.state == SheetState.SUBMITTED
         return Summary(
-            period_of(status.period, t),
-            Status(t("Submitted"), "good")
+            title=period_of(status.period, t),
+            status=Status(t("Submitted"), "good")
             if is_submitted
             else Status(t("Not submitted"), "waiting"),
-            t(
+            context=t(
                 "%(done)s/%(all)s items · due %(day)s",
                 done=view.totals.answered,
                 all=view.totals.countable,
                 day=t.day(status.due_at, self.turn.now),
             ),
-            Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
-            tuple(links),
-            self.write_subtotals({**view.totals.by_part, **view.totals.by_group}),
-            "" if is_submitted else self._write_warning(),
+            figure=Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
+            links=tuple(links),
+            subtotals=self.write_subtotals({**view.totals.by_part, **view.totals.by_group}),
+            warning="" if is_submitted else self._write_warning(),
         )
 
     def _write_warning(self) -> str:

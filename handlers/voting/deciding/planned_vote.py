@@ -237,7 +237,16 @@ def plan_vote(turn: Turn, review: ReviewState, decision: Decision) -> PlannedVot
         choices = Choices(nominees=ordered.list_nominees(votes.office_to_nominate))
     else:
         choices = Choices()
-    return PlannedVote(turn, review, decision, votes, conference, is_paper_only, choices, ordered)
+    return PlannedVote(
+        turn=turn,
+        review=review,
+        decision=decision,
+        votes=votes,
+        conference=conference,
+        is_paper_only=is_paper_only,
+        choices=choices,
+        ordered=ordered,
+    )
 
 
 def keep_planned_vote(turn: Turn, screen: Screen) -> Screen:

@@ -105,19 +105,19 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
     schedules = load_schedules(session, [cluster.id for cluster in clusters], [year])
     return [
         DeskRow(
-            cluster.code,
-            cluster.name,
-            cluster.archived_at is not None,
-            cluster.id in with_head,
-            cluster.id in with_criteria,
-            periods.get(cluster.id),
-            choose_conference(schedules, cluster.id, year, now, cluster.year_kind),
-            dossiers.get(cluster.id),
-            cluster.kind,
-            REVIEW_OF[
+            code=cluster.code,
+            name=cluster.name,
+            archived=cluster.archived_at is not None,
+            head_joined=cluster.id in with_head,
+            has_criteria=cluster.id in with_criteria,
+            period=periods.get(cluster.id),
+            conference_at=choose_conference(schedules, cluster.id, year, now, cluster.year_kind),
+            dossier=dossiers.get(cluster.id),
+            kind=cluster.kind,
+            conference=REVIEW_OF[
                 choose_review(schedules, cluster.id, year, now, cluster.year_kind)
             ].conference,
-            cluster.year_kind,
+            year_kind=cluster.year_kind,
         )
         for cluster in sorted(clusters, key=lambda cluster: sort_key(cluster.name))
     ]

@@ -51,7 +51,16 @@ def list_changed_honours(
         name = unit_names(session, [row.unit_id], named_on)[row.unit_id][0]
         why, voted_at = _read_vote(session, row.motion_id)
         why = row.why if is_withdrawn else why
-        changes.append(ChangedHonour(name, row.vi, row.en, is_withdrawn, why, voted_at))
+        changes.append(
+            ChangedHonour(
+                unit_name=name,
+                vi=row.vi,
+                en=row.en,
+                is_withdrawn=is_withdrawn,
+                why=why,
+                voted_at=voted_at,
+            )
+        )
     return sorted(changes, key=lambda change: not change.is_withdrawn)
 
 

@@ -128,24 +128,24 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
     criteria = find_passed_changes(session, half.cluster_id, half.year + 1, now) if whole else None
     office_day = find_office_day(session, half.cluster_id, half.year, local_date(until))
     return ClusterReport(
-        half,
-        honours.cluster_name,
-        list_unit_reports(session, half, today),
-        load_goals(session, me, half.cluster_id, half.year, now),
-        tuple(
+        half=half,
+        cluster_name=honours.cluster_name,
+        units=list_unit_reports(session, half, today),
+        goals=load_goals(session, me, half.cluster_id, half.year, now),
+        movements=tuple(
             (movement, list_unit_progress(session, movement, today))
             for movement in reversed(_movements(session, half.cluster_id, half.year))
             if whole or movement.at <= until
         ),
-        _meetings(session, half.cluster_id, half.year, until),
-        tuple(
+        meetings=_meetings(session, half.cluster_id, half.year, until),
+        practices=tuple(
             practice
             for practice in reversed(practices)
             if practice.year == half.year and practice.at <= until
         ),
-        proposed,
-        _figures(session, half, now),
-        _before(session, half.cluster_id, half.year - 1, now),
+        proposals=proposed,
+        figures=_figures(session, half, now),
+        before=_before(session, half.cluster_id, half.year - 1, now),
         theme=(year.theme or "") if year else "",
         tasks=agreement.contents if agreement else (),
         honours=honours.honours if whole else (),

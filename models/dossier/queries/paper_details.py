@@ -121,18 +121,18 @@ def load_details(
     for detail in REPORT_TEXTS:
         values[detail] = draft.report_texts.get(_name_detail(half, detail), "")
     return PaperDetails(
-        half,
-        values,
-        frozenset(draft.left_blank),
-        meeting_id,
-        draft.downloaded,
-        {
+        half=half,
+        values=values,
+        left_blank=frozenset(draft.left_blank),
+        meeting_id=meeting_id,
+        downloaded=draft.downloaded,
+        sent_numbers={
             PaperDetail(name): number
             for name, number in draft.sent_numbers.items()
             if name in values
         },
-        frozenset(draft.renumbered),
-        preparatory.id if preparatory else None,
+        renumbered=frozenset(draft.renumbered),
+        preparatory_id=preparatory.id if preparatory else None,
     )
 
 

@@ -46,13 +46,13 @@ def load_handover_minutes(
     taker = _load_party(session, cluster_id, row.incoming_id, row.incoming_by, taken_on)
     term = _find_elected_term(session, row)
     return HandoverMinutes(
-        load_issuer(session, cluster_id, taken_on),
-        year,
-        max(row.outgoing_at, row.incoming_at),
-        _load_party(session, cluster_id, row.outgoing_id, row.outgoing_by, given_on),
-        taker,
-        tuple(line for line in list_handover_lines(session, row) if line.is_stated),
-        find_elected_name(session, term, taker.unit) if term else "",
+        issuing=load_issuer(session, cluster_id, taken_on),
+        year=year,
+        completed_at=max(row.outgoing_at, row.incoming_at),
+        giver=_load_party(session, cluster_id, row.outgoing_id, row.outgoing_by, given_on),
+        taker=taker,
+        lines=tuple(line for line in list_handover_lines(session, row) if line.is_stated),
+        elected_name=find_elected_name(session, term, taker.unit) if term else "",
     )
 
 

@@ -190,7 +190,14 @@ def load_plan(
     )
     is_blank = not (stands or choices or any(map(chosen_ground.quota, chosen_ground.table.honours)))
     lacks_level = suggests and is_blank and ground.source is HonourSource.USUAL
-    return HonourPlan(cluster_id, year, ground, tuple(rows), ties, lacks_level)
+    return HonourPlan(
+        cluster_id=cluster_id,
+        year=year,
+        ground=ground,
+        rows=tuple(rows),
+        ties=ties,
+        lacks_level=lacks_level,
+    )
 
 
 def _drop_default_level(session: Session, cluster_id: int, ground: ProposalBasis) -> ProposalBasis:
@@ -304,12 +311,12 @@ def _list_rows(
         final = finals.get(unit_id)
         honours = tuple(
             UnitHonour(
-                unit_id,
-                honour,
-                stands[pair],
-                ground.votes.get(pair),
-                ids.get(pair, 0),
-                contender is None or ground.bars(honour, contender),
+                unit_id=unit_id,
+                honour=honour,
+                stand=stands[pair],
+                vote=ground.votes.get(pair),
+                proposal_id=ids.get(pair, 0),
+                is_barred=contender is None or ground.bars(honour, contender),
             )
             for honour in ground.table.honours
             if (pair := (unit_id, honour.code)) in stands

@@ -132,13 +132,13 @@ def load_proposal_basis(
     criteria = session.get_one(CriteriaSet, content["criteria"])
     table = get_cached_table(session, criteria.id, criteria.content_hash).table
     return ProposalBasis(
-        period.id,
-        replace(table, honours=listed.honours),
-        list_contenders(kept),
-        votes_of_year(session, cluster_id, year, as_of),
-        load_quotas(session, cluster_id, year),
-        listed.source,
-        listed.stated,
+        period_id=period.id,
+        table=replace(table, honours=listed.honours),
+        contenders=list_contenders(kept),
+        votes=votes_of_year(session, cluster_id, year, as_of),
+        quotas=load_quotas(session, cluster_id, year),
+        source=listed.source,
+        stated=listed.stated,
     )
 
 
@@ -515,13 +515,13 @@ def _left_out(
 ) -> UnproposedUnit:
     named = next((one for one in ground.table.ineligibility if one.code == verdict.ground), None)
     return UnproposedUnit(
-        verdict.unit_id,
-        names[verdict.unit_id],
-        verdict.rank,
-        verdict.why,
-        named.vi if named else "",
-        named.en if named else "",
-        ground.votes.get((verdict.unit_id, honour.code)),
+        unit_id=verdict.unit_id,
+        unit_name=names[verdict.unit_id],
+        rank=verdict.rank,
+        why=verdict.why,
+        ground_vi=named.vi if named else "",
+        ground_en=named.en if named else "",
+        vote=ground.votes.get((verdict.unit_id, honour.code)),
     )
 
 

@@ -31,13 +31,13 @@ def load_meeting_notice(session: Session, meeting_id: int) -> MeetingNotice:
     members = member_units(session, meeting.cluster_id, local_date(meeting.starts_at))
     names = tuple(unit.short_name for unit in members if unit.unit_id in invited)
     return MeetingNotice(
-        meeting.id,
-        meeting.title,
-        meeting.starts_at,
-        meeting.place,
-        meeting.answer_by,
-        meeting.cancelled_at is not None,
-        names if len(names) < len(members) else (),
+        meeting_id=meeting.id,
+        title=meeting.title,
+        starts_at=meeting.starts_at,
+        place=meeting.place,
+        answer_by=meeting.answer_by,
+        is_cancelled=meeting.cancelled_at is not None,
+        only_units=names if len(names) < len(members) else (),
     )
 
 

@@ -300,15 +300,15 @@ def _unit(
         titles[invitee.delegate] = invitee.delegate_title
     unit_stays = tuple(
         Stay(
-            row.id,
-            row.name,
-            tuple(
+            presence_id=row.id,
+            name=row.name,
+            people=tuple(
                 ", ".join(filter(None, (name, titles.get(name, ""))))
                 for name in split_guest_names(row.name)
             ),
-            row.person_id is not None,
-            Span(row.came_at, row.left_at),
-            row.is_chair,
+            own=row.person_id is not None,
+            span=Span(row.came_at, row.left_at),
+            is_chair=row.is_chair,
         )
         for row in stays
     )

@@ -93,7 +93,13 @@ def invite_people(
         code = create_invitation(session, None, speaker.mandate_id, now, rng, valid_for)
         made.append(
             InvitedPerson(
-                cluster.code, cluster.name, cluster.locale, speaker, unit, code, now + valid_for
+                cluster_code=cluster.code,
+                cluster_name=cluster.name,
+                locale=cluster.locale,
+                speaker=speaker,
+                unit=unit,
+                code=code,
+                until=now + valid_for,
             )
         )
     return tuple(made)

@@ -54,12 +54,12 @@ def move_person(
     if has_joined(session, old.person_id):
         units = [touched_unit_id for touched_unit_id in (old.unit_id, unit_id) if touched_unit_id]
         change = SeatChange(
-            ConsentKind.MOVE,
-            old.cluster_id,
-            me.person_id,
-            units,
-            mandate_id,
-            old.person_id,
+            kind=ConsentKind.MOVE,
+            cluster_id=old.cluster_id,
+            asked_by=me.person_id,
+            units=units,
+            mandate_id=mandate_id,
+            person_id=old.person_id,
             details={"unit": unit_id},
         )
         require_consent(session, change, now, consent)

@@ -98,7 +98,15 @@ def _load_invitation(
     names = unit_names(session, [unit_id], today) if unit_id else {}
     unit = names.get(unit_id, ("", ""))[0]
     good = used is None and revoked is None and now < expires
-    return InvitationState(invitation_id, name, role, unit, cluster, is_held, locale), good
+    return InvitationState(
+        invitation_id=invitation_id,
+        person_name=name,
+        role=role,
+        unit_name=unit,
+        cluster_name=cluster,
+        is_held=is_held,
+        locale=locale,
+    ), good
 
 
 def is_own_invitation(session: Session, code_hash: str, user_id: int) -> bool:

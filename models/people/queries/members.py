@@ -194,12 +194,12 @@ def _read_speakers(rows: Iterable[Row[Any]]) -> tuple[Speaker, ...]:
 
 def _read_speaker(row: Row[Any]) -> Speaker:
     return Speaker(
-        row.id,
-        row.person_id,
-        row.name,
-        row.title,
-        row.role,
-        row.unit_id,
+        mandate_id=row.id,
+        person_id=row.person_id,
+        name=row.name,
+        title=row.title,
+        role=row.role,
+        unit_id=row.unit_id,
         joined=row.accounts > 0,
         reachable=row.accounts > row.unreachable,
         has_notifications=bool(row.has_notifications),

@@ -64,12 +64,12 @@ def _describe(session: Session, rows: list[Inquiry], today: date) -> list[Inquir
     units = unit_names(session, [row.unit_id for row in rows if row.unit_id], today)
     return [
         InquiryState(
-            row.id,
-            row.cluster_id,
-            session.get_one(Person, row.person_id).name,
-            units[row.unit_id][1] if row.unit_id else "",
-            row.text,
-            row.reply,
+            inquiry_id=row.id,
+            cluster_id=row.cluster_id,
+            asker=session.get_one(Person, row.person_id).name,
+            unit=units[row.unit_id][1] if row.unit_id else "",
+            text=row.text,
+            reply=row.reply,
         )
         for row in rows
     ]

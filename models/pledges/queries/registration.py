@@ -128,12 +128,12 @@ def load_registrations(
     texts = _texts(session, cluster_id, year)
     joined = joined_on(session, cluster_id)
     return RegistrationState(
-        cluster_id,
-        calendar.cluster_name,
-        year,
-        step.at,
-        calendar.planned_at is not None,
-        tuple(
+        cluster_id=cluster_id,
+        cluster_name=calendar.cluster_name,
+        year=year,
+        due_at=step.at,
+        planned=calendar.planned_at is not None,
+        units=tuple(
             UnitRegistration(
                 unit.unit_id,
                 unit.name,
@@ -145,7 +145,7 @@ def load_registrations(
             )
             for unit in member_units(session, cluster_id, local_date(now))
         ),
-        is_suggested,
+        is_suggested=is_suggested,
     )
 
 

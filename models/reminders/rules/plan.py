@@ -479,7 +479,14 @@ def _planned(reminders: list[_PlannedReminder], *, held: bool) -> Planned:
     own = frozenset(reminder.person_id for reminder in reminders if reminder.own)
     told = _units(reminder.duty for reminder in reminders if reminder.own)
     desk = frozenset(reminder.person_id for reminder in reminders if not reminder.own)
-    return Planned(reminders[0].slot, tuple(duties.values()), own, told, desk, held)
+    return Planned(
+        slot=reminders[0].slot,
+        duties=tuple(duties.values()),
+        own=own,
+        told=told,
+        desk=desk,
+        held=held,
+    )
 
 
 def _units(duties: Iterable[Duty]) -> tuple[int, ...]:

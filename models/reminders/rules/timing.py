@@ -117,5 +117,10 @@ def restore_timing(stored: Mapping[str, Any]) -> Timing | None:
         return Rhythm(Frequency(stored["frequency"]), stored["day"], hour, stored["month"])
     step = YearStep(stored["step"])
     return ReviewOffset(
-        stored["cluster"], stored["year"], step, stored["days"], hour, stored["minutes"]
+        cluster=stored["cluster"],
+        year=stored["year"],
+        step=step,
+        days=stored["days"],
+        hour=hour,
+        minutes=stored["minutes"],
     )

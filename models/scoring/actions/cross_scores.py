@@ -66,7 +66,14 @@ def open_task(session: Session, me: Actor, task_id: int, now: datetime) -> Cross
     view = task_view(session, open_cross_task, now, today)
     if view.over_at is not None:
         raise CrossOver(view.over_at)
-    return CrossDesk(session, me, open_cross_task.task, period.cluster_id, view, now)
+    return CrossDesk(
+        session=session,
+        me=me,
+        task=open_cross_task.task,
+        cluster_id=period.cluster_id,
+        view=view,
+        now=now,
+    )
 
 
 def _to_score(session: Session, me: Actor, task_id: int, now: datetime) -> CrossDesk:

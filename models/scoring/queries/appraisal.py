@@ -390,7 +390,15 @@ _JUDGEMENTS = (
 
 def _judgement(row: Row[Any]) -> Judgement:
     answer = from_json(row.answer) if row.answer is not None else None
-    return Judgement(row.points, answer, row.reason, row.version, row.by, row.unit_id, row.at)
+    return Judgement(
+        points=row.points,
+        answer=answer,
+        reason=row.reason,
+        version=row.version,
+        by=row.by,
+        unit_id=row.unit_id,
+        at=row.at,
+    )
 
 
 def accepted_by_units(session: Session, sheet_ids: list[int]) -> set[tuple[int, datetime]]:

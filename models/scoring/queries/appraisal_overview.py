@@ -157,12 +157,14 @@ def load_appraisal_overview(
     mine = {row.sheet_id: row.short_name for row in rows if row.mine}
     outside = progress.part is not None
     return AppraisalOverview(
-        period_state(period, cluster.name, now),
-        rows,
-        _waiting_for_me(session, period, mine, progress.part),
-        () if outside else tuple(unit.short_name for unit in units if unit.unit_id in team),
-        team,
-        ()
+        period=period_state(period, cluster.name, now),
+        rows=rows,
+        waiting=_waiting_for_me(session, period, mine, progress.part),
+        appointed=()
+        if outside
+        else tuple(unit.short_name for unit in units if unit.unit_id in team),
+        appointed_ids=team,
+        deputies=()
         if outside
         else tuple(unit.short_name for unit in units if Office.DEPUTY in unit.offices),
         may_run=any(has_right(seat, Right.RUN) for seat in reader.seats),
@@ -337,5 +339,10 @@ def summarize_appraisal(
     )
     until = view.explain_until
     return AppraisalSummary(
-        view.sheet.status.sheet_id, told, len(view.differing), questions, changes, until
+        sheet_id=view.sheet.status.sheet_id,
+        told=told,
+        differing=len(view.differing),
+        questions=questions,
+        changes=changes,
+        explain_until=until,
     )

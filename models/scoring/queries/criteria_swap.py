@@ -193,7 +193,14 @@ def plan_swap(
     )
     assigned = {code for targets in all_sheets.targets.values() for code in targets}
     moved = [code for code in swap.old.items if code in assigned and swap.matches.get(code) != code]
-    return SwapPlan(criteria, swap, outcomes, lost_appraisals, tuple(moved), rewordings)
+    return SwapPlan(
+        criteria=criteria,
+        swap=swap,
+        sheets=outcomes,
+        lost_appraisals=lost_appraisals,
+        moved_targets=tuple(moved),
+        rewordings=rewordings,
+    )
 
 
 def _plan_sheet(

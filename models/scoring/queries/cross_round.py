@@ -203,13 +203,13 @@ def load_round_progress(
         for task in tasks
     )
     return RoundProgress(
-        _state(session, period, now),
-        crossing.per_unit,
-        crossing.due_at,
-        crossing.closed_at,
-        rows,
-        list_conflicts(session, period, names),
-        {unit_id: short for unit_id, (_, short) in names.items()},
+        period=_state(session, period, now),
+        per_unit=crossing.per_unit,
+        due_at=crossing.due_at,
+        closed_at=crossing.closed_at,
+        rows=rows,
+        conflicts=list_conflicts(session, period, names),
+        units={unit_id: short for unit_id, (_, short) in names.items()},
     )
 
 

@@ -389,13 +389,13 @@ class PeriodSheets:
 def period_sheets(session: Session, period: Period) -> PeriodSheets:
     """Load all sheets of a period with their answers, targets and proxy entries."""
     return PeriodSheets(
-        period,
-        table_for(session, period),
-        tuple(sheets_in(session, period)),
-        _answers(session, period),
-        _targets(session, period),
-        proven_in_period(session, period.id),
-        list_entries(session, period.id),
+        period=period,
+        loaded=table_for(session, period),
+        sheets=tuple(sheets_in(session, period)),
+        answers=_answers(session, period),
+        targets=_targets(session, period),
+        proven=proven_in_period(session, period.id),
+        entries=list_entries(session, period.id),
     )
 
 

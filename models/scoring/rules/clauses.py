@@ -255,7 +255,14 @@ def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     # In “I.1 - 28” the dash only parts them; before a small figure it may be a minus.
     if (dash := _DASH.match(words)) and items and 2 * int(dash[1]) > items[0].max:
         words = words[dash.start(1) :]
-    return Clause(items, words, typed, mention.code, "" if mention.code else text[start:end], lead)
+    return Clause(
+        items=items,
+        words=words,
+        text=typed,
+        code=mention.code,
+        name="" if mention.code else text[start:end],
+        lead=lead,
+    )
 
 
 def _pair_values(clauses: list[Clause]) -> list[Clause]:

@@ -120,14 +120,24 @@ def _score_unit(table: CriteriaTable, scores: UnitScores) -> Standing:
     points, missing = final_points(table, scores)
     sums = add_up_points(table, scores, points)
     if missing or not scores.submitted:
-        return Standing(scores.unit_id, points, missing, sums, None, "")
+        return Standing(
+            unit_id=scores.unit_id, points=points, missing=missing, sums=sums, final=None, grade=""
+        )
 
     final = round_points(max(sums.final - scores.late_points, table.scale.final_min))
     blank_codes = (part.codes for part in table.sections if part.code in scores.blank_parts)
     shares = item_shares(table, points, scores.not_assigned.union(*blank_codes))
     grade = find_grade(table, sums, final, shares)
     held_back = find_grade_obstacle(table, sums, final, shares)
-    return Standing(scores.unit_id, points, missing, sums, final, grade, held_back=held_back)
+    return Standing(
+        unit_id=scores.unit_id,
+        points=points,
+        missing=missing,
+        sums=sums,
+        final=final,
+        grade=grade,
+        held_back=held_back,
+    )
 
 
 def _map_ranks(finals: Sequence[Decimal]) -> dict[Decimal, tuple[int, bool]]:

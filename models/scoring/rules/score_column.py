@@ -254,7 +254,9 @@ def _read_row(
     if not labels and all(len(text.strip("() ")) == 1 for text in row.cells[: column + 1]):
         return None
     cell = cell if cell.strip(_FILLERS) else ""
-    return ScannedRow(at, column, tuple(names), labels, cell, row.hidden)
+    return ScannedRow(
+        at=at, column=column, names=tuple(names), labels=labels, cell=cell, is_hidden=row.hidden
+    )
 
 
 def _has_words(cell: str) -> bool:

@@ -163,7 +163,14 @@ class BallotState:
         """Return a copy with the unit's vote cast; `mark` is its envelope's fingerprint."""
         line = self.line(unit_id)
         kept = None if self.secret else tuple(marks)
-        cast = RollLine(unit_id, line.name, line.mine, True, mark[:PRINT_DIGITS], kept)
+        cast = RollLine(
+            unit_id=unit_id,
+            name=line.name,
+            mine=line.mine,
+            voted=True,
+            fingerprint=mark[:PRINT_DIGITS],
+            marks=kept,
+        )
         return replace(
             self,
             lines=tuple(cast if other_line is line else other_line for other_line in self.lines),

@@ -53,7 +53,16 @@ def _read_version(set_id: int, version: int, content: str, year: int) -> Editabl
     data = move_to_year(correct_obsolete_settings(json.loads(content)), year)
     table = read_table(data)
     lines = read_lines(data)
-    return Editable(set_id, "", version, SetState.FROZEN, data, table, lines, can_undo=False)
+    return Editable(
+        set_id=set_id,
+        stamp="",
+        version=version,
+        state=SetState.FROZEN,
+        data=data,
+        table=table,
+        lines=lines,
+        can_undo=False,
+    )
 
 
 def find_voted_changes(session: Session, subject: Mapping[str, Any]) -> CriteriaChanges | None:

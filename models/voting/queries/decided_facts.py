@@ -204,7 +204,15 @@ def _read_terms(
         # An office that this election has left vacant may be filled by another one.
         rivals = {row.unit_id for row in later if winner or row.motion_id is None} - {winner}
         has_left = winner in memberships and (memberships[winner].to_on or last) < last
-        terms[vote.id] = Term(office, year, winner, days, frozenset(rivals), has_left, year_kind)
+        terms[vote.id] = Term(
+            office=office,
+            year=year,
+            unit_id=winner,
+            days=days,
+            rivals=frozenset(rivals),
+            has_left=has_left,
+            year_kind=year_kind,
+        )
     return terms
 
 

@@ -65,11 +65,13 @@ def _describe_latecomer(
     session: Session, person_id: int, motion: Motion, unit_id: int, now: datetime
 ) -> Latecomer:
     return Latecomer(
-        person_id,
-        name_person(session, person_id),
-        unit_id,
-        unit_names(session, [unit_id], local_date(now))[unit_id][1],
-        motion.id,
-        motion.title,
-        allows_hands(motion.form, choose_method(motion.kind, read_options(motion.options))),
+        person_id=person_id,
+        name=name_person(session, person_id),
+        unit_id=unit_id,
+        unit_name=unit_names(session, [unit_id], local_date(now))[unit_id][1],
+        motion_id=motion.id,
+        title=motion.title,
+        can_raise_hand=allows_hands(
+            motion.form, choose_method(motion.kind, read_options(motion.options))
+        ),
     )

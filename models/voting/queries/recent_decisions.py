@@ -60,15 +60,17 @@ def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) 
     )
     change = next(iter(list_changes(session, cluster_id)), None)
     return Decisions(
-        period,
-        sheets,
-        tuple(session.exec(entered.order_by(col(ProxySheet.sheet_id)))),
-        _list_votes(session, cluster_id, since),
-        _list_meetings(session, cluster_id, now),
-        change if change and change.at > since and not is_built_on(session, change) else None,
-        session.exec(announcements.limit(1)).first(),
-        next(iter(dossiers_sent(session, cluster_id, (year, year - 1))), None),
-        None
+        period=period,
+        sheets=sheets,
+        entered=tuple(session.exec(entered.order_by(col(ProxySheet.sheet_id)))),
+        votes=_list_votes(session, cluster_id, since),
+        meetings=_list_meetings(session, cluster_id, now),
+        unit_change=change
+        if change and change.at > since and not is_built_on(session, change)
+        else None,
+        announcement=session.exec(announcements.limit(1)).first(),
+        dossier=next(iter(dossiers_sent(session, cluster_id, (year, year - 1))), None),
+        next_criteria=None
         if period and period.year > year
         else _find_adopted_criteria(session, cluster_id, year + 1, since),
     )

@@ -201,13 +201,13 @@ def list_own_hands(
         query = query.where(Motion.session_id == session_id)
     return [
         OwnHand(
-            motion,
-            vote.unit_id,
-            tuple(vote.marks),
-            vote.at,
-            bool(is_disputed),
-            bool(vote.written),
-            vote.said,
+            motion=motion,
+            unit_id=vote.unit_id,
+            marks=tuple(vote.marks),
+            entered_at=vote.at,
+            is_disputed=bool(is_disputed),
+            is_written=bool(vote.written),
+            said=vote.said,
         )
         for motion, vote, is_disputed in session.exec(query)
     ]

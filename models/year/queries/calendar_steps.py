@@ -108,15 +108,15 @@ def read_steps(
         if is_suggested:
             source = DateSource.LAST_YEAR if step in inherited else DateSource.USUAL
         state = StepState(
-            step,
-            at,
-            usual_at,
-            done,
-            done_by,
-            link,
-            is_skipped,
-            is_suggested,
-            is_chosen,
+            step=step,
+            at=at,
+            usual_at=usual_at,
+            done=done,
+            done_by=done_by,
+            link=link,
+            is_skipped=is_skipped,
+            is_suggested=is_suggested,
+            is_chosen=is_chosen,
             source=source,
             has_all_sheets=scored and not periods[PERIOD_OF[step]].awaits_sheets,
         )

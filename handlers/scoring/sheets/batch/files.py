@@ -184,12 +184,12 @@ def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDra
         attach_files(turn.session, turn.me, sheet_id, {file.sha256: file.name}, turn.now, ORIGINAL)
 
     return Outcome(
-        sheet.status.unit_name,
-        sum_changed_sheet(turn, sheet, changes),
-        turn.t("Your own unit: saved as a draft, which you still need to submit."),
-        [*points.warnings, *dict(warnings)],
-        stamp,
-        save,
+        unit=sheet.status.unit_name,
+        total=sum_changed_sheet(turn, sheet, changes),
+        note=turn.t("Your own unit: saved as a draft, which you still need to submit."),
+        doubts=[*points.warnings, *dict(warnings)],
+        version=stamp,
+        save=save,
     )
 
 
@@ -212,10 +212,10 @@ def _plan_entry(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) 
             "Replaces the %(points)s points entered before.", points=t.points(opened.sheet.points)
         )
     return Outcome(
-        opened.unit_name,
-        preview.points,
-        note,
-        [*draft.warnings, *preview.totals.missing, *mismatches],
-        str(saved.seen),
-        lambda: enter_sheet(turn.session, turn.me, sheet_id, received, saved.seen, turn.now),
+        unit=opened.unit_name,
+        total=preview.points,
+        note=note,
+        doubts=[*draft.warnings, *preview.totals.missing, *mismatches],
+        version=str(saved.seen),
+        save=lambda: enter_sheet(turn.session, turn.me, sheet_id, received, saved.seen, turn.now),
     )

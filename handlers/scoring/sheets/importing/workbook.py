@@ -280,16 +280,16 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
     )
     faults = tuple(workbook_view.CellFault(*error) for error in kept["faults"])
     preview = workbook_view.Preview(
-        kept["stamp"],
-        changes,
-        faults,
-        conflicts,
-        kept.get("total", ""),
-        kept.get("heading", ""),
-        tuple(kept.get("unread", ())),
-        kept.get("other_unit", ""),
-        tuple(kept.get("unread_columns", ())),
-        tuple(kept.get("lost_notes", ())),
+        checksum=kept["stamp"],
+        changes=changes,
+        faults=faults,
+        both=conflicts,
+        total=kept.get("total", ""),
+        heading=kept.get("heading", ""),
+        unread=tuple(kept.get("unread", ())),
+        other_unit=kept.get("other_unit", ""),
+        unread_columns=tuple(kept.get("unread_columns", ())),
+        lost_notes=tuple(kept.get("lost_notes", ())),
         is_rounded=kept.get("is_rounded", False),
     )
     has_grid = turn.by_page and "file" in kept

@@ -243,7 +243,18 @@ def read_corrected(
     names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
     sums = dict(body.sums)
     return FileTable(
-        rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks, names, named, last
+        rows=rows,
+        grids=grids,
+        roles=roles,
+        leaders=leaders,
+        inside=inside,
+        elsewhere=elsewhere,
+        transcript=transcript,
+        sums=sums,
+        marks=marks,
+        names=names,
+        chosen=named,
+        last_corrected=last,
     )
 
 
@@ -425,19 +436,19 @@ def _make_columns(old: Columns, roles: Sequence[ColumnRole]) -> Columns:
 
     points = find_one(ColumnRole.POINTS, old.points)
     return Columns(
-        find_one(ColumnRole.NUMBER, old.number),
-        find(ColumnRole.GROUP, ColumnRole.NAME),
-        points,
-        tuple(sorted(find(ColumnRole.RULE, ColumnRole.LIMIT))),
-        find_one(ColumnRole.PROOF),
-        find_one(ColumnRole.SCORER),
-        find_one(ColumnRole.PLUS),
-        find_one(ColumnRole.MINUS),
-        tuple(at for at in find(ColumnRole.POINTS) if at != points),
-        old.labels,
-        old.weight if old.weight == points else None,
-        find(ColumnRole.IGNORE, ColumnRole.SELF),
-        find(ColumnRole.LIMIT),
+        number=find_one(ColumnRole.NUMBER, old.number),
+        texts=find(ColumnRole.GROUP, ColumnRole.NAME),
+        points=points,
+        how=tuple(sorted(find(ColumnRole.RULE, ColumnRole.LIMIT))),
+        proof=find_one(ColumnRole.PROOF),
+        scorer=find_one(ColumnRole.SCORER),
+        plus=find_one(ColumnRole.PLUS),
+        minus=find_one(ColumnRole.MINUS),
+        spare=tuple(at for at in find(ColumnRole.POINTS) if at != points),
+        labels=old.labels,
+        weight=old.weight if old.weight == points else None,
+        ignored=find(ColumnRole.IGNORE, ColumnRole.SELF),
+        limits=find(ColumnRole.LIMIT),
     )
 
 

@@ -150,15 +150,15 @@ def write_document(
         unused.append(Unused(UnusedKind.NUMBER, "Tổng kể cả điểm thưởng", points=source.total))
     data["source"] = write_source(file_name, source.replaced_total or draft.stated, unused)
     return Written(
-        data,
-        writer.codes,
-        writer.prices,
-        writer.unsettled,
-        writer.times,
-        writer.figures,
-        writer.list_provisos(),
-        writer.owners,
-        writer.ruled,
+        data=data,
+        codes=writer.codes,
+        prices=writer.prices,
+        unsettled=writer.unsettled,
+        times=writer.times,
+        figures=writer.figures,
+        provisos=writer.list_provisos(),
+        owners=writer.owners,
+        ruled=writer.ruled,
     )
 
 

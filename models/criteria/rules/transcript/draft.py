@@ -185,20 +185,20 @@ def build_draft(
     if stated is None and frame and transcript.lines[frame.at].points == total:
         stated = total  # “A. Điểm chuẩn: 100” above all parts is the file's total
     return TableDraft(
-        base,
-        bonus,
-        minus,
-        choices.get(Say.CAP) or transcript.gain_limit or find_cap(bonus),
-        transcript.loss_limit or find_stated_cap(minus),
-        year,
-        total,
-        tuple(doubts[:allowed]),
-        transcript,
-        stated,
-        unsettled,
-        frame,
-        bonus_places,
-        bonus_limits,
+        base=base,
+        bonus=bonus,
+        minus=minus,
+        bonus_cap=choices.get(Say.CAP) or transcript.gain_limit or find_cap(bonus),
+        minus_cap=transcript.loss_limit or find_stated_cap(minus),
+        year=year,
+        total=total,
+        doubts=tuple(doubts[:allowed]),
+        source=transcript,
+        stated=stated,
+        unsettled=unsettled,
+        frame=frame,
+        bonus_places=bonus_places,
+        bonus_limits=bonus_limits,
     )
 
 

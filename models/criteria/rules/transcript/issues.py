@@ -622,7 +622,13 @@ class _Finder:
             remedies = (Remedy(key.replace("kind", "bonus"), BonusPlace.INSIDE), *remedies)
         related = self._list_rows(rows)
         return Issue(
-            IssueCause.SUM, at, remedies if at >= 0 else (), "", given, actual_sum, related
+            cause=IssueCause.SUM,
+            row=at,
+            remedies=remedies if at >= 0 else (),
+            words="",
+            given=given,
+            found=actual_sum,
+            related=related,
         )
 
     def _ask_points(self, doubt: NumberDoubt) -> Iterator[Issue]:
@@ -648,9 +654,23 @@ class _Finder:
         if last.worth == computed - given and (at := self.lines[last.at].row) != NO_ROW:
             kinds = tuple(Remedy(self.keys[last.at], kind) for kind in ASIDE)
             return Issue(
-                IssueCause.EXCESS, at, (*kinds, *remedies[:1]), "", given, computed, related
+                cause=IssueCause.EXCESS,
+                row=at,
+                remedies=(*kinds, *remedies[:1]),
+                words="",
+                given=given,
+                found=computed,
+                related=related,
             )
-        return Issue(IssueCause.TOTAL, row, remedies, "", given, computed, related)
+        return Issue(
+            cause=IssueCause.TOTAL,
+            row=row,
+            remedies=remedies,
+            words="",
+            given=given,
+            found=computed,
+            related=related,
+        )
 
     def _list_rows(self, nodes: Sequence[Node]) -> tuple[int, ...]:
         return tuple(self.lines[node.at].row for node in nodes)

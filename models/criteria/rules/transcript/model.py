@@ -201,13 +201,15 @@ def as_data(transcript: Transcript) -> dict[str, Any]:
 def from_data(data: Mapping[str, Any]) -> Transcript:
     """Restore a stored transcript. Numbers may have become text, and newer keys may be missing."""
     return Transcript(
-        data["title"],
-        data["year"],
-        _restore_number(data["total"]),
-        tuple(map(_restore_line, data["lines"])),
-        tuple(Grade(grade["name"], Decimal(grade["least"])) for grade in data.get("grades", ())),
-        tuple(map(_restore_unused, data.get("unused", ()))),
-        data.get("sent_for"),
+        title=data["title"],
+        year=data["year"],
+        total=_restore_number(data["total"]),
+        lines=tuple(map(_restore_line, data["lines"])),
+        grades=tuple(
+            Grade(grade["name"], Decimal(grade["least"])) for grade in data.get("grades", ())
+        ),
+        unused=tuple(map(_restore_unused, data.get("unused", ()))),
+        sent_for=data.get("sent_for"),
         total_row=data.get("total_row", -1),
     )
 

@@ -335,7 +335,15 @@ def _name(row: Evidence, decision: Decision) -> None:
 
 
 def _attached(row: Evidence, *, new: bool) -> Attached:
-    return Attached(row.id, row.code, row.kind, row.sha256, row.name, row.size, new)
+    return Attached(
+        evidence_id=row.id,
+        code=row.code,
+        kind=row.kind,
+        sha256=row.sha256,
+        name=row.name,
+        size=row.size,
+        new=new,
+    )
 
 
 def _kept(row: Evidence) -> dict[str, Any]:

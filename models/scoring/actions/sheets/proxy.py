@@ -99,7 +99,15 @@ def preview_sheet(
     year = min(open_sheet.period.year, local_date(open_sheet.period.opened_at).year)
     if not date(year, 1, 1) <= received.on <= local_date(now):
         raise ReceivedDayNeeded(year)
-    proxy = Proxy(0, me.person_id, me.name, now, received.on, "", replacing=False)
+    proxy = Proxy(
+        number=0,
+        person_id=me.person_id,
+        by=me.name,
+        at=now,
+        received_on=received.on,
+        confirmed_by="",
+        replacing=False,
+    )
     return preview_entry(
         session, open_sheet, ProxyEntry(proxy, received.answers, received.notes), now
     )
@@ -138,7 +146,14 @@ def enter_sheet(
     changed = read_changed_items(session, open_sheet)
     if open_sheet.entry:
         retire_entry(session, me, open_sheet, entries, view.items, now)
-    desk = LockedSheet(session, me, open_sheet, view.loaded, open_sheet.targets, now)
+    desk = LockedSheet(
+        session=session,
+        me=me,
+        found=open_sheet,
+        loaded=view.loaded,
+        targets=open_sheet.targets,
+        now=now,
+    )
     receipt = keep_submission(desk, view.totals, entries, view.status.late_days)
     session.add(
         ProxySheet(
@@ -254,7 +269,16 @@ def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datet
     sheet.late_days = 0
     sheet.computed = {}
     loaded = load_sheet_table(session, open_sheet, draft=True)
-    sum_up(LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now))
+    sum_up(
+        LockedSheet(
+            session=session,
+            me=me,
+            found=open_sheet,
+            loaded=loaded,
+            targets=open_sheet.targets,
+            now=now,
+        )
+    )
     people = _list_concerned(session, me, open_sheet, now)
     enqueue_letters(
         session,

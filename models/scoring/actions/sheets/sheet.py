@@ -121,7 +121,9 @@ def require_editable_sheet(
         raise PeriodOver(sheet_closes_at(sheet, period))
 
     loaded = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash)
-    return LockedSheet(session, me, open_sheet, loaded, open_sheet.targets, now)
+    return LockedSheet(
+        session=session, me=me, found=open_sheet, loaded=loaded, targets=open_sheet.targets, now=now
+    )
 
 
 def sum_up(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:

@@ -38,7 +38,12 @@ def load_public_table(session: Session, period_id: int, today: date) -> PublicTa
     period = session.get_one(Period, period_id)
     places = _list_places(session, period, today) if period.stage is Stage.PUBLISHED else ()
     return PublicTable(
-        period.id, period.code, period.year, period.stage, period.review_due_at, places
+        period_id=period.id,
+        code=period.code,
+        year=period.year,
+        stage=period.stage,
+        review_due_at=period.review_due_at,
+        places=places,
     )
 
 

@@ -152,14 +152,14 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
     query = select(Reopening).filter_by(period_id=period_id).order_by(col(Reopening.id))
     return tuple(
         TableCorrection(
-            local_date(row.confirmed_at),
-            row.why,
-            row.sheet_id,
-            row.code,
-            row.old_points,
-            row.new_points,
-            row.confirmed_at,
-            session.get_one(Person, row.confirmed_by).name
+            day=local_date(row.confirmed_at),
+            reason=row.why,
+            sheet_id=row.sheet_id,
+            code=row.code,
+            old_points=row.old_points,
+            new_points=row.new_points,
+            at=row.confirmed_at,
+            confirmer=session.get_one(Person, row.confirmed_by).name
             if row.confirmed_by not in (None, row.by)
             else "",
         )

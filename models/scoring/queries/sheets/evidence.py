@@ -250,7 +250,14 @@ def _where(open_sheet: OpenSheet) -> dict[str, Any]:
 def _use(here: Row[Any], there: Row[Any], *, same_period: bool, unit: str = "") -> Use:
     period = None if same_period else there.period
     is_same_file = here.sha256 and here.sha256 == there.sha256
-    return Use(here.id, there.code, not is_same_file, period, there.year, unit)
+    return Use(
+        evidence_id=here.id,
+        code=there.code,
+        by_number=not is_same_file,
+        period=period,
+        year=there.year,
+        unit=unit,
+    )
 
 
 def find_reused_evidence(session: Session, open_sheet: OpenSheet) -> dict[int, tuple[Use, ...]]:

@@ -89,13 +89,13 @@ def invite_missing_voters(
         code = create_invitation(session, me, leaders[unit.unit_id].mandate_id, now, rng)
         made.append(
             InvitedPerson(
-                cluster.code,
-                cluster.name,
-                cluster.locale,
-                leaders[unit.unit_id],
-                unit,
-                code,
-                now + VALID_FOR,
+                cluster_code=cluster.code,
+                cluster_name=cluster.name,
+                locale=cluster.locale,
+                speaker=leaders[unit.unit_id],
+                unit=unit,
+                code=code,
+                until=now + VALID_FOR,
             )
         )
     return made

@@ -87,14 +87,14 @@ def list_absent_voters(
         if voter not in attendees and (attendees or ((voter or with_voterless) and stay.name)):
             absent.append(
                 AbsentVoter(
-                    meeting.id,
-                    stay.unit_id,
-                    units[stay.unit_id][1],
-                    names.get(voter, ""),
-                    stay.id,
-                    stay.name,
-                    attendees,
-                    is_kept and bool(voter),
+                    meeting_id=meeting.id,
+                    unit_id=stay.unit_id,
+                    unit_name=units[stay.unit_id][1],
+                    voter_name=names.get(voter, ""),
+                    stay_id=stay.id,
+                    guests=stay.name,
+                    attendees=attendees,
+                    is_kept=is_kept and bool(voter),
                 )
             )
     return absent

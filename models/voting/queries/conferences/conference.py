@@ -182,12 +182,12 @@ def load_conference(
     agreement = session.get(Agreement, agreement_id) if agreement_id else None
     voters = map_meeting_voters(session, meeting, now)
     conference = Conference(
-        meeting,
-        session.get_one(Cluster, meeting.cluster_id),
-        list_roll_units(session, meeting, today),
-        find_reviewed_period(session, meeting),
-        year,
-        agreement_state(session, agreement, today) if agreement else None,
+        meeting=meeting,
+        cluster=session.get_one(Cluster, meeting.cluster_id),
+        units=list_roll_units(session, meeting, today),
+        period=find_reviewed_period(session, meeting),
+        agreement_year=year,
+        agreement=agreement_state(session, agreement, today) if agreement else None,
         ballot=load_voting_rules(session, meeting.cluster_id, meeting.year),
         with_voters=frozenset(voters),
         voters=voters,

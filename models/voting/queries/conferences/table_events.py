@@ -60,12 +60,12 @@ def list_table_events(session: Session, meeting: Meeting) -> tuple[TableEvent, .
     grounds = {ground.code: ground for ground in table_for(session, period).table.ineligibility}
     return tuple(
         TableEvent(
-            entry.verb,
-            names[entry.unit_id or 0][0],
-            grounds.get(entry.part),
-            entry.why,
-            Decimal(entry.new["points"]) if entry.verb == verbs.PROXY_ENTERED else None,
-            _name_confirmer(session, entry, log),
+            verb=entry.verb,
+            unit_name=names[entry.unit_id or 0][0],
+            ground=grounds.get(entry.part),
+            why=entry.why,
+            points=Decimal(entry.new["points"]) if entry.verb == verbs.PROXY_ENTERED else None,
+            confirmer=_name_confirmer(session, entry, log),
         )
         for entry in entries
     )

@@ -115,7 +115,16 @@ def _read_grids(rows: Sequence[FileRow]) -> Iterator[Block]:
             total = max(filter(None, map(read_total, entries)), default=None)
             grids = [TableRun(start if named else top, top, end, columns)]
             beside = _name_beside(columns)
-            yield Block(grids[0].start, end, entries, unused, headed, total, beside, grids)
+            yield Block(
+                start=grids[0].start,
+                end=end,
+                entries=entries,
+                unused=unused,
+                headed=headed,
+                total=total,
+                beside=beside,
+                grids=grids,
+            )
 
 
 def list_grids(rows: Sequence[FileRow]) -> Iterator[TableRun]:

@@ -222,17 +222,17 @@ def _columns(purposes: list[str], labels: Cells) -> Columns:
         at for at in places(WEIGHT) if texts or vocabulary.WEIGHT.search(fold_text(labels[at]))
     ]
     return Columns(
-        next(iter(places(NUMBER)), None),
-        tuple(texts),
-        first,
-        tuple(sorted({*places(HOW), *places(LIMIT), *places(TEXT)} - {*texts})),
-        next(iter(places(PROOF)), None),
-        next(iter(places(SCORER)), None),
-        next(iter(places(PLUS)), None),
-        next(iter(places(MINUS)), None),
-        tuple(spare),
-        tuple(labels),
-        next(iter(weights), None),
+        number=next(iter(places(NUMBER)), None),
+        texts=tuple(texts),
+        points=first,
+        how=tuple(sorted({*places(HOW), *places(LIMIT), *places(TEXT)} - {*texts})),
+        proof=next(iter(places(PROOF)), None),
+        scorer=next(iter(places(SCORER)), None),
+        plus=next(iter(places(PLUS)), None),
+        minus=next(iter(places(MINUS)), None),
+        spare=tuple(spare),
+        labels=tuple(labels),
+        weight=next(iter(weights), None),
         limits=tuple(places(LIMIT)),
     )
 

@@ -301,7 +301,17 @@ def transcribe_table(
     last = max(
         (at for at in totals if not _WITHOUT_BONUS.search(fold_text(rows[at].text))), default=-1
     )
-    return Transcript(title, year, body.total, tuple(lines), grades, unused, None, graded, last)
+    return Transcript(
+        title=title,
+        year=year,
+        total=body.total,
+        lines=tuple(lines),
+        grades=grades,
+        unused=unused,
+        sent_for=None,
+        grade_rows=graded,
+        total_row=last,
+    )
 
 
 def _find_title(rows: Sequence[FileRow], start: int) -> tuple[str, int | None]:
