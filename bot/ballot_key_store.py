@@ -128,7 +128,7 @@ class KeyStore:
     def _read_veil(self, seal: str) -> bytes:
         """Return the key of uncast choices; for seals joined by `+`, one that needs all theirs."""
         keys = [self._read(part, "veil") for part in seal.split("+")]
-        return hashlib.sha256(b"".join(keys)).digest() if keys[1:] else keys[0]
+        return hashlib.sha256(b"".join(keys)).digest() if len(keys) > 1 else keys[0]
 
     # -- files ------------------------------------------------------------------------------------
 

@@ -239,7 +239,7 @@ class UnitForm:
             t(
                 "You can leave a representative blank: they will enter their name when they join."
             ).unescape(),
-            (Section(columns if columns[1:] else (), rows),),
+            (Section(columns if len(columns) > 1 else (), rows),),
             count if status.tone == "waiting" else "",
         )
 

@@ -176,7 +176,7 @@ def _split(posted: Posted, keys: Sequence[str], digests: Sequence[str]) -> list[
     """Return a message for the fields and one for each file; the text goes with the first file."""
     parts: list[dict[str, Any]] = [{"filled": posted.filled}] if posted.filled else []
     text = posted.text
-    album = keys[0] if keys[1:] else ""
+    album = keys[0] if len(keys) > 1 else ""
     for (name, content), key, digest in zip(posted.files, keys, digests, strict=True):
         ids = {"file_id": key, "file_unique_id": digest}
         document = ids | {"file_name": name, "file_size": len(content)}

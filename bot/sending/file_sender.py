@@ -138,7 +138,7 @@ class FileSender:
             packed[-1].append((part.name, content))
         stem, _, suffix = file.name.rpartition(".")
         names = [f"{stem}_{n}.{suffix}" for n in range(1, len(packed) + 1)]
-        names = names if packed[1:] else [file.name]
+        names = names if len(packed) > 1 else [file.name]
         return [
             RenderedFile(name, pack_zip(members), as_photo=False, caption=file.caption)
             for name, members in zip(names, packed, strict=True)

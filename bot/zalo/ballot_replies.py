@@ -208,7 +208,7 @@ class BallotReply:
         if ballot.is_shown or is_change:
             return read_named_choices(self._text, ballot.labels, ballot.load_unit_names())
         choices = read_named_choices(self._text, ballot.labels)
-        return [] if choices[1:] else choices
+        return [] if len(choices) > 1 else choices
 
     def _find_named_ballot(self) -> CodedBallot | None:
         """Find the ballot that the text names by a code, or by words of its question."""

@@ -108,7 +108,7 @@ def render_draft(
     draft = consultation.draft
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.show", consultation_id)
     asks = consultation.takes(now) and not reader.runs
-    before = consultation.drafts[1].articles if consultation.drafts[1:] else ()
+    before = consultation.drafts[1].articles if len(consultation.drafts) > 1 else ()
     removed = [name_article(article, t) for article in before if not draft.article(article.key)]
     layout = replace(
         add_progress(lay_out_heading(consultation, draft.number, t), consultation, now, t),
@@ -158,7 +158,7 @@ def _make_article_entry(state: ConsultationState, article: Article, t: Translato
 
 def find_earlier_article(state: ConsultationState, article: Article) -> Article | None:
     """Return the article in the draft before; in a first draft, nothing counts as new."""
-    return state.earlier(article.key) if state.drafts[1:] else article
+    return state.earlier(article.key) if len(state.drafts) > 1 else article
 
 
 def add_progress(

@@ -32,7 +32,7 @@ def describe_example(example: Example, t: Translator) -> str:
 def describe_proposal(proposal: RuleProposal, t: Translator, most: int | None = None) -> str:
     """Write an item's code and name, and its examples, on one line."""
     examples = [describe_example(example, t) for example in proposal.examples]
-    shown = [*examples[:most], "…"] if most and examples[most:] else examples
+    shown = [*examples[:most], "…"] if most and len(examples) > most else examples
     name = to_plain_text(proposal.item.name_vi, NAME_SHOWN)
     return f"{proposal.item.code} {name} · {'; '.join(shown)}"
 
@@ -54,7 +54,7 @@ def summarize_rule(proposal: RuleProposal, t: Translator) -> str:
         cases[at] += _describe_limit(loss.points, loss.cap, t, is_loss=True)
     if item.kind in (*ADDED, RuleKind.COUNT):
         cases[-1] += _describe_limit(item.per_unit, item.max, t)
-    if not item.violations[1:]:
+    if len(item.violations) <= 1:
         return f"{cases[0]}; {cases[-1]}"
     named = (to_plain_text(example.words, WORDS_IN_ROW) for example in examples)
     return "\n".join(f"{name}: {x}" if name else x for name, x in zip(named, cases, strict=True))

@@ -251,7 +251,7 @@ def summarize_draft(draft: TableDraft, t: Translator) -> str:
 
 def _list_controls(review: Review, t: Translator) -> Iterator[GridControl]:
     table = review.table
-    if table.names[1:]:
+    if len(table.names) > 1:
         names = {str(at): f"{at + 1}. {shorten_cell(x)}" for at, x in enumerate(table.names)}
         names[ALL_TABLES] = t("All tables as one")
         yield offer_choice("table", t("Table in the file"), names[table.chosen], names)

@@ -183,7 +183,7 @@ def _add_summary(
         Entry(to_plain_text(f"{x.line.number} {x.line.name}".strip()), t.points(x.worth or ZERO))
         for x in draft.base[:MOST_LISTED]
     )
-    entries = (*entries, Entry("…")) if draft.base[MOST_LISTED:] else entries
+    entries = (*entries, Entry("…")) if len(draft.base) > MOST_LISTED else entries
     layout = replace(layout, body=summarize_draft(draft, t), entries=entries)
     if review is None:
         return layout
@@ -305,7 +305,7 @@ def _describe_children(transcript: OpenTranscript, at: int, t: Translator) -> li
         if points is not None:
             name = to_plain_text(str(_format_line_name(transcript, index)), room)
             shown.append(small(Markup("{}: {}").format(name, t.points(points))))
-    return [*shown, Markup("…")] if children[MOST_LISTED:] else shown
+    return [*shown, Markup("…")] if len(children) > MOST_LISTED else shown
 
 
 _ANSWERS: Mapping[Say, str] = {

@@ -238,7 +238,7 @@ class Paper:
         gap.paragraph_format.keep_with_next = True
         pairs = [signers[start : start + 2] for start in range(0, len(signers), 2)]
         # LibreOffice keeps no two tables on one page, but it never splits a row that holds them.
-        frame = self._halves(16)[0] if pairs[1:] else None
+        frame = self._halves(16)[0] if len(pairs) > 1 else None
         for pair in pairs:
             cells = self._halves(8, 8, within=frame)
             self._below_signers = cells[0]

@@ -219,13 +219,13 @@ def describe_paper(progress: DossierProgress, check: PaperCheck, t: Translator) 
     elif check.gaps:
         lacking = [name_detail(detail, t).lower() for detail in progress.list_lacking(kind)]
         status = Status(_name_gaps(lacking, t), "waiting")
-        notes.insert(0, ", ".join(lacking) if lacking[1:] else "")
+        notes.insert(0, ", ".join(lacking) if len(lacking) > 1 else "")
     return Entry(name, status=status, note=Markup(" · ").join(filter(None, notes)))
 
 
 def _name_gaps(lacking: Sequence[str], t: Translator) -> Markup:
     """Name the one detail that a paper lacks, or count them."""
-    if lacking[1:]:
+    if len(lacking) > 1:
         return t("Lacks %(count)s details", count=len(lacking))
     return t("Lacks: %(details)s", details=lacking[0]) if lacking else t("Has gaps")
 

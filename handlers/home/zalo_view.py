@@ -141,7 +141,7 @@ def point_to_page(
 ) -> Markup:
     """Name what a screen offers on the page only. `is_due`: it is the reader's next step."""
     names = [re.sub(r"^\W+", "", label) for label in dict.fromkeys(labels)]
-    listed = ", ".join(names[:FEW]) + "…" * bool(names[FEW:])
+    listed = ", ".join(names[:FEW]) + ("…" if len(names) > FEW else "")
     what = listed or t("Documents to print")
     if url:
         return t("📄 In the web app (%(what)s): %(page)s", what=what, page=url)

@@ -66,7 +66,7 @@ def serve_appraised_unit(facts: Facts, sentence: Sentence) -> Reply | None:
     if is_asked or not waiting or sentence.find("giải trình"):
         return None
     clause = read_clauses(turn.text, appraisal.sheet.loaded, nearby=waiting)[0]
-    if not (clause.item and clause.item.code in waiting and clause.words.split()[1:]):
+    if not (clause.item and clause.item.code in waiting and len(clause.words.split()) > 1):
         return None
     link = button("", "explaining.question", waiting[clause.item.code])
     return pass_on_dictated(turn, link, turn.text)

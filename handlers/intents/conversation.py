@@ -188,7 +188,7 @@ def _find_by_part_of_label(text: str, links: list[Button]) -> str | None:
     if not halves or "?" in text:
         return None
     words = extract_meaningful_words(Sentence.read(text[:LONGEST]).drop(POLITE).typed)
-    return (find_labelled_route(halves, words) or None) if words[1:] else None
+    return (find_labelled_route(halves, words) or None) if len(words) > 1 else None
 
 
 def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: bool) -> Reply:

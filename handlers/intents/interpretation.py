@@ -64,6 +64,7 @@ _NAMED_ROWS = frozenset({"appraised_sheet", *_NAMED_DISPUTES})
 _DICTATED_TO = ("explaining.item", "appraisal.item")
 """The screens whose fields show a sentence's rest as a draft, and never save it."""
 _SHORT = 5
+_MIN_STATEMENT_TOKENS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +176,7 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
         )
     _note_slots(facts, sentence, last, intent)
     if links := link_rules(facts, sentence, last, intent):
-        return replace(plain, offers=links, is_sure=not links[1:], is_question=True)
+        return replace(plain, offers=links, is_sure=len(links) <= 1, is_question=True)
     return _offer_target(facts, sentence, plain, intent, guide)
 
 
@@ -232,7 +233,9 @@ def _quote_after_item(sentence: Sentence) -> str:
         rf"{ITEM}(?: (?:của|cho|bên))?(?: {UNIT})?(?: (?P<sign>(?:, )?vì|[,;:]|là))?"
     )
     rest = sentence.cut(sentence.locate(address)[1]) if address else sentence.cut(0, 0)
-    is_statement = address and (address["sign"] or rest.tokens[2:]) and rest.tokens
+    is_statement = (
+        address and (address["sign"] or len(rest.tokens) >= _MIN_STATEMENT_TOKENS) and rest.tokens
+    )
     return rest.typed_with_rest if is_statement and not grammar.is_question(rest) else ""
 
 
@@ -288,7 +291,7 @@ def _note_item(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str
         stated = find_stated_points(sentence)
         facts.named_item = find_item_subject(facts, stated.clause if stated else sentence)
     elif intent in _OF_ITEM and not facts.named_item:
-        is_short = intent == "item" and not sentence.tokens[_SHORT:]
+        is_short = intent == "item" and len(sentence.tokens) <= _SHORT
         points_back = sentence.find("(?:mục|tiêu chí|vào|cái|chỗ) (?:này|đó|đấy|ấy)")
         facts.named_item = find_item_subject(facts, sentence) or (
             last.item if points_back or is_short or intent == "evidence" else 0

@@ -82,7 +82,7 @@ def _serve_time(turn: Turn, place: TypingPlace, sentence: Sentence, question: st
 def _takes_time_as_option(turn: Turn, draft: str) -> bool:
     """Say whether a draft still lacks its options, or offers times to choose from."""
     _, options = split_draft(draft)
-    if not options[1:]:
+    if len(options) <= 1:
         return is_choice(draft)
     return bool(mark_slots(Facts(turn), options[-1]).find(_TIME))
 
@@ -149,7 +149,7 @@ def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Re
     is_move = command and command.verb is Verb.MOVE_MEETING
     if command and is_move and names_other_meeting(facts, present, command.title):
         return find_repair(turn, first) or serve_requests(turn, requests)
-    if command and not (first.is_question or requests[1:]) and _continues(present, command):
+    if command and not first.is_question and len(requests) <= 1 and _continues(present, command):
         refuse_leftovers((), first.unused)
         return _add_to_command(facts, place, present, command)
     # “Đề nghị các đơn vị nộp bảng” speaks to the units, and is no order to the bot.

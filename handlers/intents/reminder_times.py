@@ -69,7 +69,12 @@ def _set_review_offset(turn: Turn, draft: Draft, when: Sentence) -> Draft | None
     """Count from the named review. An hour alone keeps the review that the draft has."""
     distances = when.list_values(times.REVIEW)
     hour = times.choose_hour(when, times.get_default_hour(draft.moment))
-    if hour is None or when.find(_OTHER_DAY) or distances[1:] or when.list_values(times.HOUR)[1:]:
+    if (
+        hour is None
+        or when.find(_OTHER_DAY)
+        or len(distances) > 1
+        or len(when.list_values(times.HOUR)) > 1
+    ):
         return None
 
     if distances and (year := _choose_year(turn, distances[0])):

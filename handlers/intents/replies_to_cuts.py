@@ -59,7 +59,7 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
         return None
     link = button("", "explaining.item", facts.sheet, changed[clause.item.code].number)
     text = clause.words if clause.code and clause.text == turn.text else turn.text
-    draft = clause.words.split()[_FEW_WORDS:] and pass_on_dictated(turn, link, text)
+    draft = len(clause.words.split()) > _FEW_WORDS and pass_on_dictated(turn, link, text)
     return draft or ScreenOpening(link, is_explicit=True)
 
 
@@ -73,7 +73,7 @@ def _find_contested(text: str, loaded: Loaded, changed: Mapping[str, ItemState])
         return Clause((*named.values(),), text, text)
     for clause in clauses:
         words = Sentence.read(clause.words)
-        is_accepted = clauses[1:] and words.find(_ACCEPTS) and not words.find(_FIGURE)
+        is_accepted = len(clauses) > 1 and words.find(_ACCEPTS) and not words.find(_FIGURE)
         if clause.item and clause.item.code in changed and not is_accepted:
             return clause
     return None

@@ -62,14 +62,14 @@ def read_as_request(facts: Facts, sentence: Sentence, last: LastQuestion) -> Req
         return replace(read_as_intent(facts, sentence, last, intent), score=1.0, certainty=1.0)
     guesses = _guess_intents(facts, sentence, last)
     score = 1 - next(guess.probability for guess in guesses if guess.label == ANSWER)
-    if intent and words[1:]:
+    if intent and len(words) > 1:
         guesses = [Guess(intent, 1.0)]
     return replace(_weigh_guesses(facts, sentence, last, guesses), score=score)
 
 
 def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Guess]:
     """Classify a sentence, in which the own unit's name means “we”."""
-    is_only_own = sentence.list_values(UNIT) == [facts.unit] and sentence.tokens[1:]
+    is_only_own = sentence.list_values(UNIT) == [facts.unit] and len(sentence.tokens) > 1
     we = "our" if sentence.is_english else "tôi"
     tokens = (x._replace(word=we) if is_only_own and x.word == UNIT else x for x in sentence.tokens)
     wording = replace(sentence, tokens=tuple(tokens))

@@ -54,7 +54,7 @@ def serve_screen_request(turn: Turn, place: TypingPlace) -> Reply | None:
     facts = Facts(turn)
     has_words = any(map(str.isalpha, turn.text))
     if place.asks.startswith("explaining.typed") and PROPOSAL not in turn.kept:
-        is_short = not turn.text.split()[_ACCEPTANCE_WORDS:]
+        is_short = len(turn.text.split()) <= _ACCEPTANCE_WORDS
         return accept_cuts(facts, place, Sentence.read(turn.text)) if is_short else None
     if is_elsewhere or is_answer or is_busy or not (has_words and facts.running):
         return None
@@ -184,7 +184,7 @@ def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Re
         return None
     if restores_points(sentence.typed) and rest.find("giữ|đồng ý|nhất trí") and not last.item:
         return ScreenOpening(button("", "appraisal.whole", sheet_id), is_explicit=True)
-    is_bare = not rest.drop(f"{_GOES_TO}|{FILLERS}|bảng|bài").tokens[1:]
+    is_bare = len(rest.drop(f"{_GOES_TO}|{FILLERS}|bảng|bài").tokens) <= 1
     opens = named and is_bare and rest.find(_GOES_TO) and not rest.find("lại")
     link = button("", "appraisal.sheet", sheet_id)
     return ScreenOpening(link, is_explicit=True) if opens else None

@@ -107,7 +107,7 @@ def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:
     topic, _, verdict = fold_text(turn.text).partition(" thi ")
     if verdict and only_agrees(verdict) and not is_confirmation(verdict):
         shown = Facts(turn).get_item(place.exchange.item)
-        if shown and topic.split()[1:] and topic in fold_text(shown.name_vi):
+        if shown and len(topic.split()) > 1 and topic in fold_text(shown.name_vi):
             return action
     return action if (only_agrees(turn.text) or is_kept) and not is_bare else None
 

@@ -68,7 +68,11 @@ def _offer_report_days(draft: MovementDraft, _today: date) -> Sequence[Offer]:
     plan = draft.plan()
     days = [str(day) for day in quarter_ends(plan.starts_on, plan.ends_on)]
     once = Offer(N_("Once, on the last day"), days[-1])
-    return [Offer(N_("At the end of each quarter"), ", ".join(days)), once] if days[1:] else [once]
+    return (
+        [Offer(N_("At the end of each quarter"), ", ".join(days)), once]
+        if len(days) > 1
+        else [once]
+    )
 
 
 def _parse_report_days(text: str, draft: MovementDraft, now: datetime) -> Sequence[date]:

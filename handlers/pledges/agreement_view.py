@@ -110,7 +110,7 @@ def render_agreement(
     rows = make_rows(
         *(
             button(
-                t("✍️ Sign for %(unit)s", unit=unit.short_name) if mine[1:] else t("✍️ Sign"),
+                t("✍️ Sign for %(unit)s", unit=unit.short_name) if len(mine) > 1 else t("✍️ Sign"),
                 "agreement.signing",
                 agreement_id,
                 unit.unit_id,

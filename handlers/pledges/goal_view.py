@@ -248,7 +248,7 @@ def render_reminder_letter(goals: GoalsState, units: Sequence[UnitGoals], t: Tra
     )
     buttons = (
         button(
-            t("🎯 Tell: %(unit)s", unit=unit.short_name) if units[1:] else t("🎯 Tell now"),
+            t("🎯 Tell: %(unit)s", unit=unit.short_name) if len(units) > 1 else t("🎯 Tell now"),
             "goal.list",
             goals.cluster_id,
             goals.year,

@@ -12,6 +12,8 @@ from handlers.route import unpack
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.text import is_syllable
 
+_MIN_FOREIGN_WORDS = 3
+
 
 class FieldKind(Enum):
     """The kind of answer that a field expects."""
@@ -83,7 +85,7 @@ def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> floa
     name = strip_name_courtesies(text)
     if " " in name and name.istitle():
         return 0.0 if load_matcher().find_exact(words) else None
-    is_foreign = words[2:] and not all(map(is_syllable, words))
+    is_foreign = len(words) >= _MIN_FOREIGN_WORDS and not all(map(is_syllable, words))
     if is_addressed or is_foreign or grammar.is_imperative(words):
         return 0.0
-    return CERTAIN if words[0] in _SURNAMES or not words[1:] else _FAINT
+    return CERTAIN if words[0] in _SURNAMES or len(words) <= 1 else _FAINT

@@ -52,6 +52,8 @@ Sheets = list[tuple[UnitAppraisal, AppraisalView]]
 
 Save = Callable[[Turn, str, TypedVerdict, int | None], str]
 """Takes an item's number or code, its points and reason, and the version on screen."""
+_ITEM_ARGUMENTS = 3
+"""The payload of an item's field: the sheet or task, the item's number and its version."""
 
 
 def format_item(item: AppraisedItem, t: Translator) -> Markup:
@@ -124,7 +126,7 @@ def typed(
             save(turn, key, read_verdict(text), None)
         notice = turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", len(pairs))
         return front(turn).with_notice(notice)
-    if not turn.args[2:]:  # no item is on screen
+    if len(turn.args) < _ITEM_ARGUMENTS:  # no item is on screen
         raise UnknownItem(turn.text)
     return one(turn, turn.number(1), turn.number(2))
 

@@ -144,7 +144,7 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
 
 def _link_to_all_duties(own: Sequence[Duty], t: Translator) -> Button | None:
     """Make a mail's one link lead to the list, if an optional duty stands beside another."""
-    if not (own[1:] and any(duty.is_optional for duty in own)):
+    if not (len(own) > 1 and any(duty.is_optional for duty in own)):
         return None
     return button(t("To-do list"), "reminders.mine", style="primary")
 

@@ -108,7 +108,7 @@ def list_subjects(
         return [Subject(loaded.number_of[row.code], "")]
     lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
     name_item = partial(_name_keyed_item, loaded, shown or listed)
-    texts = (_KEY.sub(name_item, line) for line in lines if line.strip() or not lines[1:])
+    texts = (_KEY.sub(name_item, line) for line in lines if line.strip() or len(lines) <= 1)
     beside = 0 if _KEY.search(turn.text) else shown or listed  # the keys become running numbers
     return [
         subject
@@ -151,7 +151,7 @@ def _read_subjects(
     shown = None if shown and is_returned and judge(shown).is_as_declared else shown
     on_screen = loaded.item_by_number(shown or 0)
     clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points, beside=beside)
-    if clauses[1:] and not (clauses[0].items or clauses[0].code or decides_points(clauses[0])):
+    if len(clauses) > 1 and not (clauses[0].items or clauses[0].code or decides_points(clauses[0])):
         del clauses[0]  # a remark on the whole sheet
     first = clauses[0]
     is_rejected = is_proposing and split_off_rejection(turn.text)
@@ -169,11 +169,12 @@ def _read_subjects(
     is_result = shown and not (is_proposing or address.corrects_last or first.name or first.code)
     if (
         is_result
-        and not (clauses[1:] or decides_points(first))
+        and len(clauses) <= 1
+        and not decides_points(first)
         and any(map(str.isdigit, first.value))
     ):
         clauses = [_reassign_result(loaded, first, has_points)]
-    if clauses[1:] or (is_named and not is_reason) or is_result:
+    if len(clauses) > 1 or (is_named and not is_reason) or is_result:
         return [_make_subject(loaded, x, judge, corrects=address.corrects_last) for x in clauses]
     if address.corrects_last and just_saved and not is_proposing:
         return [Subject(just_saved, address.rest, corrects_saved=True)]
@@ -199,7 +200,7 @@ def _reassign_result(
     if not fitting:
         return named if named.item and has_points(named) and not has_points(clause) else clause
     if clause.items[0].tiers and not (
-        fitting[1:] or read_worded_answer(clause.items[0], clause.value)
+        len(fitting) > 1 or read_worded_answer(clause.items[0], clause.value)
     ):
         return replace(clause, items=(*fitting,))
     unclear = replace(clause, items=(*fitting, *clause.items), name=clause.value)
@@ -209,7 +210,7 @@ def _reassign_result(
 def _make_subject(
     loaded: Loaded, clause: Clause, judge: Callable[[int], JudgedItem], *, corrects: bool
 ) -> Subject:
-    if clause.items[1:]:
+    if len(clause.items) > 1:
         raise ItemUnclear(clause.name or clause.code, ", ".join(x.code for x in clause.items))
     if clause.item is None:
         raise UnknownItem(clause.code or clause.text)

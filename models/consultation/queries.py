@@ -261,7 +261,7 @@ class ConsultationState:
 
     def earlier(self, key: int) -> Article | None:
         """Return the article as it was in the draft before the newest, if it was there."""
-        return self.drafts[1].article(key) if self.drafts[1:] else None
+        return self.drafts[1].article(key) if len(self.drafts) > 1 else None
 
     @property
     def in_order(self) -> tuple[CommentState, ...]:

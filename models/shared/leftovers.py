@@ -90,7 +90,7 @@ def list_ignored(
         if not any(match.start() in span and match.end() - 1 in span for span in explained)
         and read(_take_out(text, [match])) == reading
     ]
-    if ignored[1:] and read(_take_out(text, ignored)) != reading:
+    if len(ignored) > 1 and read(_take_out(text, ignored)) != reading:
         return []
     starts = [
         match.start()

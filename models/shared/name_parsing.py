@@ -44,7 +44,7 @@ def strip_name_courtesies(typed: str) -> str:
     if len(text) > _LONGEST:
         return text
     name = _COURTESY.sub("", text)
-    while (match := _LEAD_IN.match(name)) and name[match.end() :]:
+    while (match := _LEAD_IN.match(name)) and len(name) > match.end():
         name = name[match.end() :]
     shorter = _MAYBE_COURTESY.sub("", name)
     if address := _FORM_OF_ADDRESS.match(shorter):

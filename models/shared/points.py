@@ -78,7 +78,7 @@ def parse_decimal(text: str, beside: str = "") -> Decimal:
     12,3456), NumberTooLarge.
     """
     digits = text.strip().translate(_FULL_WIDTH)
-    if digits[:1] and digits[0] in MINUS and _WRITTEN.fullmatch(digits[1:].strip()):
+    if digits and digits[0] in MINUS and _WRITTEN.fullmatch(digits[1:].strip()):
         raise NegativeNumber(strip_hidden_characters(text))
     if len(text) > TYPED_LIMIT:
         raise NotANumber(strip_hidden_characters(text))

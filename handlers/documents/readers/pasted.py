@@ -34,6 +34,8 @@ _DECIMAL_COMMA = re.compile(r"(?<=\d),(?=\d)")
 _ESCAPE = "\x1b"
 _FIGURE_CELL = re.compile(rf"[\W_]*(?:{AT_MOST.en} )?[0-9].{{0,12}}", re.IGNORECASE)
 _TITLE_ROWS = 15
+_CELLS_BEFORE_POINTS = 2
+"""A row that is made of loose lines begins with its label and its name."""
 
 
 def split_rows(text: str) -> list[FileRow]:
@@ -160,14 +162,16 @@ def _gather_cells(lines: list[str]) -> list[list[str]]:
             bare.append(line)
             continue
         # A lone number between two texts is the points of the first, unless it can only be a label.
-        is_label = bare and (bare[1:] or not rows[1:] or not re.fullmatch(NUMBER, bare[0]))
+        is_label = bare and (len(bare) > 1 or len(rows) <= 1 or not re.fullmatch(NUMBER, bare[0]))
         begins_list = bare == ["1"] and not rows[-1][0][-1:].isdigit()
         label = bare.pop() if is_label or begins_list else ""
         rows[-1] += bare
         rows.append([label, line])
         bare = []
     rows[-1] += bare
-    first = next((at for at, row in enumerate(rows) if row[0] or row[2:]), 0)
+    first = next(
+        (at for at, row in enumerate(rows) if row[0] or len(row) > _CELLS_BEFORE_POINTS), 0
+    )
     return [*(row[1:] for row in rows[:first] if row[1]), *rows[first:]]
 
 
@@ -186,7 +190,7 @@ def _split_at_numbers(lines: list[str]) -> list[list[str]]:
         name = " ".join(words + numbers[:-columns])
         points = numbers[-columns:]
         wrapped = not label and (not name or name[0].islower())
-        if rows and wrapped and not (points and rows[-1][2:]):
+        if rows and wrapped and not (points and len(rows[-1]) > _CELLS_BEFORE_POINTS):
             rows[-1][1] = f"{rows[-1][1]} {name}".strip()
             rows[-1] += points
         else:

@@ -90,7 +90,7 @@ def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
         return Markup()
     if turn.page:
         several = pack("ballot.list", first.session_id)
-        route = several if votes[1:] else pack("ballot.show", first.motion_id)
+        route = several if len(votes) > 1 else pack("ballot.show", first.motion_id)
         return format_link(turn.page, route, turn.t)
     if VotingForm.SECRET in forms:
         return turn.t(

@@ -134,7 +134,7 @@ class Extend(_OfPeriod):
         ).sheet
         head = office_name(Office.HEAD, turn.seat.cluster_kind, turn.t)
         usual = turn.t("By decision of the %(head)s", head=head).unescape()
-        return replace(command, text=(not rows[1:] and sheet.time_asked_why) or usual)
+        return replace(command, text=(len(rows) <= 1 and sheet.time_asked_why) or usual)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
         t = facts.turn.t

@@ -435,7 +435,7 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
     if verb is Verb.CALL_MEETING:
         command = replace(command, name=free_text.find_meeting_name(frame))
     command = fill_time(facts, fill_units(facts, command, frame, last), frame)
-    if command.at and (hours := frame.list_values(HOUR))[1:] and verb is Verb.CALL_MEETING:
+    if command.at and len(hours := frame.list_values(HOUR)) > 1 and verb is Verb.CALL_MEETING:
         start, end = to_local_time(command.moment), hours[1].to_time()
         minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
         command = replace(command, minutes=minutes % (_DAY_MINUTES // 2))  # “từ 7h tối đến 9h”
@@ -492,7 +492,7 @@ def read_quiet_hours(sentence: Sentence) -> tuple[int, ...]:
     ):
         return -1, hours[0].hour
     evening = hours[0].hour + _NOON * (hours[0].hour < _NOON)
-    return evening, hours[1].hour if hours[1:] else -1
+    return evening, hours[1].hour if len(hours) > 1 else -1
 
 
 def read_free_text(text: str) -> str:

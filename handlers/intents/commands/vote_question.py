@@ -130,7 +130,7 @@ def put_options_on_lines(question: str, *, asks_whether: bool = False) -> str:
         listed = re.sub(",? and (?!.*,)", ", ", listed)
     options = re.split(",? or |, | / ", listed)
     are_short = all(len(option.split()) <= _LONGEST_OPTION for option in options)
-    if not (options[1:] and are_short) or " and " in options[-1]:
+    if not (len(options) > 1 and are_short) or " and " in options[-1]:
         return question
     return "\n".join([match["question"], *map(capitalise, options)])
 

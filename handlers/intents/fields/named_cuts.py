@@ -67,7 +67,7 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     is_ruling = has_points or (units and is_stated) or (is_order and is_in_field) or is_agreed
     if sheet is None or not (is_ruling or _sends_too_early(turn, text)):
         return None
-    refuse_leftovers((), statement.list_typed(UNIT)[1:] if meant[1:] else ())
+    refuse_leftovers((), statement.list_typed(UNIT)[1:] if len(meant) > 1 else ())
     return _submit(turn, place, sheet, text)
 
 

@@ -74,6 +74,7 @@ _DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)
 _PLAIN_POINTS = re.compile(r"(?:duoc |dat |cham )?[0-9]+(?:,[0-9]{1,2})?(?: diem)?")
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
 """The intents for which the classifier takes an item's answer."""
+_YES_OR_NO_LEVELS = 2
 
 
 def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
@@ -268,7 +269,7 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
         texts.append(parse_points_and_reason(clause.value).value)
     if clause.counts_name and not item.is_given:
         texts.insert(0, clause.text)
-    elif clause.name and (item.counted[1:] or not is_bare_answer(item, clause.value)):
+    elif clause.name and (len(item.counted) > 1 or not is_bare_answer(item, clause.value)):
         texts.insert(0 if item.counted else 2, clause.text)
     readings = (read_figures(sheet.items[item.code], text) for text in texts if text)
     return next(filter(None, readings), "")
@@ -279,7 +280,7 @@ def _may_answer_in_name(clause: Clause, item: Item) -> bool:
     lead = clause.text.partition(clause.name)[0][-len("có ") :] if clause.name else ""
     has_yes = _YES.search(lead + clause.name) and not _YES.search(item.name_vi.partition(" (")[0])
     is_yes_or_no = item.tiers or item.kind is RuleKind.BINARY
-    return bool(clause.name and (item.tiers[2:] or (is_yes_or_no and has_yes)))
+    return bool(clause.name and (len(item.tiers) > _YES_OR_NO_LEVELS or (is_yes_or_no and has_yes)))
 
 
 def _has_figures(sheet: SheetView, clause: Clause) -> bool:
@@ -289,7 +290,9 @@ def _has_figures(sheet: SheetView, clause: Clause) -> bool:
 def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[Clause]) -> bool:
     """Say whether a message only mentions items: “gửi minh chứng cho mục I.3”."""
     valued = [clause for clause in clauses if _has_figures(sheet, clause)]
-    if valued[1:] or any(is_bare_answer(x.items[0], x.value) for x in valued if place.is_at_sheet):
+    if len(valued) > 1 or any(
+        is_bare_answer(x.items[0], x.value) for x in valued if place.is_at_sheet
+    ):
         return False
     first = clauses[0]
     if valued and first.value and not split_off_difference(first.value)[1]:  # only “bớt 1 điểm”
@@ -301,7 +304,7 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
         return not valued and request.is_answered and bool(clauses[0].words)
     if not valued and place.is_at_item:
         return request.is_settled or bool(
-            first.words.split()[1:] and not any(map(str.isdigit, first.words))
+            len(first.words.split()) > 1 and not any(map(str.isdigit, first.words))
         )
     return request.is_understood or request.is_refusal
 
@@ -343,7 +346,7 @@ def _propose(
         and not (figures or has_rest)
     ):
         links = [_link_clause(turn, sheet, unread[0], item) for item in unread[0].items]
-        if links[1:]:
+        if len(links) > 1:
             return add_reply(place.redraw(), turn.t("Did you mean one of these?"), links)
         is_lost = unread[0].words and not links[0].to.startswith(PROPOSING)
         notice = turn.t("The result in that message was not clear, so nothing was saved.")
@@ -385,7 +388,7 @@ def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
     target = sheet.items[item.code].target
     readings = _read_clause(sheet, clause, item).split(OR)
     # A list can ask “points or results?”, but not which of several figures is meant.
-    is_open = readings[1:] and not readings[-1].endswith(IN_POINTS)
+    is_open = len(readings) > 1 and not readings[-1].endswith(IN_POINTS)
     if is_open or not all(x and is_answer(item, x, target) for x in readings):
         return ""
 

@@ -199,7 +199,7 @@ def _is_for_bot(
         names_level = place.is_at_item and not any(map(str.isdigit, turn.text))
         if names_level and not is_addressed and _is_about_grades(request):
             return False
-        if names_level and is_asked and words[_LONGEST_ANSWER:]:
+        if names_level and is_asked and len(words) > _LONGEST_ANSWER:
             return True
         may_be_title = not (is_addressed or is_order or place.is_at_sheet)
         return request.is_understood and (is_clear or is_asked) and not may_be_title
@@ -236,7 +236,7 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
         return handle_control_word(turn, place, ControlWord.SKIP)
     may_leave = not (place.holds_input or PROPOSAL in turn.kept)
     if first.command and find_unmet_precondition(Facts(turn), first.command):
-        is_plain = may_leave and not (requests[1:] or first.unused)
+        is_plain = may_leave and len(requests) <= 1 and not first.unused
         if is_plain and (link := link_conference_day(Facts(turn), first.command)):
             return ScreenOpening(link)
         return _take_deadline(turn, place, requests) or reply_aside(turn, place, requests)
@@ -251,7 +251,7 @@ def _take_deadline(turn: Turn, place: TypingPlace, requests: list[Request]) -> S
     """Answer the question for a new period's deadline with the one date of an order to set it."""
     command = requests[0].command
     sets_deadline = command and command.verb is Verb.MOVE_DEADLINE and not command.units
-    if requests[1:] or not (sets_deadline and place.asks.startswith("period.due:")):
+    if len(requests) > 1 or not (sets_deadline and place.asks.startswith("period.due:")):
         return None
 
     sentence = mark_times(Sentence.read(turn.text))

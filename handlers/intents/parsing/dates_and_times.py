@@ -362,7 +362,7 @@ def read_reminder_time(
     A missing day or hour is that of the `earlier` time which they correct, or else today and 9:00.
     “Two days before” counts back from `event`, or from the named time. Raises as `read_moment`.
     """
-    if when.find(f"{VAGUE}|{REVIEW}") or not when.tokens or when.list_values(HOUR)[1:]:
+    if when.find(f"{VAGUE}|{REVIEW}") or not when.tokens or len(when.list_values(HOUR)) > 1:
         return None
     if ahead := when.list_values(AHEAD):
         return _count_back(when.drop(AHEAD), ahead[0], now, event)

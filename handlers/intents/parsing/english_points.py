@@ -36,7 +36,7 @@ class StatedPoints(NamedTuple):
 
 def find_stated_points(sentence: Sentence) -> StatedPoints | None:
     """Read “hygiene is a 6, not a 9, no records”; None unless one figure plainly gives points."""
-    if not sentence.is_english or "%" in sentence.text or sentence.list_values(UNIT)[1:]:
+    if not sentence.is_english or "%" in sentence.text or len(sentence.list_values(UNIT)) > 1:
         return None
 
     clauses = list(sentence.drop(_NO_POINTS).split("[,;]|because|since"))

@@ -16,6 +16,7 @@ Names = tuple[tuple[int, str, str], ...]
 _MOST_NAMESAKES = 3
 """A part that more units have, such as their province, names none of them."""
 _MARKS = re.compile("[\u0300-\u036f]")
+_MIN_WORDS_OF_SHORTENED = 2
 
 
 class NamePart(NamedTuple):
@@ -36,7 +37,7 @@ class NamePart(NamedTuple):
         pairs = list(zip(typed_words, self.words, strict=True))
         if any(not x.isascii() and _list_marks(x) != _list_marks(y) for x, y in pairs):
             return False
-        is_distinct = self.words[1:] or _is_english_name(self.words[0])
+        is_distinct = len(self.words) > 1 or _is_english_name(self.words[0])
         if is_distinct and not load_matcher().has_phrase(split_words(typed)):
             return True
         capitals = [x[0].isupper() for x, y in pairs[begins_text:] if y[0].isupper()]
@@ -86,7 +87,7 @@ def _drop_common_endings(names: set[tuple[int, Words]]) -> set[tuple[int, Words]
     for unit_id, words in names:
         for start in range(1, len(words)):
             # The last syllable of “Đông Sơn” and “Nam Sơn” is no word of its own.
-            if words[start + 1 :] or not is_syllable(_fold(words[start:])):
+            if len(words) > start + 1 or not is_syllable(_fold(words[start:])):
                 owners[words[start:]].add(unit_id)
 
     half = len({unit_id for unit_id, _ in names}) / 2
@@ -115,15 +116,15 @@ def _list_parts(words: Words, beginnings: Counter[str]) -> Iterator[Words]:
     """Yield what follows a beginning that other units share, and a proper name at the end."""
     for start in range(1, len(words)):
         rest = words[start:]
-        is_proper = rest[1:] and not any(word[0].islower() for word in rest)
+        is_proper = len(rest) > 1 and not any(word[0].islower() for word in rest)
         # A small letter continues a word: “Bảo hiểm” and “Bảo tàng” share no beginning.
         follows_shared = beginnings[_fold(words[:start])] > 1 and not rest[0][0].islower()
         if not (is_proper or follows_shared):
             continue
         # “trường Tân Phú” leaves out the middle of “Trường THCS Tân Phú”.
         yield from ((*words[:length], *rest) for length in range(start))
-        if rest[2:] and (follows_shared or rest[-1].isdecimal()):
-            shorter = (rest[:length] for length in range(2, len(rest)))
+        if len(rest) > _MIN_WORDS_OF_SHORTENED and (follows_shared or rest[-1].isdecimal()):
+            shorter = (rest[:length] for length in range(_MIN_WORDS_OF_SHORTENED, len(rest)))
             yield from (part for part in shorter if not part[0].isupper() or len(part[0]) == 1)
 
 

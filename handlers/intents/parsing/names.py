@@ -60,7 +60,7 @@ def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
             spans.append((start, stop, unit_ids))
         start = stop
     for start, stop, unit_ids in reversed(spans):
-        if unit_ids[1:]:
+        if len(unit_ids) > 1:
             sentence = sentence.merge(start, stop, STRANGER, sentence.cut(start, stop).typed)
         else:
             sentence = sentence.merge(start, stop, UNIT, unit_ids[0])
@@ -135,7 +135,7 @@ def _match_name(
 @lru_cache(maxsize=64)
 def _map_aliases(units: Names) -> dict[str, int]:
     """Map each alias that only one unit has to that unit; two initials end with a full stop."""
-    shared = {key for key, part in map_name_parts(units).items() if part.unit_ids[1:]}
+    shared = {key for key, part in map_name_parts(units).items() if len(part.unit_ids) > 1}
     aliases = {
         unit_id: _list_aliases(name, short_name) | (_list_nicknames(short_name) - shared)
         for unit_id, name, short_name in units
@@ -149,7 +149,7 @@ def _map_aliases(units: Names) -> dict[str, int]:
 
 def _abbreviate_proper_name(words: Sequence[str]) -> set[str]:
     """Return “cva.” for Chu Văn An, and also “ng trai” for Nguyễn Trãi."""
-    if not (words[1:] and all(word.istitle() for word in words)):
+    if not (len(words) > 1 and all(word.istitle() for word in words)):
         return set()
     initials = fold_text("".join(word[0] for word in words))
     aliases = {f"{initials}."} - {"tp."}  # that is “thành phố”
@@ -162,9 +162,10 @@ def _list_nicknames(short_name: str) -> set[str]:
     """Return “hq.” for Hải quan, and “thi truong” for Quản lý thị trường."""
     words = _KIND_OF_BODY.sub("", " ".join(split_words(short_name))).split()
     # An abbreviation is not shortened again: “bs” is a doctor, and not BV Sản Nhi.
-    has_initials = words[1:] and is_syllable(words[0])
+    has_initials = len(words) > 1 and is_syllable(words[0])
     initials = {f"{words[0][0]}{words[1][0]}."} if has_initials else set()
-    return initials | ({" ".join(words[2:])} - {"nha nuoc", "xa hoi"} if words[3:] else set())
+    ending = words[2:]
+    return initials | ({" ".join(ending)} - {"nha nuoc", "xa hoi"} if len(ending) > 1 else set())
 
 
 @lru_cache(maxsize=1024)

@@ -144,7 +144,7 @@ def read_rhythm(
     if not said and not isinstance(earlier, Rhythm):
         return None
     days = [_read_day(wording, now) for wording in when.list_values(DAY)]
-    has_several_times = days[1:] or when.list_values(times.HOUR)[1:]
+    has_several_times = len(days) > 1 or len(when.list_values(times.HOUR)) > 1
     if has_several_times or times.list_other_days(when) or any(x.is_other for x in said):
         raise OtherRhythm
 

@@ -77,7 +77,7 @@ def _reword_call_for_vote(text: str) -> str:
     """Turn “cho anh em biểu quyết …” into the plain order, if a question follows it."""
     call = CALLS_FOR_VOTE.match(fold_text(text))
     question = text.split(maxsplit=len(call[0].split()))[-1] if call else ""
-    has_question = extract_meaningful_words(question[:LONGEST])[1:]
+    has_question = len(extract_meaningful_words(question[:LONGEST])) > 1
     return f"mở biểu quyết: {question}" if has_question else text
 
 
@@ -167,7 +167,7 @@ def _read_questions(facts: Facts, sentence: Sentence, last: LastQuestion) -> lis
         for part in sentence.split(_BETWEEN_QUESTIONS)
         if len(part.tokens) >= _SHORTEST_QUESTION and grammar.is_question(part)
     ]
-    if not questions[1:] or whole.command:
+    if len(questions) <= 1 or whole.command:
         return [whole]
     joint = sentence.tokens.index(questions[-1].tokens[0])
     first = read_as_request(facts.renew(), sentence.cut(0, joint), last)

@@ -293,7 +293,7 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
             Markup("{} · {}").format(name_units(facts, (row.unit_id,)), period_of(table.period, t))
         ),
         *(lines[:LINES_AT_MOST] or [_say_unchanged(facts, item)]),
-        lines[LINES_AT_MOST:] and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
+        len(lines) > LINES_AT_MOST and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
         bool(row.late_points)
         and t("Deducted for lateness: %(points)s points.", points=t.points(abs(row.late_points))),
     )
@@ -319,7 +319,7 @@ def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
     return join_lines(
         t("Saved items that lose points:") if lines else t("No saved item loses points."),
         *lines[:LINES_AT_MOST],
-        lines[LINES_AT_MOST:] and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
+        len(lines) > LINES_AT_MOST and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
     )
 
 

@@ -149,7 +149,7 @@ def _list_notable_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]
         for position, item in enumerate(items[:LISTED]):
             to = pack("appraisal.item", *make_item_route_args(view, item))
             entries.append(replace(describe(item, t), to=to, heading="" if position else title))
-        if items[LISTED:]:
+        if len(items) > LISTED:
             entries.append(Entry(t("… and %(more)s more", more=len(items) - LISTED)))
     return tuple(entries)
 

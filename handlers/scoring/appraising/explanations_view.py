@@ -397,7 +397,9 @@ def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> S
         if changed
         else t("Your self-assessment has been appraised"),
         entries=tuple(list_appraised_item(item, t) for item in changed[:LISTED]),
-        footnote=t("… and %(more)s more", more=len(changed) - LISTED) if changed[LISTED:] else "",
+        footnote=t("… and %(more)s more", more=len(changed) - LISTED)
+        if len(changed) > LISTED
+        else "",
     )
     look = button(
         t("⚖️ See the result"), "explaining.show", view.sheet.status.sheet_id, style="primary"

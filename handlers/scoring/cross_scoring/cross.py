@@ -234,7 +234,7 @@ def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
     t = turn.t
     task = _load_task(turn, task_id)
     notice = say_saved({x: view.format_points(task.items[x], t) for x in saved_codes}, t)
-    item = None if saved_codes[1:] else task.after(saved_codes[0])
+    item = None if len(saved_codes) > 1 else task.after(saved_codes[0])
     screen = (
         view.render_cross_scoring_task(task, t) if item is None else view.render_item(task, item, t)
     )

@@ -52,7 +52,7 @@ def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:
     name = board.period.cluster_name
     crossing = summarize_cross_scoring(session, turn.me, period, name, turn.now, turn.today)
     rows = list_menu_rows(crossing, appraises=board.may_appraise, t=t) if crossing else []
-    if list_cluster_periods(session, period.cluster_id)[1:]:
+    if len(list_cluster_periods(session, period.cluster_id)) > 1:
         rows.append((button(t("All periods"), "period.all", period.cluster_id),))
     return tuple(rows)
 

@@ -76,7 +76,7 @@ def ask_which_figure(turn: Turn, sheet_id: int, key: str) -> Screen | None:
     sheet = load_sheet(turn, sheet_id)
     state = find_state(sheet, key)
     figures = _keep_answers(state, list_choices(state.item, turn.text))
-    if not (sheet.status.editable and figures[1:]):
+    if not (sheet.status.editable and len(figures) > 1):
         return None
     return _offer_figures(turn, sheet, state, figures)
 
@@ -118,7 +118,7 @@ def _propose_readings(turn: Turn, sheet: SheetView, state: ItemState, text: str)
         return None
     answers = [parse_answer(state.item, reading, state.target) for reading in readings]
     figures = [partial_answers.write_answer(state.item, answer) for answer in answers]
-    if figures[1:]:
+    if len(figures) > 1:
         return _offer_figures(turn, sheet, state, figures)
     return _propose_answer(turn, sheet, state, figures[0], is_doubtful=False)
 
@@ -147,7 +147,7 @@ def propose_answer(
     state = sheet.items[get_item_code(sheet, number)]
     choices = _keep_answers(state, figures.split(answer_confirmation_view.OR))
     figures = choices[0] if choices else figures
-    if sheet.status.editable and choices[1:]:
+    if sheet.status.editable and len(choices) > 1:
         return _offer_figures(turn, sheet, state, choices)
     if sheet.status.editable and partial_answers.is_answer(state.item, figures, state.target):
         return _propose_answer(turn, sheet, state, figures, is_doubtful=is_doubtful)

@@ -26,7 +26,7 @@ def find_meant_item(
 ) -> Item | None:
     """Return the one item of `Loaded.list_meant`, if there is any. Raises ItemUnclear."""
     items = table.list_meant(key, *beside, may_be_running=may_be_running)
-    if items[1:]:
+    if len(items) > 1:
         raise ItemUnclear(key, ", ".join(item.code for item in items))
     return items[0] if items else None
 

@@ -200,7 +200,7 @@ def name_confirmation(claims: Sequence[Claim], t: Translator, *, is_whole: bool)
     """Word the button that confirms these claims; `is_whole` if they are the whole list."""
     if any(claim.answer.not_assigned for claim in claims):
         return t("Confirm %(count)s items as shown", count=len(claims))
-    if is_whole and claims[1:]:
+    if is_whole and len(claims) > 1:
         return t("All %(count)s items have full marks", count=len(claims))
     return t.n(
         "The remaining %(count)s item has full marks",
@@ -244,7 +244,7 @@ def _ask_for_extras(
     """Ask for bonuses and penalties at once; "none" is offered below the last of them."""
     table = view.loaded.table
     extras = table.parts[len(table.sections) :]
-    title = t("Bonuses, penalties") if extras[1:] else part_name(extras[0], table, t)
+    title = t("Bonuses, penalties") if len(extras) > 1 else part_name(extras[0], table, t)
     layout = Layout(
         title, placeholder=t("Type a question or message…"), confirms_list=view.status.editable
     )
@@ -315,7 +315,7 @@ def _find_headings(
     headings = {}
     # The screen's title names a section, but not where bonuses end and penalties begin.
     is_named = states and (
-        states[0].item.code in table.standard_codes or not table.parts[len(table.sections) + 1 :]
+        states[0].item.code in table.standard_codes or len(table.parts) <= len(table.sections) + 1
     )
     previous = states[0].part if is_named else ""
     for state in states:

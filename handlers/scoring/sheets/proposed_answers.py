@@ -66,7 +66,7 @@ def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -
     names = shorten_names([t.pick(x.item.name_vi, x.item.name_en) for x in states], _NAMES_LENGTH)
     args = (sheet_id, identify_batch(claims) if claims else 0)
     saves = [button(t("Yes, save it"), "sheet.sure", *args, style="primary")]
-    if any(readings[1:] for readings in answers.values()):
+    if any(len(readings) > 1 for readings in answers.values()):
         saves = [
             button(t("Save them as points"), "sheet.sure", *args, Meaning.POINTS.value),
             button(t("Save them as results"), "sheet.sure", *args, Meaning.RESULTS.value),
@@ -78,7 +78,7 @@ def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -
     if met:
         entries.append(Entry(_count_met_items(len(met), t)))
     layout = Layout(
-        (not saves[1:] and _sum_up_part(view, answers, t)) or t("Please check these answers"),
+        (len(saves) <= 1 and _sum_up_part(view, answers, t)) or t("Please check these answers"),
         status=Status(t("Not saved yet"), "waiting"),
         entries=tuple(entries),
         section=t("Self-assessment"),
@@ -123,7 +123,7 @@ def _make_row(
     saved = state.answer and t(
         "Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)
     )
-    if readings[1:] or points is None or item.code not in view.loaded.table.standard_codes:
+    if len(readings) > 1 or points is None or item.code not in view.loaded.table.standard_codes:
         scored = (describe_typed_answer(view, state, reading, t) for reading in readings)
         lack = item.evidence_required and not state.proof.handed_in and t("no evidence yet")
         either = Markup(" {} ").format(t("or")).join(scored)

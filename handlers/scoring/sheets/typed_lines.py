@@ -88,7 +88,7 @@ def ask_what_numbers_mean(
     ambiguous = [
         (find_state(sheet, key), readings)
         for key, readings in _read_lines(turn, sheet, lines, is_form=is_form).items()
-        if readings[1:]
+        if len(readings) > 1
     ]
     if not (ambiguous and sheet.status.editable):
         return None

@@ -132,7 +132,7 @@ class BallotPaper:
     def _earlier_choices(self) -> Choices:
         person_id, _, unit_id = self._stored.get("of", (0, 0, 0))
         is_own = (person_id, unit_id) == (self.turn.me.person_id, self.line.unit_id)
-        return dict(self._stored.get("chosen", ()) if is_own and self._votes[1:] else ())
+        return dict(self._stored.get("chosen", ()) if is_own and len(self._votes) > 1 else ())
 
     @property
     def _present_vote(self) -> str:
@@ -201,7 +201,7 @@ class BallotPaper:
     def choosing(self, uncast: Uncast = NOTHING, chosen: Choices | None = None) -> Screen:
         """Render the ballot with the choice so far; `chosen` replaces the kept complete ones."""
         screen = self._render_options(uncast.marks, uncast.page)
-        if self._votes[1:]:
+        if len(self._votes) > 1:
             number = [x.motion_id for x, _ in self._votes].index(self.state.motion_id) + 1
             t = self.turn.t
             notice = t(
@@ -241,7 +241,7 @@ class BallotPaper:
         if not uncast.nonce:
             uncast = replace(uncast, nonce=f"{self.turn.rng.getrandbits(NONCE_BITS):016x}")
         (word,) = self.words(*_describe_cast_step(uncast)).values()
-        if self._votes[1:]:
+        if len(self._votes) > 1:
             choices = [(other, chosen[other.motion_id]) for other, _ in self._votes]
             screen = view.confirm_choices(state, line, choices, word, t)
         elif is_single(state) and view.fits_one_screen(state):

@@ -208,7 +208,7 @@ def render_receipt(
         ),
         footnote=_explain_voting_again(state, t),
     )
-    if paper[1:]:
+    if len(paper) > 1:
         codes = tuple(
             Entry(name_joint_vote(number, motion, t), note=_format_check_code(motion, own, t))
             for number, (motion, own) in enumerate(paper, 1)

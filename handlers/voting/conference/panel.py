@@ -25,6 +25,7 @@ from models.voting.tables import Motion
 
 _NAMES_ABOVE_ACTION = 130
 """Characters: about four lines on a small phone."""
+_MOST_CHOICES_IN_ROW = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +52,8 @@ class Panel:
         """Return the action as the primary button, and the links two in a row."""
         links = as_links(*(link and replace(link, style="") for link in self.links))
         action = (replace(self.action, style="primary", role=""),) if self.action else ()
-        choices = split_into_rows(self.choices, 2 if self.choices[3:] else 3)
+        per_row = 2 if len(self.choices) > _MOST_CHOICES_IN_ROW else _MOST_CHOICES_IN_ROW
+        choices = split_into_rows(self.choices, per_row)
         return tuple(row for row in (*self.nominees, *choices, action, *self.rows, *links) if row)
 
 

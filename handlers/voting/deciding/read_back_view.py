@@ -95,7 +95,7 @@ def render_read_back(plan: PlannedVote) -> Screen:
     )
     if plan.takes_deadline:
         changes.append(button(t("Change the closing time"), "decide.when", *plan.args))
-    if plan.manners[1:]:
+    if len(plan.manners) > 1:
         changes.append(button(t("Change the method"), "decide.how", *plan.args))
 
     rows = make_rows(
@@ -114,7 +114,7 @@ def render_shortage(plan: PlannedVote, state: Opening, draft: MotionToOpen) -> S
         remedies.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
     if state.may_invite and any(unit.must_join for unit in state.units):
         remedies.append(button(t("👥 Invite representatives"), "people.inviting", state.cluster_id))
-    if plan.manners[1:]:
+    if len(plan.manners) > 1:
         remedies.append(button(t("Change the method"), "decide.how", *plan.args))
 
     rows = make_rows(
@@ -181,7 +181,7 @@ def _say_head_comes_first(plan: PlannedVote) -> Markup:
     """Say that this election is not the deputy's, while both offices are vacant."""
     t = plan.turn.t
     vacant = list_vacant_offices(plan.turn.session, plan.review)
-    if not vacant[1:] or plan.votes.planned[0].kind is not vacant[0]:
+    if len(vacant) <= 1 or plan.votes.planned[0].kind is not vacant[0]:
         return NO_WORDS
 
     head, deputy = (office_name(OFFICE_OF[kind], plan.review.cluster.kind, t) for kind in vacant)

@@ -112,7 +112,7 @@ def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     votes = [vote for vote in opened if vote.is_open and vote.form is VotingForm.PAPER]
     if not votes:
         return None
-    title = agenda.title if votes[1:] else format_title(votes[0].title, votes[0].round, t)
+    title = agenda.title if len(votes) > 1 else format_title(votes[0].title, votes[0].round, t)
     body = join_lines(
         t("This vote is by paper ballot, not in the chat."),
         t("Get a ballot from the chair, mark it, and hand it to the tellers."),

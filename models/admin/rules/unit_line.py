@@ -76,7 +76,7 @@ def _read_certain_name(text: str) -> str:
         return ""
     surname, *others = fold_text(name).split()
     is_announced = name != text
-    return name if is_announced or (_SURNAMES.fullmatch(surname) and others[1:]) else ""
+    return name if is_announced or (_SURNAMES.fullmatch(surname) and len(others) > 1) else ""
 
 
 def _is_unit_piece(piece: re.Match[str]) -> bool:

@@ -144,10 +144,10 @@ def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:
         is_introduced = start and not _LABEL.fullmatch(start[0] or "-")
         if sum(map(bool, row)) == 1 and (counted := _split_counted(text)):
             split += [[line] for line in counted]
-        elif start and len(names) > (1 if is_introduced or not rows[1:] else 2):
+        elif start and len(names) > (1 if is_introduced or len(rows) <= 1 else 2):
             office = start[0] if find_office(start[0]) else ""
-            split += [[f"- {office}{name}" if rows[1:] else name] for name in names]
-        elif is_whole_list and text.count(", ") > 1 and not names[1:]:
+            split += [[f"- {office}{name}" if len(rows) > 1 else name] for name in names]
+        elif is_whole_list and text.count(", ") > 1 and len(names) <= 1:
             opening = _LIST_BEGINS.match(text)
             listed = text[opening.end() if opening else 0 :]
             split += [[f"- {name}"] for name in _divide_fully([listed], at_last_and=True)]
@@ -189,12 +189,12 @@ def _split_counted(text: str) -> list[str]:
     # In “Sở Văn hóa, Thể thao và Du lịch” the last two belong to the first.
     likely = [name for part in certain for name in _spread_kind(_LIKELY_COMMA.split(part))]
     readings = [likely, *(_divide_fully(certain, at_last_and=x) for x in (False, True))]
-    fallback = certain if certain[1:] or listed.count(", ") <= 1 else readings[-1]
+    fallback = certain if len(certain) > 1 or listed.count(", ") <= 1 else readings[-1]
     names = next((x for x in readings if len(x) == _read_count(count[1])), fallback)
     opening = text[: begins.end()].rstrip(": ") + ":"
     return (
         [opening, *(f"- {name}" for name in names), *rest]
-        if _DIVIDER.search(listed) or names[1:]
+        if _DIVIDER.search(listed) or len(names) > 1
         else []
     )
 
@@ -255,7 +255,7 @@ def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int
     places = [at for at in range(first, next(ends, len(rows))) if not is_title(at)]
     firsts = {at: next(filter(None, rows[at])) for at in places}
     numbered = [at for at, text in firsts.items() if text.isdecimal() or _LABEL.match(text)]
-    if not numbered[1:]:
+    if len(numbered) <= 1:
         return places
 
     def belongs(at: int) -> bool:

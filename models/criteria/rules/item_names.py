@@ -189,7 +189,7 @@ def _is_filler(word: str) -> bool:
 
 def _has_word(name: str, word: str, spell: Callable[[str], str]) -> bool:
     """Say whether a name has a word, or both halves of its initials: “tngt”."""
-    if word.isascii() and not is_syllable(short := word.lower()) and short[SHORTEST_INITIALS:]:
+    if word.isascii() and not is_syllable(short := word.lower()) and len(short) > SHORTEST_INITIALS:
         return all(half in _write_initials(name) for half in (short[:2], short[2:]))
     return word.lower() in _WORD.findall(spell(name))
 
@@ -215,7 +215,7 @@ def _list_measured_items(text: str, shown: Item, items: Sequence[Item]) -> list[
     for start, stop, named, is_clear in names:
         is_measured = re.match(" [0-9]", text[stop:]) and not _is_usual(text[start:stop])
         is_counted = shown.tiers and named[0].counted and re.search("[0-9] ", text[:start][-2:])
-        if is_clear and not named[1:] and (is_measured or is_counted):
+        if is_clear and len(named) <= 1 and (is_measured or is_counted):
             return [*named]
     return []
 

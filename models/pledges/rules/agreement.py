@@ -76,7 +76,7 @@ def _contents(typed: str) -> Iterator[AgreementItem]:
         text = one_line(_NUMBER.sub("", cells[0]), CONTENT_AT_MOST)
         measure, plan = (
             one_line(cell, TARGET_AT_MOST) if cell else ""
-            for cell in (cells[1] if cells[1:] else "", "; ".join(cells[2:]))
+            for cell in (cells[1] if len(cells) > 1 else "", "; ".join(cells[2:]))
         )
         yield AgreementItem(text, measure, plan)
 

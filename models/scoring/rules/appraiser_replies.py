@@ -283,7 +283,7 @@ def only_hesitates(text: str) -> bool:
 
 def drop_same_reason(text: str) -> str:
     """Return a text without its closing “lý do như cũ”."""
-    return text if text[WORDS_AT_MOST:] else _SAME_REASON.sub("", text)
+    return text if len(text) > WORDS_AT_MOST else _SAME_REASON.sub("", text)
 
 
 def parse_points_and_reason(text: str, *, computed: bool = False) -> TypedReply:

@@ -154,7 +154,7 @@ def read_named_choices(
     mentions = _find_opinions(statement) if is_approval else _find_options(statement, labels)
     spans = sorted(mentions)
     choices = list(dict.fromkeys(mentions[span] for span in spans))
-    may_be_signed = choices[1:] and _MASK in _mask_phrases(statement, own_unit)
+    may_be_signed = len(choices) > 1 and _MASK in _mask_phrases(statement, own_unit)
     if not choices or may_be_signed:
         return []
     return choices if only_states_codes(typed, spans, labels, choices, unit_names) else []

@@ -112,7 +112,7 @@ def read_choice_order(message: str) -> ChoiceOrder | None:
     bare = _DEADLINE.sub("", bare).rstrip(",;")
     question, *options = split_vote_lines(bare) or [""]
     asked = fold_text(question)
-    is_choice = options[1:] and (is_poll or _ASKS_WHICH.search(asked))
+    is_choice = len(options) > 1 and (is_poll or _ASKS_WHICH.search(asked))
     is_plain = (is_choice or terms.text != text) and not _FURTHER_TERMS.search(asked)
     if not (question and (is_plain or has_unclear_options(add_alternatives(bare)))):
         return None
@@ -259,7 +259,7 @@ def split_off_duration(text: str) -> tuple[str, int]:
 def add_alternatives(text: str) -> str:
     """Put the alternatives of “Họp ở Huế hay Vinh?” below it."""
     match = _ALTERNATIVES.fullmatch(text.strip())
-    if match is None or split_vote_lines(text)[1:] or _has_doubtful_commas(match["options"]):
+    if match is None or len(split_vote_lines(text)) > 1 or _has_doubtful_commas(match["options"]):
         return text
     lead, *options = re.split(r",? (?:hay|hoặc)(?: là)?(?: ở| tại| vào)? |, ", match["options"])
     if SENTENCE_BREAK.search(options[-1]):
@@ -277,7 +277,7 @@ def add_alternatives(text: str) -> str:
 def split_vote_lines(text: str) -> list[str]:
     """Split a text into lines. In a single one, options may follow a question mark or a colon."""
     lines = [line for line in text.splitlines() if line.strip()]
-    if lines[1:] and _CLOSING_LINE.fullmatch(fold_text(lines[-1])):
+    if len(lines) > 1 and _CLOSING_LINE.fullmatch(fold_text(lines[-1])):
         lines.pop()
     if len(lines) != 1:
         return lines

@@ -201,7 +201,7 @@ def _offer_mending(view: SheetView, fresh: Sequence[Piece], other: int, t: Trans
     first_id, last_id = fresh[0].evidence_id, fresh[-1].evidence_id
     label = (
         t("Remove the %(count)s just sent", count=len(fresh))
-        if fresh[1:]
+        if len(fresh) > 1
         else t("Remove the one just sent")
     )
     remove = button(label, "evidence.remove", last_id, first_id)

@@ -100,7 +100,7 @@ def ask_item(
             "%(count)s file received: %(names)s",
             "%(count)s files received: %(names)s",
             len(files),
-            names=", ".join(names) + (", …" if files[FILES_SHOWN:] else ""),
+            names=", ".join(names) + (", …" if len(files) > FILES_SHOWN else ""),
         ),
         entries=(*owed, *items) if papers_lead else (*items, *owed),
         question=t("Choose the item, or type its code.") if items else "",

@@ -116,7 +116,7 @@ def ask_unit(
     layout = Layout(
         t("Whose sheet is this?") if sheets else t("The units' files"),
         context=to_plain_text(file.name, NAME_LENGTH),
-        body=t("The file names %(unit)s.", unit=sheets[likely[0]]) if likely[1:] else "",
+        body=t("The file names %(unit)s.", unit=sheets[likely[0]]) if len(likely) > 1 else "",
         entries=tuple(listed.rows),
     )
     drop = button(t("✖️ Leave this file out"), "batch.assign", period_id, file.key, 0)

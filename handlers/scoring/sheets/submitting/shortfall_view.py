@@ -43,7 +43,7 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     named = [f"{state.item.code} ({_format_points(state, t)})" for state in states[:ITEMS_NAMED]]
     row = Entry(
         t("Below full marks"),
-        note=", ".join(named) + (", …" if states[ITEMS_NAMED:] else ""),
+        note=", ".join(named) + (", …" if len(states) > ITEMS_NAMED else ""),
         to=pack("sheet.short", view.status.sheet_id),
     )
     return (row,)

@@ -167,7 +167,7 @@ def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
 
 def _join_codes(states: Sequence[ItemState], t: Translator) -> str:
     codes = [state.item.code for state in states]
-    return ", ".join([*codes[:ITEMS_SHOWN], "…"]) if codes[ITEMS_SHOWN:] else t.joined(codes)
+    return ", ".join([*codes[:ITEMS_SHOWN], "…"]) if len(codes) > ITEMS_SHOWN else t.joined(codes)
 
 
 def list_evidence_warnings(
@@ -290,7 +290,7 @@ def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
         is_bonus = table.parts[blank[0]] is table.bonus
         label = t("Bonuses") if is_bonus else t("Penalties")
         yield Entry(
-            t("Bonuses, penalties") if blank[1:] else label,
+            t("Bonuses, penalties") if len(blank) > 1 else label,
             note=t("not filled in, so counted as none"),
             to=pack("sheet.part", sheet_id, blank[0]),
             action=t("Fill in"),
@@ -324,7 +324,7 @@ def _describe_implausible(view: SheetView, t: Translator) -> dict[str, Markup]:
 
 
 def _join_first(names: Sequence[str], count: int) -> Markup:
-    return Markup("; ").join(names[:count]) + ("; …" if names[count:] else "")
+    return Markup("; ").join(names[:count]) + ("; …" if len(names) > count else "")
 
 
 def warn_missing(view: SheetView, t: Translator) -> Markup:

@@ -128,7 +128,7 @@ def list_edits(at: Cursor) -> frozenset[RowEdit]:
         RowEdit.IGNORE: line.area or is_note,
         RowEdit.UNGROUP: in_base and inside,
         RowEdit.MERGE_LEVELS: in_base
-        and inside[1:]
+        and len(inside) > 1
         and not any(inner_line.is_heading for inner_line in inside),
         RowEdit.INDENT: in_base and above and above.depth == line.depth,
         RowEdit.OUTDENT: in_base and line.depth > 1,
@@ -488,7 +488,7 @@ def _set_levels(at: Cursor) -> None:
 
 def _write_levels(line: EditorLine, levels: Sequence[tuple[str, Decimal]]) -> None:
     ordered = sorted(levels, key=lambda level: level[1], reverse=True)
-    if not ordered[1:]:
+    if len(ordered) <= 1:
         raise refusals.TwoLevelsNeeded
     tiers = [{"vi": name, "points": write_number(points)} for name, points in ordered]
     line.set_rule(_ADDED_KINDS.get(line.area, RuleKind.TIERED), tiers=tiers, max=tiers[0]["points"])

@@ -240,7 +240,7 @@ def list_choices(item: Item, text: str) -> list[str]:
     # The other kinds read several figures as one answer, such as a result and its target.
     is_open = reading is None or (is_count and not reading.is_sure)
     is_sum = reading is not None and reading.figures not in ("0", *stated)
-    if item.counted[1:] or (item.counted and not is_sum) or not (is_open and stated[1:]):
+    if len(item.counted) > 1 or (item.counted and not is_sum) or not (is_open and len(stated) > 1):
         return []
     if reading and reading.figures in stated:
         return list(dict.fromkeys([reading.figures, *stated]))

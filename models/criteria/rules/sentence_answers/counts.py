@@ -70,7 +70,7 @@ def read_points(item: Item, line: str) -> Reading | None:
     if is_left:  # “trừ 1 điểm, vậy còn 14”
         named = [last._replace(before="")]
     if (
-        named[1:]
+        len(named) > 1
         or not (is_left or _are_only_points(named[0], amounts))
         or _VAGUE.search(line)
         or _NO_COUNT.search(line)
@@ -79,7 +79,7 @@ def read_points(item: Item, line: str) -> Reading | None:
     if re.search(r"\b(tru|mat|bot|thieu)\b(?!.* xuong$)", named[0].before):
         left = item.max - named[0].value
         return Reading(write_figure(left), False) if left >= 0 else None
-    return Reading(write_figure(named[0].value), not amounts[1:] and not NEGATION.search(line))
+    return Reading(write_figure(named[0].value), len(amounts) <= 1 and not NEGATION.search(line))
 
 
 def _are_only_points(amount: Amount, amounts: Sequence[Amount]) -> bool:
@@ -96,7 +96,7 @@ def read_share(item: Item, line: str) -> Reading | None:
     amounts = list_amounts(line)
     if not amounts or "theo ty le" not in standardize_name(item.name_vi) or "diem" in line.split():
         return None
-    share = amounts[0].value if amounts[0].is_percent and not amounts[1:] else None
+    share = amounts[0].value if amounts[0].is_percent and len(amounts) <= 1 else None
     if share is None and (pair := find_part_and_whole(item, amounts)):
         share = compute_exact_percentage(*pair)
     if share is None or re.search(r"\b(vuot|tang|giam|thieu|khong|chua)\b", line):
@@ -147,7 +147,7 @@ def _count_faults(name: str, line: str) -> Reading | None:
     first, *others = list_amounts(line)
     if (
         others
-        and not split_clauses(line)[1:]
+        and len(split_clauses(line)) <= 1
         and first.after in name.split()
         and line.split().count(first.after) == 1
     ):
@@ -218,7 +218,7 @@ def _find_total(amounts: Sequence[Amount], line: str) -> Decimal:
     if len(rest) == 1 and _APPLIED.search(first.before) and re.search(r"\b(duoc|dat|dung)\b", line):
         return rest[0].value
     others = sum((amount.value for amount in rest), Decimal(0))
-    return first.value if rest[1:] and first.value == others else first.value + others
+    return first.value if len(rest) > 1 and first.value == others else first.value + others
 
 
 def _is_part_of(part: Amount, whole: Amount) -> bool:
@@ -305,9 +305,10 @@ def _split_counts(names: Sequence[str], clause: str) -> list[str]:
         if word == "khong" and not is_named and FAULT.match(following):
             words[place] = "0"
     places = [place for place, word in enumerate(words) if word[0].isdigit()]
-    if not places[1:]:
+    if len(places) <= 1:
         return [clause]
-    stop = places[2] if places[2:] else len(words)
+    later_places = places[2:]
+    stop = later_places[0] if later_places else len(words)
 
     def rate(cut: int) -> int:
         sides = (words[:cut], words[cut:stop])

@@ -72,7 +72,7 @@ def _read_grade(tiers: Sequence[Tier], line: str) -> Reading | None:
     said = _list_affirmed_grades(line)
     levels = enumerate(tiers, 1)
     fitting = [level for level, tier in levels if said and said == _list_affirmed_grades(tier.vi)]
-    return _choose(fitting, is_sure=not (list_amounts(line)[1:] or _DENIAL.search(line)))
+    return _choose(fitting, is_sure=len(list_amounts(line)) <= 1 and not _DENIAL.search(line))
 
 
 def _list_affirmed_grades(words: str) -> set[str]:
@@ -86,7 +86,7 @@ def _read_numbers(
 ) -> Reading | None:
     levels = list(enumerate(item.tiers, 1))
     first = amounts[0]
-    if not amounts[1:] and not first.is_percent:
+    if len(amounts) <= 1 and not first.is_percent:
         is_denied = NEGATION.search(first.before)
         if first.after.startswith("diem"):
             matching_levels = [level for level, tier in levels if tier.points == first.value]
@@ -108,7 +108,7 @@ def _read_numbers(
         level for value in values for level, tier in levels if _lies_in_band(tier, value)
     ]
     is_plain = first.is_percent or bool(re.search(r"\b(thu|hang|nhom|top)$", first.before))
-    is_exact = values == [first.value] and not amounts[1:] and not NEGATION.search(line)
+    is_exact = values == [first.value] and len(amounts) <= 1 and not NEGATION.search(line)
     return _choose(matching_levels, is_sure=is_plain and is_exact)
 
 
@@ -168,9 +168,9 @@ def _lies_in_band(tier: Tier, value: Decimal) -> bool:
     low, high = bounds[0], bounds[-1]
     is_below = re.search(rf"\b(duoi|thap hon|it hon|nho hon) (thu )?{_BOUND}\D*$|<", name)
     is_above = re.search(rf"^\D*\b(tren|sau|hon|ngoai) (thu )?{_BOUND}|>", name) and not (
-        is_below and not bounds[1:]
+        is_below and len(bounds) <= 1
     )
-    if bounds[1:]:
+    if len(bounds) > 1:
         return (value > low if is_above else value >= low) and (
             value < high if is_below else value <= high
         )
@@ -240,7 +240,7 @@ def _names_denying_level(names: Sequence[str], denial: str) -> bool:
     """Say whether a denial is the name of a level, as “không hoàn thành” may be."""
     words = denial.split()
     known = set(" ".join(names).split()) - _FILLERS
-    return bool(words[1:]) and any(
+    return len(words) > 1 and any(
         " ".join(words[:2]) in name and set(words) & known <= set(name.split()) for name in names
     )
 
@@ -262,4 +262,10 @@ def _match_words(names: Sequence[set[str]], words: set[str]) -> list[int]:
         not common_words - shared
     ):  # words that all levels have choose only the level that has no others
         return exact if len(common_words - _FILLERS) > 1 else []
-    return exact if fitting[1:] else fitting if common_words - _FILLERS - {"khong"} or exact else []
+    return (
+        exact
+        if len(fitting) > 1
+        else fitting
+        if common_words - _FILLERS - {"khong"} or exact
+        else []
+    )

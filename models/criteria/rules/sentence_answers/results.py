@@ -197,7 +197,7 @@ def _read_percentages(item: Item, amounts: list[Amount], line: str) -> Reading |
         return (
             _read_two_percentages(item, amounts) if amounts[1].before.startswith("tren") else None
         )
-    if len(plain) == 1 and not (shares[1:] and _TARGET.search(plain[0].before)):
+    if len(plain) == 1 and not (len(shares) > 1 and _TARGET.search(plain[0].before)):
         is_sure = len(amounts) == 1 and not _TARGET.search(plain[0].before)
         return Reading(write_figure(plain[0].value) + PERCENT, is_sure)
     return _read_difference(item, shares[0]) if len(shares) == 1 else None
@@ -241,7 +241,7 @@ def _infer_percentage(item: Item, amounts: list[Amount], line: str) -> Reading |
             else _propose_percentage(compute_percentage(*pair))
         )
     amount = amounts[0]
-    if amounts[1:] or _is_no_result(amount):
+    if len(amounts) > 1 or _is_no_result(amount):
         return None
     if amount.is_money or not _PLAIN_ENDING.match(amount.after):
         is_all = (
@@ -349,7 +349,7 @@ def _read_in_unit(item: Item, amounts: list[Amount], line: str) -> Reading | Non
     total = sum(
         (amount.value for amount in amounts if not _TARGET.search(amount.before)), Decimal(0)
     )
-    if " va " not in line or targets[1:] or re.search(r"trong do|gom|tong|/|tren", line):
+    if " va " not in line or len(targets) > 1 or re.search(r"trong do|gom|tong|/|tren", line):
         return None
     return _propose_pair(total, targets[0]) if targets else Reading(write_figure(total), False)
 

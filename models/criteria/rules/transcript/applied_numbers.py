@@ -54,7 +54,7 @@ class AppliedNumbers:
             self.add_limit(direction or PLUS, item.max)
         for loss in item.violations:
             self.add_price(MINUS, loss.points, loss.cap, loss.every)
-            self.add_limit(MINUS, None if item.violations[1:] else loss.cap)
+            self.add_limit(MINUS, None if len(item.violations) > 1 else loss.cap)
         if item.kind not in ADDED:
             self.add_limit(MINUS, item.max)
             self.add_limit(MINUS, item.taken_max)

@@ -248,7 +248,7 @@ def _list_items(node: Node, *, is_part: bool = False) -> Iterator[Node]:
     together = _add_caps([find_limit(item) for item in items])
     if cap and not is_part and (together is None or together > cap):
         line = replace(node.line, points=cap, up_to=True)
-        if items[1:]:
+        if len(items) > 1:
             rows = [replace(item, notes=item.notes[len(context) :]) for item in items]
             yield replace(node, line=line, children=rows, whole=True, ceiling=True)
         else:

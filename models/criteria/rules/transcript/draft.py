@@ -57,6 +57,7 @@ WHOLE = -1
 """The line index of answers about the whole table."""
 MOST_QUESTIONS = 5
 MOST_OFFERED = 4
+_MIN_NUMBERED_LEVELS = 3
 
 
 class Say(StrEnum):
@@ -345,7 +346,7 @@ def _uncount_bonus(root: Node, total: Decimal | None, grades: Sequence[Grade]) -
         is_beside_base = has_deductions or node.added != node.worth
         rest = (total or ZERO) - (line.points or ZERO)
         is_beside_base |= rest in USUAL_SCALES and total not in USUAL_SCALES
-        is_last = bool(scored[1:]) and node is scored[-1]
+        is_last = len(scored) > 1 and node is scored[-1]
         is_beside_base |= is_last and all(grade.least <= rest for grade in grades)
         is_cap = line.counted and is_bonus(line.name) and node.children and is_beside_base
         if is_cap and not line.marked and total and line.points and line.points < total:
@@ -376,7 +377,7 @@ def _find_ceilings(rows: Sequence[Node], *, do_add_up: bool) -> None:
         elif not node.levels and not _has_levels(node):
             node.ceiling = states_ceiling(node)
             silent += [] if node.ceiling or node.line.counted or _is_listed(node) else [node]
-    for node in silent if do_add_up and silent[1:] else ():
+    for node in silent if do_add_up and len(silent) > 1 else ():
         node.ceiling = node.is_guess = True
 
 
@@ -442,7 +443,8 @@ def _settle_children(node: Node, missing: Decimal | None) -> Iterator[NumberDoub
 def _has_levels(node: Node) -> bool:
     """Tell whether one line inside is worth all the points, and the others less and less."""
     lines = [child.line for child in node.children if child.is_level]
-    if not lines[2:] and all(x.number and x.points and not is_degree(x.name) for x in lines):
+    are_few = len(lines) < _MIN_NUMBERED_LEVELS
+    if are_few and all(x.number and x.points and not is_degree(x.name) for x in lines):
         return False  # two numbered items, of which one may be mistyped
     return are_ordered(lines) and max(line.points or ZERO for line in lines) == node.worth
 

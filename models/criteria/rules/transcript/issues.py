@@ -198,7 +198,7 @@ def _share_remedies(issues: Sequence[Issue]) -> list[Issue]:
                 places[issue.cause, name, value].append(place)
     shared: dict[IssueCause, list[Remedy]] = defaultdict(list)
     for (cause, name, value), like in places.items():
-        if (like := list(dict.fromkeys(like)))[1:]:
+        if len(like := list(dict.fromkeys(like))) > 1:
             shared[cause].append(Remedy(f"{name}.{','.join(like)}", value, len(like)))
     return [replace(x, remedies=(*x.remedies, *shared.pop(x.cause, ()))) for x in issues]
 
@@ -614,7 +614,7 @@ class _Finder:
         actual_sum = sum(points, ZERO)
         at = self.lines[node.at].row
         kinds = [RowKind.CEILING] if actual_sum > given else []
-        if points[1:] and max(points) == given and key == f"kind.{at}":
+        if len(points) > 1 and max(points) == given and key == f"kind.{at}":
             kinds.append(RowKind.LEVELS)
         kinds += [RowKind.SUM] if node.children else [RowKind.SUM, RowKind.WHOLE]
         remedies = (*(Remedy(key, kind) for kind in kinds), Remedy(f"points.{at}"))

@@ -342,9 +342,9 @@ class _Audit:
         text = sentence.text.lower()
         # A note below a heading's last item may just as well be about the whole heading.
         is_last = row.at not in self.own and parent.children[-1] is item
-        is_note = is_last and "tiêu chí" not in text and bool(parent.deducting[1:])
+        is_note = is_last and "tiêu chí" not in text and len(parent.deducting) > 1
         is_wider = (is_note and _SHARED.search(text)) or _WIDER.search(text)
-        return (parent,) if is_wider and parent.children[1:] else ()
+        return (parent,) if is_wider and len(parent.children) > 1 else ()
 
     def _is_used(
         self, amount: PointAmount, sentence: Sentence, uses: AppliedNumbers, scope: AppliedNumbers

@@ -91,7 +91,7 @@ def _split_off(item: Node, rules: Sequence[str]) -> Node:
     words = f"{name}: {more}"
     line = Line(0, "", name, more=more, row=item.line.row, marked=RowKind.BONUS)
     counted = Node(item.at, replace(line, times=Times.EACH) if _is_per_event(line.more) else line)
-    if not rules[1:] and not find_open_proviso(counted) and find_exact_price(counted):
+    if len(rules) <= 1 and not find_open_proviso(counted) and find_exact_price(counted):
         return counted
     return _make_bonus(item, words, most_in(words))
 

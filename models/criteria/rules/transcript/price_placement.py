@@ -55,7 +55,7 @@ def _raise_blocks(parts: Sequence[Node]) -> None:
         items = [row for row in part.children if row.worth and not row.is_aside]
         owners = [item for item in items if any(map(_is_block, item.children))]
         is_open = has_blocks or part is not parts[-1]
-        is_last = bool(items[1:] and owners) and owners[0] is items[-1] is part.children[-1]
+        is_last = bool(len(items) > 1 and owners) and owners[0] is items[-1] is part.children[-1]
         if is_open and is_last and not owners[0].line.marked:
             rows = owners[0].children
             start = next(at for at, row in enumerate(rows) if _is_block(row))

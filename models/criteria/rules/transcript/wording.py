@@ -247,7 +247,7 @@ def drop_closing_points(name: str, points: Decimal | None) -> str:
 def find_closing_points(text: str) -> Decimal | None:
     """Return the points with which a sentence of prose ends: “Báo cáo đúng hạn 10 điểm”."""
     match = _LAST_WORDS.search(text)
-    if match is None or list_point_mentions(text)[1:] or is_each(text) or is_degree(text):
+    if match is None or len(list_point_mentions(text)) > 1 or is_each(text) or is_degree(text):
         return None
     return None if _PRICING.search(text[: match.start(1)]) else parse_amount(match[1])
 
@@ -261,7 +261,7 @@ def split_clauses(text: str) -> list[str]:
 def _split_losses(clause: str) -> list[str]:
     """Split a sentence that is a list of deductions: “A trừ 2 điểm, B trừ 4 điểm”."""
     pieces = re.split(r"(?<=điểm), ", clause)
-    is_list = pieces[1:] and all(taken_off(piece) and not most_in(piece) for piece in pieces)
+    is_list = len(pieces) > 1 and all(taken_off(piece) and not most_in(piece) for piece in pieces)
     return pieces if is_list else [clause]
 
 

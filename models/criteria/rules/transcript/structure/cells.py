@@ -110,7 +110,7 @@ def _blank_repeated_groups(rows: Sequence[FileRow], columns: Columns) -> Iterato
                 if cells[at] != get_cell(above, at):
                     break
                 cells[at] = ""
-            in_group = columns.texts[1:] and not get_cell(cells, columns.texts[0])
+            in_group = len(columns.texts) > 1 and not get_cell(cells, columns.texts[0])
             if in_group and cells[0] == get_cell(above, 0) and columns.number == 0:
                 cells[0] = ""
             above = row.cells
@@ -207,7 +207,7 @@ def _read_words(cells: Cells, columns: Columns, row: FileRow) -> list[UnplacedLi
     # A column of numbers between groups and items numbers the items.
     numbered = next((n for n, at in enumerate(columns.texts) if at > (columns.number or 0)), 0)
     # So does one before a group that has a number of its own.
-    if texts[numbered + 1 :] and all(texts[numbered : numbered + 2]) and not merged:
+    if len(texts) > numbered + 1 and all(texts[numbered : numbered + 2]) and not merged:
         numbered += split_leading_number(texts[numbered])[0].style == NUMBERED
     waiting = number
     number = RowNumber()
@@ -255,7 +255,7 @@ def _read_points(entries: Sequence[UnplacedLine], cells: Cells, columns: Columns
     ]
     # A rate beside a maximum is the rule, whichever column comes first.
     maxima = [(at, amount) for at, amount in read if not amount.each]
-    read = maxima if maxima and read[len(entries) :] else read
+    read = maxima if maxima and len(read) > len(entries) else read
     for at in filled:
         if at not in dict(read):
             _explain(last, get_cell(cells, at))
@@ -293,7 +293,9 @@ def _read_points(entries: Sequence[UnplacedLine], cells: Cells, columns: Columns
 def _find_highest_level(text: str) -> Decimal | None:
     """Return the most that a rule gives, if it consists of levels alone."""
     levels = [level.points if (level := parse_level(rule)) else None for rule in split_rules(text)]
-    return max(filter(None, levels), default=None) if levels[1:] and None not in levels else None
+    return (
+        max(filter(None, levels), default=None) if len(levels) > 1 and None not in levels else None
+    )
 
 
 def _has_terms(rate: str) -> bool:
@@ -320,7 +322,7 @@ def _list_price_columns(entry: UnplacedLine, cells: Cells, columns: Columns) -> 
     """List the columns with prices. “Toàn mục cộng không quá 6 điểm” joins the entry's words."""
     cell = get_cell(cells, columns.plus)
     is_wide = entry.line.is_scored and re.search(r"\b(?:toàn|cả|tổng)\b", cell, re.IGNORECASE)
-    if not (is_wide and most_in(cell)) or list_point_mentions(cell)[1:]:
+    if not (is_wide and most_in(cell)) or len(list_point_mentions(cell)) > 1:
         return [columns.plus, columns.minus]
     _explain(entry, cell if "cộng" in cell.lower() else f"Điểm cộng {cell}")
     return [columns.minus]

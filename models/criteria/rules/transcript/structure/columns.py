@@ -379,7 +379,7 @@ def _find_true_maximum(
     if points and not _purpose(get_cell(named.labels, points[0])):
         rivals = (at for at in amounts if at > points[0] and not get_cell(named.labels, at))
         points = [next((at for at in rivals if are_scores(read(points[0]), read(at))), points[0])]
-    if levels[1:] and set(points[:1]) <= set(levels):
+    if len(levels) > 1 and set(points[:1]) <= set(levels):
         return [max(levels, key=lambda at: sum(read(at)))]
     factors = [
         at

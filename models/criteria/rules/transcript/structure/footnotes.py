@@ -43,5 +43,5 @@ def attach_footnotes(rows: Sequence[FileRow]) -> list[FileRow]:
 
 
 def _is_shared(sentence: str, marked: Sequence[object]) -> bool:
-    is_limit = most_in(sentence) and not list_point_mentions(sentence)[1:]
-    return bool(is_limit and (marked[1:] or " và " in sentence))
+    is_limit = most_in(sentence) and len(list_point_mentions(sentence)) <= 1
+    return bool(is_limit and (len(marked) > 1 or " và " in sentence))

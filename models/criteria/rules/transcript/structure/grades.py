@@ -36,6 +36,9 @@ _EDGES = re.compile(r"^\W+|(?!(?<=\b[A-E])\+)\W+$")
 _LONGEST_NAME = 60
 _LONGEST_TEXT = 600
 _GAP = 6
+_MIN_GRADES_ABOVE_ZERO = 3
+"""A scale with fewer grades must reach down to zero points."""
+_MIN_NUMBERED_CELLS = 3
 
 
 class _Band(NamedTuple):
@@ -68,7 +71,9 @@ def find_grades(rows: Sequence[FileRow], total: Decimal) -> tuple[tuple[Grade, .
             for above, band in ceilings
         ):
             continue  # a gap: one of the grades was not understood
-        is_scale = len(grades) > 1 and (grades[2:] or not grades[-1].least)
+        is_scale = len(grades) > 1 and (
+            len(grades) >= _MIN_GRADES_ABOVE_ZERO or not grades[-1].least
+        )
         if is_scale and total / 2 <= grades[0].least <= total:
             return tuple(grades), {band.row for band in run} - partly
     return (), set()
@@ -83,7 +88,7 @@ def _continues(run: Sequence[_Band], band: _Band) -> bool:
 def _split_row(row: FileRow) -> Iterator[str]:
     """Cut a row at cells, lines and punctuation until each piece holds one range at most."""
     cells = [_WRAPPED.sub(" ", cell) for cell in row.cells if cell]
-    numbered = cells[2:] and number_in(cells[0]).style
+    numbered = len(cells) >= _MIN_NUMBERED_CELLS and number_in(cells[0]).style
     pieces = [" | ".join(cells[1:] if numbered else cells)]
     for mark in (" | ", "\n", ";", ". ", ", "):
         pieces = [

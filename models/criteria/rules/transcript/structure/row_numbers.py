@@ -174,7 +174,7 @@ class Levels:
 
 def _begins_next(before: str, written: str) -> bool:
     old, new = _split(before), _split(written)
-    return bool(old[1:] or new[1:]) and 0 < _arabic(old[0]) == _arabic(new[0]) - 1
+    return (len(old) > 1 or len(new) > 1) and 0 < _arabic(old[0]) == _arabic(new[0]) - 1
 
 
 def _are_codes(one: str, other: str) -> bool:

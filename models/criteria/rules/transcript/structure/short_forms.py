@@ -56,7 +56,7 @@ def _separate_prices(sentence: str) -> str:
         return sentence
     first, *others = losses
     second = others[0] if others else _GIVES.search(sentence, first.end())
-    if not second or others[1:]:
+    if not second or len(others) > 1:
         return sentence
     between = sentence[first.end() : second.start()]
     if between.count(", ") != 1:

@@ -144,7 +144,7 @@ class _RowJoiner:
             self._spell_rule(at)
         for at in priced or sorted(at for at in self.scales if self.get(at))[:1]:
             if (amount := cell_points(self.get(at))) and amount.points and not amount.up_to:
-                self._join_price(at, abs(amount.points), is_alone=not priced[1:])
+                self._join_price(at, abs(amount.points), is_alone=len(priced) <= 1)
         for at in columns.limits:
             if (limit := cell_points(self.get(at))) and limit.points and not limit.each:
                 verb = self._find_verb(at)
@@ -184,7 +184,7 @@ class _RowJoiner:
     def _find_verb(self, limit: int) -> str:
         """Return the verb of the prices that a column of limits is for, unless it is for both."""
         before = sorted(at for at in self.verbs if at is not None and at < limit)
-        return self.verbs[before[-1]] if before and self.columns.limits[1:] else ""
+        return self.verbs[before[-1]] if before and len(self.columns.limits) > 1 else ""
 
     def _join_price(self, at: int, price: Decimal, *, is_alone: bool) -> None:
         cell = self.cells[at]
@@ -225,7 +225,7 @@ class _RowJoiner:
         following = [at for at in columns.limits if at > price][:1]
         others = [at for at in self.scales if at > price and self.is_in_block]
         shared = [at for at in columns.how if at not in columns.limits] if is_alone else []
-        own = following if columns.limits[1:] else [*columns.limits] * is_alone
+        own = following if len(columns.limits) > 1 else [*columns.limits] * is_alone
         for at in (at for at in (*own, *others, *shared) if self.get(at)):
             limit = cell_points(self.cells[at])
             if at not in shared and limit and limit.points and not limit.each:

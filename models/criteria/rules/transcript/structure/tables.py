@@ -202,7 +202,12 @@ def _vary_groups(columns: Columns, inside: Sequence[FileRow]) -> Iterator[Column
     for at in range(first, max((len(row.cells) for row in inside), default=0)):
         cells = [cell for row in inside if (cell := get_cell(row.cells, at))]
         are_groups = all(own_points(cell)[1] and not cell_points(cell) for cell in cells)
-        if cells[1:] and are_groups and 2 * len(cells) <= len(inside) and at not in columns.how:
+        if (
+            len(cells) > 1
+            and are_groups
+            and 2 * len(cells) <= len(inside)
+            and at not in columns.how
+        ):
             yield replace(columns, texts=(at, *(x for x in columns.texts if x != at)))
 
 
@@ -243,7 +248,7 @@ def _holds_criteria(block: Block, body: TableBody) -> bool:
     reading = body.reading
     scored = [line for line in reading.lines if line.is_scored]
     has_faults = block.headed and sum(bool(line.minus) for line in reading.lines) > 1
-    if not (scored[1:] or has_faults) or not 0 < reading.worth <= 10 * MOST_POINTS:
+    if not (len(scored) > 1 or has_faults) or not 0 < reading.worth <= 10 * MOST_POINTS:
         return False
     if 3 * sum(bool((line.points or 0) % _FINEST_STEP) for line in scored) > len(scored):
         return False  # 15,38 is a result; nobody sets it as a maximum

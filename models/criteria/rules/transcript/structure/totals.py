@@ -273,7 +273,9 @@ def _assign_sums(
         has_bonus = bool(bonus) and points == added[ROOT] + bonus and not below[place]
         is_last |= has_bonus
         is_total = points == largest and not fitting and (is_last or ends_here or not blank)
-        if vocabulary.SUBTOTAL.search(fold_text(entry.line.name)) and (below[place] or sums[1:]):
+        if vocabulary.SUBTOTAL.search(fold_text(entry.line.name)) and (
+            below[place] or len(sums) > 1
+        ):
             is_total = False
         above = items[max(place - 1, 0)]
         taken.append((entry.row.at, points))
