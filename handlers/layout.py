@@ -78,7 +78,9 @@ class Entry:
         """What stands before the label in a chat, in place of the page's marks."""
         if self.selected is not None:
             return "☑️ " if self.selected else "⬜ "
-        return "⚠️ " if self.warns else "👉 " if self.mine else ""
+        if self.warns:
+            return "⚠️ "
+        return "👉 " if self.mine else ""
 
     def to_text(self) -> Markup:
         """Return the entry as one line."""

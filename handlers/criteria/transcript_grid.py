@@ -475,12 +475,10 @@ def _build_cells(
             )
         elif role in (ColumnRole.IGNORE, ColumnRole.SELF, ColumnRole.PROOF):
             yield FileCell(shorten_cell(text, GLIMPSE), "ignored")
+        elif is_words:
+            yield FileCell(text, "name", span=span)
         else:
-            yield FileCell(
-                text,
-                "name" if is_words else "number" if role is ColumnRole.NUMBER else "",
-                span=span,
-            )
+            yield FileCell(text, "number" if role is ColumnRole.NUMBER else "", span=span)
 
 
 def _offer_group_kinds(row: RowReview, at: int, t: Translator) -> GridControl | None:

@@ -276,7 +276,8 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
         facts.coming = facts.find_meeting_to_move(find_meeting_kind(sentence))
     facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
-    key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
+    implied_key = last.period if leans else ""
+    key = read_period_key(sentence) if sentence.find(PERIOD) else implied_key
     key = _add_named_review(sentence, key) if intent == "next_meeting" else key
     # In a supposed result, “hồi tháng 6” tells when it happened, and names no period.
     facts.focus(tuple(dict.fromkeys(units)), "" if intent == "what_if" else key)

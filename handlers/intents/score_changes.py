@@ -91,7 +91,11 @@ def _read_sentence(
     is_head = leads_period(facts.turn, period)
     if not is_head and (is_editing or not may_object(turn.session, turn.me, period, turn.now)):
         return None
-    implied = shown.sheet.unit_id if shown else None if is_head else facts.unit
+    implied: int | None = None
+    if shown:
+        implied = shown.sheet.unit_id
+    elif not is_head:
+        implied = facts.unit
     sentence = read_score_sentence(facts, turn.text, period.id, implied)
     if sentence is None:
         return None

@@ -170,7 +170,8 @@ def _serve_appraiser(facts: Facts, place: TypingPlace, sentence: Sentence) -> Re
     units = sentence.list_values(UNIT)
     last = place.exchange
     named = facts.waiting.find_sheet(units[0]) if len(units) == 1 else None
-    sheet_id = named.sheet_id if named else 0 if units else last.appraised_sheet
+    implied_sheet_id = 0 if units else last.appraised_sheet
+    sheet_id = named.sheet_id if named else implied_sheet_id
     rest = sentence.drop(UNIT)
     if not sheet_id or rest.find(f"{ITEM}|{OWN_UNIT}"):
         return None

@@ -135,6 +135,8 @@ def render_goal(
     args = (goals.cluster_id, goals.year, unit.unit_id, goal.key)
     report = goal.told
     is_numeric = goal.planned is not None
+    example = t("480, accepted on 30/05") if is_numeric else t("What has been reached")
+    may_add_proof = own and report and not report.file_name
     layout = replace(
         _lay_out_heading(goals, unit.name, t),
         title=goal.content.text,
@@ -144,12 +146,8 @@ def render_goal(
             *(_list_report(goal, report, t) if report else ()),
         ),
         question=_format_question(goal, t) if own else "",
-        placeholder=(t("480, accepted on 30/05") if is_numeric else t("What has been reached"))
-        if own
-        else "",
-        footnote=t("A photo or file may be sent as proof.")
-        if own and report and not report.file_name
-        else "",
+        placeholder=example if own else "",
+        footnote=t("A photo or file may be sent as proof.") if may_add_proof else "",
     )
     choices = ((t("✅ Mark as done"), 1), (t("Still under way"), 0))
     rows = make_rows(

@@ -309,11 +309,14 @@ def _build_table_row(
     registrations: RegistrationState, unit: UnitRegistration, t: Translator
 ) -> WideRow:
     confirmed = unit.confirmed
-    state = (
-        t("confirmed") if confirmed else t("typed, not confirmed") if unit.waiting else t("missing")
-    )
     if unit.told and not unit.last:
         state = t("reported as done")
+    elif confirmed:
+        state = t("confirmed")
+    elif unit.waiting:
+        state = t("typed, not confirmed")
+    else:
+        state = t("missing")
     cells = ("; ".join(confirmed.titles), str(len(confirmed.targets))) if confirmed else ("", "")
     route = (
         pack("registration.show", registrations.cluster_id, registrations.year, unit.unit_id)

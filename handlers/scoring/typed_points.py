@@ -186,7 +186,8 @@ def _read_subjects(
     told = infer_ruling(first, judge(shown)) if is_corrected and not first.reason else None
     own = replace(first, words="" if is_other else address.rest)
     read_whole_clause(own, partial(read_points, judged=judge(shown)))
-    text = told.value if told else turn.text if is_other else address.rest
+    typed = turn.text if is_other else address.rest
+    text = told.value if told else typed
     return [Subject(shown, text, address.corrects_last)]
 
 

@@ -333,8 +333,9 @@ def _next_weekday(match: re.Match[str], today: date) -> date:
 
 
 def _near(match: re.Match[str], today: date) -> date:
-    ahead = 0 if match["today"] else 1 if match["tomorrow"] else 2
-    return today + timedelta(days=ahead)
+    if match["today"]:
+        return today
+    return today + timedelta(days=1 if match["tomorrow"] else 2)
 
 
 def _last_of(match: re.Match[str], today: date) -> date | None:

@@ -182,7 +182,12 @@ class AccountPlatform:
         name = "text"
         message = dict[str, Any](text=text, msg_id=number)
         if photo or not text:
-            name = "file" if file_name else "image" if photo else "audio"
+            if file_name:
+                name = "file"
+            elif photo:
+                name = "image"
+            else:
+                name = "audio"
             payload = {"url": self.pictures.put(photo)} | ({"name": file_name} if file_name else {})
             message["attachments"] = [{"type": name, "payload": payload}]
         return self._describe(f"user_send_{name}", sender={"id": person}, message=message)

@@ -108,7 +108,7 @@ def describe_deduction_limits(item: Item, t: Translator) -> Markup:
 
 def format_unit_suffix(item: Item) -> str:
     """Return the unit as it follows a number: "%", " tin, bài"; empty if there is none."""
-    return item.unit if item.unit == "%" else f" {item.unit}" if item.unit else ""
+    return item.unit if item.unit in ("", "%") else f" {item.unit}"
 
 
 def format_count(item: Item, count: int, t: Translator) -> Markup:

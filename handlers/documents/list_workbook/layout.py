@@ -167,7 +167,9 @@ def _read_flag(value: Any) -> Any:
 
 
 def _write_flag(value: Any) -> Any:
-    return _FLAG_WORDS["yes" if value else "no"] if isinstance(value, bool) else value
+    if not isinstance(value, bool):
+        return value
+    return _FLAG_WORDS["yes" if value else "no"]
 
 
 FLAG = CellKind("choice", _read_flag, _write_flag, _FLAG_WORDS)

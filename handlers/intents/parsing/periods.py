@@ -62,7 +62,9 @@ def read_period_key(sentence: Sentence) -> str:
     named = sentence.drop(told).list_values(PERIOD)
     year = max((year for year, _ in named), default=0)
     code = next((code for _, code in named if code), "")
-    return BEFORE if code == BEFORE else f"{year}-{code}" if year or code else ""
+    if code == BEFORE:
+        return BEFORE
+    return f"{year}-{code}" if year or code else ""
 
 
 def split_period_key(key: str) -> tuple[int, str]:

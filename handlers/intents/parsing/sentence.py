@@ -191,7 +191,8 @@ class Sentence:
 def _normalise_token(match: re.Match[str], *, is_english: bool) -> tuple[str, ...]:
     typed = match[0].lower()
     if match["sign"]:
-        return (typed if typed in BREAKS else "," if typed in "-–" else ";",)
+        substitute = "," if typed in "-–" else ";"
+        return (typed if typed in BREAKS else substitute,)
     if match["literal"]:
         return (match["literal"].lower(),)
     if is_english and (word := language.drop_apostrophes(typed)) in language.load_english_words():

@@ -75,10 +75,16 @@ def _show_progress(state: AppraisalOverview, t: Translator) -> Figure:
 def _list_unit(state: AppraisalOverview, row: UnitAppraisal, t: Translator) -> Entry:
     opens = state.period.stage is Stage.APPRAISAL and row.mine and row.submitted
     progress, *remarks = _list_remarks(row, t)
-    tone: Tone = "good" if row.told else "waiting" if row.submitted and not row.own else "neutral"
+    tone: Tone = "neutral"
+    if row.own and row.nobody:
+        tone = "bad"
+    elif row.told:
+        tone = "good"
+    elif row.submitted and not row.own:
+        tone = "waiting"
     return Entry(
         row.short_name,
-        status=Status(progress, "bad" if row.own and row.nobody else tone),
+        status=Status(progress, tone),
         note=Markup(", ").join(remarks),
         to=pack("appraisal.sheet", row.sheet_id) if opens else "",
     )

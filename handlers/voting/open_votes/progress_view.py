@@ -206,15 +206,17 @@ def lay_out_turnout(state: VoteBoard, t: Translator) -> Layout:
     layout = describe_vote(state, t)
     if progress.form is VotingForm.PAPER or not progress.is_open:
         return layout
+    if state.awaits_witness:
+        status = Status(t("Waiting for a witness"), "waiting")
+    elif state.can_end:
+        status = Status(t("Ready to count"), "good")
+    elif state.missing or state.hands_missing:
+        status = Status(t("Voting is open"), "waiting")
+    else:
+        status = Status(t("Too few votes"), "bad")
     return replace(
         layout,
-        status=Status(t("Waiting for a witness"), "waiting")
-        if state.awaits_witness
-        else Status(t("Ready to count"), "good")
-        if state.can_end
-        else Status(t("Voting is open"), "waiting")
-        if state.missing or state.hands_missing
-        else Status(t("Too few votes"), "bad"),
+        status=status,
         figure=Figure(str(progress.voted), t("/%(all)s units have voted", all=entitled)),
         progress=parts.ProgressBar(progress.voted, entitled),
         ends_at=progress.closes_at,

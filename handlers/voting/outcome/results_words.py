@@ -286,7 +286,8 @@ def _describe_success(result: Result, t: Translator) -> Markup:
         return _describe_order(result, t)
     if result.kind in OFFICE_OF:
         return _describe_election(result, t)
-    units = names if result.method is Method.CHOOSE else [result.unit.name] if result.unit else []
+    own_unit = [result.unit.name] if result.unit else []
+    units = names if result.method is Method.CHOOSE else own_unit
     if result.honour is not None and units:
         honour = name_honour(result.honour, t)
         params = {"cluster": cluster, "honour": honour, "units": t.joined(units)}

@@ -57,7 +57,11 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
         t("↩️ Previous line"), "tellers.slip_undo", first.motion_id, len(lines) - 1, role="link"
     )
     ballots = button(t("Print the ballots"), "voting.ballots", first.session_id, role="link")
-    links = [undo] if lines else [ballots] if first.may_print else []
+    links = []
+    if lines:
+        links.append(undo)
+    elif first.may_print:
+        links.append(ballots)
     return compose(
         layout,
         (

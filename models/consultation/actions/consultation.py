@@ -287,7 +287,11 @@ def answer_comment(
     row, comment = lock_comment(session, me, comment_id, Right.RUN)
     if row.ended_at is not None:
         raise ConsultationEnded
-    words = checked_reason(why) if verdict in REASONED else many_lines(why) if why.strip() else ""
+    words = ""
+    if verdict in REASONED:
+        words = checked_reason(why)
+    elif why.strip():
+        words = many_lines(why)
     if (comment.verdict, comment.why) == (verdict, words):
         return
     old = comment.verdict

@@ -63,13 +63,17 @@ def list_readings(
         # Too high for points, it can still lie in a band: “96” for “Từ 95% trở lên”.
         is_share = number[0].isdigit() and any(PERCENT in tier.vi for tier in item.tiers)
         band = read_level(item, number.replace(",", ".") + PERCENT) if is_share else None
-        return [number + IN_POINTS if is_position else band.figures if band else text]
+        if is_position:
+            return [number + IN_POINTS]
+        return [band.figures if band else text]
     stated = write_amount(points) + IN_POINTS
     result = _find_level(item, points) if item.tiers else text
     working = compute_reading(item, result, target)
     if working is None:
         is_begun = read_lone_amount(item, text, target) or read_lone_count(item, text)
-        return ([text] if is_asked else [text, stated]) if is_begun else [stated]
+        if not is_begun:
+            return [stated]
+        return [text] if is_asked else [text, stated]
     is_clear = working.points == points or (is_asked and _is_likely_result(item, working, points))
     return [result] if is_clear else [result, stated]
 

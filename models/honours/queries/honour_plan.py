@@ -235,11 +235,7 @@ def _read_stands(
     choices: Mapping[int, str],
 ) -> dict[Pair, Stand]:
     """Derive the states from votes, choices, motions and proposals; later sources win."""
-    stands = {
-        pair: Stand.LEFT_OUT if vote.passed else Stand.VOTING if vote.waits else Stand.FAILED
-        for pair, vote in ground.votes.items()
-    }
-    stands |= {pair: Stand.WITHDRAWN for pair, vote in ground.votes.items() if vote.is_replaced}
+    stands = {pair: _derive_stand(vote) for pair, vote in ground.votes.items()}
     for row in proposals:
         if row.state is GONE and stands.get((row.unit_id, row.code)) is not Stand.FAILED:
             stands[row.unit_id, row.code] = Stand.WITHDRAWN
@@ -253,6 +249,15 @@ def _read_stands(
             elif motion.state is MotionState.DRAFT and not is_stale:
                 stands[pair] = Stand.PLANNED if motion.kind is MotionKind.HONOUR else Stand.TIED
     return stands | {(x.unit_id, x.code): Stand.PROPOSED for x in proposals if x.state is not GONE}
+
+
+def _derive_stand(vote: Vote) -> Stand:
+    """Return the state that a vote alone gives, before choices, motions and proposals."""
+    if vote.is_replaced:
+        return Stand.WITHDRAWN
+    if vote.passed:
+        return Stand.LEFT_OUT
+    return Stand.VOTING if vote.waits else Stand.FAILED
 
 
 def _map_decided(

@@ -126,7 +126,11 @@ def sign_or_decline(
         raise LeaderSigns
     if len(text_hash) < len("12345678") or not agreement.text_hash.startswith(text_hash):
         raise AgreementReplaced
-    words = (many_lines(text) if text.strip() else "") if signed else checked_reason(text)
+    words = ""
+    if not signed:
+        words = checked_reason(text)
+    elif text.strip():
+        words = many_lines(text)
     _keep(session, me, agreement, unit_id, now, signed=signed, text=words)
 
 

@@ -335,7 +335,8 @@ def _list_mentions(
                 mentions[-1] = _Mention(last.cut, both, code or last.code)
             continue
         joints = [joint.start() for joint in _JOINT.finditer(text, begin, name.start)]
-        cut = joints[-1] if joints else name.start if last else 0
+        cut_without_joint = name.start if last else 0
+        cut = joints[-1] if joints else cut_without_joint
         if last and not (code or last.code or joints) and _narrows(text, last.name, name):
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue

@@ -186,9 +186,10 @@ def _plain(number: str) -> str:
 def _names(parts: list[str]) -> Iterator[str]:
     """Yield the issuer's name from each part, without titles ("Quyết định …") and filler words."""
     for part in parts:
-        titled = fold_text(part).startswith(_TITLES)
-        of_whom = _OF_WHOM.match(part) if titled else None
-        name = of_whom["who"] if of_whom else "" if titled else part
+        name = part
+        if fold_text(part).startswith(_TITLES):
+            of_whom = _OF_WHOM.match(part)
+            name = of_whom["who"] if of_whom else ""
         bare = _TRAILING.sub("", _LEADING.sub("", name.strip())).strip(f" {_DASH}")
         if any(letter.isalpha() for letter in bare):
             yield bare
@@ -203,7 +204,8 @@ def decision_key(number: str, on: date | None) -> str:
     # Old fonts have left eths (ð) in many a file where a đ was meant.
     folded = fold_text(number).replace(" ", "").replace("ð", "d")
     bare = re.sub(f"[{_DASH}]", "-", folded).lstrip("0")
-    return f"{bare[:NUMBER_LIMIT]}@{on.year if on else ''}" if bare else ""
+    year = on.year if on else ""
+    return f"{bare[:NUMBER_LIMIT]}@{year}" if bare else ""
 
 
 # -- a link -----------------------------------------------------------------------------------

@@ -191,7 +191,11 @@ def _index_unique(pairs: list[tuple[Hashable, T]]) -> dict[Hashable, T]:
 
 def _list_leaves(table: CriteriaTable) -> Iterator[_Leaf]:
     for part in table.parts:
-        area = "bonus" if part is table.bonus else "deductions" if part is table.deductions else ""
+        area = ""
+        if part is table.bonus:
+            area = "bonus"
+        elif part is table.deductions:
+            area = "deductions"
         yield from _walk(part, area, ())
 
 

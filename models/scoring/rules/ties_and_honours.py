@@ -110,7 +110,7 @@ _VALUES: Mapping[str, Callable[[TieBreaker, Candidate], Fraction | None]] = {
 
 
 def _name(step: TieBreaker) -> str:
-    about = step.section if step.by == "section" else step.layer if step.by == "layer_mean" else ""
+    about = {"section": step.section, "layer_mean": step.layer}.get(step.by)
     return f"{step.by}:{about}" if about else step.by
 
 

@@ -174,6 +174,11 @@ def render_list(
     if waiting := find_evidence_lacking_decision(view, state, pieces):
         label = t("Add the decision's number and date")
         links.append(button(label, "evidence.describe", waiting.evidence_id))
+    route = current_page.route
+    take_args: tuple[object, ...] = item_args
+    if other:
+        route = pack("evidence.show", *item_args, current_page.number, other)
+        take_args = (*item_args, 0, 0, "", other)
     return compose(
         layout,
         (
@@ -183,14 +188,10 @@ def render_list(
             *_offer_continuing(view, state, t, has_evidence=bool(pieces)),
             make_back_row(t, "sheet.item", *item_args, label=t("◀️ Back to the item")),
         ),
-        route=pack("evidence.show", *item_args, current_page.number, other)
-        if other
-        else current_page.route,
+        route=route,
         topic=sheet_topic(status.sheet_id),
         asks=pack("evidence.typed", *item_args) if is_open else "",
-        takes=pack("evidence.take", *item_args, *((0, 0, "", other) if other else ()))
-        if is_open
-        else "",
+        takes=pack("evidence.take", *take_args) if is_open else "",
     )
 
 

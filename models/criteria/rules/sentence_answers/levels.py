@@ -258,14 +258,9 @@ def _match_words(names: Sequence[set[str]], words: set[str]) -> list[int]:
     shared = set.intersection(*names)
     fitting = [level for level, name in enumerate(names, 1) if common_words <= name]
     exact = [level for level in fitting if names[level - 1] - shared == common_words - shared]
-    if (
-        not common_words - shared
-    ):  # words that all levels have choose only the level that has no others
+    if not common_words - shared:
+        # Words that all levels have choose only the level that has no others.
         return exact if len(common_words - _FILLERS) > 1 else []
-    return (
-        exact
-        if len(fitting) > 1
-        else fitting
-        if common_words - _FILLERS - {"khong"} or exact
-        else []
-    )
+    if len(fitting) > 1:
+        return exact
+    return fitting if common_words - _FILLERS - {"khong"} or exact else []

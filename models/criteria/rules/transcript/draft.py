@@ -411,7 +411,9 @@ def _settle(node: Node) -> Iterator[NumberDoubt]:
         node.make_item()
         return
     doubts = [_ask_sum(node)] if differs or (node.is_guess and node.line.level) else []
-    missing = None if stated is None else ZERO if node.ceiling else stated - node.added
+    missing = None
+    if stated is not None:
+        missing = ZERO if node.ceiling else stated - node.added
     node.levels = False
     yield from list(_settle_children(node, missing)) or doubts
     node.ceiling &= node.added > (stated or ZERO)

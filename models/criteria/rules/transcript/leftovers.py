@@ -216,13 +216,8 @@ class _Audit:
                 headings = self._find_headings(row, sentence, entries)
                 is_merged = any(column in x.merged for x in self.file.rows[row.at + 1 :][:1])
                 is_merged &= role is not ColumnRole.GROUP
-                scope = (
-                    self._collect_uses(headings)
-                    if headings
-                    else AppliedNumbers()
-                    if is_merged
-                    else uses
-                )
+                row_scope = AppliedNumbers() if is_merged else uses
+                scope = self._collect_uses(headings) if headings else row_scope
                 unused = [
                     x for x in sentence.amounts if not self._is_used(x, sentence, uses, scope)
                 ]

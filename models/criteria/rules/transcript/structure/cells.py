@@ -69,7 +69,8 @@ def read_entries(
     entries: list[UnplacedLine] = []
     above: list[Unused] = []
     for row in _blank_repeated_groups(list(_share_merged_rules(rows, columns)), columns):
-        row_entries = [] if row.hidden else list(_read_row(row, PROSE if row.loose else columns))
+        row_columns = PROSE if row.loose else columns
+        row_entries = [] if row.hidden else list(_read_row(row, row_columns))
         entries += row_entries
         if not row_entries:
             (entries[-1].unused if entries else above).append(report_row(row, columns))

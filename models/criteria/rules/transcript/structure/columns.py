@@ -186,7 +186,8 @@ def _joined(above: Cells, below: Cells) -> list[str]:
         under = below[at] if at < len(below) else ""
         over = top or over
         is_direction = _DIRECTION.fullmatch(under) and _purpose(over) != OTHER
-        made.append(under if is_direction else f"{over if under else top} {under}".strip())
+        upper = over if under else top
+        made.append(under if is_direction else f"{upper} {under}".strip())
     return made
 
 

@@ -215,7 +215,9 @@ class _RowJoiner:
 
     def _find_unit(self) -> str:
         unit = self.get(_find_unit_column(self.columns))
-        return f"mỗi {unit}" if _STEP.fullmatch(unit) else unit if _OCCASION.fullmatch(unit) else ""
+        if _STEP.fullmatch(unit):
+            return f"mỗi {unit}"
+        return unit if _OCCASION.fullmatch(unit) else ""
 
     def _find_remark(
         self, price: int, *, is_alone: bool
