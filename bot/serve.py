@@ -180,6 +180,11 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     notifiers = create_notifiers(config, database, system_clock)
     quota = Quota(config.zalo_bot_monthly)
     chats = ZaloChats(database, system_clock, address, notifiers, quota)
+    pusher = (
+        WebPusher(config.public_url, contact=config.choose_push_contact())
+        if config.offers_push
+        else None
+    )
     app = App(
         database,
         None,
@@ -190,9 +195,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         address=address,
         notifiers=chats.notifiers,
         zalo=chats,
-        pusher=WebPusher(config.public_url, contact=config.choose_push_contact())
-        if config.offers_push
-        else None,
+        pusher=pusher,
     )
     door = Doorway(database, system_clock, address, app.accept, quota)
     telegram = _make_telegram(config, app.traffic.calls["telegram"])

@@ -100,18 +100,21 @@ def _convert_field(
     answer = getattr(draft, field.name)
     question = to_plain_text(t(field.question, limit=field.limit), SAID)
     label = to_plain_text(t(field.label), SAID).removeprefix(PENCIL) if field.label else ""
+    offers = (
+        ()
+        if answer and not asked
+        else tuple(
+            (text, to_plain_text(words))
+            for words, text in list_suggested_answers(field, draft, today, t, format_as_typed)
+        )
+    )
     return screen.InputField(
         field.name,
         label or question,
         question if label and kind in ("line", "lines") else "",
         kind=kind,
         value=format_as_typed(answer),
-        offers=()
-        if answer and not asked
-        else tuple(
-            (text, to_plain_text(words))
-            for words, text in list_suggested_answers(field, draft, today, t, format_as_typed)
-        ),
+        offers=offers,
         needed=field.needed,
         asked=asked,
     )

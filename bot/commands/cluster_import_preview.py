@@ -26,11 +26,12 @@ def people_lines(changes: PeopleChanges, t: Translator) -> Iterator[str]:
         yield t("comes back: %(who)s", who=format_seat(entry, t)).unescape()
     for entry, held in changes.moves:
         to = {"who": format_seat(held, t), "unit": entry.unit or t("no unit"), "role": entry.role}
-        yield (
+        move = (
             t("moves: %(who)s → %(unit)s, %(role)s", **to)
             if entry.unit == held.unit
             else t("moves: %(who)s → %(unit)s, %(role)s; needs a new invitation", **to)
-        ).unescape()
+        )
+        yield move.unescape()
     last = changes.since - DAY
     for held in changes.ends:
         yield t(

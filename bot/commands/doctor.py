@@ -136,15 +136,14 @@ def _keys(config: Config) -> Finding:
     if config.sqlite_path:
         kept.append(config.sqlite_path.resolve().parent)
     apart = not any(keys.is_relative_to(folder) or folder.is_relative_to(keys) for folder in kept)
+    if apart:
+        where = t("%(folder)s is apart from what is backed up", folder=config.keys_dir)
+    else:
+        where = t("%(folder)s lies with the database or the files", folder=config.keys_dir)
     return Finding(
         t("keys"),
         apart,
-        t(
-            "%(folder)s is apart from what is backed up"
-            if apart
-            else "%(folder)s lies with the database or the files",
-            folder=config.keys_dir,
-        ),
+        where,
         t("set KEYS_DIR to a folder of its own that no backup copies"),
     )
 

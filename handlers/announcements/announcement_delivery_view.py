@@ -96,18 +96,22 @@ def _make_keep_button(announcement: Announced, t: Translator) -> Button:
 def ask_correction(announcement: Announced, text: str, t: Translator) -> Screen:
     """Ask for the corrected text; once it is typed (`text`), show it for confirmation."""
     announcement_id = announcement.announcement_id
-    layout = Layout(
-        t("Correct the announcement"),
-        body=quote(text or announcement.said) if text or announcement.said else "",
-        question=t("Is this the right text?")
-        if text
-        else t("Please type the whole text as it should read."),
-        footnote=join_lines(
+    question = (
+        t("Is this the right text?") if text else t("Please type the whole text as it should read.")
+    )
+    footnote = (
+        join_lines(
             t("The messages that the units have already received are changed to it."),
             t("To change the text, type it again."),
         )
         if text
-        else t("Nothing is changed before it is confirmed on the next screen."),
+        else t("Nothing is changed before it is confirmed on the next screen.")
+    )
+    layout = Layout(
+        t("Correct the announcement"),
+        body=quote(text or announcement.said) if text or announcement.said else "",
+        question=question,
+        footnote=footnote,
         placeholder=t("Text of the announcement"),
     )
     again = t("Correct, and ask all to confirm again")

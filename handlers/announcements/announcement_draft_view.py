@@ -111,12 +111,15 @@ def render_preview(
 ) -> Screen:
     """Show the exact message, who gets it and when, with the button that sends it."""
     cluster_id = draft.cluster_id
+    footnote = (
+        t("Type on to add to it or replace it; a file can be sent, too.")
+        if draft.said
+        else t("To add a text, type it.")
+    )
     layout = replace(
         lay_out_announcement(replace(like, said=draft.said), t, *_list_audience(audience, t)),
         status=Status(t("Not sent yet"), "waiting"),
-        footnote=t("Type on to add to it or replace it; a file can be sent, too.")
-        if draft.said
-        else t("To add a text, type it."),
+        footnote=footnote,
     )
     choose = button(t("Choose the units"), "announce.units", cluster_id, 0, role="link")
     rows = make_rows(

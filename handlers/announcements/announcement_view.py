@@ -107,6 +107,9 @@ def lay_out_announcement(announcement: Announced, t: Translator, *entries: Entry
             section=t("Announcements"),
         )
     corrected_at = announcement.corrected_at
+    status = (
+        Status(t("Corrected at %(when)s", when=t.moment(corrected_at))) if corrected_at else None
+    )
     return Layout(
         t("Announcement · %(cluster)s", cluster=announcement.cluster_name),
         context=t(
@@ -115,9 +118,7 @@ def lay_out_announcement(announcement: Announced, t: Translator, *entries: Entry
             who=address_as_comrade(announcement.by, t),
             when=t.moment(announcement.at),
         ),
-        status=Status(t("Corrected at %(when)s", when=t.moment(corrected_at)))
-        if corrected_at
-        else None,
+        status=status,
         body=announcement.said,
         entries=collect(
             bool(announcement.file_name) and fact(t("Attached"), announcement.file_name), *entries

@@ -116,14 +116,17 @@ def ask_verdict_reason(
     consultation: ConsultationState, comment: CommentState, verdict: CommentVerdict, t: Translator
 ) -> Screen:
     """Ask why a comment is declined, or accepted only in part."""
+    question = (
+        t("Please type what is taken over, and why not the rest.")
+        if verdict is CommentVerdict.PARTLY
+        else t("Please type why it is not taken over.")
+    )
     layout = replace(
         lay_out_part(
             consultation, comment.draft, name_commented_article(comment, consultation, t), t
         ),
         body=join_lines(f"{comment.name}:", quote(to_plain_text(comment.said, EXCERPT_LENGTH))),
-        question=t("Please type what is taken over, and why not the rest.")
-        if verdict is CommentVerdict.PARTLY
-        else t("Please type why it is not taken over."),
+        question=question,
         placeholder=t("Reason"),
     )
     args = (comment.comment_id, verdict.value)

@@ -110,13 +110,16 @@ def render_draft(
     asks = consultation.takes(now) and not reader.runs
     before = consultation.drafts[1].articles if len(consultation.drafts) > 1 else ()
     removed = [name_article(article, t) for article in before if not draft.article(article.key)]
+    question = (
+        t("Press an article to read it, or type a comment: “Điều 5: …”.")
+        if asks and pager.rows
+        else ""
+    )
     layout = replace(
         add_progress(lay_out_heading(consultation, draft.number, t), consultation, now, t),
         body=join_lines(*(describe_own_response(consultation, unit, t) for unit in reader.units)),
         entries=tuple(_make_article_entry(consultation, article, t) for article in pager.rows),
-        question=t("Press an article to read it, or type a comment: “Điều 5: …”.")
-        if asks and pager.rows
-        else "",
+        question=question,
         footnote=join_lines(
             removed and t("No longer in it: %(articles)s", articles=t.joined(removed)),
             draft.file_name and t("The whole as a file: %(name)s", name=draft.file_name),
@@ -124,13 +127,14 @@ def render_draft(
         placeholder=t("The unit's comment") if asks else "",
     )
     comments = t("All comments (%(count)s)", count=len(consultation.comments))
+    actions = (
+        _list_head_actions(consultation, now, t)
+        if reader.runs
+        else _list_draft_actions(consultation, reader, now, t)
+    )
     rows = make_rows(
         *pager.turning,
-        *(
-            _list_head_actions(consultation, now, t)
-            if reader.runs
-            else _list_draft_actions(consultation, reader, now, t)
-        ),
+        *actions,
         (
             button(comments, "consult.comments", consultation_id, role="link"),
             button(t("Papers of the draft"), "consult.papers", consultation_id, role="link"),
@@ -259,20 +263,24 @@ def render_article(
     is_current = draft == consultation.draft
     takes = consultation.takes(now) and not reader.runs and is_current
     before = find_earlier_article(consultation, article) if article and is_current else None
-    layout = replace(
-        lay_out_part(consultation, draft.number, name_article(article, t), t),
-        body=join_lines(*pager.rows),
-        entries=list_warnings(
-            []
-            if is_current
-            else [t("This article is not in draft %(number)s.", number=consultation.draft.number)]
-        ),
-        footnote=t(
+    warnings = (
+        []
+        if is_current
+        else [t("This article is not in draft %(number)s.", number=consultation.draft.number)]
+    )
+    legend = (
+        t(
             "Struck out: left out since draft %(number)s; underlined: new.",
             number=consultation.drafts[1].number,
         )
         if before and article and before.text != article.text
-        else "",
+        else ""
+    )
+    layout = replace(
+        lay_out_part(consultation, draft.number, name_article(article, t), t),
+        body=join_lines(*pager.rows),
+        entries=list_warnings(warnings),
+        footnote=legend,
         question=_format_question(article, t) if takes else "",
         placeholder=t("The unit's comment") if takes else "",
     )

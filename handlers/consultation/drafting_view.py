@@ -98,11 +98,14 @@ def render_unsent_draft(
         )
         for article in pager.rows
     ]
+    question = (
+        t("Press an article to change it, or type what is to be added.")
+        if draft.articles
+        else t("Please paste the text, or send it as a Word file.")
+    )
     layout = replace(
         _lay_out_text(consultation, draft, articles, t),
-        question=t("Press an article to change it, or type what is to be added.")
-        if draft.articles
-        else t("Please paste the text, or send it as a Word file."),
+        question=question,
         details=Details(
             t("How the text is divided"),
             t(

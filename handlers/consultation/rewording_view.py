@@ -63,6 +63,7 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
     row = rewording.row
     wording = to_plain_text(rewording.wording, LONG_NAME)
     can_confirm = 0 < len(rewording.wording) <= LONG_NAME
+    footnote = t("Points and scoring rule stay. For other words, type them.") if can_confirm else ""
     layout = Layout(
         t("Change the wording of %(code)s", code=row.code),
         context=name_document(state.kind, state.year, t),
@@ -71,9 +72,7 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
             wording and join_lines(bold(t("It will read")), quote(wording)),
             not table.is_draft and t("The adopted table stays as it is; this begins a new draft."),
         ),
-        footnote=t("Points and scoring rule stay. For other words, type them.")
-        if can_confirm
-        else "",
+        footnote=footnote,
         question="" if can_confirm else _ask_wording(too_long=bool(wording), t=t),
     )
     actions = [_make_confirm_button(rewording, t)] if can_confirm else _offer_comments(rewording, t)

@@ -75,12 +75,15 @@ class OutlineGrid(Grid):
         table = self.table
         is_draft = table.state == SetState.DRAFT
         differences = table.differences[:DIFFERENCES_SHOWN]
+        draft_note = (
+            t("Unsent draft")
+            if is_draft
+            else t("A change makes a new draft. This version stays as it is.")
+        )
         return Summary(
             title=t("Criteria table %(year)s", year=table.data["year"]),
             status=Status(t("Version %(number)s", number=table.version)),
-            context=t("Unsent draft")
-            if is_draft
-            else t("A change makes a new draft. This version stays as it is."),
+            context=draft_note,
             figure=Figure(t.points(table.total), t("points")),
             links=(
                 button(t("Other actions"), "outline.show", table.set_id),

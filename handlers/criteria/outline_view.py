@@ -119,11 +119,14 @@ def render_outline(table: Editable, page: int, t: Translator) -> Screen:
         if (line := table.lines[index]).area and not line.depth and paging.last > 1
     ]
     version = lay_out_version(table, t)
+    page_number = (
+        t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
+        if paging.last
+        else ""
+    )
     layout = replace(
         version,
-        due=t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
-        if paging.last
-        else "",
+        due=page_number,
         body=join_lines(
             version.body,
             *(describe_sum_mismatch(difference, t) for difference in table.differences[:1]),
@@ -353,12 +356,15 @@ def render_edit_menu(table: Editable, index: int, name: str, t: Translator) -> S
         if edit in possible:
             route = "outline.ask" if needs_typed_value(at.line, edit) else "outline.edit"
             choices.append(Entry(t(words), to=pack(route, *key, edit)))
+    inner_rows_note = (
+        t("This also concerns the rows inside it (%(count)s).", count=inside)
+        if name == "role" and inside
+        else ""
+    )
     layout = Layout(
         t(_MENU_NAMES[name]),
         context=join_lines(to_plain_text(_name_row(at.line), ROW_SHOWN), describe_row_kind(at, t)),
-        body=t("This also concerns the rows inside it (%(count)s).", count=inside)
-        if name == "role" and inside
-        else "",
+        body=inner_rows_note,
         entries=tuple(choices),
     )
     back = back_button(t, "outline.row", *key)

@@ -158,11 +158,12 @@ def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: Pape
     act.finish_paper(
         turn.session, turn.me, cluster_id, year, name, upload.sha256, upload.name, turn.now
     )
-    return show_editable_papers(turn, cluster_id, year).with_notice(
+    notice = (
         t("✅ The file is in the draft of the correction.")
         if dossier.sent_on
         else t("✅ The finished file is in the dossier.")
     )
+    return show_editable_papers(turn, cluster_id, year).with_notice(notice)
 
 
 @on.show("dossier.finished", needs="file")

@@ -114,11 +114,14 @@ def render_form(
         )
         for detail in shown
     )
+    suggestions_note = (
+        t("Some are filled in as suggestions: please check them.")
+        if any(suggested.values())
+        else ""
+    )
     layout = Layout(
         t("Details for the papers"),
-        body=t("Some are filled in as suggestions: please check them.")
-        if any(suggested.values())
-        else "",
+        body=suggestions_note,
         footnote=t("What is left empty stays dotted, to be written in by hand."),
     )
     return compose(

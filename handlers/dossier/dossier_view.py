@@ -542,11 +542,12 @@ def ask_receipt(dossier: DossierState, t: Translator) -> Screen:
     """Ask for the number and the day of the receipt."""
     key = (dossier.cluster_id, dossier.year)
     sent_on = dossier.sent_on
+    sending = (
+        describe_sending(sent_on, dossier.receipt_no, dossier.received_on, t) if sent_on else ""
+    )
     layout = Layout(
         name_dossier(dossier.year, t),
-        body=describe_sending(sent_on, dossier.receipt_no, dossier.received_on, t)
-        if sent_on
-        else "",
+        body=sending,
         question=t("Please type number and day of the receipt."),
         footnote=t("For example: 125/BN-SNV, 22/12/2026"),
     )

@@ -69,6 +69,11 @@ def render_handover(
     may_tick = handover.gives and not handover.done
     # Like its minutes and its letter, a finished list omits what the cluster never had.
     lines = [line for line in handover.lines if line.is_stated or not handover.done]
+    footnote = (
+        t("What is unfinished of the year passes to the new head with the handover.")
+        if may_tick
+        else ""
+    )
     layout = Layout(
         _name_handover(handover.year, t),
         context=handover.cluster_name,
@@ -81,9 +86,7 @@ def render_handover(
             _offer_tick(handover, number, line, t) if may_tick else _describe_line(number, line, t)
             for number, line in enumerate(lines, 1)
         ),
-        footnote=t("What is unfinished of the year passes to the new head with the handover.")
-        if may_tick
-        else "",
+        footnote=footnote,
     )
     main = _find_main_button(handover, t) or onward
     record, home = list_record_and_home_buttons(handover, t)
@@ -132,13 +135,19 @@ def _offer_tick(state: HandoverState, number: int, line: HandoverLine, t: Transl
 
 def _describe_confirmations(state: HandoverState, t: Translator) -> Markup:
     given_at, taken_at = state.outgoing_at, state.incoming_at
-    return join_lines(
+    handed_over = (
         t("Handed over: %(unit)s, %(when)s", unit=state.outgoing, when=t.moment(given_at))
         if given_at
-        else t("%(unit)s has not confirmed yet.", unit=state.outgoing),
+        else t("%(unit)s has not confirmed yet.", unit=state.outgoing)
+    )
+    taken_over = (
         t("Taken over: %(unit)s, %(when)s", unit=state.incoming, when=t.moment(taken_at))
         if taken_at
-        else given_at and t("%(unit)s has not confirmed yet.", unit=state.incoming),
+        else given_at and t("%(unit)s has not confirmed yet.", unit=state.incoming)
+    )
+    return join_lines(
+        handed_over,
+        taken_over,
         state.stands_in
         and t(
             "Nobody of %(unit)s has joined. What it has signed on paper can be noted here.",
@@ -303,11 +312,14 @@ def ask_successor(
 ) -> Screen:
     """Ask which unit heads the next year, as no election has been recorded."""
     current_page = page_menu([*outlook.units.items()], page, "handover.show", cluster_id, year)
+    explanation = (
+        t("The election chose nobody. Hold it again, or choose the unit that was assigned.")
+        if after_vote
+        else t("No election is recorded. Choose the unit that was agreed on or assigned.")
+    )
     layout = Layout(
         _name_handover(year, t),
-        body=t("The election chose nobody. Hold it again, or choose the unit that was assigned.")
-        if after_vote
-        else t("No election is recorded. Choose the unit that was agreed on or assigned."),
+        body=explanation,
         context=t("Which unit is the head in %(year)s?", year=year + 1),
         entries=tuple(
             Entry(name, to=pack("handover.successor", cluster_id, year, unit_id))

@@ -107,15 +107,18 @@ def render_help(
     """Explain how to use the bot, for this person's role and for a chat or the page."""
     # On the page they are folded away, which keeps the guides in sight on a phone.
     other_commands = explain_other_commands(seat, t)
+    how_to_return = (
+        t("To go back to the start, choose “Home page” in the menu ☰.")
+        if by_page
+        else t("Send /start to see the current screen again.")
+    )
     tips = join_paragraphs(
         by_page and other_commands,
         t(
             "Every answer is saved straight away. You can stop at any time and continue later, on "
             "any device."
         ),
-        t("To go back to the start, choose “Home page” in the menu ☰.")
-        if by_page
-        else t("Send /start to see the current screen again."),
+        how_to_return,
         t("You can write decimals with a point or a comma: 92.5 or 92,5."),
         t(
             "In a part's list you can type several answers at once, one per line: the item's "
@@ -128,14 +131,17 @@ def render_help(
             "sends reminders and invitations."
         ),
     )
+    how_to_ask = (
+        t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
+        if seat is not None
+        else t("Press a button, or type the answer when a question is asked.")
+    )
     layout = Layout(
         t("Help"),
         body=join_paragraphs(
             explain_main_jobs(seat, t),
             not by_page and other_commands,
-            t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
-            if seat is not None
-            else t("Press a button, or type the answer when a question is asked."),
+            how_to_ask,
         ),
         details=Details(t("More tips"), tips),
         footnote="" if by_page else link_guides(seat, page, t),

@@ -32,6 +32,11 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
         route = pack("trial.ask", cluster_id)
         return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
 
+    who_confirms = (
+        t("The deputy head confirms, or else every unit that has joined.")
+        if trial.consenting_units
+        else None
+    )
     correction = Correction(
         access.seat_in(turn.me, cluster_id).cluster_name,
         t("Start again after a trial"),
@@ -44,9 +49,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
                 meetings=trial.meetings,
             ),
             t("The sent dossier is archived too.") if trial.is_dossier_sent else None,
-            t("The deputy head confirms, or else every unit that has joined.")
-            if trial.consenting_units
-            else None,
+            who_confirms,
             t("The units are told, and the record notes it."),
         ),
         stays=t("Units, people, criteria table and dates are kept. Nobody needs a new invitation."),

@@ -273,6 +273,11 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
     ]
     if planned or not proposed:
         choices.append(offer(t("Not proposed"), NO_HONOUR))
+    question = (
+        t("Which further honour is the unit proposed for?")
+        if proposed and not is_unnamed
+        else t("Which honour is the unit proposed for?")
+    )
     layout = Layout(
         row.name,
         context=t("rank %(rank)s", rank=row.rank) if row.rank else t("not ranked"),
@@ -285,9 +290,7 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
             )
             for unit_honour in proposed
         ),
-        question=t("Which further honour is the unit proposed for?")
-        if proposed and not is_unnamed
-        else t("Which honour is the unit proposed for?"),
+        question=question,
         footnote=t("For another honour, type its name."),
         placeholder=t("Name of another honour"),
     )

@@ -39,11 +39,12 @@ def serve_question_to_unit(facts: Facts, place: TypingPlace, sentence: Sentence)
     for question in sorted(questions, key=lambda x: x.at)[-_REPLIES_SHOWN:]:
         matter = f"“{to_plain_text(question.said)}”"
         reply = to_plain_text(question.answer, _REPLY_LENGTH)
-        lines.append(
+        line = (
             t("%(matter)s has no answer yet.", matter=matter)
             if question.waits
             else t("%(matter)s has been answered: %(reply)s", matter=matter, reply=reply)
         )
+        lines.append(line)
     return place.redraw().with_notice(join_lines(*lines)) if lines else None
 
 

@@ -322,11 +322,12 @@ def _list_unused(
     if not names_something or target.to.startswith("ask.rule"):
         return ()
     if target.to.startswith("ask.answer"):  # an answer names what it is about
-        return tuple(
+        unused_units = (
             sentence.list_typed(UNIT)[len(facts.named_units) :][:3]
             if facts.named_units and not facts.votes
             else ()
         )
+        return tuple(unused_units)
     takes = {
         UNIT: {"named_unit", "named_sheet", *_NAMED_ROWS},
         ITEM: {"named_item", *_NAMED_DISPUTES},

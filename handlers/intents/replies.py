@@ -215,12 +215,12 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
     if lack in RIGHTS:
         cluster_id = Facts(turn).cluster
         head = cluster_id and name_head_unit(turn.session, cluster_id, turn.today)
-        return join_lines(
+        whose_task = (
             t("“%(what)s” is now for the head of the new term.", what=what)
             if turn.me.seat and turn.me.seat.finishes
-            else t("“%(what)s” is for those who run the cluster.", what=what),
-            head and t("Please turn to %(unit)s.", unit=head),
+            else t("“%(what)s” is for those who run the cluster.", what=what)
         )
+        return join_lines(whose_task, head and t("Please turn to %(unit)s.", unit=head))
     if lack in FEATURES:
         return t("“%(what)s” is not switched on in this cluster.", what=what)
     if lack == "ahead" and Facts(turn).coming:

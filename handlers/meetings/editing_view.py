@@ -175,11 +175,12 @@ def _list_changes(state: MeetingState, changes: Changes, t: Translator) -> tuple
         label = t(MEETING.field(part).label)
         new = format_meeting_field(changes[part], t)
         old = t("Previously: %(when)s", when=format_meeting_field(getattr(state, part), t))
-        entries.append(
+        entry = (
             Entry(label, note=new)
             if part is MeetingField.PROGRAMME
             else Entry(label, new, note=old)
         )
+        entries.append(entry)
     return tuple(entries)
 
 
@@ -308,16 +309,19 @@ def render_unit_picker(
     """List the units to invite. Once the meeting is called, units can only be added."""
     meeting_id = state.meeting_id
     current = select_page(members, page, UNITS_PER_PAGE, "meeting.units", meeting_id)
-    layout = Layout(
-        t("Invited units"),
-        context=state.title,
-        figure=count_units(len(chosen), len(members), t("units are invited")),
-        body=""
+    called_note = (
+        ""
         if state.is_draft
         else t(
             "The meeting has been called: a unit that is added now gets its invitation at once; "
             "units that were invited stay so."
-        ),
+        )
+    )
+    layout = Layout(
+        t("Invited units"),
+        context=state.title,
+        figure=count_units(len(chosen), len(members), t("units are invited")),
+        body=called_note,
         entries=tuple(
             _make_unit_entry(state, unit, current.number, t, invited=unit.unit_id in chosen)
             for unit in current.rows

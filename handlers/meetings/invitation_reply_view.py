@@ -64,14 +64,17 @@ def render_meeting(
         takes = pack("invited.proof", *args) if own.reply is Reply.SUBSTITUTE else ""
         if is_leader:
             answers = _add_leader_buttons(answers, state, own, t)
+    back = (
+        back_button(t, "meeting.show", meeting_id)
+        if office
+        else back_button(t, "meeting.list", state.cluster_id)
+    )
     rows = make_rows(
         *answers,
         *(() if state.is_cancelled else make_paper_rows(state, t)),
         not state.is_cancelled and _make_roll_button(state, now, t),
         (
-            back_button(t, "meeting.show", meeting_id)
-            if office
-            else back_button(t, "meeting.list", state.cluster_id),
+            back,
             home_button(t),
         ),
     )
@@ -292,10 +295,13 @@ def confirm_invitation_answer(
 ) -> Screen:
     """Show the answer for confirmation. An authorisation may be uploaded to this screen."""
     args = _list_invitation_args(state, own)
-    entries = collect(
+    excuse_or_substitute = (
         fact(t("Asks to be excused because"), draft.why)
         if draft.why
-        else _make_substitute_entry(draft, t),
+        else _make_substitute_entry(draft, t)
+    )
+    entries = collect(
+        excuse_or_substitute,
         bool(draft.file) and fact(t("Authorisation"), draft.file),
         *_warn_of_replacement(own, t, draft.name),
     )
@@ -324,11 +330,14 @@ def make_calendar_file(
     state: MeetingState, bot_name: str, stamped_at: datetime, t: Translator
 ) -> File:
     """Make the meeting's .ics file; importing a later one replaces the earlier event."""
+    title = (
+        t("CANCELLED: %(title)s", title=state.title).unescape()
+        if state.is_cancelled
+        else state.title
+    )
     event = CalendarEvent(
         uid=f"meeting-{state.meeting_id}@{bot_name}",
-        title=t("CANCELLED: %(title)s", title=state.title).unescape()
-        if state.is_cancelled
-        else state.title,
+        title=title,
         starts_at=state.starts_at,
         ends_at=state.ends_at,
         where=state.place,

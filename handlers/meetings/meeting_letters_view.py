@@ -324,12 +324,15 @@ def render_invitation(state: MeetingState, own: InvitedUnit, t: Translator) -> S
 
 def render_reminder(state: MeetingState, own: InvitedUnit, t: Translator) -> Screen:
     """Render the letter that reminds a unit to answer."""
+    request = (
+        t("The unit answered for another time; please answer again for the present one.")
+        if own.reply
+        else t("The unit has not answered the invitation yet.")
+    )
     layout = Layout(
         state.title,
         context=t("Reminder for %(unit)s", unit=own.name),
-        body=t("The unit answered for another time; please answer again for the present one.")
-        if own.reply
-        else t("The unit has not answered the invitation yet."),
+        body=request,
         entries=(*list_time_and_place(state, t), make_deadline_entry(state, t)),
     )
     return _render_letter(state, own, layout, t)

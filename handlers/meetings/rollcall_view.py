@@ -43,11 +43,12 @@ def _describe_roll(state: Roll, t: Translator) -> Layout:
 def _describe_turnout(state: Roll, t: Translator) -> Layout:
     """Return the roll's heading with the number of units present, and whether they suffice."""
     quorum = state.quorum
+    status = (
+        Status(t("Quorum reached"), "good") if quorum.met else Status(t("No quorum yet"), "waiting")
+    )
     return replace(
         _describe_roll(state, t),
-        status=Status(t("Quorum reached"), "good")
-        if quorum.met
-        else Status(t("No quorum yet"), "waiting"),
+        status=status,
         due=t("at least %(share)s = %(needed)s", share=quorum.share, needed=quorum.needed),
         figure=Figure(str(quorum.present), t("/%(all)s units present", all=quorum.units)),
         progress=ProgressBar(quorum.present, quorum.units),

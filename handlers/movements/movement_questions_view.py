@@ -110,11 +110,14 @@ def ask_comment(movement: MovementState, unit: UnitProgress, percent: int, t: Tr
 
 def ask_end_reason(movement: MovementState, today: date, t: Translator) -> Screen:
     """Ask why the movement is ended."""
+    explanation = (
+        t("The movement has not begun; it is being withdrawn.")
+        if today < movement.starts_on
+        else t("The movement ends before its last day, %(day)s.", day=t.date(movement.ends_on))
+    )
     layout = Layout(
         movement.name,
-        body=t("The movement has not begun; it is being withdrawn.")
-        if today < movement.starts_on
-        else t("The movement ends before its last day, %(day)s.", day=t.date(movement.ends_on)),
+        body=explanation,
         question=t("Please type the reason. Everybody of the cluster receives it."),
         placeholder=t("Reason"),
     )

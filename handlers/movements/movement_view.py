@@ -174,19 +174,21 @@ def _list_own_progress(
     movement: MovementState, unit: UnitProgress, today: date, t: Translator
 ) -> tuple[Entry, ...]:
     if unit.registered_at is None:
-        return (
-            Entry(
-                t("The unit has not registered yet.")
-                if movement.runs(today)
-                else t("The unit took no part.")
-            ),
+        absence = (
+            t("The unit has not registered yet.")
+            if movement.runs(today)
+            else t("The unit took no part.")
         )
+        return (Entry(absence),)
     due_on = unit.next_report(movement.report_on, today) if movement.takes_reports(today) else None
-    return collect(
-        fact(t("Sets out to do"), to_plain_text(unit.pledge, EXCERPT_LENGTH)),
+    last_report = (
         _make_report_entry(unit.last, t, EXCERPT_LENGTH)
         if unit.last
-        else Entry(t("No report yet.")),
+        else Entry(t("No report yet."))
+    )
+    return collect(
+        fact(t("Sets out to do"), to_plain_text(unit.pledge, EXCERPT_LENGTH)),
+        last_report,
         due_on is not None and Entry(t("Next report: by %(day)s", day=t.day(due_on, today))),
     )
 

@@ -51,6 +51,11 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         "who": name_actor(name_person(session, request.asked_by), t),
         "when": t.moment(request.at),
     }
+    origin = (
+        t("The code was created by %(who)s and used at %(when)s.", **asker)
+        if request.kind is ConsentKind.TAKE
+        else t("Requested by %(who)s at %(when)s.", **asker)
+    )
     return join_lines(
         _describe_effect(session, request, day, t),
         _unseats_voter(session, request)
@@ -64,9 +69,7 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
             "⚠️ This person also represents %(units)s.",
             units=t.joined([_name_unit(session, unit_id, day) for unit_id in sorted(other_units)]),
         ),
-        t("The code was created by %(who)s and used at %(when)s.", **asker)
-        if request.kind is ConsentKind.TAKE
-        else t("Requested by %(who)s at %(when)s.", **asker),
+        origin,
         backing and t("%(units)s has confirmed it.", units=t.joined(backing)),
         request.endorsed_by
         and request.state is ConsentState.WAITING

@@ -30,6 +30,14 @@ def ask_if_same_person(
     may_replace: bool = True,
 ) -> Screen:
     """Ask whether a typed name corrects this person's or names a successor."""
+    replacement_note = (
+        t(
+            "If someone else takes over, %(who)s will lose access to the unit.",
+            who=address_as_comrade(representative.name, t),
+        )
+        if may_replace
+        else t("Only the head in office can give the seat to somebody else.")
+    )
     correction = Correction(
         t("Correct the name"),
         f"{representative.name} → {name}",
@@ -37,12 +45,7 @@ def ask_if_same_person(
             t("The corrected name will appear in all lists and new documents."),
             dossier_note,
         ),
-        stays=t(
-            "If someone else takes over, %(who)s will lose access to the unit.",
-            who=address_as_comrade(representative.name, t),
-        )
-        if may_replace
-        else t("Only the head in office can give the seat to somebody else."),
+        stays=replacement_note,
         question=t("Is this the same person?"),
     )
     other = button(t("No, somebody else takes over"), "moving.replace", representative.mandate_id)
@@ -88,6 +91,14 @@ def confirm_seat_handover(
     else:
         warning = t("⚠️ A vote is open, which the successor cannot cast. It should be cast first.")
 
+    consequence = (
+        t("You represent the unit until that code is used. The unit and the head are then told.")
+        if is_own
+        else t(
+            "%(who)s will lose access to this unit. Their past work is kept.",
+            who=address_as_comrade(representative.name, t),
+        )
+    )
     body = join_paragraphs(
         t(
             "%(who)s becomes %(role)s of %(place)s and gets a code to pass on.",
@@ -95,12 +106,7 @@ def confirm_seat_handover(
             role=role_name(representative.role, t),
             place=place,
         ),
-        t("You represent the unit until that code is used. The unit and the head are then told.")
-        if is_own
-        else t(
-            "%(who)s will lose access to this unit. Their past work is kept.",
-            who=address_as_comrade(representative.name, t),
-        ),
+        consequence,
         is_voting and warning,
     )
     layout = Layout(
@@ -142,6 +148,11 @@ def ask_new_unit(
 
 def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:
     """Ask before moving the person to another unit."""
+    footnote = (
+        t("No new code is needed.")
+        if representative.joined
+        else t("Any unused codes will stop working; please create a new one afterwards.")
+    )
     layout = Layout(
         t("Move %(who)s to another unit?", who=address_as_comrade(representative.name, t)),
         body=t(
@@ -150,9 +161,7 @@ def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Tran
             new=unit.name,
             old=before,
         ),
-        footnote=t("No new code is needed.")
-        if representative.joined
-        else t("Any unused codes will stop working; please create a new one afterwards."),
+        footnote=footnote,
     )
     args = (representative.mandate_id, unit.unit_id)
     rows = (

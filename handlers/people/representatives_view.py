@@ -135,6 +135,14 @@ def confirm_invite_all(cluster_id: int, units: Sequence[Unrepresented], t: Trans
     """Ask before inviting all units at once: list who gets a code and who has one already."""
     uninvited = [entry for entry in units if not entry.invited]
     waiting = [entry.unit.short_name for entry in units if entry.invited]
+    footnote = (
+        t(
+            "These units already have a code, which is still valid: %(units)s.",
+            units=t.joined(waiting),
+        )
+        if waiting
+        else ""
+    )
     layout = Layout(
         t("Invite the units without a representative"),
         body=join_lines(
@@ -142,12 +150,7 @@ def confirm_invite_all(cluster_id: int, units: Sequence[Unrepresented], t: Trans
             not units and t("Every unit has a representative."),
         ),
         entries=tuple(_make_invitee_entry(entry, t) for entry in uninvited),
-        footnote=t(
-            "These units already have a code, which is still valid: %(units)s.",
-            units=t.joined(waiting),
-        )
-        if waiting
-        else "",
+        footnote=footnote,
     )
     label = t.n("🎟 Create %(count)s code", "🎟 Create %(count)s codes", len(uninvited))
     make = button(label, "people.all", cluster_id, len(uninvited), style="primary")
@@ -202,12 +205,11 @@ def render_unit(
     declined: Collection[int] = (),
 ) -> Screen:
     """List a unit's people, and offer to change it. `declined`: seats whose joining was refused."""
+    refused = Status(t("Joining was declined"), "bad")
     entries = tuple(
         Entry(
             speaker.name,
-            status=Status(t("Joining was declined"), "bad")
-            if speaker.mandate_id in declined
-            else _describe_reach(speaker, t),
+            status=refused if speaker.mandate_id in declined else _describe_reach(speaker, t),
             note=_describe_role(speaker, t),
             to=pack("people.person", speaker.mandate_id),
         )
@@ -302,6 +304,9 @@ def render_person(
     `until`: when the last of their unused codes expires. `needs_consent`: whoever uses a code
     must be confirmed first. Only a reader who `is_head` renames and moves people.
     """
+    footnote = (
+        t("A new code passes this seat on to whoever uses it.") if representative.joined else ""
+    )
     layout = Layout(
         representative.name,
         context=_describe_role(representative, t),
@@ -318,9 +323,7 @@ def render_person(
                 "the person. Until then, the unit's representatives do not change."
             ),
         ),
-        footnote=t("A new code passes this seat on to whoever uses it.")
-        if representative.joined
-        else "",
+        footnote=footnote,
         section=t("Units and people"),
     )
     label = t("Invite again") if representative.joined else t("Create an invitation code")

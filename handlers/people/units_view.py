@@ -117,11 +117,14 @@ def ask_unit(
         offered = [unit for unit in offered if Office.HEAD not in unit.offices]
     current = page_menu(offered, page, *route, request.unit_id, 0)
     onward = ("units.takeover", cluster_id, first.unit_id) if first else route
+    prompt = (
+        t("Into which unit does %(unit)s merge?", unit=first.name)
+        if first
+        else t("Choose the unit.")
+    )
     layout = Layout(
         _name_kind(request.kind, t),
-        body=t("Into which unit does %(unit)s merge?", unit=first.name)
-        if first
-        else t("Choose the unit."),
+        body=prompt,
         entries=tuple(
             Entry(unit.short_name, to=pack(*onward, unit.unit_id)) for unit in current.rows
         ),
@@ -136,12 +139,15 @@ def ask_name(
     """Ask for the new name; in a merger, either unit may go on instead."""
     merges = request.kind is ChangeKind.MERGE
     units = request.unit_ids
+    question = (
+        t("Choose the unit that goes on. If they form a new unit, type its name.")
+        if merges
+        else t("Type the unit's full name as it is to be.")
+    )
     layout = Layout(
         _name_kind(request.kind, t),
         context=join_lines(*(members[unit_id].name for unit_id in units)),
-        question=t("Choose the unit that goes on. If they form a new unit, type its name.")
-        if merges
-        else t("Type the unit's full name as it is to be."),
+        question=question,
         footnote=t("A short name may follow a semicolon: Department of Home Affairs; Home Affairs"),
         placeholder=t("Unit name"),
     )

@@ -204,11 +204,14 @@ def ask_reservation_or_refusal(
 ) -> Screen:
     """Ask for a reservation if the unit signs, otherwise for its reason not to sign."""
     args = (agreement.agreement_id, unit.unit_id, int(signed))
+    question = (
+        t("Please type the reservation with which the unit signs.")
+        if signed
+        else t("Please type why the unit does not sign. The head and all units read it.")
+    )
     layout = replace(
         lay_out_heading(agreement.year, unit.name, t),
-        question=t("Please type the reservation with which the unit signs.")
-        if signed
-        else t("Please type why the unit does not sign. The head and all units read it."),
+        question=question,
         placeholder=t("The reservation") if signed else t("Reason"),
     )
     rows = make_rows(back_button(t, "agreement.signing", *args[:2]))
@@ -256,13 +259,12 @@ def render_signatures(agreement: AgreementState, page: int, t: Translator, *, ru
         elif may_record and not unit.signed:
             entry = replace(entry, to=pack("agreement.unit", *args), action=t("Send its page"))
         entries.append(entry)
-    layout = replace(
-        _lay_out_progress(agreement, t),
-        entries=tuple(entries),
-        footnote=t("Signed on paper? Press the unit and send the page.")
+    footnote = (
+        t("Signed on paper? Press the unit and send the page.")
         if may_record and not agreement.complete
-        else "",
+        else ""
     )
+    layout = replace(_lay_out_progress(agreement, t), entries=tuple(entries), footnote=footnote)
     rows = make_rows(
         *pager.turning,
         may_record
@@ -282,13 +284,16 @@ def ask_signed_page(agreement: AgreementState, unit_id: int, t: Translator) -> S
     """Ask for the page that a unit has signed by hand; unit 0 stands for all silent units."""
     args = (agreement.agreement_id, unit_id)
     units = [agreement.unit(unit_id)] if unit_id else _list_silent_units(agreement)
+    instruction = (
+        t("Please send a photo or scan of the page that the unit's leader has signed.")
+        if unit_id
+        else t("Please send a photo or scan of the page that all these units have signed.")
+    )
     layout = replace(
         lay_out_heading(agreement.year, agreement.cluster_name, t),
         entries=tuple(Entry(name) for name in shorten_names([unit.name for unit in units])),
         file_buttons="photo",
-        body=t("Please send a photo or scan of the page that the unit's leader has signed.")
-        if unit_id
-        else t("Please send a photo or scan of the page that all these units have signed."),
+        body=instruction,
     )
     rows = make_rows(back_button(t, "agreement.units", agreement.agreement_id))
     return compose(

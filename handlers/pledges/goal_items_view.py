@@ -46,15 +46,18 @@ def render_item_goal_links(
     """List the items that ask for a result, and suggest targets with similar names."""
     args = (state.cluster_id, state.year)
     pager = select_page(bound, page, ITEMS_PER_PAGE, "goal.items", *args)
-    layout = Layout(
-        t("Results taken over into the sheet"),
-        context=state.cluster_name,
-        body=t(
+    explanation = (
+        t(
             "An item can take over a target's result, or the number of good practices. The unit "
             "is offered it there, and decides itself."
         )
         if bound
-        else t("The criteria table of the year has no item that asks for any of them."),
+        else t("The criteria table of the year has no item that asks for any of them.")
+    )
+    layout = Layout(
+        t("Results taken over into the sheet"),
+        context=state.cluster_name,
+        body=explanation,
         entries=tuple(
             _make_item_entry(binding, goals, pack("goal.item", *args, binding.item.code), t)
             for binding in pager.rows
@@ -104,13 +107,16 @@ def ask_goal_for_criteria_item(
     """Ask which target an item is linked to; those with a similar name come first."""
     args = (state.cluster_id, state.year, linkable_item.item.code)
     pager = select_page(linkable_item.fits, page, TARGETS_PER_PAGE, "goal.item", *args)
+    prompt = (
+        t("What does this item ask for?")
+        if linkable_item.fits
+        else t("There are no targets with a number to reach yet.")
+    )
     layout = Layout(
         format_with_code(linkable_item.item, t),
         context=linkable_item.key
         and t("Bound to: %(name)s", name=name_goal(linkable_item.key, goals, t)),
-        body=t("What does this item ask for?")
-        if linkable_item.fits
-        else t("There are no targets with a number to reach yet."),
+        body=prompt,
         entries=tuple(
             Entry(
                 name_goal(key, goals, t),

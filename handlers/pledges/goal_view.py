@@ -82,19 +82,25 @@ def render_unit_goals(
     pager = select_page(unit.goals, page, GOALS_PER_PAGE, "goal.list", *args)
     told = len(unit.goals) - len(unit.untold)
     total = len(unit.goals)
+    empty_note = (
+        ""
+        if total
+        else t("There are no targets yet: neither in the agreement nor registered by the unit.")
+    )
+    footnote = (
+        t("To be told before the scoring of %(day)s.", day=t.date(goals.next_at))
+        if unit.untold and goals.next_at
+        else ""
+    )
     layout = replace(
         _lay_out_heading(goals, unit.name, t),
         figure=count_units(told, total, t("targets are told")) if total else None,
-        body=""
-        if total
-        else t("There are no targets yet: neither in the agreement nor registered by the unit."),
+        body=empty_note,
         entries=tuple(
             _make_goal_entry(number, goal, pack("goal.one", *args, goal.key), t)
             for number, goal in enumerate(pager.rows, pager.first)
         ),
-        footnote=t("To be told before the scoring of %(day)s.", day=t.date(goals.next_at))
-        if unit.untold and goals.next_at
-        else "",
+        footnote=footnote,
     )
     rows = make_rows(
         own and bool(unit.untold) and _make_next_button(goals, unit, t),
@@ -203,15 +209,18 @@ def render_goal_progress_board(
     args = (goals.cluster_id, goals.year)
     pager = select_page(goals.units, page, UNITS_PER_PAGE, "goal.board", *args)
     silent = [unit.short_name for unit in goals.units if unit.untold]
+    footnote = (
+        t("Not told everything: %(units)s.", units=t.joined(shorten_names(silent)))
+        if silent
+        else ""
+    )
     layout = replace(
         _lay_out_heading(goals, goals.cluster_name, t),
         due=t("Next scoring: %(day)s", day=t.date(goals.next_at)) if goals.next_at else "",
         entries=tuple(
             _make_unit_entry(unit, pack("goal.list", *args, unit.unit_id), t) for unit in pager.rows
         ),
-        footnote=t("Not told everything: %(units)s.", units=t.joined(shorten_names(silent)))
-        if silent
-        else "",
+        footnote=footnote,
     )
     remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", len(silent))
     rows = make_rows(

@@ -83,6 +83,7 @@ def render_registration(
         unit.unit_id,
     )
     is_due = registration.planned and not last and not unit.told
+    footnote = t("The unit's leader confirms it.") if unit.waiting and not reader.confirms else ""
     layout = replace(
         lay_out_heading(registration.year, unit.name, t),
         status=_find_status(unit, t),
@@ -95,9 +96,7 @@ def render_registration(
             *list_honours(last.titles if last else (), t),
             *list_targets(pager.rows, pager.first, t),
         ),
-        footnote=t("The unit's leader confirms it.")
-        if unit.waiting and not reader.confirms
-        else "",
+        footnote=footnote,
     )
     rows = make_rows(*pager.turning, *_list_actions(registration, unit, reader, t), home_button(t))
     return compose(layout, rows, route=pager.route, topic=make_topic(registration))
@@ -223,11 +222,14 @@ def render_unit_registrations(
     """List what each unit has registered. `reminds` offers to remind the missing ones."""
     args = (registration.cluster_id, registration.year)
     pager = select_page(registration.units, page, UNITS_PER_PAGE, "registration.units", *args)
+    due = (
+        format_deadline(registration.due_at, now, t, is_suggested=registration.is_suggested)
+        if registration.missing and registration.planned
+        else ""
+    )
     layout = replace(
         lay_out_heading(registration.year, registration.cluster_name, t),
-        due=format_deadline(registration.due_at, now, t, is_suggested=registration.is_suggested)
-        if registration.missing and registration.planned
-        else "",
+        due=due,
         figure=count_units(registration.done, len(registration.units), t("units have registered")),
         progress=ProgressBar(registration.done, len(registration.units)),
         entries=tuple(_make_unit_entry(registration, unit, t) for unit in pager.rows),

@@ -33,15 +33,11 @@ def _describe_paper(paper: DossierPaperState, t: Translator) -> Entry:
 
 
 def _list_papers(dossier: DossierState, t: Translator, *, linked: bool) -> tuple[Entry, ...]:
-    return tuple(
-        replace(
-            _describe_paper(paper, t),
-            to=pack("dossier.paper", dossier.cluster_id, dossier.year, paper.kind.value)
-            if linked
-            else "",
-        )
-        for paper in dossier.papers
-    )
+    entries = []
+    for paper in dossier.papers:
+        route = pack("dossier.paper", dossier.cluster_id, dossier.year, paper.kind.value)
+        entries.append(replace(_describe_paper(paper, t), to=route if linked else ""))
+    return tuple(entries)
 
 
 @also_accepts(view.render_dossier)

@@ -39,21 +39,18 @@ def render_week_letter(
     state: WeekState, late: datetime | None, now: datetime, t: Translator
 ) -> Screen:
     """Render the head's weekly summary: what is due, who is behind, what will be sent."""
-    due = [
-        *(_make_due_entry(pending, now, t) for pending in state.due),
-        *(
-            Entry(
-                name_calendar_step(step.step, t),
-                note=Markup("{} · {}").format(
-                    t.day(step.at, now),
-                    t("That is the day of the meeting; please send the invitation beforehand.")
-                    if step.step in MEETING_OF
-                    else describe_step_task(step.step, t),
-                ),
-            )
-            for step in state.steps
-        ),
-    ]
+    due = [_make_due_entry(pending, now, t) for pending in state.due]
+    for step in state.steps:
+        task = (
+            t("That is the day of the meeting; please send the invitation beforehand.")
+            if step.step in MEETING_OF
+            else describe_step_task(step.step, t)
+        )
+        note = Markup("{} · {}").format(t.day(step.at, now), task)
+        due.append(Entry(name_calendar_step(step.step, t), note=note))
+    footnote = (
+        t("This reminder is late: it was due at %(when)s.", when=t.moment(late)) if late else ""
+    )
     layout = Layout(
         t("The cluster's work this week"),
         context=state.desk.cluster_name,
@@ -63,9 +60,7 @@ def render_week_letter(
             *_group(t("Behind"), [_make_behind_entry(pending, t) for pending in state.behind], t),
             *_group(t("Reminders of this week"), [*_list_planned(state.planned, now, t)], t),
         ),
-        footnote=t("This reminder is late: it was due at %(when)s.", when=t.moment(late))
-        if late
-        else "",
+        footnote=footnote,
     )
     cluster_id = state.desk.cluster_id
     rows = make_rows(

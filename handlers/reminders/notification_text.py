@@ -110,13 +110,12 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
         return None
     first = ranked[0]
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
+    link = turn.page.rstrip("/") + url_of(first.route) if turn.page and first.route else turn.page
     return Alert(
         cluster=first.cluster,
         what=to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
         checkpoint=explain_checkpoint(next(filter(None, heads), None), turn.t).striptags(),
-        link=turn.page.rstrip("/") + url_of(first.route)
-        if turn.page and first.route
-        else turn.page,
+        link=link,
         also=_join_further_lines(ranked, turn.t),
         route=first.route,
         action=first.action,

@@ -220,17 +220,18 @@ def _lay_out_unreached(state: Silent, now: datetime, t: Translator) -> Layout:
     more = len(state.people) - len(units)
     public = [duty for duty in (state.nearest, *state.others) if is_public(duty)]
     text = describe_public_duties(PublicDuties(public, state.units, state.page), now, t)
+    instruction = (
+        t("Reminders do not reach them. Please send the text below to the cluster's Zalo group.")
+        if text
+        else t("Reminders do not reach them. Please ask them to open the web app.")
+    )
     return Layout(
         t.n(
             "📣 Please contact %(count)s unit yourself",
             "📣 Please contact %(count)s units yourself",
             len(state.people),
         ),
-        body=t(
-            "Reminders do not reach them. Please send the text below to the cluster's Zalo group."
-        )
-        if text
-        else t("Reminders do not reach them. Please ask them to open the web app."),
+        body=instruction,
         entries=(*units, *([Entry(t("… and %(more)s more", more=more))] if more else [])),
         to_share=text and join_lines(text, state.checkpoint),
     )

@@ -180,6 +180,11 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
         to=pack("ladders.afters", *state.at) if may_run else "",
         short=t("After the deadline"),
     )
+    footnote = (
+        t("A reminder that falls on a day off is sent on the working day before.")
+        if may_run
+        else t("Only the head of the cluster can change this schedule.")
+    )
     layout = Layout(
         _format_title(state, t),
         context=state.desk.cluster_name,
@@ -187,9 +192,7 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
             *(_make_step_entry(step, state, t, opens=may_run) for step in state.schedule.steps),
             overdue,
         ),
-        footnote=t("A reminder that falls on a day off is sent on the working day before.")
-        if may_run
-        else t("Only the head of the cluster can change this schedule."),
+        footnote=footnote,
     )
     hour = button(t("Change the time"), "ladders.hours", *state.at, role="link")
     usual = button(t("Use the default schedule"), "ladders.sure", *state.at, role="link")

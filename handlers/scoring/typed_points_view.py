@@ -26,14 +26,13 @@ def lay_out_proposal(
     item: Layout, entries: tuple[Entry, ...], question: str, t: Translator
 ) -> Layout:
     """Return an item's layout with points that do not count yet; `question` asks for a lack."""
+    footnote = "" if question else t("To correct it, type different points or a different reason.")
     return replace(
         item,
         status=Status(t("Not saved yet"), "waiting"),
         entries=entries,
         question=question,
-        footnote=""
-        if question
-        else t("To correct it, type different points or a different reason."),
+        footnote=footnote,
         placeholder=t("Correction and reason"),
     )
 

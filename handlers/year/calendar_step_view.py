@@ -259,6 +259,11 @@ def confirm_step_rescheduling(
         if better
         else ()
     )
+    order_warning = (
+        t("This step cannot be moved there on its own: the steps would be out of order.")
+        if along and MoveMode.ALONE not in ways
+        else ""
+    )
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
         entries=(
@@ -268,9 +273,7 @@ def confirm_step_rescheduling(
             *list_warnings(warnings, t("Another date"), pack("calendar.move", *key)),
             *_list_dependent_moves(along, t),
         ),
-        question=t("This step cannot be moved there on its own: the steps would be out of order.")
-        if along and MoveMode.ALONE not in ways
-        else "",
+        question=order_warning,
         footnote=_describe_effects(calendar, changes, t),
     )
     rows = make_rows(

@@ -20,6 +20,7 @@ def render_legal_basis(cluster_id: int, year: int, basis: Basis, t: Translator) 
         )
         for law in basis.expired
     )
+    footnote = "" if basis.own else t("These are the laws of the day; they change by themselves.")
     layout = Layout(
         t("What papers of %(year)s are based on", year=year),
         entries=(*list_warnings(expired), *(Entry(line) for line in basis.lines)),
@@ -27,9 +28,7 @@ def render_legal_basis(cluster_id: int, year: int, basis: Basis, t: Translator) 
             "To change the list, please type or paste all texts, one a line: laws, decisions, the"
             " regulation of the cluster."
         ),
-        footnote=""
-        if basis.own
-        else t("These are the laws of the day; they change by themselves."),
+        footnote=footnote,
         placeholder=t("Legal basis"),
     )
     rows = make_rows(

@@ -71,6 +71,9 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
     book = load_snapshot(session, cluster_id, now)
     names = _short_names(session, {duty.unit_id for duty in book.duties}, now)
     period = latest_period(session, cluster_id)
+    running_period_id = (
+        period.id if period and period.stage in (Stage.SCORING, Stage.APPRAISAL) else None
+    )
     return WeekState(
         desk=where,
         until=until,
@@ -85,9 +88,7 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
         steps=_steps(session, book, now, until),
         behind=_group_duties([duty for duty in book.duties if duty.is_overdue(now)], names),
         planned=tuple(reminder for reminder in plan_reminders(book, now) if reminder.at < until),
-        period_id=period.id
-        if period and period.stage in (Stage.SCORING, Stage.APPRAISAL)
-        else None,
+        period_id=running_period_id,
     )
 
 

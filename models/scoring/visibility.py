@@ -126,6 +126,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
     cluster = session.get_one(Cluster, period.cluster_id)
     tasks = _fetch_for_units(session, _TASKS, period, units)
     crossing = session.get(CrossRound, period.id)
+    charged = frozenset() if me is None or units else list_outside_body_items(session, me, period)
     return Reader(
         seats,
         period,
@@ -137,9 +138,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         or bool(_fetch_for_units(session, _NAMED, period, members)),
         head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),
         # A member's representative is a competitor, so cannot also score for an outside body.
-        charged=frozenset()
-        if me is None or units
-        else list_outside_body_items(session, me, period),
+        charged=charged,
     )
 
 

@@ -54,14 +54,17 @@ def attach_login_code(screen: Screen, code: str, page: str, bot: str, t: Transla
 def describe_login_code(code: str, page: str, bot: str, t: Translator) -> Markup:
     """Give a person their own login code, with its links and how long it is valid."""
     plain = code.replace("-", "")
-    return join_paragraphs(
-        t("Your code: <code>%(code)s</code>", code=code),
+    browser_instruction = (
         join_lines(
             t("In a browser, on the phone or a computer, open:"),
             Markup("{}/vao#{}").format(page, plain),
         )
         if page
-        else t("To use the page, enter it on the computer that runs the bot."),
+        else t("To use the page, enter it on the computer that runs the bot.")
+    )
+    return join_paragraphs(
+        t("Your code: <code>%(code)s</code>", code=code),
+        browser_instruction,
         bot
         and join_lines(
             t("In Telegram press this, or send the code to the bot:"),

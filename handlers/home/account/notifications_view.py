@@ -44,11 +44,14 @@ def render_notification_settings(
         device.state is PushState.WORKING for device in devices
     )
     is_in_app = current is not None and _is_in_app(current.kind)
+    sign_in_warning = (
+        t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name.")
+        if any(state.signs_in for state in addresses)
+        else ""
+    )
     layout = Layout(
         t("Notifications"),
-        body=t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name.")
-        if any(state.signs_in for state in addresses)
-        else "",
+        body=sign_in_warning,
         entries=(
             *(_describe_device(device, t, is_here=device is current) for device in subscribed),
             *(_describe_address(state, t) for state in addresses if state.address),
@@ -234,14 +237,18 @@ def render_zalo_code(
     kind: AddressKind, place: str, code: str, topic: str, t: Translator, *, signs_in: bool = False
 ) -> Screen:
     """Explain how to connect Zalo, for work (`signs_in`) or reminders. The code is never stored."""
+    purpose = (
+        t("Be reminded, score and vote right in Zalo.") if signs_in else t("Only be reminded there")
+    )
+    instruction = (
+        t("Open Zalo, press “Follow” (Quan tâm), and send this code there:")
+        if kind is AddressKind.ZALO_OA
+        else t("Open Zalo, and send this code to the bot:")
+    )
     layout = Layout(
         name_channel(kind, t),
-        body=t("Be reminded, score and vote right in Zalo.")
-        if signs_in
-        else t("Only be reminded there"),
-        question=t("Open Zalo, press “Follow” (Quan tâm), and send this code there:")
-        if kind is AddressKind.ZALO_OA
-        else t("Open Zalo, and send this code to the bot:"),
+        body=purpose,
+        question=instruction,
         footnote=t(
             "It holds for 5 minutes and is for you alone. If nothing happens, send it again."
         ),

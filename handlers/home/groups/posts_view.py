@@ -129,18 +129,21 @@ def refer_personal_matter(page: str, t: Translator) -> Markup:
 
 def explain_questions(page: str, t: Translator, *, is_telegram: bool) -> Markup:
     """Say what can be asked in the group. Telegram delivers a mention only to a group's admin."""
+    how_to_ask = (
+        t(
+            "To ask, reply to one of the bot's messages, or send %(command)s.",
+            command=advertised.DEADLINE.spell(t),
+        )
+        if is_telegram
+        else t("To ask about deadlines or meetings, type @ and choose the bot.")
+    )
     return join_lines(
         t(
             "To open a vote, the head writes %(vote)s and the question. %(results)s shows results.",
             vote=advertised.VOTE.spell(t),
             results=advertised.RESULTS.spell(t),
         ),
-        t(
-            "To ask, reply to one of the bot's messages, or send %(command)s.",
-            command=advertised.DEADLINE.spell(t),
-        )
-        if is_telegram
-        else t("To ask about deadlines or meetings, type @ and choose the bot."),
+        how_to_ask,
         t("Here you can ask: “deadline”, “when is the meeting” or “who has not voted”."),
         format_link(page, "", t),
     )

@@ -77,18 +77,19 @@ def render_voting_status(
     is_detailed = len(votes) <= MAX_DETAILED_VOTES
     missing = sum(len(name_missing_units([vote], t)) for vote in votes)
     is_each_named = is_detailed and missing <= UNITS_ROOM
+    paragraphs = (
+        [
+            join_lines(
+                _describe_vote(vote, now, t), is_each_named and name_missing_units([vote], t)
+            )
+            for vote in votes
+        ]
+        if is_detailed
+        else [_list_votes_briefly(votes, t)]
+    )
     text = join_paragraphs(
         bold(Markup("🗳 {}").format(cluster_name)),
-        *(
-            [
-                join_lines(
-                    _describe_vote(vote, now, t), is_each_named and name_missing_units([vote], t)
-                )
-                for vote in votes
-            ]
-            if is_detailed
-            else [_list_votes_briefly(votes, t)]
-        ),
+        *paragraphs,
         more > 0 and t.n("… and %(count)s more motion", "… and %(count)s more motions", more),
         not is_each_named and name_missing_units(votes, t),
     )
@@ -101,15 +102,15 @@ def add_open_votes(
     status: Screen, votes: Sequence[VoteProgress], now: datetime, t: Translator
 ) -> Screen:
     """Name the open votes above the status. Their own cards follow the turnout."""
-    lines = [
-        Markup("🗳 {} · {}").format(
-            bold(format_title(vote.group_title or vote.title, vote.round, t, TITLE)),
+    lines = []
+    for vote in votes[:_VOTES_PINNED]:
+        title = bold(format_title(vote.group_title or vote.title, vote.round, t, TITLE))
+        form_or_deadline = (
             name_form_in_sentence(vote.form, t)
             if vote.form is VotingForm.PAPER
-            else format_deadline(vote.closes_at, now, t),
+            else format_deadline(vote.closes_at, now, t)
         )
-        for vote in votes[:_VOTES_PINNED]
-    ]
+        lines.append(Markup("🗳 {} · {}").format(title, form_or_deadline))
     if more := len(votes[_VOTES_PINNED:]):
         lines.append(t.n("… and %(count)s more motion", "… and %(count)s more motions", more))
     return replace(status, text=join_paragraphs(join_lines(*lines), status.text))

@@ -172,13 +172,12 @@ def say_switched(topic: PostTopic, t: Translator, *, is_on: bool) -> Markup:
 
 def render_reminder_text(cluster_id: int, text: str, t: Translator, *, is_head: bool) -> Screen:
     """Show the reminder for the group, to be copied or shared."""
-    layout = Layout(
-        t("Reminder for the Zalo group"),
-        body=t("Please send this to the cluster's Zalo group.")
+    instruction = (
+        t("Please send this to the cluster's Zalo group.")
         if text
-        else say_nothing_about(PostTopic.REMINDERS, t),
-        to_share=text,
+        else say_nothing_about(PostTopic.REMINDERS, t)
     )
+    layout = Layout(t("Reminder for the Zalo group"), body=instruction, to_share=text)
     back = button(
         t("◀️ Back"), "zalo.show" if is_head else "reminders.plan", cluster_id, role="back"
     )

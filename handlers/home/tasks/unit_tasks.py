@@ -187,11 +187,14 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
         layout = Layout(period_name(period.code, period.year, t), figure=figure)
         return Task(layout, button(t("📋 Our self-assessment"), "sheet.show", sheet.id))
     if sheet.state == SheetState.SUBMITTED:
+        status = (
+            Status(t("Entered on the unit's behalf"))
+            if here.proxy
+            else Status(t("Submitted"), "good")
+        )
         layout = Layout(
             title,
-            status=Status(t("Entered on the unit's behalf"))
-            if here.proxy
-            else Status(t("Submitted"), "good"),
+            status=status,
             figure=Figure(t.points(sheet.points), t("self-scored points")),
             body=describe_proxy(here.proxy, t) if here.proxy else "",
         )
@@ -264,10 +267,13 @@ def describe_appraisal(told: AppraisalSummary | None, t: Translator) -> Markup |
         shown.append("…")
     change = sum((after - before for _, before, after in told.changes), Decimal(0))
     params = {"points": t.points(abs(change)), "items": "; ".join(shown)}
-    return join_lines(
+    changed_total = (
         t("⚖️ Appraisal: total lowered by %(points)s (%(items)s).", **params)
         if change < 0
-        else t("⚖️ Appraisal: total raised by %(points)s (%(items)s).", **params),
+        else t("⚖️ Appraisal: total raised by %(points)s (%(items)s).", **params)
+    )
+    return join_lines(
+        changed_total,
         told.explain_until
         and t(
             "Explanations are accepted until <b>%(when)s</b>.", when=t.moment(told.explain_until)

@@ -56,12 +56,10 @@ def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> C
     command = replace(command, remarks=())
     if slot is CommandSlot.TEXT:
         is_message = command.verb is Verb.ANNOUNCE
-        return replace(
-            command,
-            text=clean_announcement_text(text)
-            if is_message
-            else checked_reason(read_free_text(text)),
+        cleaned = (
+            clean_announcement_text(text) if is_message else checked_reason(read_free_text(text))
         )
+        return replace(command, text=cleaned)
     sentence = mark_slots(facts, many_lines(text, _LONGEST_SLOT))
     if slot is CommandSlot.PLACE:
         place = sentence.drop("^(?:ở|tại|địa điểm(?: họp)?(?: là| :)?)").typed

@@ -118,11 +118,14 @@ def _describe_answer(facts: Facts, state: ItemState) -> Markup | None:
     answer = format_answer(item, state.answer, t)
     working = compute_item_points(item, state.answer, assigned_target=state.target)
     is_counted = state.complete and not state.unproven
-    return join_lines(
-        facts.appraised_sheet and bold(name_units(facts, (facts.named_unit,))),
+    saved = (
         t("Self-assessed: <b>%(answer)s</b>", answer=answer)
         if facts.appraised_sheet
-        else t("Saved: <b>%(answer)s</b>", answer=answer),
+        else t("Saved: <b>%(answer)s</b>", answer=answer)
+    )
+    return join_lines(
+        facts.appraised_sheet and bold(name_units(facts, (facts.named_unit,))),
+        saved,
         is_counted and format_calculation(item, working, t, state.answer),
     )
 
@@ -165,11 +168,14 @@ def _explain_evidence(facts: Facts, table: CriteriaTable, item: Item | None) -> 
         )
         for kind in kinds[:LINES_AT_MOST]
     ]
-    return join_lines(
-        item and _name(facts, item),
+    heading = (
         t("The table asks for this evidence:")
         if lines
-        else t("The table asks for no evidence here."),
+        else t("The table asks for no evidence here.")
+    )
+    return join_lines(
+        item and _name(facts, item),
+        heading,
         *lines,
         item and item.evidence_required and t("Without evidence the item brings no points."),
     )
@@ -241,12 +247,15 @@ def _explain_honours(facts: Facts, table: CriteriaTable) -> Markup:
         steps.get(step.by) or t("part %(code)s", code=step.section) for step in table.tie_breakers
     ]
     grounds = "; ".join(t.pick(ground.vi, ground.en) for ground in table.ineligibility)
+    tie_rule = (
+        t("Equal points are decided by: %(steps)s.", steps=Markup(" → ").join(ties))
+        if ties
+        else t("The table has no rule for units with equal points.")
+    )
     return join_lines(
         t("Honours go by rank:") if honours else t("The table names no honours."),
         *honours,
-        t("Equal points are decided by: %(steps)s.", steps=Markup(" → ").join(ties))
-        if ties
-        else t("The table has no rule for units with equal points."),
+        tie_rule,
         grounds
         and t(
             "Grounds for exclusion: %(grounds)s", grounds=to_plain_text(grounds, QUOTE_LIMIT // 2)
@@ -388,14 +397,17 @@ def _explain_sheet(facts: Facts, topic: RuleTopic) -> Answer:
             "Each answer is saved at once. You can stop at any time and go on later, on any device."
         ), link
     is_public = facts.session.get_one(Cluster, facts.cluster).points_visible is PointsVisible.ALWAYS
+    visibility = (
+        t("In this cluster the other units, too, see the self-scores at any time.")
+        if is_public
+        else t("The other units see the points only once the score table is opened.")
+    )
     return join_lines(
         t(
             "Your unit, the units that run the cluster and its observers can see the sheet and "
             "its evidence at any time. Anyone asked to score it can see it once it is submitted."
         ),
-        t("In this cluster the other units, too, see the self-scores at any time.")
-        if is_public
-        else t("The other units see the points only once the score table is opened."),
+        visibility,
     ), link
 
 

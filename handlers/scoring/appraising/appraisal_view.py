@@ -234,12 +234,15 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
             "The unit is notified once you accept or send the result. You can still change it."
         )
     times = {"when": t.moment(view.told_at), "until": t.moment(view.explain_until)}
-    return join_lines(
+    delivery = (
         t("Recorded at %(when)s; explanations are accepted until %(until)s.", **times)
         if view.unreachable
         else t(
             "📨 Sent to the unit at %(when)s; explanations are accepted until %(until)s.", **times
-        ),
+        )
+    )
+    return join_lines(
+        delivery,
         view.unreachable and warn_unreachable(t),
         view.accepted and t("The unit agrees."),
         view.changed_since_told and t("It has changed since then; please send the result again."),

@@ -391,15 +391,17 @@ def render_appointed_letter(period: PeriodState, t: Translator) -> Screen:
 def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> Screen:
     """Tell a unit what its appraisal has changed, and until when it may explain."""
     changed = view.differing
+    title = (
+        t("Your self-assessment has been appraised, with changes")
+        if changed
+        else t("Your self-assessment has been appraised")
+    )
+    footnote = t("… and %(more)s more", more=len(changed) - LISTED) if len(changed) > LISTED else ""
     layout = replace(
         _lay_out_result(view, now, t),
-        title=t("Your self-assessment has been appraised, with changes")
-        if changed
-        else t("Your self-assessment has been appraised"),
+        title=title,
         entries=tuple(list_appraised_item(item, t) for item in changed[:LISTED]),
-        footnote=t("… and %(more)s more", more=len(changed) - LISTED)
-        if len(changed) > LISTED
-        else "",
+        footnote=footnote,
     )
     look = button(
         t("⚖️ See the result"), "explaining.show", view.sheet.status.sheet_id, style="primary"

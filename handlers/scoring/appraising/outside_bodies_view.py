@@ -55,6 +55,8 @@ def list_codes_below(group: Group) -> Iterator[str]:
 def render_outside_bodies(state: Outside, t: Translator) -> Screen:
     """List the outside bodies with their parts; a typed name adds one."""
     args = (state.cluster_id, state.year)
+    joined = Status(t("has joined"), "good")
+    not_joined = Status(t("has not joined"), "waiting")
     layout = Layout(
         t("Outside bodies · %(year)s", year=state.year),
         body=t(
@@ -64,9 +66,7 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
         entries=tuple(
             Entry(
                 body.name,
-                status=Status(t("has joined"), "good")
-                if body.joined
-                else Status(t("has not joined"), "waiting"),
+                status=joined if body.joined else not_joined,
                 note=_format_codes(body.codes, t),
                 to=pack("outside.body", *args, body.unit_id),
                 short=body.short_name,
@@ -191,12 +191,12 @@ def _describe_work(state: AppraisalOverview | None, t: Translator) -> Markup:
         )
     if state.period.stage is not Stage.APPRAISAL:
         return t("The appraisal is over. Thank you.")
-    return join_lines(
-        format_progress(state, t),
+    next_step = (
         t("➡️ Please score your part of each sheet.")
         if state.to_accept
-        else t("✅ Everything is scored."),
+        else t("✅ Everything is scored.")
     )
+    return join_lines(format_progress(state, t), next_step)
 
 
 def _list_steps(state: AppraisalOverview | None, t: Translator) -> Rows:

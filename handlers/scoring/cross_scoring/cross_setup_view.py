@@ -37,13 +37,16 @@ def render_progress(state: RoundProgress, page: int, now: datetime, t: Translato
     done = count - len(state.owing)
     closed_at = state.closed_at
     heading = t("Not submitted, so missing (never 0 points)")
+    due = (
+        t("Closed at %(when)s.", when=t.moment(closed_at))
+        if closed_at
+        else format_deadline(state.due_at, now, t)
+    )
     layout = lay_out_period(
         t("Cross-scoring"),
         state.period,
         t,
-        due=t("Closed at %(when)s.", when=t.moment(closed_at))
-        if closed_at
-        else format_deadline(state.due_at, now, t),
+        due=due,
         figure=Figure(str(done), t("/%(all)s cross-scorings submitted", all=count)),
         progress=ProgressBar(done, count),
         entries=(
@@ -306,21 +309,22 @@ def _name_conflicts(state: SetUp | RoundProgress, t: Translator) -> Markup:
 def render_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
     """List the units that may not score each other; until `opened`, a conflict can be lifted."""
     period_id = state.period.period_id
-    layout = Layout(
-        t("Conflicts of interest in cross-scoring"),
-        body=_explain_conflicts(state, opened=opened, t=t),
-        entries=tuple(
+    entries = []
+    for conflict in state.conflicts:
+        lift = pack("cross.reconcile", period_id, conflict.unit_a, conflict.unit_b)
+        entries.append(
             Entry(
                 f"{conflict.name_a} – {conflict.name_b}",
                 note=to_plain_text(conflict.why, SAID),
-                to=""
-                if opened
-                else pack("cross.reconcile", period_id, conflict.unit_a, conflict.unit_b),
+                to="" if opened else lift,
                 action=t("Lift it"),
                 short=t("🗑 %(a)s – %(b)s", a=conflict.name_a, b=conflict.name_b),
             )
-            for conflict in state.conflicts
-        ),
+        )
+    layout = Layout(
+        t("Conflicts of interest in cross-scoring"),
+        body=_explain_conflicts(state, opened=opened, t=t),
+        entries=tuple(entries),
         footnote=t("Pressing a pair lifts its conflict.") if state.conflicts and not opened else "",
     )
     rows = (

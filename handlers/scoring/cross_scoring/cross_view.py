@@ -186,14 +186,15 @@ def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Transla
         section=t("Cross-scoring"),
     )
     links = set_button_role("link", (*items.turning, _offer_neighbours(task, part, t)))
+    asks = (
+        pack("cross.typed", task.task_id, 0, 0, items.rows[0].state.number) if task.editable else ""
+    )
     return compose(
         layout,
         (*links, make_back_row(t, "cross.task", task.task_id, label=t("🔎 The whole"))),
         route=items.route,
         topic=cross_task_topic(task.task_id),
-        asks=pack("cross.typed", task.task_id, 0, 0, items.rows[0].state.number)
-        if task.editable
-        else "",
+        asks=asks,
     )
 
 
@@ -419,6 +420,12 @@ def _offer_task(task: TaskView, t: Translator) -> Button:
     return button(label, "cross.task", task.task_id, style=style)
 
 
+def _make_task_status(task: TaskView, t: Translator) -> Status:
+    if task.submitted_at:
+        return Status(t("submitted"), "good")
+    return Status(t("%(done)s/%(all)s items", done=task.done, all=len(task.items)), "waiting")
+
+
 def render_cross_scoring_tasks(
     period_id: int, tasks: tuple[TaskView, ...], t: Translator
 ) -> Screen:
@@ -429,11 +436,7 @@ def render_cross_scoring_tasks(
         entries=tuple(
             Entry(
                 task.unit_name,
-                status=Status(t("submitted"), "good")
-                if task.submitted_at
-                else Status(
-                    t("%(done)s/%(all)s items", done=task.done, all=len(task.items)), "waiting"
-                ),
+                status=_make_task_status(task, t),
                 to=pack("cross.task", task.task_id),
                 short=task.short_name,
             )

@@ -80,11 +80,14 @@ class AppraisalGrid(SheetGrid):
             link = button(
                 t("Check and finish"), "appraisal.whole", self.subject_id, style="primary"
             )
+        status = (
+            Status(t("Result sent"), "good")
+            if is_notified
+            else Status(t("Being appraised"), "waiting")
+        )
         return Summary(
             title=self.found.unit_name,
-            status=Status(t("Result sent"), "good")
-            if is_notified
-            else Status(t("Being appraised"), "waiting"),
+            status=status,
             context=t(
                 "%(done)s/%(all)s items · self-scored %(points)s",
                 done=view.progress[0],

@@ -65,11 +65,14 @@ class ProxyGrid(SheetGrid):
     def summarize(self) -> Summary:
         t = self.t
         view = preview_draft(self.turn, self.found, self.draft)
+        status = (
+            Status(t("Entered"), "good")
+            if is_saved(self.turn, self.found, self.draft)
+            else Status(t("Unsent draft"), "waiting")
+        )
         return Summary(
             title=t("Entering for %(unit)s", unit=self.found.unit_name),
-            status=Status(t("Entered"), "good")
-            if is_saved(self.turn, self.found, self.draft)
-            else Status(t("Unsent draft"), "waiting"),
+            status=status,
             context=t("Fill in the total, or the parts, or the items."),
             figure=Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
             links=(button(t("Check and save"), "proxy.show", self.subject_id, style="primary"),),

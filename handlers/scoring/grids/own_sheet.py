@@ -134,11 +134,14 @@ class OwnGrid(SheetGrid):
         else:  # withdrawing, or asking for more time
             links.append(button(t("Other actions"), "sheet.show", self.subject_id))
         is_submitted = status.state == SheetState.SUBMITTED
+        submission_status = (
+            Status(t("Submitted"), "good")
+            if is_submitted
+            else Status(t("Not submitted"), "waiting")
+        )
         return Summary(
             title=period_of(status.period, t),
-            status=Status(t("Submitted"), "good")
-            if is_submitted
-            else Status(t("Not submitted"), "waiting"),
+            status=submission_status,
             context=t(
                 "%(done)s/%(all)s items · due %(day)s",
                 done=view.totals.answered,

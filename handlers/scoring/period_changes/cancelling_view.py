@@ -57,6 +57,11 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
         begun
         and t("Already scoring: %(units)s.", units=to_plain_text(t.joined(begun), NAMES_AT_MOST)),
     )
+    footnote = (
+        t("If only the criteria table is wrong, swap it: matching answers are kept.")
+        if work
+        else t("No unit has scored anything yet.")
+    )
     layout = lay_out_period(
         t("Cancel this period?"),
         state.period,
@@ -66,9 +71,7 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
             "opened, which begins with empty sheets."
         ),
         entries=work,
-        footnote=t("If only the criteria table is wrong, swap it: matching answers are kept.")
-        if work
-        else t("No unit has scored anything yet."),
+        footnote=footnote,
     )
     rows = (
         (button(t("◀️ Keep the period"), "period.manage", period_id),),

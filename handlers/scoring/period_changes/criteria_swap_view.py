@@ -179,6 +179,9 @@ def preview_criteria_table_swap(
     warnings = (
         row for doubt, to in doubts for row in list_warnings(doubt, action=t("View"), to=to)
     )
+    adoption_note = (
+        t("Please adopt it only when the members have agreed to it.") if swap.draft_id else ""
+    )
     correction = Correction(
         t("Swap the criteria table"),
         t("New table: %(title)s", title=format_table_title(plan.criteria.title, t)),
@@ -189,9 +192,7 @@ def preview_criteria_table_swap(
             t("This version is adopted, and the units are told") if swap.draft_id else None,
             *(listed.rows or [Entry(t("No unit has scored anything yet."))]),
         ],
-        stays=t("Please adopt it only when the members have agreed to it.")
-        if swap.draft_id
-        else "",
+        stays=adoption_note,
         context=join_lines(
             period_of(swap.period, t),
             t(

@@ -68,11 +68,14 @@ def _lay_out_ending(
     period: PeriodState, timer: Timer, limits: Sequence[UnitLimit], t: Translator
 ) -> Layout:
     returned = [limit.short_name for limit in limits if limit.is_returned and timer is Timer.SHEETS]
-    body = join_lines(
-        not limits and t("No unit has time left at present."),
+    consequence = (
         t("Units that do not submit a sheet are not ranked.")
         if timer is Timer.SHEETS
-        else t("What units have already sent still needs an answer."),
+        else t("What units have already sent still needs an answer.")
+    )
+    body = join_lines(
+        not limits and t("No unit has time left at present."),
+        consequence,
         describe_returned_sheets(returned, t),
     )
     entries = list_time_left(timer, limits, t)
@@ -86,11 +89,14 @@ def ask_new_time_limit(
     """Show whom the timer concerns; a button ends it, a typed moment moves it."""
     closes = period.stage is Stage.SCORING
     can_end = closes or bool(limits)
+    question = (
+        t("End it now, or type when it is to end, for example 07/01 14:30.")
+        if can_end
+        else t("Type when it is to end, for example 07/01 14:30.")
+    )
     layout = replace(
         _lay_out_ending(period, timer, limits, t),
-        question=t("End it now, or type when it is to end, for example 07/01 14:30.")
-        if can_end
-        else t("Type when it is to end, for example 07/01 14:30."),
+        question=question,
         footnote=t("Ending now closes self-scoring and begins the appraisal.") if closes else "",
         placeholder="07/01 14:30",
     )

@@ -46,14 +46,14 @@ def render_part(
     pages = _split_into_pages(entries)
     listed = select_page(pages, page, 1, "criteria.read", set_id, place)
     is_draft = state.version.state == SetState.DRAFT
+    limit = (
+        t("No limit")
+        if part.highest == UNCAPPED
+        else t("Up to %(points)s points", points=format_highest_points(part, t))
+    )
     layout = Layout(
         format_with_code(part, t),
-        context=join_with_dots(
-            t("Criteria table %(year)s", year=state.year),
-            t("No limit")
-            if part.highest == UNCAPPED
-            else t("Up to %(points)s points", points=format_highest_points(part, t)),
-        ),
+        context=join_with_dots(t("Criteria table %(year)s", year=state.year), limit),
         status=Status(t("Draft: not yet in force"), "waiting") if is_draft else None,
         entries=tuple(listed.rows[0]),
         footnote=t("If the whole table is wrong, send the right file here.") if runs else "",

@@ -85,12 +85,13 @@ def ask_period(
         label = period_name(code, year, t)
         style = "primary" if (code, year) == proposed else ""
         rows.append((button(label, "period.due", cluster_id, year, code.value, style=style),))
+    empty_note = (
+        "" if rows else t("All periods for %(year)s have already been opened.", year=max(offered))
+    )
     layout = Layout(
         t("Open a self-scoring period"),
         question=t("Which review is it for?") if rows else "",
-        body=""
-        if rows
-        else t("All periods for %(year)s have already been opened.", year=max(offered)),
+        body=empty_note,
     )
     other = button(t("Open later, or skip scoring"), "autopilot.show", cluster_id)
     return compose(layout, (*rows, *listed.turning, (other,), make_home_row(t)), route=listed.route)
@@ -182,20 +183,22 @@ def render_component_periods(
     warnings: Sequence[Entry] = (),
 ) -> Screen:
     """Show the shorter periods that make up a result; offer its table once all are agreed."""
+    explanation = (
+        t("The points are the average of these periods, so the units do not score again.")
+        if parts.how == AVERAGE
+        else t("The points are the sum of these periods, so the units do not score again.")
+    )
+    footnote = t("The units see the table once you open it to them.") if parts.is_complete else ""
     layout = Layout(
         period_name(code, year, t),
-        body=t("The points are the average of these periods, so the units do not score again.")
-        if parts.how == AVERAGE
-        else t("The points are the sum of these periods, so the units do not score again."),
+        body=explanation,
         entries=(
             *_list_periods(Status(t("table agreed"), "good"), tuple(parts.agreed), year, t),
             *_list_periods(Status(t("to be agreed first"), "waiting"), parts.missing, year, t),
             *_list_periods(Status(t("never opened, not counted")), parts.left_out, year, t),
             *warnings,
         ),
-        footnote=t("The units see the table once you open it to them.")
-        if parts.is_complete
-        else "",
+        footnote=footnote,
     )
     args = (cluster_id, year, code.value)
     create = button(t("✅ Create the score table"), "period.taken", *args, style="primary")

@@ -153,6 +153,11 @@ def ask_right_points(
 
 def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = None) -> Correction:
     old, _ = change.pair_rows()[0]
+    what_stays = (
+        t("What was sent and the record stay as they are.")
+        if change.is_sent
+        else t("The record keeps the earlier points and the reason.")
+    )
     return Correction(
         t("Correct the points of %(unit)s", unit=old.short_name),
         name_change(change.item.code, *change.points, t),
@@ -166,9 +171,7 @@ def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = No
         stays=join_lines(
             change.has_honours
             and t("The honours stay as they were voted; only a new vote changes them."),
-            t("What was sent and the record stay as they are.")
-            if change.is_sent
-            else t("The record keeps the earlier points and the reason."),
+            what_stays,
         ),
         context=f"{old.short_name} · {name_item(change.item, t)}",
     )
@@ -375,11 +378,14 @@ def render_corrected_letter(
         if is_own
         else t("The points of %(unit)s have been corrected", unit=unit)
     )
+    confirmation = (
+        t("Done, confirmed by %(who)s", who=by)
+        if by
+        else t("The units have voted for this change.")
+    )
     body = join_lines(
         name_change(request.code, request.old_points, request.new_points, t),
         t("Reason: %(reason)s", reason=request.why),
-        t("Done, confirmed by %(who)s", who=by)
-        if by
-        else t("The units have voted for this change."),
+        confirmation,
     )
     return render_letter_with_table_link(title, period, t, body)

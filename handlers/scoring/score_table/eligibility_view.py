@@ -10,28 +10,31 @@ from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 
 def render_ineligibility_grounds(state: ScoreTable, row: TableRow, t: Translator) -> Screen:
     """List the grounds of ineligibility; a row leads to recording its ground, or to lifting it."""
-    entries = tuple(
-        Entry(
-            f"{ground.code}: {t.pick(ground.vi, ground.en)}",
-            status=Status(t("applies"), "bad") if ground.code in row.grounds else None,
-            to=pack("agreeing.ground", row.sheet_id, number),
-            short=t("Lift %(code)s", code=ground.code)
-            if ground.code in row.grounds
-            else t("Record %(code)s", code=ground.code),
+    entries = []
+    for number, ground in enumerate(state.table.ineligibility, start=1):
+        applies = ground.code in row.grounds
+        action = (
+            t("Lift %(code)s", code=ground.code)
+            if applies
+            else t("Record %(code)s", code=ground.code)
         )
-        for number, ground in enumerate(state.table.ineligibility, start=1)
-    )
-    layout = Layout(
-        t("Eligibility"),
-        context=row.name,
-        body=t(
+        entries.append(
+            Entry(
+                f"{ground.code}: {t.pick(ground.vi, ground.en)}",
+                status=Status(t("applies"), "bad") if applies else None,
+                to=pack("agreeing.ground", row.sheet_id, number),
+                short=action,
+            )
+        )
+    explanation = (
+        t(
             "The points do not change; these grounds only exclude a unit from honours or from the "
             "ranking."
         )
         if entries
-        else t("The criteria table names no grounds."),
-        entries=entries,
+        else t("The criteria table names no grounds.")
     )
+    layout = Layout(t("Eligibility"), context=row.name, body=explanation, entries=tuple(entries))
     back = make_back_row(t, "ranking.unit", row.sheet_id, 0)
     return compose(layout, (back,), route=pack("agreeing.grounds", row.sheet_id))
 

@@ -113,15 +113,18 @@ def render_objections(
     """Show one page of a period's objections, which are given with the waiting ones first."""
     waiting = sum(objection.waits for objection in objections)
     listed = select_page(objections, page, LISTED, "objections.objections", period_id)
-    layout = Layout(
-        t("Objections"),
-        body=t(
+    summary = (
+        t(
             "%(waiting)s waiting, %(answered)s answered.",
             waiting=waiting,
             answered=len(objections) - waiting,
         )
         if objections
-        else t("No unit has objected."),
+        else t("No unit has objected.")
+    )
+    layout = Layout(
+        t("Objections"),
+        body=summary,
         entries=tuple(
             Entry(
                 f"{objection.by_unit} · {objection.code}",
@@ -346,10 +349,13 @@ def render_points_letter(
 
 def render_answer_letter(objection: Objection, t: Translator) -> Screen:
     """Tell the unit that objected what the answer is."""
-    layout = Layout(
+    title = (
         t("Your unit's objection has been accepted")
         if objection.accepted
-        else t("Your unit's objection has been answered; the points are unchanged"),
+        else t("Your unit's objection has been answered; the points are unchanged")
+    )
+    layout = Layout(
+        title,
         context=join_with_dots(_name_code(objection, t), objection.unit),
         body=quote(objection.answer),
     )

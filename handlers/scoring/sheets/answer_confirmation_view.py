@@ -183,15 +183,15 @@ def offer_figures(
         label = describe_typed_answer(view, state, answer, t)
         written = write_answer(item, answer)
         choices.append([button(label, "sheet.set", *item_args, written, state.version)])
-    question = join_lines(
-        describe_present_answer(view, state, t),
+    which_figure = (
         t("Which of these do you mean?")
         if item.tiers or any(answer.points is not None for answer in answers.values())
         else t(
             "You gave several figures. Which one is the result for %(period)s?",
             period=_name_period(view, t),
-        ),
+        )
     )
+    question = join_lines(describe_present_answer(view, state, t), which_figure)
     rows = (
         *set_button_role("choice", choices),
         (button(t("No"), "sheet.item", *item_args),),

@@ -72,10 +72,13 @@ def render_sheet(
         *_offer_proxy_steps(view, t),
         *_offer_goals(view, untold, t),
     )
-    return compose(
+    layout = (
         lay_out_receipt(view, papers, t)
         if status.state == SheetState.SUBMITTED
-        else _lay_out_overview(view, now, t, takes_tables=takes_tables),
+        else _lay_out_overview(view, now, t, takes_tables=takes_tables)
+    )
+    return compose(
+        layout,
         (
             *lead_with_primary(steps),
             *_offer_secondary(view, now, offer_missing_papers(view, papers, t), t),
@@ -372,13 +375,16 @@ def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
     )
     remove = make_secondary_button(t("Remove the note"), "sheet.unnote", sheet_id, state.number)
     back = make_back_row(t, "sheet.item", sheet_id, state.number)
+    takes = (
+        pack("evidence.take", sheet_id, state.number)
+        if view.takes_evidence(state.item.code)
+        else ""
+    )
     return compose(
         layout,
         ((remove,), back) if state.note else (back,),
         route=pack("sheet.note", sheet_id, state.number),
         topic=sheet_topic(sheet_id),
         asks=pack("sheet.noted", sheet_id, state.number),
-        takes=pack("evidence.take", sheet_id, state.number)
-        if view.takes_evidence(state.item.code)
-        else "",
+        takes=takes,
     )

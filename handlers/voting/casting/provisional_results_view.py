@@ -38,10 +38,13 @@ def explain_confirmation(lists: Sequence[HandList], now: datetime, t: Translator
         return t(
             "Nobody has confirmed the show of hands. If you continue, the minutes will say so."
         )
-    return join_lines(
+    witness_note = (
         t("Ask a delegate from another unit to press <b>That is right</b> on their phone.")
         if any(hand_list.witnesses for hand_list in lists)
-        else t("No other unit is here to confirm the list. The units on it have been notified."),
+        else t("No other unit is here to confirm the list. The units on it have been notified.")
+    )
+    return join_lines(
+        witness_note,
         bool(find_asked_last(lists)) and t("Units that the vote is about are asked last."),
         t(
             "From %(time)s, you can continue without a witness.",

@@ -104,6 +104,16 @@ def render_hands(
     remaining = state.board.remaining_hands
     has_units = bool(state.units)
     chosen = to_plain_text(answers[answer], _ANSWER_SHOWN if has_taps else LABEL_LIMIT)
+    question = (
+        t("Which units raised a hand for “%(answer)s”?", answer=chosen)
+        if has_units
+        else t("There are no more units present to record.")
+    )
+    footnote = (
+        t("Choose a unit again to remove its hand. A unit's own vote replaces its hand.")
+        if has_taps
+        else ""
+    )
     layout = Layout(
         format_title(progress.title, progress.round, t),
         context=t(
@@ -111,12 +121,8 @@ def render_hands(
             hands=len(state.hands),
             own=progress.voted - len(state.hands),
         ),
-        question=t("Which units raised a hand for “%(answer)s”?", answer=chosen)
-        if has_units
-        else t("There are no more units present to record."),
-        footnote=t("Choose a unit again to remove its hand. A unit's own vote replaces its hand.")
-        if has_taps
-        else "",
+        question=question,
+        footnote=footnote,
         section=t("Show of hands"),
         ends_at=progress.closes_at,
     )
@@ -239,12 +245,15 @@ def _render_unit(
 
 def render_hand_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:
     """Draw the notice about a hand; `entered` is empty if it was removed."""
+    change = (
+        t("Your unit's raised hand was recorded: <b>%(answer)s</b>.", answer=entered)
+        if entered
+        else t("The hand recorded for your unit was removed.")
+    )
     layout = Layout(
         t("The hand recorded for your unit has changed: please check it"),
         context=title,
-        body=t("Your unit's raised hand was recorded: <b>%(answer)s</b>.", answer=entered)
-        if entered
-        else t("The hand recorded for your unit was removed."),
+        body=change,
         footnote=t("If that is wrong, tell the chair, or vote yourself before the count."),
     )
     return compose(layout, ((button(t("See the vote"), "ballot.show", motion_id),),))

@@ -114,11 +114,12 @@ def format_ballot_choice(state: BallotState, marks: Sequence[str], t: Translator
     room = NAMES_LENGTH // max(len(marks), 1)
     names = [bold(to_plain_text(name_option(state, key, t), room)) for key in marks]
     if not names:
-        return bold(
+        empty_choice = (
             t("Blank ballot (no opinion)")
             if state.secret
             else name_empty_vote(t, is_poll=state.is_poll)
         )
+        return bold(empty_choice)
     if state.method is Method.RANK:
         return join_lines(
             *(Markup("{}. {}").format(*numbered) for numbered in enumerate(names, start=1))
@@ -303,12 +304,12 @@ def find_next_vote(state: BallotState, line: RollLine, votes: Sequence[Vote]) ->
 
 def ask_unit(state: BallotState, votes: Sequence[RollLine], t: Translator) -> Screen:
     """Ask somebody who votes for several units which one they mean."""
+    recorded = Status(t("recorded"), "good")
+    not_voted = Status(t("not voted yet"), "waiting")
     entries = tuple(
         Entry(
             line.name,
-            status=Status(t("recorded"), "good")
-            if line.voted
-            else Status(t("not voted yet"), "waiting"),
+            status=recorded if line.voted else not_voted,
             to=pack("ballot.show", state.motion_id, line.unit_id),
         )
         for line in votes

@@ -399,10 +399,13 @@ def render_entered_hands(hands: Sequence[OwnHand], reader: WitnessReader, t: Tra
         )
         for entry, hand in zip(_list_entries(hands, reader, t), hands, strict=True)
     )
-    layout = Layout(
+    title = (
         t("A written opinion was recorded for your unit")
         if _has_written(hands)
-        else t("Your unit's raised hand was recorded"),
+        else t("Your unit's raised hand was recorded")
+    )
+    layout = Layout(
+        title,
         entries=linked,
         footnote=t("If that is wrong, open the vote and cast your own, which replaces this."),
     )
@@ -432,13 +435,16 @@ def render_counted_hands(
         else entry
         for entry, title, hand in zip(entries, titles, hands, strict=True)
     )
+    footnote = (
+        t("If one is wrong, choose it before the minutes are issued.")
+        if any(entry.to for entry in linked)
+        else ""
+    )
     layout = Layout(
         _name_counted(hands, t),
         body="" if hands else t("There are no raised hands for your unit to check."),
         entries=linked,
-        footnote=t("If one is wrong, choose it before the minutes are issued.")
-        if any(entry.to for entry in linked)
-        else "",
+        footnote=footnote,
     )
     if hands and not disputable:
         body = t("The minutes have been issued. If a hand is wrong, please tell the head.")
@@ -535,13 +541,16 @@ def confirm_dispute(
         )
         for key in current_page.rows
     )
+    question = (
+        t("Tick how your unit voted, then put that on record.")
+        if entries
+        else t("Put on record that your unit did not vote that way?")
+    )
     layout = Layout(
         format_title(hand.motion.title, hand.motion.round, t),
         body=_state_counted(hand, t),
         entries=entries,
-        question=t("Tick how your unit voted, then put that on record.")
-        if entries
-        else t("Put on record that your unit did not vote that way?"),
+        question=question,
         footnote=t("It will appear in the record and the minutes. The result does not change."),
         section=t("Named vote"),
     )

@@ -218,14 +218,17 @@ def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) 
         item = name_item(table.table_for(row).item(objection.code), t, 50)
         final = row.items[objection.code].final
         points = "" if final is None else t.points(final)
+    disputed_points = (
+        bold(f"{points} → {objection.typed}")
+        if objection.typed
+        else points and t("%(points)s points", points=points)
+    )
     return join_with_dots(
         t("Objection from %(unit)s", unit=objection.by_unit),
         not objection.is_about_own_points
         and t("About the points of %(unit)s", unit=objection.unit),
         item,
-        bold(f"{points} → {objection.typed}")
-        if objection.typed
-        else points and t("%(points)s points", points=points),
+        disputed_points,
         f"“{to_plain_text(said, 80)}”",
     )
 

@@ -118,10 +118,13 @@ def _lay_out_plan(
         ),
         not (is_short or _is_all_paper(chosen)) and voters,
     )
-    return Layout(
+    title = (
         t("Motions to open: %(count)s of %(all)s", count=len(chosen), all=len(state.drafts))
         if state.drafts
-        else t("This session has no motions waiting to be opened."),
+        else t("This session has no motions waiting to be opened.")
+    )
+    return Layout(
+        title,
         context=state.title,
         body=list_voter_lines(state.voter_notes, t),
         entries=(*list_warning_rows(state, chosen, now, t), *entries),

@@ -74,12 +74,15 @@ def render_turnout_board(
     steps = list_next_steps(state, now, t, is_reminded=is_reminded)
     # Above many steps, the list would push the cancellation off a small phone.
     is_short = len(listed) <= ABOVE_BUTTONS and sum(map(len, steps)) <= _STEPS_BELOW_LIST
+    counting_note = (
+        t("Two tellers from different units count the ballots at the meeting.")
+        if is_paper
+        else t("Nobody can see any choices or totals until voting ends.")
+    )
     rules = join_lines(
         describe_current_quorum(progress, state.present, t),
         describe_passing(progress.method, progress.terms, entitled, t),
-        t("Two tellers from different units count the ballots at the meeting.")
-        if is_paper
-        else t("Nobody can see any choices or totals until voting ends."),
+        counting_note,
     )
     layout = replace(
         lay_out_turnout(state, t),
@@ -183,10 +186,13 @@ def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup
     ends_at = hand_list.notice_ends_at
     if ends_at is None or ends_at <= now:
         return t("Nobody has confirmed the list. If you count now, the minutes will say so.")
-    return join_lines(
+    witness_note = (
         t("Ask a delegate from another unit to press <b>That is right</b> on their phone.")
         if hand_list.witnesses
-        else t("No other unit is here to confirm the list. The units on it have been notified."),
+        else t("No other unit is here to confirm the list. The units on it have been notified.")
+    )
+    return join_lines(
+        witness_note,
         bool(find_asked_last([hand_list])) and t("Units that the vote is about are asked last."),
         t("From %(time)s, you can count without a witness.", time=t.time(ends_at + _ROUND_UP)),
     )
@@ -289,14 +295,17 @@ def _describe_missing_units(state: VoteBoard, t: Translator) -> Markup:
     silent = [unit for unit in progress.silent if unit not in missing]
     absent = [unit for unit in progress.waiting if unit not in missing]
     excluded = [unit for unit in progress.roll if unit.excluded]
-    return join_lines(
+    not_voted = (
         t(
             "Not voted yet (%(count)s): %(units)s",
             count=len(missing),
             units=join_unit_names(missing, t),
         )
         if missing
-        else t("All units that can vote have voted."),
+        else t("All units that can vote have voted.")
+    )
+    return join_lines(
+        not_voted,
         absent and t("Not at the meeting: %(units)s", units=join_unit_names(absent, t)),
         silent and t("No voter: %(units)s", units=join_unit_names(silent, t)),
         excluded
@@ -460,14 +469,17 @@ def render_open_votes(
     open_now = [vote for vote in votes if vote.is_open]
     current_page = select_page(open_now, page, PER_PAGE, "voting.run", session_id)
     ended_count = len(votes) - len(open_now)
+    footnote = (
+        t.n("%(count)s motion has ended.", "%(count)s motions have ended.", ended_count)
+        if ended_count
+        else ""
+    )
     layout = Layout(
         t("Votes in progress"),
         context=title,
         body="" if open_now else t("No votes are open in this session."),
         entries=tuple(_render_entry(vote, now, t) for vote in current_page.rows),
-        footnote=t.n("%(count)s motion has ended.", "%(count)s motions have ended.", ended_count)
-        if ended_count
-        else "",
+        footnote=footnote,
     )
     cast = button(t("🗳 Vote"), "ballot.list", session_id, style="" if to_end else "primary")
     results = button(t("📊 Results"), "results.list", session_id)

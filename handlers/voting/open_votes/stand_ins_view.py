@@ -59,12 +59,13 @@ def _explain_roll_change(unit: RollUnit, t: Translator) -> Markup:
 def ask_name(meeting_id: int, unit: RollUnit, names: Sequence[str], t: Translator) -> Screen:
     """Ask for the substitute's name, and offer those that are known."""
     args = (meeting_id, unit.unit_id)
+    question = (
+        t("Choose a name, or type it.") if names else t("Please type the person's full name.")
+    )
     layout = Layout(
         t("Who is attending for %(unit)s?", unit=unit.short_name),
         body=_explain_roll_change(unit, t),
-        question=t("Choose a name, or type it.")
-        if names
-        else t("Please type the person's full name."),
+        question=question,
         footnote=t("Anyone who has not joined gets a code straight away."),
         section=t("Roll call"),
         placeholder=t("Full name"),

@@ -157,6 +157,11 @@ def render_count_minutes(
     """
     is_wanted = more and reader.prepares
     may_number = is_wanted and not obstacle
+    footnote = (
+        t("When you create the minutes, they get the year's next number and keep it.")
+        if may_number
+        else ""
+    )
     layout = Layout(
         t("Count minutes: %(title)s", title=results.title),
         body=join_lines(
@@ -166,9 +171,7 @@ def render_count_minutes(
             Entry(t("No. %(n)s, created at %(when)s", n=paper.full, when=t.moment(paper.at)))
             for paper in made
         ),
-        footnote=t("When you create the minutes, they get the year's next number and keep it.")
-        if may_number
-        else "",
+        footnote=footnote,
     )
     rows: list[tuple[Button, ...]] = []
     if may_number:

@@ -112,7 +112,7 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
     motion_id = state.motion_id
     awaits_mine = is_open and state.may_count and state.mine is None and not state.agreed
     may_correct = is_open and state.mine is not None
-    rules = join_lines(
+    who_counts = (
         t(
             "Two people from different units count separately. The head of the cluster can only "
             "end the vote when both counts match."
@@ -120,9 +120,9 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
         if state.needed > 1
         else t(
             "No second unit has joined: enter the figures that the tellers in the hall give you."
-        ),
-        describe_required_turnout(state.terms, state.entitled, t),
+        )
     )
+    rules = join_lines(who_counts, describe_required_turnout(state.terms, state.entitled, t))
     tellers = t.joined([f"{teller.voter} ({teller.short_name})" for teller in state.proposed])
     layout = replace(
         _lay_out(state, t),
@@ -256,6 +256,17 @@ def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator)
     complete = len(counts) == len(state.lines)
     adds_up = complete and not find_count_error(state, counts)
     surplus = adds_up and warn_of_surplus(state, dict(zip(state.lines, counts, strict=True)), t)
+    question = (
+        _ask_confirmation(state, counts, t) if complete else _ask_next_number(state, counts, t)
+    )
+    footnote = (
+        join_lines(
+            t("To correct a line, type its number and the right number, for example 3=8."),
+            _describe_order(state, 0, t),
+        )
+        if complete
+        else _describe_order(state, len(counts), t)
+    )
     layout = replace(
         _lay_out(state, t),
         body=surplus or "",
@@ -263,15 +274,8 @@ def render_count_entry(state: PaperCounts, counts: Sequence[int], t: Translator)
             parts.Entry(Markup("{}. {}").format(line, name_count_line(name, state, t)), str(number))
             for line, (name, number) in enumerate(zip(state.lines, counts, strict=False), 1)
         ),
-        question=_ask_confirmation(state, counts, t)
-        if complete
-        else _ask_next_number(state, counts, t),
-        footnote=join_lines(
-            t("To correct a line, type its number and the right number, for example 3=8."),
-            _describe_order(state, 0, t),
-        )
-        if complete
-        else _describe_order(state, len(counts), t),
+        question=question,
+        footnote=footnote,
     )
     confirm = button(t("✅ Confirm my count"), "tellers.put", state.motion_id, style="primary")
     undo = (

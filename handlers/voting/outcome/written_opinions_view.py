@@ -83,6 +83,14 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
     """List the absent units that have given a written opinion, and those that still can."""
     units = [*(opinion.unit for opinion in state.opinions), *state.waiting]
     current_page = select_page(units, page, PER_PAGE, "tellers.written", state.motion_id)
+    footnote = (
+        t(
+            "An absent unit that has not voted can give its opinion in writing. Its document must "
+            "be attached."
+        )
+        if state.is_open
+        else t("The vote is over; nothing can be entered any more.")
+    )
     layout = Layout(
         t("Written opinions"),
         context=format_title(state.title, state.round, t),
@@ -98,12 +106,7 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
             )
             for unit in current_page.rows
         ),
-        footnote=t(
-            "An absent unit that has not voted can give its opinion in writing. Its document must "
-            "be attached."
-        )
-        if state.is_open
-        else t("The vote is over; nothing can be entered any more."),
+        footnote=footnote,
     )
     rows = (
         *current_page.turning,
@@ -163,13 +166,16 @@ def render_opinion_form(
     """Ask what the unit has written and for its paper. One button saves both."""
     args = (state.motion_id, entry.unit_id)
     choices, paging = _list_choices(state, entry, page, t)
+    document_line = (
+        t("📎 Document: %(name)s", name=entry.file[1])
+        if entry.file[0]
+        else t("📎 Please send a photo or file of the document.")
+    )
     layout = replace(
         _describe_unit(state, unit, t),
         body=_ask_choices(state, entry, t),
         entries=choices,
-        question=t("📎 Document: %(name)s", name=entry.file[1])
-        if entry.file[0]
-        else t("📎 Please send a photo or file of the document."),
+        question=document_line,
     )
     enter = button(t("✅ Enter the opinion"), "tellers.heard", *args, style="primary")
     is_ready = is_complete(state, entry) and entry.file[0]

@@ -152,11 +152,14 @@ def render_office_agenda(
     motions = (
         replace(_describe_motion(motion, t), to=_find_route(motion)) for motion in current_page.rows
     )
+    empty_note = (
+        ""
+        if agenda.motions
+        else t("The agenda is empty. Add the usual motions, or one of your own.")
+    )
     layout = replace(
         _describe_agenda(agenda, t),
-        body=""
-        if agenda.motions
-        else t("The agenda is empty. Add the usual motions, or one of your own."),
+        body=empty_note,
         entries=(
             *motions,
             *_warn_of_missing_voters(agenda, warned, t),
@@ -422,12 +425,13 @@ def ask_voter(
 ) -> Screen:
     """Ask which of a unit's people casts its vote; nobody is offered while a vote is open."""
     session_id = agenda.session_id
+    empty_note = (
+        "" if people else t("Nobody from this unit has joined yet; please send invitations first.")
+    )
     layout = Layout(
         t("Who votes on behalf of %(unit)s?", unit=unit.name),
         context=t("Now: %(who)s", who=_name_voter(unit, t)),
-        body=""
-        if people
-        else t("Nobody from this unit has joined yet; please send invitations first."),
+        body=empty_note,
         entries=tuple(
             Entry(
                 _name_person(person, t),

@@ -170,12 +170,12 @@ def render_question_preview(
         minutes = max(minutes or (AT_MEETING if meeting else REMOTE)[1], DURATIONS[0])
         deadline = t("Open for %(span)s.", span=describe_voting_duration(minutes, t))
     labels = shorten_names([option.label for option in content.options])
-    rules = join_lines(
+    quorum = (
         say_no_quorum_needed(t)
         if terms.is_poll
-        else t("At least %(share)s of the units must vote", share=format_share(*terms.quorum)),
-        name_absent_rule(terms.absent, t) if meeting else "",
+        else t("At least %(share)s of the units must vote", share=format_share(*terms.quorum))
     )
+    rules = join_lines(quorum, name_absent_rule(terms.absent, t) if meeting else "")
     lacks_options = not labels and asks_which(content.title) and not question.is_proposal
     warnings = (*_warn_of_unmet_wishes(question, content, t), *warnings)
     method = choose_method(content.kind, content.options)

@@ -156,17 +156,17 @@ def load_appraisal_overview(
     cluster = session.get_one(Cluster, period.cluster_id)
     mine = {row.sheet_id: row.short_name for row in rows if row.mine}
     outside = progress.part is not None
+    appointed = () if outside else tuple(unit.short_name for unit in units if unit.unit_id in team)
+    deputies = (
+        () if outside else tuple(unit.short_name for unit in units if Office.DEPUTY in unit.offices)
+    )
     return AppraisalOverview(
         period=period_state(period, cluster.name, now),
         rows=rows,
         waiting=_waiting_for_me(session, period, mine, progress.part),
-        appointed=()
-        if outside
-        else tuple(unit.short_name for unit in units if unit.unit_id in team),
+        appointed=appointed,
         appointed_ids=team,
-        deputies=()
-        if outside
-        else tuple(unit.short_name for unit in units if Office.DEPUTY in unit.offices),
+        deputies=deputies,
         may_run=any(has_right(seat, Right.RUN) for seat in reader.seats),
         bodies=() if outside else _bodies(session, period, sheets, progress, today),
         from_outside=outside,

@@ -229,6 +229,9 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
     hands_missing = list_missing_hands(progress, there)
     marking = find_unconfirmed_choices(session, motion_id) if hands_missing else {}
     may_run = may(me, motion.cluster_id, Right.RUN, year)
+    hand_list = (
+        load_hand_list(session, motion, now) if progress.voted and progress.is_open else None
+    )
     return VoteBoard(
         progress,
         agenda.title,
@@ -242,9 +245,7 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
         may_remind=may(me, motion.cluster_id, Right.REMIND, year),
         hands_missing=hands_missing,
         at_meeting=bool(there),
-        hand_list=load_hand_list(session, motion, now)
-        if progress.voted and progress.is_open
-        else None,
+        hand_list=hand_list,
         marking=frozenset(unit.unit_id for unit in hands_missing if unit.unit_id in marking),
         there=there,
         doubted=list_doubted_units(session, [progress]) if may_run else (),

@@ -59,20 +59,24 @@ def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) 
         .order_by(col(Announcement.id).desc())
     )
     change = next(iter(list_changes(session, cluster_id)), None)
+    unit_change = (
+        change if change and change.at > since and not is_built_on(session, change) else None
+    )
+    next_criteria = (
+        None
+        if period and period.year > year
+        else _find_adopted_criteria(session, cluster_id, year + 1, since)
+    )
     return Decisions(
         period=period,
         sheets=sheets,
         entered=tuple(session.exec(entered.order_by(col(ProxySheet.sheet_id)))),
         votes=_list_votes(session, cluster_id, since),
         meetings=_list_meetings(session, cluster_id, now),
-        unit_change=change
-        if change and change.at > since and not is_built_on(session, change)
-        else None,
+        unit_change=unit_change,
         announcement=session.exec(announcements.limit(1)).first(),
         dossier=next(iter(dossiers_sent(session, cluster_id, (year, year - 1))), None),
-        next_criteria=None
-        if period and period.year > year
-        else _find_adopted_criteria(session, cluster_id, year + 1, since),
+        next_criteria=next_criteria,
     )
 
 

@@ -336,6 +336,11 @@ def render_evidence(
         view, state, t, describe_evidence(number, piece, uses, t), piece.url, unnamed
     )
     layout = replace(layout, attachments=preview_files([piece]))
+    takes = (
+        pack("evidence.take", status.sheet_id, state.number)
+        if view.takes_evidence(piece.code)
+        else ""
+    )
     return compose(
         layout,
         (
@@ -345,9 +350,7 @@ def render_evidence(
         ),
         route=pack("evidence.piece", piece.evidence_id),
         topic=sheet_topic(status.sheet_id),
-        takes=pack("evidence.take", status.sheet_id, state.number)
-        if view.takes_evidence(piece.code)
-        else "",
+        takes=takes,
     )
 
 

@@ -112,12 +112,11 @@ def ask_item(
         (button(t("📎 It is the signed sheet"), "filing.signed", sheet_id),),
         (button(t("✖️ It is not evidence"), "sheet.show", sheet_id),),
     )
+    route = pack("filing.where", sheet_id, *origin, page) if page else pack("filing.where", *args)
     return compose(
         layout,
         set_button_role("link", others),
-        route=pack("filing.where", sheet_id, *origin, page)
-        if page
-        else pack("filing.where", *args),
+        route=route,
         topic=sheet_topic(sheet_id),
         asks=pack("filing.typed", sheet_id, first),
         takes=pack("filing.take", *args),

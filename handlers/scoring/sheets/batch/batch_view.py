@@ -48,14 +48,17 @@ def render_list(
     ]
     entries.sort(key=lambda entry: not entry.warns)
     listed = select_page(entries, page, LINES_PER_PAGE, "batch.show", period_id)
+    footnote = (
+        t("Choose a line to change its unit or leave it out. You can send more files.")
+        if files
+        else t("You can send the files of all units here at once.")
+    )
     layout = Layout(
         t("The units' files"),
         context=period_of(period, t),
         status=Status(t("Not saved yet"), "waiting") if files else None,
         entries=tuple(listed.rows),
-        footnote=t("Choose a line to change its unit or leave it out. You can send more files.")
-        if files
-        else t("You can send the files of all units here at once."),
+        footnote=footnote,
         confirms_list=True,
     )
 

@@ -82,12 +82,15 @@ class Preview:
 def render_instructions(view: SheetView, t: Translator) -> Screen:
     """Explain how the workbook is filled in and sent back; a file sent to this screen is read."""
     status = view.status
+    instruction = (
+        t("Fill in the yellow cells, save, and send the file here. You see the changes first.")
+        if status.editable
+        else t("📄 The workbook is a copy: the sheet cannot be changed at present.")
+    )
     layout = Layout(
         t("Fill in the sheet in Excel"),
         context=name_sheet(status, t),
-        body=t("Fill in the yellow cells, save, and send the file here. You see the changes first.")
-        if status.editable
-        else t("📄 The workbook is a copy: the sheet cannot be changed at present."),
+        body=instruction,
         file_buttons="file" if status.editable else "",
         section=t("Self-assessment"),
     )
@@ -133,12 +136,20 @@ def render_preview(
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
     pages = current_page.last + 1
     invalid = _count_invalid_cells(preview)
+    preview_status = (
+        Status(t.n("%(count)s cell is wrong", "%(count)s cells are wrong", invalid), "bad")
+        if invalid
+        else Status(t("Not saved yet"), "waiting")
+    )
+    page_number = (
+        t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages)
+        if pages > 1
+        else ""
+    )
     layout = Layout(
         t.n("%(count)s item would change", "%(count)s items would change", len(preview.changes)),
         context=name_sheet(status, t),
-        status=Status(t.n("%(count)s cell is wrong", "%(count)s cells are wrong", invalid), "bad")
-        if invalid
-        else Status(t("Not saved yet"), "waiting"),
+        status=preview_status,
         figure=Figure(preview.total, t("self-scored points")) if preview.total else None,
         body=join_lines(
             preview.other_unit and warn_of_other_unit(preview.other_unit, status.unit_name, t),
@@ -151,9 +162,7 @@ def render_preview(
             and t("Please mend these cells and send the file again; nothing has been saved yet."),
         ),
         entries=tuple(current_page.rows),
-        footnote=t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages)
-        if pages > 1
-        else "",
+        footnote=page_number,
         file_buttons="file" if invalid else "",
         section=t("Self-assessment"),
     )
@@ -186,15 +195,15 @@ def _count_invalid_cells(preview: Preview) -> int:
 
 
 def _list_errors(preview: Preview, t: Translator) -> list[Entry]:
-    return [
-        Entry(
+    entries = []
+    for error in preview.faults:
+        label = (
             t("Cell %(cell)s (%(code)s): %(why)s", cell=error.cell, code=error.code, why=error.why)
             if error.cell
-            else f"{error.code}: {error.why}",
-            warns=True,
+            else f"{error.code}: {error.why}"
         )
-        for error in preview.faults
-    ]
+        entries.append(Entry(label, warns=True))
+    return entries
 
 
 def _list_conflicts(view: SheetView, preview: Preview, t: Translator) -> list[Entry]:

@@ -73,6 +73,11 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
     nothing = t("Not submitted")
     moved = t.points(source.sheet.points)
     other = t.points(target.sheet.points) if target.entry else nothing
+    open_table_note = (
+        t("The score table is open: these points go into it at once, as a new version.")
+        if stage is Stage.REVIEW
+        else None
+    )
     correction = Correction(
         t("Move the sheet"),
         Markup("{} → {}").format(source.unit_name, target.unit_name),
@@ -80,9 +85,7 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
             Entry(target.unit_name, Markup("{} → {}").format(other, moved)),
             Entry(source.unit_name, Markup("{} → {}").format(moved, other)),
             None if stage is Stage.SCORING else t("What was appraised of it is dropped"),
-            t("The score table is open: these points go into it at once, as a new version.")
-            if stage is Stage.REVIEW
-            else None,
+            open_table_note,
             t("Both units are told"),
         ],
         stays=t("The points, the day received and the original go with the sheet."),

@@ -70,6 +70,11 @@ def list_units(
     waiting = any(row.proxy is None for row in rows)
     is_complete = state.may_run and not state.owing and state.period.stage is Stage.SCORING
     own_rows = [row for row in state.owing if row.unit_id == own_unit_id]
+    entered = Status(t("Entered"), "good")
+    not_submitted = Status(t("Not submitted"), "waiting")
+    footnote = (
+        t("Once self-scoring is closed, no unit can change its sheet.") if is_complete else ""
+    )
     layout = Layout(
         t("Enter for a unit"),
         context=period_of(state.period, t),
@@ -81,18 +86,14 @@ def list_units(
         entries=tuple(
             Entry(
                 row.short_name,
-                status=Status(t("Entered"), "good")
-                if row.proxy
-                else Status(t("Not submitted"), "waiting"),
+                status=entered if row.proxy else not_submitted,
                 to=pack("proxy.show", row.sheet_id),
                 action=t("Correct") if row.proxy else "",
             )
             for row in current_page.rows
         ),
         question=t("Which unit has sent its sheet on paper or as a file?") if waiting else "",
-        footnote=t("Once self-scoring is closed, no unit can change its sheet.")
-        if is_complete
-        else "",
+        footnote=footnote,
     )
     onward = []
     if is_complete and state.period.code is PeriodCode.MID_YEAR:
@@ -141,11 +142,12 @@ def render_draft(
     )
     if has_points:
         pages = current_page.last + 1
+        entry_status = (
+            Status(t("Entered"), "good") if is_saved else Status(t("Not saved yet"), "waiting")
+        )
         layout = replace(
             layout,
-            status=Status(t("Entered"), "good")
-            if is_saved
-            else Status(t("Not saved yet"), "waiting"),
+            status=entry_status,
             due=t("Received on %(day)s", day=t.date(draft.received_on)),
             figure=Figure(t.points(view.points), t("self-scored points")),
             body=join_lines(

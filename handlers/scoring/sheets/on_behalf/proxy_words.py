@@ -28,13 +28,16 @@ def describe_proxy(
     `table` is the sheet's own, which tells which of its parts are totals. A unit that
     `has_voted_for` the score table has accepted its points, and is not called unconfirmed.
     """
+    confirmation = (
+        t("confirmed for the unit by %(name)s", name=proxy.confirmed_by)
+        if proxy.confirmed_by
+        else t("not confirmed by the unit")
+    )
     text = t(
         "Entered on the unit's behalf by %(name)s, received on %(day)s; %(state)s.",
         name=proxy.by,
         day=t.date(proxy.received_on),
-        state=t("confirmed for the unit by %(name)s", name=proxy.confirmed_by)
-        if proxy.confirmed_by
-        else t("not confirmed by the unit"),
+        state=confirmation,
     )
     if has_voted_for and not proxy.confirmed_by:
         text = t(

@@ -58,9 +58,7 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
         Entry(
             name_item(state.item, t, 50),
             _format_points(state, t),
-            note=to_plain_text(format_answer(state.item, state.answer, t))
-            if state.answer and not is_in_points(state.item, state.answer)
-            else "",
+            note=_format_result(state, t),
             to=pack("sheet.item", sheet_id, state.number, *TO_EDIT),
             short=state.item.code,
         )
@@ -74,6 +72,13 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
     )
     rows = (*listed.turning, make_back_row(t, "sheet.check", sheet_id))
     return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
+
+
+def _format_result(state: ItemState, t: Translator) -> str:
+    """Format an item's answer; empty if there is none, or it only states the points."""
+    if not state.answer or is_in_points(state.item, state.answer):
+        return ""
+    return to_plain_text(format_answer(state.item, state.answer, t))
 
 
 def _format_points(state: ItemState, t: Translator) -> str:

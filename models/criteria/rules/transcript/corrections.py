@@ -387,15 +387,11 @@ def list_roles(grid: TableRun, rows: Sequence[FileRow]) -> list[ColumnRole]:
     }
     roles = {at: role for role, role_places in places.items() for at in role_places}
     roles |= dict.fromkeys(columns.ignored, ColumnRole.IGNORE)
-    return [
-        roles.get(
-            at,
-            ColumnRole.SELF
-            if holds_self_scores(get_cell(columns.labels, at))
-            else ColumnRole.IGNORE,
-        )
-        for at in range(max(len(row.cells) for row in rows[grid.start : grid.end]))
-    ]
+    width = max(len(row.cells) for row in rows[grid.start : grid.end])
+    for at in range(width):
+        is_self_score = holds_self_scores(get_cell(columns.labels, at))
+        roles.setdefault(at, ColumnRole.SELF if is_self_score else ColumnRole.IGNORE)
+    return [roles[at] for at in range(width)]
 
 
 def _list_role_changes(

@@ -159,13 +159,18 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
             old_points=row.old_points,
             new_points=row.new_points,
             at=row.confirmed_at,
-            confirmer=session.get_one(Person, row.confirmed_by).name
-            if row.confirmed_by not in (None, row.by)
-            else "",
+            confirmer=_name_confirmer(session, row),
         )
         for row in session.exec(query)
         if row.confirmed_at and not row.is_before_lock
     )
+
+
+def _name_confirmer(session: Session, row: Reopening) -> str:
+    """Name who confirmed a reopening; empty if nobody did, or the person who asked for it."""
+    if row.confirmed_by in (None, row.by):
+        return ""
+    return session.get_one(Person, row.confirmed_by).name
 
 
 def rewind_totals(session: Session, table: ScoreTable, moment: datetime) -> ScoreTable | None:
