@@ -48,7 +48,7 @@ def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Mar
     offices = (
         office_name(office, seat.cluster_kind, t) for office in Office if office in seat.offices
     )
-    duties = [task.duty for task in others if task.duty and "done" not in task.duty.about]
+    duties = [task.duty for task in others if task.duty and not task.duty.has_progress]
     overview = join_lines(
         # The page's header may cut the name, and the card may be about another cluster.
         (here.turn.by_page or card.context) and seat.cluster_name,

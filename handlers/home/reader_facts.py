@@ -90,9 +90,9 @@ class Situation:
         if duty.is_left_over:
             return False
         is_lapsed = duty.quiet_after is not None and self.now > duty.quiet_after
-        if "report" in duty.about:  # once its review has ended, only the to-do list keeps it
+        if duty.is_report:  # once its review has ended, only the to-do list keeps it
             return not is_lapsed
-        if "by_head" not in duty.about or duty.cluster_id != self.cluster_id:
+        if not duty.is_step_of_head or duty.cluster_id != self.cluster_id:
             return True
         return duty.about["code"] not in _LED_TO and not is_lapsed
 
@@ -118,7 +118,7 @@ class Situation:
 
     @cached_property
     def _unit_names(self) -> dict[int, tuple[str, str]]:
-        named = (self.seat.unit_id, *(duty.about.get("unit") for duty in self.open_duties))
+        named = (self.seat.unit_id, *(duty.subject_unit_id for duty in self.open_duties))
         ids: set[int] = set(filter(None, named))
         members = {row.unit_id: (row.name, row.short_name) for row in self.survey.records.members}
         names = {unit_id: members[unit_id] for unit_id in ids & members.keys()}
@@ -207,17 +207,17 @@ class Situation:
 
     def is_soon(self, duty: Duty) -> bool:
         """Say whether a duty is nearly due, or others wait for it whenever it is due."""
-        if "agreement" in duty.about and self.seat.role in SIGNERS:
+        if duty.is_agreement and self.seat.role in SIGNERS:
             return True
         scoring = (DutyKind.SHEET, DutyKind.APPRAISAL, DutyKind.ANSWER, DutyKind.CROSS)
         return duty.kind in scoring or duty.due_at <= self.now + SOON
 
     def is_for_cluster(self, duty: Duty) -> bool:
         """Say whether the reader owes this as the cluster's head and not as one of its units."""
-        if not (self.is_head or self.seat.finishes) or "agreement" in duty.about:
+        if not (self.is_head or self.seat.finishes) or duty.is_agreement:
             return False
         if duty.kind is DutyKind.ANSWER:
             return bool(duty.about["what"] != "question")
         if duty.kind is DutyKind.DOCUMENT:
-            return "begin" in duty.about or USUAL[YearStep(duty.about["code"])].who is Who.HEAD
+            return bool(duty.to_begin) or USUAL[YearStep(duty.about["code"])].who is Who.HEAD
         return duty.kind is DutyKind.APPRAISAL

@@ -82,7 +82,7 @@ def name_shared_duty(duty: Duty, t: Translator) -> Markup:
         return t("Cross-scoring, %(period)s", period=_name_period(duty, t))
     if duty.kind is DutyKind.APPRAISAL:
         return t("Appraisal, %(period)s", period=_name_period(duty, t))
-    if duty.kind is DutyKind.ANSWER and "unit" in duty.about and not duty.is_optional:
+    if duty.kind is DutyKind.ANSWER and duty.subject_unit_id is not None and not duty.is_optional:
         return t("Unanswered questions and explanations")
     if duty.kind is DutyKind.BALLOT and duty.about["all"] > 1:
         return t("Voting: %(title)s", title=duty.about["title"])
@@ -103,7 +103,7 @@ def _format_item_codes(duty: Duty, t: Translator) -> str:
 
 
 def _name_sheet(duty: Duty, _names: Names, t: Translator) -> Markup:
-    if "items" in duty.about:
+    if duty.is_for_early_items:
         return t(
             "Items with an earlier deadline, %(period)s: %(items)s",
             period=_name_period(duty, t),
@@ -176,16 +176,16 @@ def _name_meeting(duty: Duty, _names: Names, t: Translator) -> Markup:
 def _name_comments(duty: Duty, t: Translator) -> Markup:
     """Name the units' duty to comment on a draft, or the head's duty to answer them."""
     document = name_document(ConsultedKind(duty.about["consultation"]), duty.about["year"], t)
-    if "end" in duty.about:
+    if duty.is_answering_comments:
         return t("Answers to the comments: %(document)s", document=document)
     return t("Comments on the draft: %(document)s", document=document)
 
 
 def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
-    begin = duty.about.get("begin")
-    if "report" in duty.about:
+    begin = duty.to_begin
+    if duty.is_report:
         return name_report(duty.about["report"], duty.about["year"], t)
-    if "consultation" in duty.about:
+    if duty.is_consultation:
         return _name_comments(duty, t)
     if begin is None:
         return name_calendar_step(duty.about["code"], t)
@@ -259,7 +259,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
                 t("A reply was due by %(when)s.", when=t.moment(duty.due_at)),
             ),
         )
-    if "done" not in duty.about:
+    if not duty.has_progress:
         return layout
     done = duty.about["done"]
     countable = duty.about["all"]
@@ -275,7 +275,7 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
 
 def warn_of_unsubmitted_sheet(duty: Duty, t: Translator) -> str:
     """Warn that a fully scored sheet still has to be submitted; empty for any other duty."""
-    is_scored = "done" in duty.about and 0 < duty.about["all"] <= duty.about["done"]
+    is_scored = duty.has_progress and 0 < duty.about["all"] <= duty.about["done"]
     return (
         t("<b>All items are scored, but the sheet is NOT SUBMITTED yet.</b>") if is_scored else ""
     )
@@ -304,9 +304,9 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
 
 
 def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup:
-    if "items" in duty.about:
+    if duty.is_for_early_items:
         return t("⚠️ They cannot be scored after that.")
-    if "returned" in duty.about:
+    if duty.is_returned_sheet:
         return t("After %(when)s, the sheet counts as last submitted.", when=t.moment(until))
     cutoff = t(
         "⚠️ After %(when)s, the sheet will not be accepted and your unit will not be ranked.",
@@ -324,7 +324,7 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
         return _format_conference_day(duty, now, t)
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
-    if duty.is_suggested and duty.about.get("begin") == Begin.MEETING:
+    if duty.is_suggested and duty.to_begin == Begin.MEETING:
         return t("Send the invitation by %(day)s if you can", day=t.day(duty.due_at, now))
     if now > duty.due_at and not (duty.is_overdue(now) or duty.is_suggested):
         return t("Due: %(when)s", when=t.moment(duty.due_at))
@@ -368,14 +368,14 @@ def _label_action(duty: Duty, names: Names, t: Translator) -> Markup:
 
 
 def _label_scoring(duty: Duty, t: Translator) -> Markup:
-    if "items" in duty.about:
+    if duty.is_for_early_items:
         return t("Score %(items)s", items=_format_item_codes(duty, t))
     return t("Fill in the self-assessment for %(period)s", period=_name_period(duty, t))
 
 
 def find_duty_route(duty: Duty) -> tuple[str, ...]:
     """Return the route at which the duty is done, with its arguments."""
-    if "items" in duty.about:
+    if duty.is_for_early_items:
         return ("sheet.item", duty.ref, str(duty.about["number"]))
     if duty.kind is DutyKind.ANSWER:
         objections = "appraisal.team" if _needs_appraiser(duty) else "objections.objections"
@@ -388,7 +388,7 @@ def find_duty_route(duty: Duty) -> tuple[str, ...]:
             "explain": ("explaining.show", duty.ref),
             "object": ("ranking.own", duty.ref),
         }[duty.about["what"]]
-    if "report" in duty.about:
+    if duty.is_report:
         return ("report.show", str(duty.cluster_id), *duty.ref.split(":"), str(duty.unit_id))
     if duty.kind is DutyKind.DOCUMENT or duty.is_expected:
         return _find_step_route(duty)
@@ -398,18 +398,15 @@ def find_duty_route(duty: Duty) -> tuple[str, ...]:
     return ("ballot.show", str(motion)) if motion else (_ROUTES[duty.kind], duty.ref)
 
 
-_TEXTS = {"agreement": "agreement.show", "consultation": "consult.show"}
-"""Duties that concern a text, with the route that shows it."""
-
-
 def _find_step_route(duty: Duty) -> tuple[str, ...]:
-    begin = duty.about.get("begin")
+    begin = duty.to_begin
     cluster = str(duty.cluster_id)
     if duty.is_expected:
         return ("calendar.step", cluster, *duty.ref.split(":"))
-    for key, route in _TEXTS.items():
-        if key in duty.about:
-            return (route, duty.ref)
+    if duty.is_agreement:
+        return ("agreement.show", duty.ref)
+    if duty.is_consultation:
+        return ("consult.show", duty.ref)
     if duty.about["code"] == YearStep.REGISTRATION:
         return ("registration.show", cluster, str(duty.about["year"]), str(duty.unit_id))
     if begin is None:

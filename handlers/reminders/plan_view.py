@@ -177,7 +177,7 @@ def _format_sample(state: SlotState, t: Translator) -> Markup:
 
 
 def _hide_other_unit(duty: Duty) -> Duty:
-    if "unit" not in duty.about:
+    if duty.subject_unit_id is None:
         return duty
     return replace(duty, about={**duty.about, "unit": _SOMEBODY})
 

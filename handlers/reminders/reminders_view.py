@@ -122,7 +122,7 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     """Say in a line what the unit has to do, and in another by when."""
     card = lay_out_duty(duty, names, now, t)
     what = card.title
-    if "done" in duty.about and "items" not in duty.about:
+    if duty.has_progress and not duty.is_for_early_items:
         what = t(
             "%(unit)s has not submitted its self-assessment for %(period)s",
             unit=names.units.get(duty.unit_id, ""),
@@ -153,9 +153,9 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
     """Say where a meeting is held, or what the head does in a step of the calendar."""
     if place := duty.about.get("place"):
         return Markup("{}: {}").format(t("Venue"), place)
-    if duty.about.get("begin") == Begin.VOTE:
+    if duty.to_begin == Begin.VOTE:
         return t("No more sheets are awaited. You can open the vote now, or at the conference.")
-    if duty.about.get("begin") == Begin.MEETING and duty.until:
+    if duty.to_begin == Begin.MEETING and duty.until:
         return t(
             "The meeting is planned for %(day)s. If you have already sent the invitations, ignore "
             "this.",

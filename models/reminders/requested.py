@@ -15,7 +15,7 @@ from models.reminders.queries import list_all_duties, own_duties, select_own_dut
 from models.reminders.rules.plan import LATE
 from models.reminders.rules.timing import Timing, restore_timing
 from models.shared.dates import local_date
-from models.shared.duties import Duty, DutyKind
+from models.shared.duties import Duty
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 
 PUT_OFF = "remind:put-off:"
@@ -142,7 +142,11 @@ def list_owed_things(session: Session, cluster_id: int, matter: Matter, now: dat
 
 
 def _is_about(duty: Duty, matter: Matter) -> bool:
-    return matter in duty.about if duty.kind is DutyKind.DOCUMENT else duty.kind.value == matter
+    if matter == Matter.AGREEMENT:
+        return duty.is_agreement
+    if matter == Matter.REPORT:
+        return duty.is_report
+    return duty.kind.value == matter
 
 
 def list_duties_to_snooze(

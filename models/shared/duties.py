@@ -48,7 +48,7 @@ class Duty:
     due_at: datetime
     until: datetime | None = None
     about: Mapping[str, Any] = field(default_factory=dict, hash=False)
-    """The names and numbers that its text needs."""
+    """The names and numbers that its text needs. The properties say what its keys stand for."""
     since: datetime | None = None
     """When it arose; somebody who has just been told of it is not reminded at once."""
     quiet_after: datetime | None = None
@@ -82,11 +82,66 @@ class Duty:
         return "optional" in self.about
 
     @property
+    def has_progress(self) -> bool:
+        """Whether it tells how many of a sheet's items are scored."""
+        return "done" in self.about
+
+    @property
+    def is_returned_sheet(self) -> bool:
+        """Whether it is to submit a sheet again that was returned to the unit."""
+        return "returned" in self.about
+
+    @property
+    def is_for_early_items(self) -> bool:
+        """Whether it is only to score the items that are due before the rest of the sheet."""
+        return "items" in self.about
+
+    @property
+    def is_report(self) -> bool:
+        """Whether it is to submit the unit's mid-year or year-end report."""
+        return "report" in self.about
+
+    @property
+    def is_agreement(self) -> bool:
+        """Whether it is to sign the year's emulation agreement."""
+        return "agreement" in self.about
+
+    @property
+    def is_consultation(self) -> bool:
+        """Whether it is to comment on a draft, or to answer those comments."""
+        return "consultation" in self.about
+
+    @property
+    def is_answering_comments(self) -> bool:
+        """Whether it is the head's duty to answer the comments on a draft."""
+        return "end" in self.about
+
+    @property
+    def is_step_of_head(self) -> bool:
+        """Whether it is a step of the calendar that the head does, and not every unit."""
+        return "by_head" in self.about
+
+    @property
+    def has_start_time(self) -> bool:
+        """Whether it is about a meeting, and tells when that begins."""
+        return "starts" in self.about
+
+    @property
+    def to_begin(self) -> str | None:
+        """What the head has to begin, as a value of `Begin`; None for any other duty."""
+        return self.about.get("begin")
+
+    @property
+    def subject_unit_id(self) -> int | None:
+        """The unit whose sheet is to be cross-scored, or is questioned; None for any other duty."""
+        return self.about.get("unit")
+
+    @property
     def is_members(self) -> bool:
         """Whether the unit has it as a member, and not through an office such as the head's."""
         if self.kind is DutyKind.ANSWER:
             return bool(self.about["what"] == "question")
-        by_office = self.about.keys() & {"begin", "end", "by_head"}
+        by_office = self.to_begin or self.is_answering_comments or self.is_step_of_head
         return self.kind is not DutyKind.APPRAISAL and not by_office
 
     @property

@@ -51,7 +51,7 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
     ready = [
         duty
         for duty in here.duties
-        if here.is_for_cluster(duty) and (here.is_soon(duty) or duty.about.get("begin") in _STAGES)
+        if here.is_for_cluster(duty) and (here.is_soon(duty) or duty.to_begin in _STAGES)
         if not (_awaits_explanations(here, duty) or _awaits_vote(here, duty))
     ]
     if review := find_upcoming_review(here):
@@ -63,7 +63,7 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
 
 def _awaits_explanations(here: Situation, duty: Duty) -> bool:
     """Say whether opening the table now would end a time to explain that a unit still needs."""
-    if duty.about.get("begin") != Begin.OPEN or here.now > duty.due_at:
+    if duty.to_begin != Begin.OPEN or here.now > duty.due_at:
         return False
     rights = list_running_rights(here.turn.session, [duty.cluster_id], here.now)
     return any(
@@ -73,7 +73,7 @@ def _awaits_explanations(here: Situation, duty: Duty) -> bool:
 
 def _awaits_vote(here: Situation, duty: Duty) -> bool:
     """Say whether the table that is to be agreed has been left to the units' vote."""
-    if duty.about.get("begin") != Begin.AGREE:
+    if duty.to_begin != Begin.AGREE:
         return False
     period = here.turn.session.get_one(Period, int(duty.ref))
     return find_pending_vote(here.turn, period) is not None
@@ -122,7 +122,7 @@ def _list_review_tasks(
             yield from list_year_setup_tasks(situation)
     elif period is None:
         yield make_setup_task(situation, code, schedule)
-        ready = [duty for duty in ready if duty.about.get("begin") != Begin.PERIOD]
+        ready = [duty for duty in ready if duty.to_begin != Begin.PERIOD]
     yield from (_make_head_task(situation, duty) for duty in ready)
     yield from _list_reminding(situation)
     # A sheet that nobody appraises must not hold up the table.
@@ -139,9 +139,7 @@ def _list_review_tasks(
 def _make_head_task(situation: Situation, duty: Duty) -> Task:
     task = make_duty_task(situation, duty)
     glance = situation.glance
-    closing = (
-        glance and duty.about.get("begin") == Begin.CLOSE and duty.ref == str(glance.period.id)
-    )
+    closing = glance and duty.to_begin == Begin.CLOSE and duty.ref == str(glance.period.id)
     if glance and closing and glance.submitted < glance.units:
         return replace(
             task, links=(button(situation.t("✍️ Enter for a unit"), "proxy.units", duty.ref),)

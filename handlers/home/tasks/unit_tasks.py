@@ -78,7 +78,7 @@ def list_left_over_tasks(here: Situation) -> Iterator[Task]:
     if period is None or not here.is_period_left_over:
         return
     for duty in here.open_duties:
-        if duty.is_left_over and "report" not in duty.about:
+        if duty.is_left_over and not duty.is_report:
             yield make_duty_task(here, duty)
     yield from _list_sheet_follow_ups(here)
     if period.stage is not Stage.SCORING:

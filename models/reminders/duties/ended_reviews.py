@@ -39,7 +39,7 @@ def _find_review(duty: Duty) -> tuple[int, int, PeriodCode] | None:
 
 def _excuse(duty: Duty, schedule: Schedule) -> Duty:
     """Keep a conference's new day from making the head's earlier stages overdue again."""
-    is_heads_stage = duty.kind is DutyKind.APPRAISAL or "begin" in duty.about
+    is_heads_stage = duty.kind is DutyKind.APPRAISAL or duty.to_begin is not None
     if is_heads_stage and schedule.has_lapsed(duty.due_at):
         return replace(duty, is_suggested=True)
     return duty
@@ -51,7 +51,7 @@ def _silence(duty: Duty, ended_at: datetime | None, now: datetime) -> Duty:
         return duty
 
     is_new = duty.since is not None and duty.since > ended_at
-    is_awaited = "returned" in duty.about and duty.due_at > ended_at
+    is_awaited = duty.is_returned_sheet and duty.due_at > ended_at
     if is_new or is_awaited:
         return duty
     return replace(duty, quiet_after=ended_at, is_left_over=now > duty.due_at)

@@ -10,7 +10,7 @@ from models.shared.duties import Duty, DutyKind
 def is_duty_of_scored_unit(duty: Duty) -> bool:
     """Say whether a unit has this because it is scored: a sheet, cross-scores, a reply, a right."""
     if duty.kind is DutyKind.ANSWER:
-        return duty.about["what"] == ExchangeKind.QUESTION or "optional" in duty.about
+        return duty.about["what"] == ExchangeKind.QUESTION or duty.is_optional
     return duty.kind in (DutyKind.SHEET, DutyKind.CROSS)
 
 

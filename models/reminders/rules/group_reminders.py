@@ -65,10 +65,10 @@ def _plan_for_duty(
 def is_announced(duty: Duty) -> bool:
     """Say whether the group is told of a duty as soon as the head has set it."""
     if duty.kind is DutyKind.DOCUMENT:
-        return bool(duty.about.keys() & {"agreement", "consultation"})
+        return duty.is_agreement or duty.is_consultation
     if duty.kind is DutyKind.MOVEMENT:
         return bool(duty.about["what"] == "join")
-    return duty.kind in (DutyKind.SHEET, DutyKind.CROSS) and "items" not in duty.about
+    return duty.kind in (DutyKind.SHEET, DutyKind.CROSS) and not duty.is_for_early_items
 
 
 def _choose_steps(duty: Duty, steps: tuple[ReminderTime, ...]) -> list[ReminderTime]:
