@@ -89,6 +89,7 @@ def _load_plan(turn: Turn, state: Opening) -> OpeningPlan:
     return replace(
         timing,
         is_remote=stored.is_remote,
+        by_hands=stored.by_hands,
         versions={
             motion_id: versions[motion_id] for motion_id in stored.versions if motion_id in versions
         },
@@ -276,6 +277,8 @@ def open_selected_motions(
 
     What `prepare` writes is kept only if the motions are opened.
     """
+    if by_hands:  # the plan keeps it through any question that comes first
+        plan = replace(plan, by_hands=True)
     if question := ask_roll_for_agenda(turn, state, plan):
         return question
     chosen = plan.list_chosen(state)
@@ -294,7 +297,7 @@ def open_selected_motions(
                 *args,
                 turn.now,
                 turn.rng,
-                by_hands=by_hands,
+                by_hands=plan.by_hands,
                 has_page=bool(turn.page),
             )
     except AlreadyDecided as decided:

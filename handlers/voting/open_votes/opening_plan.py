@@ -24,6 +24,8 @@ class OpeningPlan:
     """Nobody has chosen a time, so the default applies, which depends on the roll call."""
     is_remote: bool = False
     """She has chosen to vote from afar, although a meeting is called for today."""
+    by_hands: bool = False
+    """She has called for a show of hands."""
 
     def kept(self) -> Mapping[str, Any]:
         """Return the plan in the form that the card stores."""
@@ -34,6 +36,7 @@ class OpeningPlan:
             "until": self.until.isoformat() if self.until else "",
             "usual": self.usual,
             "remote": self.is_remote,
+            "hands": self.by_hands,
         }
 
     @property
@@ -66,5 +69,12 @@ def get_vote_opening_plan(kept: Mapping[str, Any], session_id: int) -> OpeningPl
         return None
     versions = {int(motion_id): version for motion_id, version in kept["versions"].items()}
     until = datetime.fromisoformat(kept["until"]) if kept["until"] else None
-    is_remote = kept.get("remote", False)
-    return OpeningPlan(session_id, versions, kept["minutes"], until, kept["usual"], is_remote)
+    return OpeningPlan(
+        session_id,
+        versions,
+        kept["minutes"],
+        until,
+        usual=kept["usual"],
+        is_remote=kept.get("remote", False),
+        by_hands=kept.get("hands", False),
+    )
