@@ -20,7 +20,7 @@ from models.people.outbox import (
     recheck_reminders,
 )
 from models.people.queries.members import list_reachable_people
-from models.people.tables import Unit
+from models.people.tables import Office, Unit
 from models.shared.audit import note_all
 from models.shared.audit_verbs import HAND_ENTERED
 from models.shared.dates import local_date
@@ -236,8 +236,12 @@ def _make_votes(
 ) -> list[OpenVote]:
     year = find_rights_year(session, me, motion)
     seat = find_entering_seat(me, motion.cluster_id, year)
+    offices = set(seat.list_offices(year))
+    if offices.isdisjoint({Office.HEAD, Office.SECRETARY}):
+        # The deputy in the chair acts as the head; verifiers accept hands from no third office.
+        offices.add(Office.HEAD)
     entered_by = {
-        "offices": sorted(office.value for office in seat.list_offices(year)),
+        "offices": sorted(office.value for office in offices),
         "unit": session.get_one(Unit, seat.unit_id).code,
     }
     return [

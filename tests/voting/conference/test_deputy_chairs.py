@@ -33,6 +33,7 @@ from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.actions.legal_basis import set_basis
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.meetings.meetings import STARTS, Gathering
+from tests.record.record_helpers import checked
 from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chair_paper_helpers import find_chair_line, read_papers
@@ -236,3 +237,16 @@ async def test_the_deputy_counts_a_vote_on_the_table_that_was_opened_on_the_eve(
     await hall.follow("Bắt đầu họp, chủ trì thay", "Có mặt đủ", "Kiểm phiếu")
 
     assert stage.rows(Period)[0].stage is Stage.LOCKED
+
+
+@pytest.mark.in_ci
+async def test_the_verifier_accepts_the_hands_that_the_deputy_records(stage):
+    score_units(stage)
+    hall = Hall(stage, await stage.joins(DEPUTY))
+    await hall.arrive()
+    await hall.follow("Bắt đầu họp, chủ trì thay", "Có mặt đủ", "Trình bảng điểm")
+    await hall.tap("Giơ tay")
+    await hall.follow("Mở biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu")
+
+    assert stage.period().stage is Stage.LOCKED
+    assert checked(stage).startswith("ĐẠT")
