@@ -12,7 +12,7 @@ from sqlmodel import Session, col, select
 
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
 from models.honours.queries.honour_plan import Stand, load_plan
-from models.honours.queries.honours import list_proposals, votes_of_year
+from models.honours.queries.honours import list_honour_motions, list_proposals, votes_of_year
 from models.meetings.rules import compute_roll_call_end
 from models.meetings.tables import Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
@@ -243,8 +243,11 @@ def _are_honours_due(session: Session, review: ReviewState) -> bool:
     if not (proposals or votes_of_year(session, cluster_id, review.year)):
         return True
 
-    # What a closed meeting has left unproposed is not suggested again.
-    is_over = any(meeting.closed_at for meeting in list_review_meetings(session, review))
+    # A closed meeting that has taken up the honours has also decided whom to leave out.
+    motions = list_honour_motions(session, cluster_id, review.year)
+    begun_at = min([*(row.at for row in proposals), *(x.closed_at for x in motions if x.closed_at)])
+    meetings = list_review_meetings(session, review)
+    is_over = any(meeting.closed_at and begun_at <= meeting.closed_at for meeting in meetings)
     plan = load_plan(session, cluster_id, review.year, suggests=not is_over, asks_level=True)
     return plan is None or not plan.is_settled or bool(plan.select(Stand.VOTING))
 

@@ -117,3 +117,23 @@ async def test_a_winner_loses_the_term_once_most_units_have_voted_for_others(
     await close(hall)
 
     assert list_elected_heads(stage) == ([winner] if keeps_term else [])
+
+
+async def test_honours_that_a_meeting_has_skipped_go_on_after_their_tie_is_broken(stage):
+    hall = await reach_honours(stage, percents=(100, 100, 98, 97, 96, 95, 94, 93))
+    await close(hall)
+    await stage.later(days=3)
+    await order_vote(hall.phone, "Khen thưởng", OPEN)
+    for motion in hall.open_motions:
+        keys = [option["key"] for option in motion.options] or ["yes"]
+        hall.votes.cast_all(motion.id, *[keys[0]] * 8)
+    await stage.later(days=7)
+    before = list_proposed(stage)
+
+    await order_vote(hall.phone, "Khen thưởng", OPEN)
+    [motion] = hall.open_motions
+    hall.votes.cast_all(motion.id, *["yes"] * 8)
+    await stage.later(days=7)
+
+    assert [rank for rank, _ in before] == [1, 3]
+    assert [rank for rank, _ in list_proposed(stage)] == [1, 1, 3]
