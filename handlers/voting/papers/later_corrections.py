@@ -33,7 +33,8 @@ def find_closing_table(session: Session, state: Minutes, table: ScoreTable) -> S
     earlier = rewind_totals(session, table, closed_at) if closed_at else None
     if earlier is None:
         return None
-    votes = (*state.results, *(state.preparation.results if state.preparation else ()))
+    prepared = state.preparation.results if state.preparation else ()
+    votes = (*state.earlier_votes, *state.results, *prepared)
     passed = {x.table_version for x in votes if x.passed and 0 < x.table_version <= earlier.version}
     approval = TableApproval.OUTDATED if passed else TableApproval.NONE
     return replace(
@@ -110,7 +111,7 @@ def list_later_events(
                 events.append((correction.at, sentence))
     for vote in results:
         if vote.opened_at and vote.is_after_meeting:
-            events.append((vote.opened_at, _describe_vote(vote, vote.opened_at, state, t)))
+            events.append((vote.opened_at, describe_dated_vote(vote, vote.opened_at, state, t)))
     if table is not None:
         events += _describe_later_lock(state, table, t)
         events += _describe_proposal_changes(state.proposal_changes, table, t)
@@ -157,7 +158,8 @@ def _name_honour(change: ProposalChange, t: Translator) -> str:
     return strip_honour_prefix(t.pick(change.honour.vi, change.honour.en))
 
 
-def _describe_vote(vote: Result, opened_at: datetime, state: Minutes, t: Translator) -> str:
+def describe_dated_vote(vote: Result, opened_at: datetime, state: Minutes, t: Translator) -> str:
+    """Say when a vote that the meeting did not open was put to the units, and how it ended."""
     opening = t(
         "At %(when)s the units were asked to vote on “%(title)s”.",
         when=t.moment(opened_at),

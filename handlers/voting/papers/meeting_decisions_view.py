@@ -26,7 +26,7 @@ def render_decisions(minutes: Minutes, page: int, t: Translator) -> Screen:
     roll = minutes.roll
     decisions = [
         join_lines(format_result_title(result, t), state_result(result, t))
-        for result in minutes.results
+        for result in (*minutes.earlier_votes, *minutes.results)
     ]
     if not decisions:
         decisions.append(t("Nothing was put to the vote."))

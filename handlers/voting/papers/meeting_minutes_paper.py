@@ -31,6 +31,7 @@ from handlers.voting.papers.attendance import add_attendance, format_long_moment
 from handlers.voting.papers.corrections import add_reopenings
 from handlers.voting.papers.later_corrections import (
     describe_corrected_totals,
+    describe_dated_vote,
     describe_replacement,
     explain_corrected_table,
     list_later_events,
@@ -114,8 +115,9 @@ def build_minutes_paper(
     results = drop_table_versions(state.results, table.version if table else 0, t)
     results = number_criteria_votes(results, t)
     held = [result for result in results if not result.is_after_meeting]
-    if held:
+    if held or state.earlier_votes:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
+        _add_earlier_votes(paper, state, table, t)
         add_resolutions(paper, held, t, state.named)
         _add_vote_notes(paper, () if with_annex else list_vote_notes(held, t), t)
     _add_conclusions(paper, state, next(parts), t)
@@ -135,6 +137,13 @@ def build_minutes_paper(
         ]
         add_audit_annex(paper, annex, t)
     return paper
+
+
+def _add_earlier_votes(
+    paper: Official, state: Minutes, table: ScoreTable | None, t: Translator
+) -> None:
+    for vote in drop_table_versions(state.earlier_votes, table.version if table else 0, t):
+        paper.say(describe_dated_vote(vote, vote.opened_at or state.begun_at, state, t))
 
 
 def _add_vote_notes(paper: Official, notes: Sequence[str], t: Translator) -> None:

@@ -8,7 +8,13 @@ from sqlmodel import Session
 from models.meetings.tables import Meeting
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.due_decisions import find_review_of_vote
-from models.voting.queries.open_votes import VoteBoard, VoteProgress, list_reachable_pending_voters
+from models.voting.queries.motion import list_units_in_room
+from models.voting.queries.open_votes import (
+    VoteBoard,
+    VoteProgress,
+    list_missing_hands,
+    list_reachable_pending_voters,
+)
 from models.voting.rules.last_call import choose_last_call_end
 from models.voting.rules.tally import quorum_met
 from models.voting.tables import Motion, ReviewSession
@@ -31,9 +37,19 @@ def takes_last_call(session: Session, vote: VoteProgress, now: datetime) -> bool
         return False
     if not vote.voted or not quorum_met(vote.terms.quorum, len(vote.roll), vote.voted):
         return False
-    if not list_reachable_pending_voters(session, vote, now):
+    if not _awaits_any_unit(session, vote, now):
         return False
     return find_waiting_meeting(session, session.get_one(Motion, vote.motion_id), now) is not None
+
+
+def _awaits_any_unit(session: Session, vote: VoteProgress, now: datetime) -> bool:
+    """Say whether a unit could still vote, on its phone or by a hand."""
+    if not vote.takes_votes(now):
+        return False
+    there = list_units_in_room(session, vote.session_id, now)
+    return bool(
+        list_reachable_pending_voters(session, vote, now) or list_missing_hands(vote, there)
+    )
 
 
 def add_last_call(session: Session, board: VoteBoard, now: datetime) -> VoteBoard:

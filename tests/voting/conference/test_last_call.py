@@ -1,5 +1,6 @@
 """The chair ends a vote in the hall, wherever it was opened, and no ballot is lost."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -8,8 +9,10 @@ from models.scoring.rules.stages import Stage
 from models.shared.messaging_tables import Letter
 from models.voting.actions.last_call import announce_last_call
 from models.voting.actions.open_votes import extend_vote
+from models.voting.queries.motion import list_roll
 from models.voting.refusals import NoLastCall, VoteClosed
 from models.voting.tables import MotionState, ReviewSession
+from tests.documents.minutes.minutes_helpers import split_annex
 from tests.meetings.meetings import Gathering
 from tests.record.record_helpers import checked
 from tests.voting.corrections.repair_helpers import begin_election, close, list_elected_heads
@@ -126,3 +129,41 @@ async def test_changing_points_restarts_a_vote_from_afar_in_the_hall(stage):
     [agenda] = stage.rows(ReviewSession, id=restarted.session_id)
     assert review.motion(motion_id).state is MotionState.VOID
     assert (agenda.meeting_id, restarted.subject["version"]) == (1, stage.period().version)
+
+
+async def test_the_minutes_state_a_vote_from_the_eve_that_ended_at_the_meeting(either_stage):
+    stage = either_stage
+    head, _, _ = await open_on_the_eve(stage)
+    await head.tap("Có mặt đủ")
+    await head.tap(LAST_CALL)
+    await stage.later(minutes=5)
+
+    await head.tap_data("rollcall.minutes:1")
+    [minutes] = (content for name, content in head.files if name.endswith(".docx"))
+    body, _ = split_annex(minutes)
+    assert re.search(r"ngày 09/11/2026, nội dung “Thông qua bảng điểm.* 7/8 đơn vị đồng ý", body)
+    assert "Đến sau khi" not in body
+
+    await head.tap_data("rollcall.decisions:1")
+    assert "7/8" in head.card
+
+
+async def test_a_unit_in_the_hall_that_has_not_joined_does_not_hold_up_the_vote(stage):
+    head = await stage.head()
+    review = RemoteReview(stage)
+    meeting = Gathering(stage, starts_at=stage.clock() + timedelta(days=1))
+    await stage.later(days=1)
+    await head.tap_data(f"chair.show:{meeting.id}")
+    await head.tap("Có mặt đủ")
+    await order_vote(head, "Thông qua", "Mở biểu quyết")
+    [motion] = review.running
+    review.cast_all(motion.id, *["yes"] * 7)
+
+    def remove_voter(session):
+        for elector in list_roll(session, motion.id)[7:]:
+            elector.person_id = None
+
+    stage.do(remove_voter)
+    review.by(announce_last_call, motion.id)
+
+    assert review.motion(motion.id).closes_at == stage.clock() + timedelta(minutes=5)
