@@ -309,6 +309,8 @@ def _is_recent(card: Card, now: datetime, within: timedelta = AT_WORK) -> bool:
 
 def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:
     """Say whether news come as an aside, because she is at work on the chat's screen."""
+    if is_at_chair_screen(card) and _holds_up_count(news[-1]):
+        return False
     is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
     is_confirming = before.find_act() and not is_resting
     asks_nothing = all(map(_asks_nothing, news))
@@ -323,6 +325,11 @@ def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetim
     keeps_menu = (asks_nothing or not news[-1].letter) and not is_resting
     is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
     return bool(is_open or is_at_chair_screen(card)) and _is_recent(card, now)
+
+
+def _holds_up_count(item: News) -> bool:
+    """Say whether a letter asks the chair for a step without which the tellers cannot go on."""
+    return item.letter is not None and _find_main_route(item.letter).startswith("tellers.")
 
 
 def _outdates_receipt(turn: Turn, card: Card, item: News) -> bool:
