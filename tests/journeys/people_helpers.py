@@ -173,6 +173,13 @@ class PageUser(TelegramUser):
             self.installation.stage.clock.advance(READING)
             await self.phone.tap(label)
 
+    async def choose_exactly(self, label):
+        """Press the button that has this label, although an earlier one may contain it."""
+        rows = self.phone.at(self.phone.card_id).data["reply_markup"]["inline_keyboard"]
+        [data] = (x["callback_data"] for row in rows for x in row if x["text"] == label)
+        self.installation.stage.clock.advance(READING)
+        await self.phone.tap_data(data)
+
 
 class OfficePC(Browser):
     """The browser on the machine that runs the program."""

@@ -8,30 +8,51 @@ import os
 from pathlib import Path
 
 from tests.journeys.school_year_helpers import write_transcript
+from tests.journeys.troubled.afterwards import finish_year
 from tests.journeys.troubled.cluster import install_cluster, join_cluster
+from tests.journeys.troubled.conference import decide_review
+from tests.journeys.troubled.drawing import draw_story
+from tests.journeys.troubled.membership import change_members
 from tests.journeys.troubled.papers import check_papers
 from tests.journeys.troubled.review import Review
 from tests.journeys.troubled.sheets import collect_sheets, open_scoring
-from tests.journeys.troubled.story import Channel, Choice, Pace, Sheet, Story, Unit, draw_story
-from tests.journeys.troubled.votes import decide_review
+from tests.journeys.troubled.story import (
+    Channel,
+    Choice,
+    Manner,
+    Pace,
+    Presence,
+    Sheet,
+    Split,
+    Story,
+    Unit,
+    Voting,
+)
 
-SEEDS = (43, 71, 89)
-"""A table changes during its vote; one is never agreed; a head tries to lock after a void vote."""
+SEEDS = (
+    64,  # the clerk chairs; a unit leaves; the flag is refused, and the election has no winner
+    681,  # a merger; the deputy chairs until the head comes; the flag goes by lot after the meeting
+    856,  # the table is never agreed, and the chair tries to lock it
+    1063,  # no meeting; the vote on honours is void, and a second office confirms them
+    1354,  # a substitute chairs; a vote from the eve; a correction exchanges the honours
+    2104,  # a table changes during its vote; a tied election on paper goes by the totals
+)
 APPROVED = Path(__file__).with_name("zalo_troubled_review.txt")
 ZALO = Channel.ZALO
 EIGHT_UNITS = Story(
     (
         Unit("Lê Lợi", ZALO, 87, first_choice=Choice.SILENT),
-        Unit("Nguyễn Trãi", ZALO, 86),
+        Unit("Nguyễn Trãi", ZALO, 89),
         Unit("Quang Trung", ZALO, 85),
         Unit("Hàm Rồng", ZALO, 89, sheet=Sheet.LEFT_RETURNED, first_choice=Choice.NO, objects=True),
-        Unit("Đông Sơn", ZALO, 83, attends=False),
+        Unit("Đông Sơn", ZALO, 83, presence=Presence.LATE),
         Unit("Ba Đình", ZALO, 88, sheet=Sheet.LATE),
         Unit("Tân Lộc", ZALO, 80, sheet=Sheet.NEVER, first_choice=Choice.SILENT),
         Unit("Phú Khê", ZALO, 81),
     ),
     pace=Pace.HASTY,
     has_meeting=True,
+    honours=Voting(Manner.PAPER, first_round=Split.EVEN, further_round=Split.NARROW),
 )
 
 
@@ -42,10 +63,13 @@ def pytest_generate_tests(metafunc):
 
 async def play_story(installation, story):
     review = Review(installation.stage, story, await join_cluster(installation, story))
+    if story.change:
+        await change_members(review)
     await open_scoring(review)
     installation.zalo.arrivals.clear()
     await collect_sheets(review)
     await decide_review(review)
+    await finish_year(review)
     return review
 
 
@@ -60,8 +84,11 @@ async def test_a_review_ends_as_the_model_says(seed, empty_url, tmp_path, monkey
 async def test_eight_units_in_zalo_read_as_approved(empty_url, tmp_path, monkeypatch):
     async with install_cluster(EIGHT_UNITS, empty_url, tmp_path, monkeypatch) as installation:
         review = await play_story(installation, EIGHT_UNITS)
-    [objector] = [person for unit, person in review.people.items() if unit.objects]
-    transcript = write_transcript(installation.zalo, [review.head, objector])
+        [objector] = [person for unit, person in review.people.items() if unit.objects]
+        teller = review.people[EIGHT_UNITS.units[2]]
+        transcript = write_transcript(installation.zalo, [review.head, objector, teller])
+        await check_papers(review)
+
     if os.environ.get("APPROVE"):
         APPROVED.write_text(transcript, "utf-8")
 

@@ -4,7 +4,7 @@ import re
 from datetime import timedelta
 from decimal import Decimal
 
-from tests.journeys.troubled.model import count_majority, count_quorum
+from tests.journeys.troubled.model.counts import HONOURS
 from tests.journeys.troubled.review import VIETNAM
 from tests.journeys.troubled.story import NAMES, RETURNED
 
@@ -26,8 +26,8 @@ def check_waiting(head, awaited):
 
 
 def check_told_of_ended_time(review):
-    for person in review.people.values():
-        if person is not review.head:
+    for unit, person in review.people.items():
+        if unit in review.story.units and person is not review.head:
             assert any("đã kết thúc" in text for text in person.texts), f"{person.name} not told"
 
 
@@ -41,11 +41,11 @@ def check_totals(read_back, table):
     assert _read_unranked(read_back) == table.list_unranked()
 
 
-def check_needed_votes(read_back, size):
+def check_needed_votes(read_back, rules):
     """Where no quorum is named, the votes in favour must be enough by themselves."""
     [majority] = re.findall(r"(\d+)(?:/\d+)? (?:đơn vị đồng ý|phiếu)", read_back)
     [quorum] = re.findall(r"(\d+)/\d+ đơn vị bỏ phiếu", read_back) or [majority]
-    assert (int(quorum), int(majority)) == (count_quorum(size), count_majority(size))
+    assert (int(quorum), int(majority)) == (rules.quorum, rules.majority)
 
 
 def check_deadline(read_back, vote):
@@ -70,14 +70,24 @@ def _read_unranked(text):
 
 def check_lock(review):
     is_locked = review.period.locked_at is not None
-    assert is_locked == review.is_agreed
+    assert is_locked == review.decisions.is_table_agreed
+
+
+def check_undecided(chair, decisions):
+    """Before the results are published, whatever a vote has left open must be named."""
+    labels = [matter.value for matter in decisions.list_undecided()]
+    assert [label for label in labels if label in chair.screen or chair.is_offered(label)] == labels
 
 
 def check_result(results, count):
-    """The last result that is listed must be this count."""
-    verdict = re.findall(r"· (.*(?:phiếu|kết quả).*)", results)[-1]
+    """The last result that is listed on this matter must be this count."""
+    question = count.question
+    is_about_one = question.matter in HONOURS and not question.is_choice
+    subject = f"cho Xã {question.candidates[0]}" if is_about_one else ""
+    verdict = re.findall(rf"{question.matter.value}.*{subject}.*· (.*)", results)[-1]
     if count.is_void:
         assert "có kết quả" in verdict
-    else:
-        assert f"{count.in_favour}/{count.size} phiếu" in verdict
-        assert ("không đạt" not in verdict) == count.has_passed
+    elif not question.is_choice:
+        assert bool(re.search("không (đạt|trúng)", verdict)) != count.has_passed
+        if not count.hides_figures:
+            assert f"{count.in_favour}/{count.rules.size} phiếu" in verdict

@@ -7,9 +7,11 @@ import yaml
 from bot.files import import_export
 from bot.playground.telegram.state import DEFAULT_TOKEN
 from handlers.i18n import translator
+from models.people.tables import Role
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import PageUser, TelegramUser, ZaloUser
-from tests.journeys.troubled.story import Channel
+from tests.journeys.troubled.model.hall import CLERK, name_leader
+from tests.journeys.troubled.story import NAMES, Channel
 from tests.zalo.platforms import TOKEN
 
 CODE = "cum-3"
@@ -24,6 +26,7 @@ grades:
   bands: [{code: HT, vi: Hoàn thành nhiệm vụ, min_total: 0}]
 honours:
   - {rank: 1, code: CTD_TINH, vi: Cờ thi đua của UBND tỉnh, count: 1, needs_ballot: true}
+  - {rank: 2, code: BK_TINH, vi: Bằng khen của Chủ tịch UBND tỉnh, count: 1, needs_ballot: true}
 sections:
   - code: I
     name_vi: Nhiệm vụ năm
@@ -73,25 +76,30 @@ async def join_cluster(installation, story):
     people = {}
     for unit in story.units:
         if unit.channel:
-            person = USERS[unit.channel](installation, unit.name)
-            await person.send(installation.stage.code_for(unit.name, cluster=CODE))
-            await person.choose("Đúng")
-            people[unit] = person
+            code = installation.stage.code_for(unit.name, cluster=CODE)
+            people[unit] = await use_invitation(installation, unit.channel, unit.name, code)
     return people
+
+
+async def join_clerk(installation):
+    """Let the head's clerk join in Telegram, since Zalo carries no files."""
+    code = installation.stage.code_for(NAMES[0], Role.OFFICER, CODE)
+    return await use_invitation(installation, Channel.TELEGRAM, CLERK, code)
+
+
+async def use_invitation(installation, channel, name, code):
+    person = USERS[channel](installation, name)
+    await person.send(code)
+    await person.choose("Đúng")
+    return person
 
 
 def _write_roster(story, folder):
     names = [unit.name for unit in story.units]
-    leaders = [
-        f"{family} {given}"
-        for family in ("Trần Thị", "Phạm Văn", "Vũ Thị", "Đỗ Văn", "Bùi Thị")
-        for given in ("An", "Bình", "Chi", "Dung", "Hà", "Minh")
-    ]
     people = [
-        {"name": leader, "unit": name, "role": "leader"}
-        for name, leader in zip(names, leaders, strict=False)
+        {"name": name_leader(unit), "unit": unit.name, "role": "leader"} for unit in story.units
     ]
-    clerk = {"name": "Ngô Thị Yến", "unit": names[0], "role": "officer"}
+    clerk = {"name": CLERK, "unit": names[0], "role": "officer"}
     roster = {
         "cluster": {"code": CODE, "name": "Cụm thi đua số 3", "next": "review"},
         "units": [{"name": f"Xã {name}", "short_name": name} for name in names],
@@ -108,6 +116,10 @@ def _write_criteria(story, folder):
         items = table["sections"][0]["children"]
         items[0]["max"] -= COMPARED_ITEM["max"]
         items.append(COMPARED_ITEM)
+    if not story.lists_honours:
+        del table["honours"]
+    if story.sets_majority:
+        table["ballot_defaults"] = {"pass": {"basis": "members_total", "min_share": 0.6}}
     return _write_yaml(folder / "criteria.yaml", table)
 
 

@@ -1,9 +1,9 @@
-"""Units ask for one more point while the table is voted on, and the head answers."""
+"""Units ask for one more point while the table is voted on, and the chair answers."""
 
 import re
 
 from tests.journeys.troubled import checks
-from tests.journeys.troubled.review import choose_from_pages
+from tests.journeys.troubled.review import News, choose_from_pages
 from tests.journeys.troubled.story import Sheet
 from tests.journeys.year_helpers import take_task, wait_for_news
 
@@ -18,7 +18,7 @@ async def send_objections(review, voters):
         if unit.objects and unit in review.table.points and unit.sheet is not Sheet.ON_PAPER
     ]
     for unit in objectors:
-        person = review.people[unit]
+        person = review.voters[unit]
         await person.choose("Đề nghị xem lại điểm")
         await person.send("I.1")
         await person.send("Mục này chúng tôi bị tính thiếu")
@@ -27,32 +27,28 @@ async def send_objections(review, voters):
 
 
 async def answer_objections(review, objectors):
-    head = review.head
+    chair = review.chair
     for unit in objectors:
         checks.check_lock(review)
-        await take_task(review.stage, head, "Trả lời")
-        await choose_from_pages(head, unit.name)
+        await take_task(review.stage, chair, "Trả lời")
+        await choose_from_pages(chair, unit.name)
         if review.story.accepts_objection:
-            points = int(re.search(r"tự chấm: (\d+)", head.screen)[1])
-            await head.send(f"{points + 1} vì đã có minh chứng")
+            points = int(re.search(r"tự chấm: (\d+)", chair.screen)[1])
+            await chair.send(f"{points + 1} vì đã có minh chứng")
             review.table.add_points(unit, 1)
         else:
-            await head.send("giữ nguyên vì chưa có minh chứng")
-        await _send_answer(review)
+            await chair.send("giữ nguyên vì chưa có minh chứng")
+        await send_points(review)
 
 
-async def _send_answer(review):
-    """Send the answer that is read back. If it needs consent, the first who is asked gives it."""
-    head, *members = review.people.values()
-    read = {member: set(member.texts) for member in members}
-    await head.choose(next(filter(head.is_offered, WAYS_TO_CORRECT), "Gửi"))
+async def send_points(review):
+    """Send the points that are read back. The first who is asked for consent gives it."""
+    chair = review.chair
+    news = News(person for person in review.voters.values() if person is not chair)
+    await chair.choose(next(filter(chair.is_offered, WAYS_TO_CORRECT), "Gửi"))
     await wait_for_news(review.stage)
 
-    for member in members:
-        news = "\n".join(set(member.texts) - read[member])
-        if "Cần đồng chí xác nhận" in news:
-            await member.choose("Tôi xác nhận")
-            return
-        if "Có đề nghị sửa điểm" in news:
-            await member.choose("Xem đề nghị", "Xác nhận sửa")
-            return
+    if asked := news.list_readers("Cần đồng chí xác nhận"):
+        await asked[0].choose("Tôi xác nhận")
+    elif asked := news.list_readers("Có đề nghị sửa điểm"):
+        await asked[0].choose("Xem đề nghị", "Xác nhận sửa")

@@ -2,35 +2,38 @@
 
 import re
 
+from models.honours.tables import HonourProposal, HonourState
 from models.meetings.tables import Meeting
-from models.people.tables import Office, OfficeTerm, Role
+from models.people.tables import Office, OfficeTerm, UnitName
 from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.documents.papers import text_of
-from tests.journeys.people_helpers import READING, TelegramUser
+from tests.journeys.people_helpers import READING
 from tests.journeys.troubled.checks import NAME, POINTS, read_places
-from tests.journeys.troubled.cluster import CODE
+from tests.journeys.troubled.cluster import CODE, join_clerk
+from tests.journeys.troubled.count_minutes import check_count_minutes
+from tests.journeys.troubled.minutes import HONOUR, check_minutes
 from tests.record.record_helpers import checked
 
 
 async def check_papers(review):
-    """The head's clerk fetches them in Telegram, since Zalo carries no files."""
+    """The head's clerk fetches them."""
     stage = review.stage
-    clerk = TelegramUser(review.head.installation, "clerk")
-    await clerk.send(stage.code_for(review.head.name, Role.OFFICER, CODE))
-    await clerk.choose("Đúng")
+    clerk = review.clerk or await join_clerk(review.head.installation)
 
     score_table = await _download(clerk, f"ranking.pdf:{review.period.id}", ".pdf")
     _check_score_table(text_of(score_table), review)
 
-    count_minutes = await _download(clerk, f"results.minutes:{stage.rows(Motion)[-1].id}", ".docx")
-    _check_minutes(count_minutes, review)
-    if review.is_in_hall:
+    sessions = {motion.session_id: motion.id for motion in stage.rows(Motion) if motion.result}
+    papers = [await _read_paper(clerk, f"results.minutes:{last}") for last in sessions.values()]
+    check_count_minutes(papers, review)
+    if review.hall.is_held:
         [meeting] = stage.rows(Meeting)
-        _check_minutes(await _download(clerk, f"rollcall.minutes:{meeting.id}", ".docx"), review)
-
-    elected = {term.office: term.unit_id for term in stage.rows(OfficeTerm) if term.motion_id}
-    assert elected == ({Office.HEAD: 2} if review.is_agreed else {})
+        check_minutes(await _read_paper(clerk, f"rollcall.minutes:{meeting.id}"), review)
+    if review.decisions.proposals:
+        route = f"dossier.draft:{review.period.cluster_id}:2026:submission"
+        _check_proposal_letter(await _read_paper(clerk, route), review.decisions)
+    _check_stored_decisions(review)
     assert checked(stage, code=CODE).startswith("ĐẠT")
 
 
@@ -42,22 +45,37 @@ async def _download(clerk, route, suffix):
     return content
 
 
+async def _read_paper(clerk, route):
+    body, _ = split_annex(await _download(clerk, route, ".docx"))
+    return body
+
+
+def _check_stored_decisions(review):
+    names = {row.unit_id: row.short_name for row in review.stage.rows(UnitName)}
+    proposals = review.stage.rows(HonourProposal, state=HonourState.PROPOSED)
+    proposed = sorted(names[proposal.unit_id] for proposal in proposals)
+    assert proposed == sorted(proposal.unit for proposal in review.decisions.proposals)
+
+    terms = [term for term in review.stage.rows(OfficeTerm) if term.motion_id]
+    next_head = review.decisions.next_head
+    expected = {Office.HEAD: next_head} if next_head else {}
+    assert {term.office: names[term.unit_id] for term in terms} == expected
+
+
 def _check_score_table(text, review):
     summary = text.partition("Điểm cuối cùng theo từng phần")[0]
     rows = re.findall(rf"(\d+)(?: đồng hạng)? Xã ({NAME}).*? ({POINTS}) HT", summary)
     assert read_places(rows) == review.table.rank_units()
-    assert ("Đã thống nhất" in text or "Đã công bố" in text) == review.is_agreed
-    assert ("đã được các đơn vị biểu quyết thông qua" in text) == review.is_agreed
+    assert ("Đã thống nhất" in text or "Đã công bố" in text) == review.decisions.is_table_agreed
+    assert ("đã được các đơn vị biểu quyết thông qua" in text) == review.decisions.is_table_agreed
 
 
-def _check_minutes(content, review):
-    text, _ = split_annex(content)
-    leader = review.table.list_leaders()[0]
-    in_table = rf"(?:Đồng ý|Xã {leader})\n(\d+)\n{POINTS}%"
-    in_sentence = r"(\d+)/\d+ đơn vị(?: đồng ý)?, đạt"
-    figures = re.findall(f"{in_table}|{in_sentence}", text)
-    in_favour = [int(tabled or worded) for tabled, worded in figures]
-    assert in_favour == [count.in_favour for count in review.counts if not count.is_void]
+def _check_proposal_letter(text, decisions):
+    lines = re.findall(rf"^- ({HONOUR}): (.*)", text, re.MULTILINE)
+    proposed = [(honour, name) for honour, units in lines for name in re.findall(NAME, units)]
+    assert sorted(proposed) == sorted((x.honour.value, x.unit) for x in decisions.proposals)
 
-    flags = re.findall(rf"đề nghị tặng Cờ.* cho Xã ({NAME})", text)
-    assert set(flags) == ({leader} if review.is_agreed else set())
+    for count in decisions.list_approvals():
+        [name] = count.question.candidates
+        [units] = (units for honour, units in lines if honour == count.question.matter.value)
+        assert re.search(rf"Xã {name}[^;]*\b{count.in_favour}/{count.rules.size} ", units)

@@ -1,7 +1,7 @@
 """From opening self-scoring to the last sheet that counts."""
 
 from tests.journeys.troubled import checks
-from tests.journeys.troubled.review import TABLE, choose_from_pages, in_november
+from tests.journeys.troubled.review import TABLE, choose_from_pages
 from tests.journeys.troubled.story import RETURNED, Pace, Sheet
 from tests.journeys.year_helpers import open_review_and_call_conference, take_task, wait_for_news
 
@@ -11,10 +11,10 @@ WITHOUT_EVIDENCE = 3
 
 
 async def open_scoring(review):
-    """Sheets are then due on 16 November, and late ones are taken for another day."""
+    """Sheets are then due on the 16th, and late ones are taken for another day."""
     head = review.head
     await take_task(review.stage, head, "Chọn ngày hội nghị")
-    await head.send("27/11/2026")
+    await head.send(f"{review.meeting_time:%d/%m/%Y}")
     await head.choose("các thời hạn này")
     if review.story.has_meeting:
         await open_review_and_call_conference(review.stage, head, [])
@@ -41,25 +41,25 @@ async def collect_sheets(review):
 
 async def _wait_for_sheets(review):
     if review.list_units(Sheet.ON_PAPER, Sheet.ON_LAST_DAY):
-        await review.wait_until(in_november(16))
+        await review.wait_for_day(16)
         await _enter_paper_sheets(review)
         for unit in review.list_units(Sheet.ON_LAST_DAY):
             await _submit_sheet(review, unit, unit.points)
 
     if late := review.list_units(Sheet.LATE):
-        await review.wait_until(in_november(17))
+        await review.wait_for_day(17)
         await _try_to_vote(review, review.list_units(Sheet.LATE, Sheet.NEVER, *RETURNED))
         for unit in late:
             await _submit_sheet(review, unit, unit.points, days_late=1)
 
     if corrected := review.list_units(Sheet.RESUBMITTED):
-        await review.wait_until(in_november(19))
+        await review.wait_for_day(19)
         await _try_to_vote(review, review.list_units(*RETURNED))
         for unit in corrected:
             await _submit_sheet(review, unit, unit.points - WITHOUT_EVIDENCE)
 
     if review.list_units(Sheet.NEVER, Sheet.LEFT_RETURNED):
-        await review.wait_until(in_november(23))
+        await review.wait_for_day(23)
 
 
 async def _try_to_vote(review, awaited):
@@ -73,7 +73,7 @@ async def _end_time(review):
     await review.head.choose("Kết thúc", "Kết thúc ngay")
     assert review.head.is_offered("Mở biểu quyết"), "ending the time does not lead back"
 
-    await review.wait_until(in_november(12))
+    await review.wait_for_day(12)
     checks.check_told_of_ended_time(review)
     await _enter_paper_sheets(review)
 
@@ -102,7 +102,8 @@ async def _return_sheet(review, unit):
     await choose_from_pages(head, unit.name)
     await head.choose("Trả lại")
     await head.send("Mục I.1 thiếu minh chứng")
-    await head.choose("19/11")
+    days = (f"{review.date_day(day):%d/%m}" for day in (19, 20))  # a holiday may shorten the time
+    await head.choose(next(filter(head.is_offered, days)))
     await wait_for_news(review.stage)
     if unit.sheet is Sheet.LEFT_RETURNED:
         await _fill_sheet(review, unit, unit.points - WITHOUT_EVIDENCE)

@@ -1,8 +1,7 @@
-"""What the units and their head will do in one review, drawn from a seed."""
+"""What the units and their head will do in one review."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import Enum, auto
-from random import Random
 
 NAMES = (
     *("Lê Lợi", "Nguyễn Trãi", "Quang Trung", "Hàm Rồng", "Đông Sơn", "Ba Đình"),
@@ -51,6 +50,54 @@ class Pace(Enum):
     """She tries on the first day, and ends the time for the missing sheets."""
 
 
+class Presence(Enum):
+    THROUGHOUT = auto()
+    BY_SUBSTITUTE = auto()
+    BY_CLERK = auto()
+    """The head stays away, and names nobody. Her clerk runs the meeting."""
+    LATE = auto()
+    """It arrives after the vote on the table."""
+    LEAVES_EARLY = auto()
+    """It leaves before the election."""
+    ABSENT = auto()
+
+
+class Manner(Enum):
+    NAMED = "ghi tên"
+    SECRET = "phiếu kín"
+    HANDS = "Giơ tay"
+    PAPER = "Phiếu giấy"
+
+
+ON_PHONES = (Manner.NAMED, Manner.SECRET)
+
+
+class Mood(Enum):
+    """How the units take a proposal."""
+
+    CONTENT = auto()
+    OPPOSED = auto()
+    INDIFFERENT = auto()
+    """Too few of them vote. Where they must show their hands, they are opposed."""
+
+
+class Split(Enum):
+    """How the votes fall in one round between rivals."""
+
+    CLEAR = auto()
+    NARROW = auto()
+    """The last candidate leads by one vote, but lacks the majority."""
+    EVEN = auto()
+
+
+class Addition(Enum):
+    """What becomes of a flag that the head enters without a vote, after the units were asked."""
+
+    NOT_TRIED = auto()
+    UNANSWERED = auto()
+    CONFIRMED = auto()
+
+
 @dataclass(frozen=True)
 class Unit:
     """A unit without a channel never joins. `result` is a percentage of its target."""
@@ -60,84 +107,65 @@ class Unit:
     points: int
     result: int = 100
     sheet: Sheet = Sheet.EARLY
-    attends: bool = True
+    presence: Presence = Presence.THROUGHOUT
     first_choice: Choice = Choice.YES
     later_choice: Choice = Choice.YES
     objects: bool = False
 
 
 @dataclass(frozen=True)
+class Voting:
+    """How one decision is voted on. Outside the hall, hands and paper become named votes."""
+
+    manner: Manner = Manner.NAMED
+    mood: Mood = Mood.CONTENT
+    first_round: Split = Split.CLEAR
+    further_round: Split = Split.CLEAR
+
+
+@dataclass(frozen=True)
+class Change:
+    """Who leaves the cluster on 1 January, and who joins it. Both together are a merger."""
+
+    leavers: tuple[Unit, ...] = ()
+    newcomer: Unit | None = None
+
+
+@dataclass(frozen=True)
 class Story:
-    """The first unit is the head's, and the second the deputy's."""
+    """The first unit is the head's, and the second the deputy's.
+
+    Whoever attends for the head's unit chairs the meeting; while nobody does, the deputy.
+    """
 
     units: tuple[Unit, ...]
     pace: Pace = Pace.PATIENT
     has_meeting: bool = False
     compares_units: bool = False
+    lists_honours: bool = True
+    """The criteria list the honours, and demand a vote on each. Otherwise the head names them."""
+    sets_majority: bool = False
+    """The criteria ask for three fifths of the units, instead of leaving it to the default."""
     accepts_objection: bool = False
     tries_to_lock: bool = False
     answers_before_count: bool = False
     objections_in_round: int = 1
+    opens_on_eve: bool = False
+    table: Voting = Voting()
+    honours: Voting = Voting()
+    election: Voting = Voting()
+    nominees: int = 1
+    postpones_honours: bool = False
+    """The honours are voted on only after the meeting."""
+    addition: Addition = Addition.NOT_TRIED
+    corrects_runner_up: bool = False
+    """After the review, the second unit turns out to have the most points."""
+    change: Change | None = None
+    """With a change, the review is held in January. `units` are those of the old year."""
 
-
-def draw_story(seed):
-    rng = Random(seed)  # noqa: S311 - the same story each time
-    sizes = _draw(rng, {range(2, 6): 12, range(6, 10): 7, range(10, 31): 1})
-    size = rng.choice(sizes)
-    opposition = _draw(rng, {1: 3, 15: 1})
-    points = rng.sample(range(35, 70), size)
-    head, *members = (
-        _draw_unit(rng, NAMES[place], points[place], opposition) for place in range(size)
-    )
-    head = replace(
-        head,
-        channel=rng.choice(list(Channel)),
-        sheet=Sheet.EARLY,
-        attends=True,
-        first_choice=_draw(rng, {Choice.YES: 2, Choice.SILENT: 1}),
-        later_choice=Choice.YES,
-        objects=False,
-    )
-    return Story(
-        (head, *members),
-        pace=rng.choice(list(Pace)),
-        has_meeting=rng.random() < 0.5,
-        compares_units=rng.random() < 0.3,
-        accepts_objection=rng.random() < 0.5,
-        tries_to_lock=rng.random() < 0.5,
-        answers_before_count=rng.random() < 0.3,
-        objections_in_round=_draw(rng, {1: 3, 2: 1}),
-    )
-
-
-def _draw_unit(rng, name, points, opposition):
-    channel = _draw(rng, {Channel.ZALO: 7, Channel.TELEGRAM: 4, Channel.PAGE: 2, None: 1})
-    if channel is None:
-        return Unit(
-            name,
-            None,
-            points,
-            sheet=rng.choice([Sheet.ON_PAPER, Sheet.NEVER]),
-            attends=False,
-            first_choice=Choice.SILENT,
-            later_choice=Choice.SILENT,
-        )
-
-    choice = _draw(
-        rng, {Choice.YES: 10, Choice.NO: opposition, Choice.ABSTAIN: 1, Choice.SILENT: 2}
-    )
-    return Unit(
-        name,
-        channel,
-        points,
-        result=rng.choice([80, 100, 110, 120]),
-        sheet=_draw(rng, dict.fromkeys(Sheet, 1) | {Sheet.EARLY: 6}),
-        attends=rng.random() < 0.85,
-        first_choice=choice,
-        later_choice=choice if rng.random() < 0.3 else Choice.YES,
-        objects=choice is Choice.NO and rng.random() < 0.5,
-    )
-
-
-def _draw(rng, weights):
-    return rng.choices(list(weights), list(weights.values()))[0]
+    @property
+    def members(self):
+        """The units that vote."""
+        change = self.change or Change()
+        staying = [unit for unit in self.units if unit not in change.leavers]
+        return (*staying, change.newcomer) if change.newcomer else tuple(staying)

@@ -1,11 +1,9 @@
-"""What a review must come to, worked out without any of the program's code."""
+"""The units' totals and ranks."""
 
-from dataclasses import dataclass
 from decimal import Decimal
-from math import ceil
 from typing import NamedTuple
 
-from tests.journeys.troubled.story import Choice, Sheet
+from tests.journeys.troubled.story import Sheet
 
 FOR_PUNCTUALITY = 10
 FOR_A_LATE_DAY = Decimal("1.5")
@@ -19,7 +17,7 @@ class Place(NamedTuple):
 
 
 class Table:
-    """The sheets that count. Only a submission or an accepted objection changes one."""
+    """The sheets that count. Only a submission, an objection or a correction changes one."""
 
     def __init__(self, story):
         self.story = story
@@ -39,8 +37,13 @@ class Table:
             for name, total in totals.items()
         }
 
-    def list_leaders(self):
-        return [name for name, place in self.rank_units().items() if place.rank == 1]
+    def list_best(self, names):
+        """List those of these units that have the highest total. Unranked units have none."""
+        ranks = {name: place.rank for name, place in self.rank_units().items() if name in names}
+        return [name for name in names if name in ranks and ranks[name] == min(ranks.values())]
+
+    def list_leaders(self, without=()):
+        return self.list_best([unit.name for unit in self.story.units if unit.name not in without])
 
     def list_unranked(self):
         return [unit.name for unit in self.story.units if unit not in self.points]
@@ -54,38 +57,3 @@ class Table:
             return FOR_THE_TARGET * unit.result / 100
         best = max(other.result for other in compared)
         return FOR_THE_TARGET + FOR_THE_TARGET * (unit.result - 100) / (best - 100)
-
-
-def count_quorum(size):
-    return ceil(size * 2 / 3)
-
-
-def count_majority(size):
-    return size // 2 + 1
-
-
-@dataclass(frozen=True)
-class Count:
-    """The choices of all the cluster's units in one vote."""
-
-    choices: dict
-
-    @property
-    def size(self):
-        return len(self.choices)
-
-    @property
-    def voters(self):
-        return [unit for unit, choice in self.choices.items() if choice is not Choice.SILENT]
-
-    @property
-    def in_favour(self):
-        return sum(choice is Choice.YES for choice in self.choices.values())
-
-    @property
-    def is_void(self):
-        return len(self.voters) < count_quorum(self.size)
-
-    @property
-    def has_passed(self):
-        return not self.is_void and self.in_favour >= count_majority(self.size)

@@ -1,0 +1,100 @@
+"""Compare the meeting's minutes with the model."""
+
+import re
+
+from tests.journeys.troubled.checks import NAME, POINTS, read_places
+from tests.journeys.troubled.model.counts import HONOURS
+from tests.journeys.troubled.model.hall import name_delegate
+from tests.journeys.troubled.story import Presence
+
+HONOUR = "|".join(honour.value for honour in HONOURS)
+
+
+def check_minutes(text, review):
+    body, _, notes = text.partition("GHI CHÚ SAU CUỘC HỌP")
+    closing = review.decisions.at_closing
+    check_chair(text, review.hall)
+    _check_attendance(_read_part(body, "THỜI GIAN, ĐỊA ĐIỂM"), review.hall)
+    _check_table(body, closing)
+    _check_votes(_read_part(body, "KẾT QUẢ BIỂU QUYẾT"), closing.counts)
+    _check_notes(notes, review.decisions)
+
+
+def _read_part(text, heading):
+    part = re.search(rf"^[IVX]+\. {heading}.*?(?=^[IVX]+\. |\Z)", text, re.MULTILINE | re.DOTALL)
+    return part[0] if part else ""
+
+
+def check_chair(text, hall):
+    """The same person must be named as the chair, and sign."""
+    unit = hall.chairing_unit
+    [(name, of_unit)] = re.findall(rf"Chủ trì: đồng chí ([^,]+),.*?Xã ({NAME})", text)
+    [signer] = re.findall(r"CHỦ TRÌ\n+(.+)", text)
+    assert (name, of_unit, signer) == (name_delegate(unit), unit.name, name_delegate(unit))
+
+
+def _check_attendance(part, hall):
+    assert f"đại diện {len(hall.attended)}/{len(hall.members)} đơn vị" in part
+    assert _read_names(r"Vắng.*", part) == _name_units(hall.absent)
+    assert _read_names(r"Đến sau khi.*", part) == _name_units(hall.arrived)
+
+    listing = part.partition("Thành phần tham dự")[2].partition("Vắng")[0].partition("Có mặt")[0]
+    _, *cells = re.split(f"Xã ({NAME})", listing)
+    rows = dict(zip(cells[::2], cells[1::2], strict=True))
+    assert list(rows) == _name_units(hall.attended)
+    assert [name for name, row in rows.items() if "ra về" in row] == _name_units(hall.left)
+    substituted = _name_units(hall.list_units(Presence.BY_SUBSTITUTE))
+    assert [name for name, row in rows.items() if "dự thay" in row] == substituted
+    for unit in hall.attended:
+        if unit.channel:
+            assert name_delegate(unit) in rows[unit.name]
+
+
+def _read_names(line, text):
+    return re.findall(NAME, "\n".join(re.findall(line, text)))
+
+
+def _name_units(units):
+    return [unit.name for unit in units]
+
+
+def _check_table(body, closing):
+    part = _read_part(body, "ĐIỂM THỐNG NHẤT").partition("trước khi thống nhất")[0]
+    rows = re.findall(rf"^(\d+).*\nXã ({NAME})\n({POINTS})\n.*(?=\n(.*))", part, re.MULTILINE)
+    if closing.is_table_agreed:
+        assert read_places(row[:3] for row in rows) == closing.places
+    else:
+        assert not part, "a table that has not passed is called agreed"
+
+    proposed = [(honour, name) for _, name, _, cell in rows for honour in re.findall(HONOUR, cell)]
+    assert sorted(proposed) == sorted((x.honour.value, x.unit) for x in closing.proposals)
+
+
+def _check_votes(part, counts):
+    approvals = re.findall(r"(?:với|Đồng ý:) (\d+)/\d+ ", part)
+    choices = re.findall(rf"Xã ({NAME}): (\d+)/\d+ ", part)
+    shown = [count for count in counts if not (count.is_void or count.hides_figures)]
+    assert sorted(map(int, approvals)) == sorted(
+        count.in_favour for count in shown if not count.question.is_choice
+    )
+    assert sorted((name, int(votes)) for name, votes in choices) == sorted(
+        (name, votes)
+        for count in shown
+        for name, votes in count.votes.items()
+        if count.question.is_choice and votes
+    )
+
+
+def _check_notes(notes, decisions):
+    """Whatever came after the closing is noted with its day."""
+    additions = re.findall(r"Ngày (\S+), bổ sung đề nghị(.*)", notes)
+    added = [
+        (honour, name, day)
+        for day, units in additions
+        for name, honour in re.findall(rf"Xã ({NAME}) \(({HONOUR})\)", units)
+    ]
+    later = [x for x in decisions.proposals if x not in decisions.at_closing.proposals]
+    assert sorted(added) == sorted((x.honour.value, x.unit, f"{x.day:%d/%m/%Y}") for x in later)
+
+    corrections = [f"{day:%d/%m/%Y}" for day in [decisions.corrected_on] if day]
+    assert re.findall(r"Ngày (\S+), điểm mục", notes) == corrections
