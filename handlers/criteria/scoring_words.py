@@ -23,23 +23,7 @@ def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
         )
     if item.kind is RuleKind.BINARY:
         return t("Met: %(points)s points; not met: 0 points.", points=t.points(item.max))
-    return explain_scoring(
-        ItemState(
-            item=item,
-            number=0,
-            part=code,
-            answer=None,
-            complete=False,
-            points=None,
-            note="",
-            version=0,
-            by="",
-            at=None,
-            target=None,
-            not_assigned=False,
-        ),
-        t,
-    )
+    return explain_scoring(ItemState.make_unanswered(item, part=code), t)
 
 
 def explain_scoring(state: ItemState, t: Translator) -> Markup:

@@ -74,20 +74,7 @@ def _load_state(facts: Facts, item: Item, number: int) -> ItemState:
         return appraisal.items[item.code].state
     has_own = facts.sheet and appraisal is None
     states = my_sheet(turn.session, turn.me, facts.sheet or 0, turn.now).items if has_own else {}
-    blank = ItemState(
-        item=item,
-        number=number,
-        part="",
-        answer=None,
-        complete=False,
-        points=None,
-        note="",
-        version=0,
-        by="",
-        at=None,
-        target=None,
-        not_assigned=False,
-    )
+    blank = ItemState.make_unanswered(item, number=number)
     return states.get(item.code, blank)
 
 

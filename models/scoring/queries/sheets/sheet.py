@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
-from typing import Any
+from typing import Any, Self
 
 from sqlalchemy import Row, Text, bindparam, cast, func
 from sqlmodel import Session, col
@@ -78,6 +78,24 @@ class ItemState:
     """Shared by the answers that one press has confirmed together."""
     declared_none: bool = False
     """A bonus or penalty without an answer, after the unit has said that it has no further one."""
+
+    @classmethod
+    def make_unanswered(cls, item: Item, *, number: int = 0, part: str = "") -> Self:
+        """Return an item as it stands on a sheet that has neither an answer nor a target for it."""
+        return cls(
+            item=item,
+            number=number,
+            part=part,
+            answer=None,
+            complete=False,
+            points=None,
+            note="",
+            version=0,
+            by="",
+            at=None,
+            target=None,
+            not_assigned=False,
+        )
 
 
 @dataclass(frozen=True, slots=True)
