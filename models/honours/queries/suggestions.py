@@ -52,8 +52,14 @@ def suggest_by_ranks(
     )
 
 
-def list_given_by_table(session: Session, cluster_id: int, year: int) -> set[Pair]:
-    """List the honours that the criteria table gives by rank alone, without any vote."""
+def list_given_by_table(
+    session: Session, cluster_id: int, year: int, added: Collection[Pair]
+) -> set[Pair]:
+    """List the honours that the criteria table gives by rank alone, without any vote.
+
+    Votes and earlier proposals break ties. Those that are being `added` do not, or each tied unit
+    would earn its honour by being proposed.
+    """
     agreed = agreed_version(session, cluster_id, year)
     if agreed is None:
         return set()
@@ -66,7 +72,7 @@ def list_given_by_table(session: Session, cluster_id: int, year: int) -> set[Pai
 
     decided = {pair: vote.passed for pair, vote in ground.votes.items() if not vote.waits}
     for row in list_proposals(session, cluster_id, year):
-        if row.state is not GONE:
+        if row.state is not GONE and (row.unit_id, row.code) not in added:
             decided[row.unit_id, row.code] = True
     suggestion = suggest_by_ranks(session, (cluster_id, year), ground, agreed[1], decided)
     return {(unit_id, code) for unit_id, code in suggestion.codes.items() if code in by_rank}

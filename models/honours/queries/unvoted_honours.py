@@ -21,4 +21,4 @@ def list_bypassing(
     motions = list_honour_motions(session, cluster_id, year) if pairs else []
     if not any(has_asked_units(session, motion) for motion in motions):
         return set()
-    return pairs - list_given_by_table(session, cluster_id, year)
+    return pairs - list_given_by_table(session, cluster_id, year, pairs)

@@ -91,6 +91,24 @@ async def test_what_the_table_gives_by_rank_needs_no_second_office(stage):
     assert (len(list_proposed(stage)), stage.rows(ConsentRequest)) == (4, [])
 
 
+async def test_the_head_cannot_break_a_tie_that_was_put_to_the_units(stage):
+    def waive_all_votes(honours):
+        return [{**honour, "needs_grade": None, "needs_ballot": False} for honour in honours]
+
+    hall = await reach_honours(stage, waive_all_votes, (100, 100, 98, 97, 96, 95, 94, 93))
+    await hall.follow("Mở bình xét")
+    [choice] = hall.open_motions
+    rejected, favoured = choice.options
+    hall.votes.cast_all(choice.id, *[favoured["key"]] * 5)
+    await hall.votes.run_out(choice.id)
+
+    flag = choice.subject["honour"]
+    await hall.show()
+    await hall.phone.tap_data(f"honours.pick:1:2026:{flag}:{rejected['unit_id']}")
+
+    assert (list_proposed(stage), len(stage.rows(ConsentRequest))) == ([], 1)
+
+
 @pytest.mark.in_ci
 @pytest.mark.parametrize("is_asked", [True, False])
 async def test_naming_a_head_after_a_void_election_waits(stage, is_asked):
