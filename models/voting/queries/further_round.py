@@ -9,13 +9,16 @@ from models.voting.tables import Motion
 
 
 def load_declared_terms(session: Session, motion: Motion) -> MotionTerms:
-    """Return a vote's terms, with the majority and the tie steps of its first round.
+    """Return a vote's terms, with the tie steps of its first round.
 
-    A round that the most votes win follows from those rules, and does not lower them.
+    A round that the most votes win also gets that round's majority, which it does not lower.
     """
     terms = read_terms(motion.terms)
-    if motion.follows_id is None or not terms.is_plurality:
+    if motion.follows_id is None:
         return terms
 
     first = load_declared_terms(session, session.get_one(Motion, motion.follows_id))
-    return replace(terms, thresholds=first.thresholds, preset=first.preset, ties=first.ties)
+    terms = replace(terms, ties=first.ties)
+    if not terms.is_plurality:
+        return terms
+    return replace(terms, thresholds=first.thresholds, preset=first.preset)
