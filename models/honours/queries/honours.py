@@ -552,6 +552,7 @@ def proposal_for(
     session: Session, me: Actor, proposal_id: int, right: Right | None = None, *, lock: bool = False
 ) -> HonourProposal:
     """Load a proposal of one of the actor's clusters, checking `right` and locking if asked."""
+    me = access.leave_chair(me, unless=lambda chaired: chaired.period_code == PeriodCode.YEAR_END)
     return access.yearly_row_for(session, me, HonourProposal, proposal_id, right, lock=lock)
 
 
