@@ -1,6 +1,5 @@
 """Load the results of the shorter periods from which a longer period is derived."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
@@ -10,10 +9,10 @@ from sqlmodel import Session, col, select
 from models.criteria.queries import find_current, get_cached_table
 from models.criteria.rules.derived_periods import is_averaged, parts_by_period
 from models.criteria.rules.settings import AVERAGE, SUM
-from models.scoring.queries.period import find_period, is_of_periods
+from models.scoring.queries.period import find_period, is_of_periods, load_agreed_units
 from models.scoring.queries.period_units import list_period_units
 from models.scoring.queries.progress_board import table_for
-from models.scoring.tables import Period, PeriodCode, TableVersion
+from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import local_date
 from models.shared.points import ZERO
 
@@ -124,10 +123,5 @@ def find_derived_periods(session: Session, part: Period) -> list[Period]:
 
 def load_agreed_totals(session: Session, period_id: int) -> dict[int, Decimal]:
     """Map unit ids to their final points in the period's newest agreed table."""
-    kept = session.exec(
-        select(TableVersion.content)
-        .where(TableVersion.period_id == period_id)
-        .order_by(col(TableVersion.version).desc())
-    ).first()
-    units = json.loads(kept)["units"] if kept else []
+    units = load_agreed_units(session, period_id)
     return {unit["unit"]: Decimal(unit["final"]) for unit in units if unit["final"] is not None}

@@ -168,6 +168,8 @@ class UnitScores:
     """The table that scores this unit, if only totals are known of it: see `totals_only.py`."""
     unranked: bool = False
     """The unit has left the cluster, and the head has decided that it gets no rank."""
+    uncounted: frozenset[str] = NO_CODES
+    """Items that a locked table was agreed without. Only agreed points count for them."""
 
 
 def final_points(
@@ -186,8 +188,11 @@ def final_points(
     if method != Layer.AGREED:
         points_by_code = {**points_by_code, **scores.layers.get(Layer.AGREED, NO_POINTS)}
     needed, allowed = _counted(table, scores)
+    left_out = scores.uncounted.difference(scores.layers.get(Layer.AGREED, NO_POINTS))
     points = {
-        code: round_points(points_by_code[code]) for code in allowed if code in points_by_code
+        code: round_points(points_by_code[code])
+        for code in allowed
+        if code in points_by_code and code not in left_out
     }
     return points, tuple(code for code in needed if code not in points)
 

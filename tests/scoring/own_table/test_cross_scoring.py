@@ -1,10 +1,17 @@
 """Cross-scoring and weights with an imported table, which marks no item for peers."""
 
-import pytest
+import json
 
+import pytest
+from sqlalchemy import delete, update
+
+from bot.files.import_export import import_criteria
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
-from models.scoring.tables import CrossTask, PeriodCode
+from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
+from models.scoring.tables import CrossTask, Entry, Period, PeriodCode, TableVersion
+from tests.criteria.rules.criteria_tables import document_of
+from tests.databases import CLUSTER
 from tests.documents.papers import text_of
 from tests.remembered import remembered_conversation
 from tests.scoring.own_table.own_table_helpers import (
@@ -15,6 +22,7 @@ from tests.scoring.own_table.own_table_helpers import (
     read_agreed,
     reads_pdf,
 )
+from tests.scoring.short_table_helpers import lock_table
 from tests.scoring.way import PeriodDriver
 
 WEIGHTS = {
@@ -147,3 +155,34 @@ async def test_without_a_method_of_its_own_a_table_only_shows_the_cross_scores(s
     assert read_agreed(stage, way) == ["90.00"] * 8
     assert "100,00 80,00 90,00" in paper
     assert "Điểm chấm chéo không tính vào tổng." in paper
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(("was_counted", "total"), [(True, 103), (False, 100)])
+def test_a_locked_table_counts_an_appraised_bonus_only_if_it_was_agreed_so(
+    flat, was_counted, total
+):
+    table = document_of(("I.1", "points", 100, {}))
+    bonus = {"code": "B.1", "name_vi": "Sáng kiến", "kind": "points", "max": 5}
+    table["bonus"] = {"code": "B", "name_vi": "Điểm thưởng", "max": 5, "items": [bonus]}
+    table["scale"] |= {"bonus_max": 5, "may_exceed_base": True}
+    table["periods"] = [{"code": "TK", "name_vi": "Tổng kết", "optional_sections": ["B"]}]
+    table["final_score"] = {"method": "mean_cross"}
+    flat.do(lambda s: import_criteria(s, CLUSTER, table, flat.clock(), adopted=True))
+    way = PeriodDriver(flat)
+    way.submit_all()
+    flat.do(lambda session: session.execute(delete(Entry).filter_by(code="B.1")))
+    way.close()
+    way.cross_score()
+    way.appraise_all({TREASURY: {"B.1": ("3", "có sáng kiến được công nhận")}})
+    way.open()
+    lock_table(way)
+    unit_id = flat.do(way.sheets)[TREASURY].unit_id
+    if not was_counted:  # as an earlier release has stored it
+        content = json.loads(flat.rows(TableVersion)[0].content)
+        del next(x for x in content["units"] if x["unit"] == unit_id)["points"]["B.1"]
+        flat.do(lambda s: s.execute(update(TableVersion).values(content=json.dumps(content))))
+
+    ranking = flat.do(lambda s: compute_unfiltered_score_table(s, s.get(Period, way.period_id))[2])
+
+    assert next(x.final for x in ranking.standings if x.unit_id == unit_id) == total

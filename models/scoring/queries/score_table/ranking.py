@@ -205,6 +205,7 @@ def _unit(
         blank_parts=declared.blank_parts(sheet),
         collapsed=None if table is declared.loaded.table else table,
         unranked=sheet.unranked,
+        uncounted=scores.uncounted.get(sheet_id, frozenset()),
     )
 
 
@@ -245,6 +246,7 @@ def _row(
         collapsed=unit.collapsed,
         unranked=sheet.unranked,
         lacks_cross_scores=was_cross_scored and unit.submitted and not unit.asked_of_peers,
+        of_periods=is_of_periods(scores.declared.period),
     )
 
 

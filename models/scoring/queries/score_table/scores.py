@@ -17,7 +17,7 @@ from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable
-from models.scoring.queries.period import PeriodState
+from models.scoring.queries.period import PeriodState, load_agreed_units
 from models.scoring.queries.progress_board import PeriodSheets, period_sheets
 from models.scoring.rules.cross_assignment import asked_of_peers
 from models.scoring.rules.final_points import cross_score
@@ -72,6 +72,8 @@ class PeriodScores:
     """(Sheet id, item code) -> the appraisal's reason and the agreed one, where there are any."""
     unrated: frozenset[int] = frozenset()
     """The sheets that no peer was asked to score, such as one that was returned at the time."""
+    uncounted: Mapping[int, frozenset[str]] = field(default_factory=dict)
+    """Sheet id -> the appraised items that its locked table was agreed without."""
 
     def left_out(self, sheet: Sheet) -> frozenset[str]:
         """Return the items that do not count: unassigned, or in a blank optional part."""
@@ -108,6 +110,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         }
     layer_reasons = _map_layer_reasons(recognised, agreed)
     rated = _list_rated_sheets(session, period)
+    asked = asked_of_peers(declared.loaded.table) if rated else frozenset()
     return PeriodScores(
         declared,
         layers,
@@ -120,10 +123,29 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         _pick_last_reasons([*recognised, *agreed], layer_reasons),
         _grounds(session, period),
         peers,
-        asked_of_peers(declared.loaded.table) if rated else frozenset(),
+        asked,
         layer_reasons,
         frozenset(totals.keys() - rated),
+        _map_uncounted(session, declared, standing, asked),
     )
+
+
+def _map_uncounted(
+    session: Session, declared: PeriodSheets, standing: Mapping[int, Points], asked: frozenset[str]
+) -> dict[int, frozenset[str]]:
+    """Map the sheets of a locked table to their appraised items that have no points in it.
+
+    Earlier releases left out an item that waited for cross-scores in a blank optional part.
+    """
+    if not (asked and declared.period.stage.is_fixed):
+        return {}
+    units = load_agreed_units(session, declared.period.id)
+    counted = {unit["unit"]: unit["points"] for unit in units}
+    return {
+        sheet.id: asked.intersection(standing.get(sheet.id, ())).difference(counted[sheet.unit_id])
+        for sheet in declared.handed_in
+        if sheet.unit_id in counted
+    }
 
 
 def load_period_appraisals(session: Session, period: Period) -> dict[int, dict[str, Recognised]]:
@@ -350,6 +372,8 @@ class TableRow:
     """The unit's first day outside the cluster, if it has left."""
     lacks_cross_scores: bool = False
     """Cross-scoring is closed, and the unit has received no scores, or too few to count."""
+    of_periods: bool = False
+    """Its first layer is not self-scored, but comes from the tables of shorter periods."""
 
     @property
     def listed_name(self) -> str:
