@@ -32,9 +32,12 @@ Edit = dict[str, Any]
 
 
 def write_change(
-    session: Session, me: Actor, cluster_id: int, request: UnitRequest
+    session: Session, me: Actor, cluster_id: int, request: UnitRequest, today: date | None = None
 ) -> tuple[int, list[Edit]]:
-    """Apply a checked request; return the unit that results from it, and the edits made."""
+    """Apply a checked request; return the unit that results from it, and the edits made.
+
+    `today` tells whose seats have ended since the day of a backdated request.
+    """
     unit_id = request.other_id or request.unit_id
     if request.founds_unit:
         unit_id = create_unit(session, cluster_id, request.name, request.short_name)
@@ -55,7 +58,7 @@ def write_change(
     if successor:
         _pass_offices(session, me, cluster_id, request, successor)
     for leaving_id in request.leaving:
-        _end_unit(session, cluster_id, leaving_id, request.day, successor)
+        _end_unit(session, cluster_id, leaving_id, request.day, successor, today)
     after = _dump_rows(session, cluster_id, units)
     changed = [key for key in before | after if before.get(key) != after.get(key)]
     return unit_id, [_make_edit(key, before.get(key), after.get(key)) for key in changed]
@@ -80,16 +83,38 @@ def end_term(session: Session, term: OfficeTerm, last: date) -> bool:
 
 
 def _end_unit(
-    session: Session, cluster_id: int, unit_id: int, day: date, successor: int | None
+    session: Session,
+    cluster_id: int,
+    unit_id: int,
+    day: date,
+    successor: int | None,
+    today: date | None,
 ) -> None:
-    load_memberships(session, cluster_id)[unit_id].to_on = day - _DAY
+    membership = load_memberships(session, cluster_id)[unit_id]
+    membership.to_on = day - _DAY
     for term in list_terms(session, cluster_id, day):
         if term.unit_id == unit_id:
             end_term(session, term, day - _DAY)
+    if today:
+        _end_past_mandates(session, membership, day, today)
     _end_mandates(session, cluster_id, unit_id, day)
     # The column is shared by all clusters, and another's roster would not know the successor.
     if not list_other_clusters(session, cluster_id, unit_id, date.min):
         session.get_one(Unit, unit_id).merged_into_id = successor
+
+
+def _end_past_mandates(session: Session, membership: Membership, day: date, today: date) -> None:
+    """End the mandates that have run out since `day` before their unit's last day.
+
+    One that lasts until that day keeps its seat in the unit's last review.
+    """
+    query = select(Mandate).where(
+        Mandate.cluster_id == membership.cluster_id,
+        Mandate.unit_id == membership.unit_id,
+        col(Mandate.to_on).between(day, today - _DAY),
+    )
+    for mandate in session.exec(query).all():
+        set_last_day(session, mandate, max(day - 2 * _DAY, membership.from_on))
 
 
 def _end_mandates(session: Session, cluster_id: int, unit_id: int, day: date) -> None:

@@ -75,7 +75,7 @@ def change_units(
     told = list_other_people(session, me, cluster_id, local_date(now))
     meetings = _list_general_meetings(session, cluster_id, now)
     passed_terms = _list_passing_head_terms(session, cluster_id, request)
-    unit_id, edits = write_change(session, me, cluster_id, request)
+    unit_id, edits = write_change(session, me, cluster_id, request, local_date(now))
     gained = select(Mandate).where(
         Mandate.person_id == me.person_id, Mandate.unit_id == unit_id, col(Mandate.id) > last_seat
     )
