@@ -27,6 +27,7 @@ c | Thu ngân sách | 50
 d | Tiếp dân | 30
 đ | Số hóa hồ sơ | 20
 """
+VOWELS = LETTERED.replace("\nc |", "\na |").replace("\nd |", "\nă |").replace("\nđ |", "\nb |")
 
 
 @pytest.mark.in_ci
@@ -134,3 +135,23 @@ async def test_a_unit_and_the_head_type_that_letter_in_a_pair(stage):
 
     assert [entry.code for entry in stage.rows(Entry)] == ["I.1.dd"]
     assert "I.1.dd: chưa lấy “25”" in head.card
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(("letter", "codes"), [("b", ["I.1.b"]), ("a", ["I.1.a"]), ("ă", [])])
+def test_a_vowel_with_a_mark_does_not_name_the_row_before_it(letter, codes):
+    table = parse_stored_table(json.dumps(Owner(VOWELS).data))
+
+    assert [item.code for item in table.list_meant(f"1.{letter}", 1)] == codes
+    assert [x.item.code for x in read_clauses(f"1.{letter} 12", table, beside=1) if x.item] == codes
+
+
+@pytest.mark.parametrize(("letter", "is_found"), [("A", True), ("ă", False)])
+async def test_the_head_types_no_points_into_the_row_before_a_marked_vowel(stage, letter, is_found):
+    way = open_own_table(stage, Owner(VOWELS).data)
+    head = await stage.head()
+
+    await head.tap_data(f"proxy.show:{way.sheet_of('Kho bạc')}")
+    await head.send(f"I.1.{letter}=15")
+
+    assert ("“15”" not in head.card) is is_found

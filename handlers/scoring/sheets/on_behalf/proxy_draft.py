@@ -118,7 +118,7 @@ class ProxyDraft(BaseModel):
         failed = FilledTable()
         folded = {fold_text(code): item for code, item in items.items()}
         for key, text in pairs:
-            item = items.get(key) or folded.get(fold_text(spell_as_code(key)))
+            item = items.get(key) or folded.get(_fold_code(key))
             if item is None:
                 failed.unmatched.append((key, text))
                 continue
@@ -156,3 +156,9 @@ def split_typed_points(table: CriteriaTable, text: str) -> list[tuple[str, str]]
     if not all(pairs):
         raise NotTypedPoints(table.sections[0].code)
     return [(pair[1], pair[2]) for pair in pairs if pair]
+
+
+def _fold_code(key: str) -> str:
+    """Fold a typed code. A dotted one keeps its marks, since “1.ă” is another row than 1.a."""
+    code = spell_as_code(key)
+    return code.casefold() if "." in code else fold_text(code)
