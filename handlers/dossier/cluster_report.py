@@ -180,7 +180,7 @@ def _write_situation(
             t(
                 "%(signed)s/%(all)s units have signed the emulation agreement of %(year)s.",
                 signed=signed,
-                all=report.figures.units,
+                all=report.figures.asked_to_sign,
                 year=year,
             )
         )
@@ -383,7 +383,7 @@ def _write_outlook(
             lead = t(
                 "%(signed)s/%(all)s units have signed the agreement of %(year)s, which says:",
                 signed=report.tasks_signed,
-                all=len(report.units),
+                all=report.tasks_asked,
                 year=year + 1,
             )
     if contents:

@@ -56,6 +56,8 @@ class Figures:
     movements: int
     meetings: int
     proposals: int
+    asked_to_sign: int = 0
+    """The agreement's units, which may be others than those of the review."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,6 +111,8 @@ class ClusterReport:
     """The deadline of the next year's agreement, while units still have time to sign it."""
     next_criteria: CriteriaChanges | None = None
     """The next year's criteria, if the units have passed them."""
+    tasks_asked: int = 0
+    """How many units are asked to sign the next year's agreement."""
 
     def covers(self, moment: datetime) -> bool:
         """Say whether something that happened then belongs in this report."""
@@ -155,6 +159,7 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
         until=until,
         sign_by=agreement.find_open_deadline(now) if agreement else None,
         next_criteria=criteria,
+        tasks_asked=len(agreement.units) if agreement else 0,
     )
 
 
@@ -222,16 +227,17 @@ def _figures(session: Session, half: Half, now: datetime) -> Figures:
     cluster_id, year, _ = half
     today = local_date(now)
     agreement_id = find_current_agreement_id(session, cluster_id, year)
-    signed = None
+    agreement = None
     if agreement_id is not None:
-        signed = agreement_state(session, session.get_one(Agreement, agreement_id), today).signed
+        agreement = agreement_state(session, session.get_one(Agreement, agreement_id), today)
     proposed = list_proposals(session, cluster_id, year)
     return Figures(
         len(list_period_units(session, plan_review(*half), today)),
-        signed,
+        agreement.signed if agreement else None,
         len(_movements(session, cluster_id, year)),
         len(_meetings(session, cluster_id, year, now)),
         sum(proposal.state is not GONE for proposal in proposed),
+        asked_to_sign=len(agreement.units) if agreement else 0,
     )
 
 

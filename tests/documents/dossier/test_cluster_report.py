@@ -21,6 +21,7 @@ from models.people.tables import EmulationYear, Office, OfficeTerm, Role
 from models.pledges.actions import agreement, goal
 from models.pledges.queries.goal import load_goals
 from models.pledges.rules.agreement import read_contents
+from models.pledges.tables import Agreement
 from models.practices import actions as practice
 from models.reports.actions import report
 from models.scoring.tables import PeriodCode
@@ -29,6 +30,7 @@ from models.year.queries.half_years import Half
 from tests.documents.dossier.cluster_report_helpers import TOLD, read
 from tests.documents.papers import VI
 from tests.documents.years import Year
+from tests.people.units_helpers import ADD, Units
 from tests.reports.report_helpers import YEAR_END, cluster_in, opens
 from tests.scoring.score_tables import score_table
 
@@ -213,3 +215,29 @@ def test_the_change_of_the_average_is_rounded_once():
 
     # 93,33 - 90,67 would make it 2,66.
     assert "2,67" in _compare_means(scored(94, 93, 93), scored(90, 91, 91), "năm 2025", VI)
+
+
+@pytest.mark.parametrize(
+    ("code", "year", "joins_on"),
+    [(PeriodCode.MID_YEAR, 2026, date(2026, 12, 1)), (PeriodCode.YEAR_END, 2027, date(2027, 1, 1))],
+)
+async def test_signatures_are_counted_of_the_agreements_own_units(stage, code, year, joins_on):
+    head = await stage.head()
+    units = Units(stage)
+    now = stage.clock()
+    contents = read_contents("Chấp hành tốt pháp luật")
+    due = now + timedelta(days=9)
+    stage.do(
+        lambda s: agreement.publish_agreement(s, units.head(s), 1, year, "x", contents, due, now)
+    )
+    [row] = stage.rows(Agreement)
+    signature = (row.id, units.find("Cục Thuế"), row.text_hash, now)
+    stage.do(lambda s: agreement.sign_or_decline(s, units.head(s), *signature, signed=True))
+    days = (joins_on - units.today).days
+    units.change(ADD, name="Sở Mới", days=days)
+    stage.clock.advance(timedelta(days=days))
+
+    lines, _ = read(write_report(stage, head, code))
+
+    assert "Có 1/9 đơn vị" in " ".join(lines)
+    assert "8 đơn vị thành viên" in " ".join(lines)
