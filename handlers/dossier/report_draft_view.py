@@ -51,7 +51,7 @@ def render_report(
     if units_report:
         links.append(button(t("👥 Reports of the units"), "report.list", *args))
     status = Status(t("Has gaps"), "waiting") if has_gaps else Status(t("Ready"), "good")
-    late = sum(unit.handed_in_at is None for unit in report.units) if units_report else 0
+    late = sum(unit.is_missing for unit in report.units) if units_report else 0
     layout = Layout(
         name_cluster_report(code, year, t),
         section=report.cluster_name,

@@ -22,9 +22,11 @@ from models.honours.queries.honours import (
 )
 from models.honours.tables import HonourProposal
 from models.people import access
-from models.people.access import Right, may
+from models.people.access import Actor, Right, may
 from models.people.queries.consent import needs_second_office
+from models.scoring.queries.period import find_period
 from models.scoring.rules.evidence import parse_decision
+from models.scoring.tables import PeriodCode
 from models.shared.refusals import WhyNeeded
 from models.shared.text import checked_reason
 from models.voting.actions.corrections.cancelling import withdraw_honour
@@ -161,12 +163,21 @@ def show_unit_history(turn: Turn, unit_id: int, page: PageNumber = 0) -> Screen:
 @on.letter("honour", daytime=True)
 def write_honour_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit the state of its proposal, unless that has changed since."""
-    row = proposal_for(turn.session, turn.me, params["proposal"])
+    me = _add_former_seat(turn, params["proposal"])
+    row = proposal_for(turn.session, me, params["proposal"])
     if row.state != params["state"]:
         return None
     state = _read_proposal(turn, row)
-    cluster_name = access.seat_in(turn.me, row.cluster_id).cluster_name
-    return view.render_honour_letter(state, cluster_name, turn.t)
+    cluster_name = access.seat_in(me, row.cluster_id).cluster_name
+    has_left = all(seat.cluster_id != row.cluster_id for seat in turn.me.seats)
+    return view.render_honour_letter(state, cluster_name, turn.t, has_left=has_left)
+
+
+def _add_former_seat(turn: Turn, proposal_id: int) -> Actor:
+    """Return the reader with the seat that her unit has kept in the review of a proposal's year."""
+    row = turn.session.get(HonourProposal, proposal_id)
+    period = row and find_period(turn.session, row.cluster_id, row.year, PeriodCode.YEAR_END)
+    return turn.me.for_period(period.id) if period else turn.me
 
 
 @on.letter("honours-added", daytime=True)

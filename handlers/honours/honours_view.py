@@ -190,7 +190,9 @@ def preview_withdrawal(
 # -- letters and history ----------------------------------------------------------------------
 
 
-def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Screen:
+def render_honour_letter(
+    proposal: ProposedHonour, cluster_name: str, t: Translator, *, has_left: bool = False
+) -> Screen:
     """Tell a unit that its proposal was made, sent on, decided or withdrawn."""
     layout = Layout(
         t("Honours of %(year)s", year=proposal.year),
@@ -200,9 +202,8 @@ def render_honour_letter(proposal: ProposedHonour, cluster_name: str, t: Transla
     see_proposals = button(
         t("See the proposals"), "honours.show", proposal.cluster_id, proposal.year
     )
-    return compose(
-        layout, ((see_proposals,),), matter=t("The proposal to honour your unit has a new state")
-    )
+    way = home_button(t) if has_left else see_proposals  # the others' proposals are for members
+    return compose(layout, ((way,),), matter=t("The proposal to honour your unit has a new state"))
 
 
 def render_added_honours_letter(proposals: Sequence[ProposedHonour], t: Translator) -> Screen:

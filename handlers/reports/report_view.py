@@ -87,7 +87,7 @@ def render_report(
     args = (*reports.half, report.unit_id)
     is_editable = report.unit_id in reports.mine and reports.sent_on is None
     missing = REPORT.missing(report.words) if is_editable and not report.sha256 else None
-    is_due = report.handed_in_at is None and reports.sent_on is None
+    is_due = report.is_missing and reports.sent_on is None
     layout = replace(
         _lay_out_heading(report, t),
         status=_find_status(reports, report, t),
@@ -291,7 +291,7 @@ def render_report_list(
             else Status(t("Not submitted"), "waiting"),
             to=pack("report.show", *key, report.unit_id),
         )
-        for report in reports.units
+        for report in reports.listed
     ]
     pager = select_page(entries, page, UNITS_SHOWN, "report.list", *key)
     layout = Layout(

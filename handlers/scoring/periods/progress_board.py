@@ -79,7 +79,7 @@ def _warn_of_missing_papers(
     if not reader.sees_evidence(opened.sheet):
         return ()
     sheet = sheet or sheet_view(turn.session, opened, turn.now)
-    return warn_of_papers(sheet, list_papers(turn.session, sheet), turn.t)
+    return warn_of_papers(sheet, list_papers(turn.session, sheet, turn.today), turn.t)
 
 
 @on.show("board.sheet")

@@ -253,7 +253,7 @@ def _drafts(
     counted, waiting = _counts(session, cluster_id, year, now)
     return {
         PaperKind.SUBMISSION: (proposed, 0, ()),
-        PaperKind.REPORT: (True, sum(unit.handed_in_at is None for unit in units), ()),
+        PaperKind.REPORT: (True, sum(unit.is_missing for unit in units), ()),
         PaperKind.SCORES: (agreed, 0, (period.id,) if period else ()),
         PaperKind.MINUTES: (
             meeting is not None,

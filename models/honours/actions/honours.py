@@ -38,7 +38,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.members import joined_people, list_other_people, map_unit_codes
+from models.people.queries.members import list_other_people, list_review_people, map_unit_codes
 from models.people.tables import Cluster
 from models.record.actions import append_entry
 from models.scoring.queries.period import agreed_version, find_period
@@ -504,7 +504,7 @@ def _recorded(
 
 def _tell(session: Session, row: HonourProposal, now: datetime, but: int = 0) -> None:
     """Queue a letter to the proposal's unit; it is worded from the state at sending time."""
-    joined = joined_people(session, row.cluster_id, local_date(now), unit_id=row.unit_id)
+    joined = list_review_people(session, row.cluster_id, local_date(now), unit_id=row.unit_id)
     people = [person for person in joined if person != but]
     key = f"{row.id}:{row.state.value}:{now.isoformat()}"
     enqueue_letters(session, now, "honour", key, people, proposal=row.id, state=row.state.value)

@@ -9,6 +9,7 @@ from models.reports.actions.report import hand_in
 from models.reports.queries.papers import PaperState, list_papers
 from models.scoring.actions.sheets.submission import submit_sheet
 from models.scoring.queries.sheets.sheet import SheetView
+from models.shared.dates import local_date
 from models.year.queries.half_years import Half
 
 
@@ -21,6 +22,6 @@ def submit_with_report(session: Session, me: Actor, view: SheetView, now: dateti
     status = view.status
     period = view.status.period
     submit_sheet(session, me, status.sheet_id, now)
-    papers = list_papers(session, view) if status.editable else ()
+    papers = list_papers(session, view, local_date(now)) if status.editable else ()
     if any(paper.state is PaperState.WRITTEN for paper in papers):
         hand_in(session, me, Half(period.cluster_id, period.year, period.code), status.unit_id, now)

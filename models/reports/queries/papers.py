@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from decimal import Decimal
 from enum import Enum, auto
 
@@ -9,6 +10,7 @@ from sqlmodel import Session
 
 from models.criteria.rules.settings import EvidenceType
 from models.people.queries.features import load_features
+from models.people.queries.members import member_units
 from models.people.rules.features import Feature
 from models.people.tables import EmulationYear
 from models.reports.tables import UnitReport
@@ -61,16 +63,17 @@ class SheetPaper:
         )
 
 
-def list_papers(session: Session, view: SheetView) -> tuple[SheetPaper, ...]:
+def list_papers(
+    session: Session, view: SheetView, today: date | None = None
+) -> tuple[SheetPaper, ...]:
     """List a sheet's papers for its own unit: the report, the signed copy, then the others.
 
     The report and the signed copy are listed once, whoever asks for them and by whatever name.
+    `today` tells whether the unit has left the cluster.
     """
     status = view.status
     files = [file for file in list_files(session, status.sheet_id) if not file.by_proxy]
-    has_reports = status.period.code in REVIEWS and Feature.REPORTS in load_features(
-        session, status.period.cluster_id
-    )
+    has_reports = _is_report_kept_apart(session, status, today)
     report = SheetPaper(PaperPlace.REPORT, PaperState.MISSING, required=False)
     signed = SheetPaper(PaperPlace.SIGNED_SHEET, PaperState.MISSING, required=False)
     others = []
@@ -94,6 +97,22 @@ def select_missing_papers(status: SheetStatus, papers: Sequence[SheetPaper]) -> 
     if status.proxy or status.period.stage.is_fixed:
         return []
     return [paper for paper in papers if paper.is_missing]
+
+
+def _is_report_kept_apart(session: Session, status: SheetStatus, today: date | None) -> bool:
+    """Say whether the unit's report is one of the year's reports, which a former member cannot add.
+
+    Otherwise, one that the criteria table asks for is attached to the sheet like any other paper.
+    """
+    period = status.period
+    if period.code not in REVIEWS:
+        return False
+    if Feature.REPORTS not in load_features(session, period.cluster_id):
+        return False
+    row = session.get(UnitReport, (period.cluster_id, period.year, period.code, status.unit_id))
+    if today is None or (row and row.handed_in_at):
+        return True
+    return any(x.unit_id == status.unit_id for x in member_units(session, period.cluster_id, today))
 
 
 def _list_asked(view: SheetView, files: Sequence[SheetFile]) -> Iterator[SheetPaper]:

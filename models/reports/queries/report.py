@@ -1,8 +1,8 @@
 """Load the units' mid-year and year-end reports, with other facts about each unit's year."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
 
@@ -56,6 +56,13 @@ class ReportState:
     by: str = ""
     at: datetime | None = None
     known: UnitFacts = field(default_factory=UnitFacts)
+    is_asked: bool = True
+    """The unit owes it: it is one of the review's units, and has not left the cluster."""
+
+    @property
+    def is_missing(self) -> bool:
+        """Whether the unit still has to hand it in."""
+        return self.is_asked and self.handed_in_at is None
 
     @property
     def empty(self) -> bool:
@@ -80,6 +87,11 @@ class Reports:
         """The number of units that have handed in their report."""
         return sum(unit.handed_in_at is not None for unit in self.units)
 
+    @property
+    def listed(self) -> list[ReportState]:
+        """The reports that are owed or handed in."""
+        return [unit for unit in self.units if unit.is_asked or unit.handed_in_at]
+
     def unit(self, unit_id: int) -> ReportState:
         """Return a unit's report if the reader may see it. Raises NotYourCluster, NotForYou."""
         unit = next((unit for unit in self.units if unit.unit_id == unit_id), None)
@@ -94,22 +106,25 @@ def load_reports(session: Session, me: Actor, half: Half, today: date) -> Report
     """Load all units' reports; raise NotYourCluster unless the actor has a seat in the cluster."""
     access.seat_in(me, half.cluster_id)
     seats = [seat for seat in me.seats if seat.cluster_id == half.cluster_id]
+    mine = list_own_unit_ids(me, half.cluster_id)
     return Reports(
         half,
         session.get_one(Cluster, half.cluster_id).name,
-        list_unit_reports(session, half, today),
+        list_unit_reports(session, half, today, own=mine),
         find_dossier_sent_day(session, half.cluster_id, half.year),
-        list_own_unit_ids(me, half.cluster_id),
+        mine,
         may_see=any(
             has_right(seat, Right.SEE_BOARD) or half.year in seat.was_head for seat in seats
         ),
     )
 
 
-def list_unit_reports(session: Session, half: Half, today: date) -> tuple[ReportState, ...]:
+def list_unit_reports(
+    session: Session, half: Half, today: date, own: Collection[int] = ()
+) -> tuple[ReportState, ...]:
     """List the reports and facts of a review's units in the roster's order; no right is checked.
 
-    A later member is among them only if it has begun a report.
+    A later member is among them only if it has handed in a report, or is the reader's `own` unit.
     """
     name = session.get_one(Cluster, half.cluster_id).name
     rows = {
@@ -124,14 +139,16 @@ def list_unit_reports(session: Session, half: Half, today: date) -> tuple[Report
             )
         )
     }
-    members = (unit.unit_id for unit in member_units(session, half.cluster_id, today))
+    members = [unit.unit_id for unit in member_units(session, half.cluster_id, today)]
     reviewed = list_period_units(session, plan_review(*half), today)
-    unit_ids = list(dict.fromkeys([*reviewed, *(x for x in members if x in rows)]))
+    handed_in = {unit_id for unit_id, (row, _) in rows.items() if row.handed_in_at}
+    later = (unit_id for unit_id in members if unit_id in handed_in or unit_id in own)
+    unit_ids = list(dict.fromkeys([*reviewed, *later]))
     units = load_units(session, unit_ids, today)
     known = _known(session, half, units, today)
-    return tuple(
-        _state(half, name, unit, rows.get(unit.unit_id), known[unit.unit_id]) for unit in units
-    )
+    states = (_state(half, name, x, rows.get(x.unit_id), known[x.unit_id]) for x in units)
+    asked = set(reviewed).intersection(members)
+    return tuple(replace(state, is_asked=state.unit_id in asked) for state in states)
 
 
 def _state(

@@ -4,15 +4,20 @@ from datetime import date
 
 import pytest
 
+from models.honours.actions.honours import propose_units
 from models.people.access import load_actor
+from models.people.actions.mandates import set_last_day
 from models.people.queries.members import list_representatives
 from models.people.refusals import NotYourCluster
+from models.people.tables import Mandate
 from models.reminders.queries import load_snapshot
+from models.reports.actions.report import set_report_part
 from models.scoring import access
 from models.scoring.actions import cross_round
 from models.scoring.refusals import OwnUnit
 from models.scoring.tables import CrossTask, Exchange, PeriodCode, SheetState
 from models.voting.tables import Elector
+from models.year.queries.half_years import Half
 from tests.people.units_helpers import ADD, END, MERGE
 from tests.scoring.period_changes.january_helpers import (
     LEAVER,
@@ -21,7 +26,7 @@ from tests.scoring.period_changes.january_helpers import (
     ChangingCluster,
     move_clock,
 )
-from tests.scoring.short_table_helpers import lock_table
+from tests.scoring.short_table_helpers import adopt_short_table, lock_table
 from tests.voting.sessions import SessionDriver
 
 
@@ -253,3 +258,75 @@ async def test_a_leaver_cross_scores_and_its_result_shows_no_other_period(stage)
     await leaver.tap("Điểm của đơn vị")
     assert "Đồng hạng 1/8" in leaver.card
     assert "Sơ kết" not in leaver.card
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("is_removed", [False, True])
+def test_a_backdated_departure_gives_no_seat_to_somebody_who_was_removed(flat, is_removed):
+    cluster = ChangingCluster(flat)
+    person_id = find_person(cluster, LEAVER)
+    way = cluster.open_scoring()
+    [mandate] = flat.rows(Mandate, person_id=person_id)
+    if is_removed:
+        flat.do(lambda s: set_last_day(s, s.get(Mandate, mandate.id), date(2027, 1, 3)))
+
+    change = cluster.change_from(NEW_YEAR, END, LEAVER)
+
+    assert list_periods(cluster, person_id) == ([] if is_removed else [way.period_id])
+
+    cluster.undo(change)
+
+    assert flat.rows(Mandate, id=mandate.id)[0].to_on == (date(2027, 1, 3) if is_removed else None)
+
+
+async def test_a_leaver_owes_no_report_and_its_draft_does_not_hold_up_its_sheet(stage):
+    head, leaver = await stage.head(), await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    cluster.in_force()
+    person_id = find_person(cluster, LEAVER)
+    report = (Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END), cluster.find(LEAVER))
+
+    def begin_report(session):
+        me = load_actor(session, person_id, cluster.today)
+        set_report_part(session, me, *report, "results", "Đạt kế hoạch", stage.clock())
+
+    stage.do(begin_report)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    way = cluster.open_scoring()
+    await stage.later(minutes=1)
+    await leaver.send("/start")
+    await leaver.tap("Bắt đầu")
+    await leaver.send("I.1=30; I.2=60/50")
+    await leaver.send("/nop")
+    await leaver.tap("Nộp")
+
+    assert cluster.find_sheet(way, LEAVER).state == SheetState.SUBMITTED
+    assert "Báo cáo" not in leaver.card
+
+    await head.tap_data(f"report.list:{cluster.cluster_id}:2026:TK")
+
+    assert "0/7 đơn vị đã nộp" in head.card
+
+
+async def test_a_leaver_is_told_of_its_own_honour(stage):
+    await stage.head()
+    leaver = await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    flag = {"rank": 1, "code": "CO", "vi": "Cờ thi đua", "count": 1, "needs_ballot": False}
+    adopt_short_table(stage, honours=[flag])
+    way = cluster.open_scoring(date(2026, 12, 28))
+    way.submit_all()
+    way.close()
+    way.open()
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    move_clock(stage, date(2027, 1, 5))
+    lock_table(way)
+    pick = (cluster.find(LEAVER), "CO")
+    await stage.later(minutes=1)
+
+    stage.do(
+        lambda s: propose_units(s, way.head(s), cluster.cluster_id, 2026, [pick], stage.clock())
+    )
+    await stage.later(minutes=1)
+
+    assert "Cờ thi đua" in leaver.texts[-1]

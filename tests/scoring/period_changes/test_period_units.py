@@ -131,6 +131,16 @@ def test_the_years_reports_are_those_of_its_units(flat):
     assert [report.unit_id for report in reports] == of_the_year
 
 
+def test_a_later_member_can_open_its_report_but_owes_none(flat):
+    cluster = ChangingCluster(flat)
+    newcomer = cluster.change_from(NEW_YEAR, ADD, name=NEWCOMER).unit_id
+    year_end = Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END)
+
+    reports = flat.do(lambda s: list_unit_reports(s, year_end, date(2027, 1, 5), own={newcomer}))
+
+    assert [report.unit_id for report in reports if not report.is_missing] == [newcomer]
+
+
 def test_a_later_member_owes_no_registration_for_the_year_before(flat):
     cluster = ChangingCluster(flat)
     move_clock(flat, date(2026, 1, 5))

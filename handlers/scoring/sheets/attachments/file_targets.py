@@ -73,7 +73,7 @@ def find_sheet_for_file(turn: Turn, about: str) -> int | None:
 
 def list_wanted_papers(turn: Turn, sheet: SheetView) -> list[SheetPaper]:
     """List the papers that are still to come with a sheet."""
-    return select_missing_papers(sheet.status, list_papers(turn.session, sheet))
+    return select_missing_papers(sheet.status, list_papers(turn.session, sheet, turn.today))
 
 
 def find_questioned_items(turn: Turn, sheet: SheetView) -> frozenset[str]:

@@ -37,7 +37,7 @@ def _is_own(turn: Turn, opened: OpenSheet) -> bool:
 def _list_attachable(turn: Turn, sheet: SheetView) -> dict[int, SheetPaper]:
     """Map positions to the papers that are kept with the sheet; 0 is the signed copy."""
     unasked = SheetPaper(PaperPlace.SIGNED_SHEET, PaperState.MISSING, required=False)
-    papers = list_papers(turn.session, sheet)
+    papers = list_papers(turn.session, sheet, turn.today)
     return {0: unasked} | {p.position: p for p in papers if p.kind is not PaperPlace.REPORT}
 
 

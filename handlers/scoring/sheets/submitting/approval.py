@@ -81,7 +81,9 @@ def write_approval_request(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     sent_at = state.status.handed_up_at
     if sent_at is None or sent_at.isoformat() != params["at"]:
         return None
-    return view.render_approval_request(state, turn.now, turn.t, list_papers(turn.session, state))
+    return view.render_approval_request(
+        state, turn.now, turn.t, list_papers(turn.session, state, turn.today)
+    )
 
 
 @on.letter("handed-back")

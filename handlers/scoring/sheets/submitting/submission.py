@@ -44,7 +44,7 @@ def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
     leader = find_approver(turn.session, turn.me, opened, turn.now)
     uses = find_reused_evidence(turn.session, opened)
     name = leader.name if leader else ""
-    papers = list_papers(turn.session, sheet)
+    papers = list_papers(turn.session, sheet, turn.today)
     screen = submission_view.render_checklist(sheet, turn.now, turn.t, uses, name, papers)
     if not (claims := _list_full_marks(sheet)) or turn.by_zalo:  # Zalo goes part by part
         return screen
@@ -114,7 +114,7 @@ def write_receipt_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     sheet = load_sheet(turn, params["sheet"])
     if sheet.receipt is None or sheet.receipt.receipt != params["receipt"]:
         return None
-    return render_receipt(sheet, turn.t, list_papers(turn.session, sheet))
+    return render_receipt(sheet, turn.t, list_papers(turn.session, sheet, turn.today))
 
 
 @on.letter("withdrawn")
