@@ -163,10 +163,16 @@ def _store_results(
     for sheet in stored.sheets:
         answers = _map_answers(parts, sheet.unit_id)
         earlier = stored.answers_of(sheet)
-        for code in (part.value for part in parts.agreed):
-            if answers.get(code) != earlier.get(code):
-                _store_answer(session, sheet, code, answers.get(code), person_id, now)
-                has_changed = True
+        changed = [part for part in parts.agreed if answers.get(part) != earlier.get(part)]
+        if not changed:
+            continue
+
+        has_changed = True
+        for part in changed:
+            _store_answer(session, sheet, part.value, answers.get(part), person_id, now)
+            # Points that were entered for a missing part stay until it has a total of its own.
+            if sheet.unit_id in parts.agreed[part]:
+                _drop_appraisal(session, sheet, part.value)
         sheet.state = SheetState.SUBMITTED if answers else SheetState.DRAFT
         sheet.answered = len(answers)
         sheet.appraised_at = (sheet.appraised_at or now) if answers else None
@@ -197,7 +203,6 @@ def _map_answers(parts: PeriodParts, unit_id: int) -> dict[str, Answer]:
 def _store_answer(
     session: Session, sheet: Sheet, code: str, answer: Answer | None, person_id: int, now: datetime
 ) -> None:
-    """Store a part's result, and drop the appraisal of the result that it replaces."""
     key = (sheet.id, code)
     entry = session.get(Entry, key) or Entry(sheet_id=sheet.id, code=code, by=person_id, at=now)
     entry.answer = None if answer is None else to_json(answer)
@@ -205,5 +210,8 @@ def _store_answer(
     entry.by = person_id
     entry.at = now
     session.add(entry)
-    if appraisal := session.get(Appraisal, key):
+
+
+def _drop_appraisal(session: Session, sheet: Sheet, code: str) -> None:
+    if appraisal := session.get(Appraisal, (sheet.id, code)):
         session.delete(appraisal)
