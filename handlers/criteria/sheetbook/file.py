@@ -30,7 +30,7 @@ from models.criteria.rules.answers import PERCENT, Answer, from_json, read_amoun
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.table import Item
 from models.scoring.refusals import CellEmpty, FormulaInCell, NotOurWorkbook, WorkbookTooLarge
-from models.shared.points import LARGEST, PLACES
+from models.shared.points import LARGEST, PLACES, round_points
 from models.shared.refusals import (
     NegativeNumber,
     NumberTooLarge,
@@ -64,6 +64,8 @@ class WorkbookCell:
     formula: bool = False
     percent: bool = False
     """The number is shown in per cent: 0.92 is read as 92%."""
+    is_rounded: bool = False
+    """The number is a formula's saved result, which had more than two decimals."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +87,7 @@ class OpenedWorkbook:
 def open_workbook(content: bytes) -> OpenedWorkbook:
     """Read what a person has sent; nothing in it is run, and formulas are not worked out.
 
+    A formula for a result or a target gives the number that was saved with it.
     Raises NotOurWorkbook, WorkbookTooLarge.
     """
     _check_archive(content)
@@ -122,6 +125,7 @@ def _read_workbook(content: bytes) -> OpenedWorkbook:
         book.close()
     if marks.get("format") != FORMAT or not rows:
         raise NotOurWorkbook
+    _take_saved_results(content, rows)
     criteria = marks.get("criteria", "")
     return OpenedWorkbook(
         sheet_id=_parse_id(marks["sheet"]),
@@ -132,6 +136,36 @@ def _read_workbook(content: bytes) -> OpenedWorkbook:
         before=before,
         numbers_levels="numbers" not in marks,
     )
+
+
+def _take_saved_results(content: bytes, rows: dict[str, dict[str, WorkbookCell]]) -> None:
+    """Replace the formulas of results and targets by their saved numbers, where they have any."""
+    from openpyxl import load_workbook
+
+    computed = [(key, x) for key, row in rows.items() for x in (RESULT, TARGET) if row[x].formula]
+    if not computed:
+        return
+
+    book = load_workbook(BytesIO(content), read_only=True, data_only=True, keep_links=False)
+    try:
+        saved = _read_rows(book)
+    finally:
+        book.close()
+    for key, column in computed:
+        rows[key][column] = _round_result(saved[key][column]) or rows[key][column]
+
+
+def _round_result(cell: WorkbookCell) -> WorkbookCell | None:
+    """Round a computed number to two decimals as it is shown; None if the cell has no such."""
+    try:
+        shown = read_number(cell)
+    except NumberTooLarge:
+        return None
+    if shown is None:
+        return None
+    rounded = round_points(shown)
+    value = float(rounded / 100 if cell.percent else rounded)
+    return replace(cell, value=value, is_rounded=rounded != shown)
 
 
 def _parse_id(text: str) -> int:

@@ -92,6 +92,8 @@ class Filled:
     changes: tuple[WorkbookChange, ...]
     faults: tuple[CellFault, ...]
     both: tuple[WorkbookChange, ...] = ()
+    is_rounded: bool = False
+    """A computed number of a changed item had more than two decimals."""
 
 
 def read_workbook(content: bytes, view: SheetView) -> Filled:
@@ -141,7 +143,9 @@ def compare_workbook(book: OpenedWorkbook, view: SheetView) -> Filled:
             target_list = both if is_conflict else changes
         if _differs(change):
             target_list.append(change)
-    return Filled(tuple(changes), tuple(faults), tuple(both))
+    cells = (cell for change in (*changes, *both) for cell in book.rows[change.code].values())
+    is_rounded = any(cell.is_rounded for cell in cells)
+    return Filled(tuple(changes), tuple(faults), tuple(both), is_rounded)
 
 
 def _differs(change: WorkbookChange) -> bool:

@@ -1,7 +1,9 @@
 """Talks about the sheet as a workbook: fetched, filled in at a desk, sent back, confirmed."""
 
+import re
 from decimal import Decimal
 from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from openpyxl import load_workbook
@@ -330,3 +332,28 @@ async def test_a_note_of_the_chat_that_looks_like_a_formula_leaves_as_text(stage
 
     assert view_on(stage, phone).items["I.1.1"].answer == Answer(actual=Decimal(88))
     assert view_on(stage, phone).items["I.1.1"].note == "=HYPERLINK(1)"
+
+
+def save_with_formula(at, code, result):
+    """The workbook as a spreadsheet saves it: with an item's formula, and its result."""
+    at.write(code, "=1/7")
+    saved = BytesIO()
+    with ZipFile(BytesIO(at.save())) as source, ZipFile(saved, "w") as copy:
+        for name in source.namelist():
+            cell = f"<f>1/7</f><v>{result}</v>".encode()
+            copy.writestr(name, re.sub(rb"<f>1/7</f><v ?(/>|></v>)", cell, source.read(name)))
+    return saved.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("result", "taken", "is_told"), [("92.857142857", "92.86", True), ("92.5", "92.5", False)]
+)
+async def test_a_formulas_saved_result_is_taken_and_rounded(stage, result, taken, is_told):
+    phone = await unit(stage)
+    at = await at_desk(stage, phone)
+
+    await phone.send_file("bang.xlsx", save_with_formula(at, "I.1.1", result))
+    assert ("làm tròn" in phone.card) is is_told
+
+    await phone.tap("Ghi nhận 1 thay đổi")
+    assert view_on(stage, phone).items["I.1.1"].answer == Answer(Decimal(taken))

@@ -25,8 +25,8 @@ def name_column(heading: str, t: Translator) -> Markup:
 
 
 def say_points_rounded(t: Translator) -> Markup:
-    """Say that some of a file's points had more decimals than a sheet has."""
-    return t("The points were rounded to two decimals.")
+    """Say that some of a file's numbers had more decimals than a sheet has."""
+    return t("The file's numbers were rounded to two decimals.")
 
 
 def say_what_is_left_out(columns: Sequence[str], notes: Sequence[str], t: Translator) -> Markup:

@@ -226,6 +226,7 @@ def _serialize_preview(sheet: SheetView, filled: Filled, turn: Turn) -> dict[str
         "stamp": compute_sheet_stamp(sheet),
         "changes": _serialize_changes(filled.changes),
         "both": _serialize_changes(filled.both),
+        "is_rounded": filled.is_rounded,
         "faults": [
             [error.cell, error.code, to_plain_text(error.refusal.said(turn.t), MAX_REASON_LENGTH)]
             for error in filled.faults
