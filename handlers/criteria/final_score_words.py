@@ -8,10 +8,10 @@ from models.scoring.rules.final_points import list_precedence
 from models.shared.points import round_points
 
 
-def label_score_layer(layer: Layer, t: Translator) -> Markup:
-    """Return the name of a layer of points, such as “appraised”."""
+def label_score_layer(layer: Layer, t: Translator, *, of_periods: bool = False) -> Markup:
+    """Return the name of a layer of points, such as “appraised”, also in a derived period."""
     return {
-        Layer.SELF: t("self-scored"),
+        Layer.SELF: t("from the periods") if of_periods else t("self-scored"),
         Layer.CROSS: t("cross-scored"),
         Layer.STANDING: t("appraised"),
         Layer.AGREED: t("agreed"),

@@ -232,7 +232,11 @@ def _list_annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str
     if len(_list_shown(table, part)) < len(list(walk_nodes(part))):
         notes.append(t("Items for which no unit has points are not listed."))
     if any(score_table_words.compute_final_difference(item, table) for item in items):
-        notes.append(t("Below the points: the difference from the unit's self-score."))
+        notes.append(
+            t("Below the points: the difference from the period's own table.")
+            if table.period.of_periods
+            else t("Below the points: the difference from the unit's self-score.")
+        )
     if any(item.not_assigned and not item.gap for item in items):
         notes.append(t("n/a: the target was not assigned to the unit."))
     return [*map(unescape_text, notes), *_list_reasons(table, part, t)]
@@ -259,14 +263,14 @@ def _describe_steps(table: ScoreTable, item: TableItem, t: Translator) -> str:
         return ""
     phrases = []
     for layer in (steps[0], *changes):
-        phrase = f"{_name_layer(layer, t)} {t.points(item.layers[layer])}"
+        phrase = f"{_name_layer(table, layer, t)} {t.points(item.layers[layer])}"
         reason = item.reasons.get(layer, "").rstrip(". ")
         phrases.append(f"{phrase} ({reason})" if reason else phrase)
     return "; ".join(phrases)
 
 
-def _name_layer(layer: Layer, t: Translator) -> str:
-    return score_table_words.label_score_layer(layer, t).lower()
+def _name_layer(table: ScoreTable, layer: Layer, t: Translator) -> str:
+    return score_table_words.label_table_layer(table, layer, t).lower()
 
 
 # -- score paper ----------------------------------------------------------------------------------
@@ -348,7 +352,7 @@ def _build_summary(table: ScoreTable, t: Translator) -> Data:
         "unit": t("Unit"),
         "final": t("Final points"),
         "grade": t("Grade"),
-        "layers": [score_table_words.label_score_layer(layer, t) for layer in layers],
+        "layers": [score_table_words.label_table_layer(table, layer, t) for layer in layers],
         "rows": [score_table_words.make_summary_row(table, row, row.name, t) for row in table.rows],
         "key": _explain_differences(table, t),
     }
@@ -434,7 +438,11 @@ def _list_notes(table: ScoreTable, t: Translator) -> list[str]:
 def _explain_differences(table: ScoreTable, t: Translator) -> str:
     """Say what the small figures in the summary are, if it has any."""
     comparisons = dict.fromkeys(
-        t("%(layer)s against %(base)s", layer=_name_layer(layer, t), base=_name_layer(base, t))
+        t(
+            "%(layer)s against %(base)s",
+            layer=_name_layer(table, layer, t),
+            base=_name_layer(table, base, t),
+        )
         for layer in score_table_words.list_visible_layers(table)
         for row in table.rows
         if (base := score_table_words.find_revised_layer(row, layer, table))

@@ -47,7 +47,7 @@ def build_score_picture_data(
         "fixed": table.stage.is_fixed,
         "rank_head": t("Rank"),
         "final_head": t("Result"),
-        "columns": [score_table_words.label_score_layer(layer, t) for layer in layers],
+        "columns": [score_table_words.label_table_layer(table, layer, t) for layer in layers],
         "rows": [_build_row(table, row, t) for row in rows],
         "air": AIRY if len(rows) <= ROWS_AIRY else TIGHT,
         "signs": _build_legend(layers, t),

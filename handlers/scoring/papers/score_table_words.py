@@ -29,16 +29,21 @@ NONE = "–"
 MINUS = "−"
 
 
-def label_score_layer(layer: Layer, t: Translator) -> str:
+def label_score_layer(layer: Layer, t: Translator, *, of_periods: bool = False) -> str:
     """Name a layer of points, briefly enough for a column's header."""
     return unescape_text(
         {
-            Layer.SELF: t("Self-scored"),
+            Layer.SELF: t("From the periods") if of_periods else t("Self-scored"),
             Layer.CROSS: t("Cross-scored"),
             Layer.STANDING: t("Appraised"),
             Layer.AGREED: t("Agreed"),
         }[layer]
     )
+
+
+def label_table_layer(table: ScoreTable, layer: Layer, t: Translator) -> str:
+    """Name a layer as this table has it; a derived period is not self-scored."""
+    return label_score_layer(layer, t, of_periods=table.period.of_periods)
 
 
 def list_visible_layers(table: ScoreTable) -> tuple[Layer, ...]:

@@ -147,9 +147,6 @@ def list_method_remarks(table: ScoreTable, t: Translator) -> list[Markup]:
     unscored = [row.name for row in table.rows if row.lacks_cross_scores]
     remarks = [
         NO_WORDS if has_usual_method(table) else describe_method(table, t),
-        t("Here, “self-scored” means the points that come from these periods' locked tables.")
-        if table.period.of_periods
-        else NO_WORDS,
         warn_of_method(table, t),
         _say_unscored(t.joined(unscored), t) if unscored else NO_WORDS,
         *(remark for row in table.rows for remark in _explain_gaps(table, row, t)),

@@ -134,7 +134,11 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     item = state.table_for(row).item(objection.code)
     points = join_with_dots(
         *(
-            t("%(layer)s: %(points)s", layer=label_score_layer(layer, t), points=t.points(value))
+            t(
+                "%(layer)s: %(points)s",
+                layer=label_score_layer(layer, t, of_periods=row.of_periods),
+                points=t.points(value),
+            )
             for layer, value in row.items[objection.code].layers.items()
         )
     )

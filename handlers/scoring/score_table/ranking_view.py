@@ -172,10 +172,8 @@ def tabulate_scores(state: ScoreTable, t: Translator, own_unit_id: int | None = 
         for layer in state.layers
         if any(row.layers.get(layer, row.final) != row.final for row in state.rows)
     ]
-    titles = [
-        t("%(layer)s, if different", layer=label_score_layer(layer, t).capitalize())
-        for layer in layers
-    ]
+    labels = (label_score_layer(x, t, of_periods=state.period.of_periods) for x in layers)
+    titles = [t("%(layer)s, if different", layer=label.capitalize()) for label in labels]
     names = (t("Unit"), t("Rank"), t("Points"), *titles, t("Grade"), t("Proposal"), t("Note"))
     return WideTable(
         tuple(map(to_plain_text, names)),
@@ -269,7 +267,8 @@ def _list_unit(row: TableRow, state: ScoreTable, t: Translator) -> Entry:
 def _explain_row(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
     """Give a unit's layers where they differ, and the reason for a lower grade."""
     reasons = join_lines(
-        len(set(row.layers.values())) > 1 and format_layers(row.layers, state.layers, t),
+        len(set(row.layers.values())) > 1
+        and format_layers(row.layers, state.layers, t, of_periods=row.of_periods),
         row.held_back and state.ranked and f"{row.grade} " + explain_lower_grade(row.held_back, t),
         _qualify_grade(row, state, t),
     )
@@ -316,12 +315,17 @@ def name_tie_break(step: str, t: Translator) -> Markup:
 
 
 def format_layers(
-    points: Mapping[Layer, Decimal], layers: tuple[Layer, ...], t: Translator
+    points: Mapping[Layer, Decimal],
+    layers: tuple[Layer, ...],
+    t: Translator,
+    *,
+    of_periods: bool = False,
 ) -> Markup:
     """Format each layer's points in order, with a dash for a layer that has none."""
     return Markup(" · ").join(
         Markup("{} {}").format(
-            label_score_layer(layer, t), t.points(points[layer]) if layer in points else "–"
+            label_score_layer(layer, t, of_periods=of_periods),
+            t.points(points[layer]) if layer in points else "–",
         )
         for layer in layers
     )

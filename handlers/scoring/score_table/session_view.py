@@ -82,7 +82,7 @@ def tabulate_parts(
             titles.append(title)
     columns = (
         t("Unit"),
-        label_score_layer(Layer.SELF, t).capitalize(),
+        label_score_layer(Layer.SELF, t, of_periods=table.period.of_periods).capitalize(),
         *titles,
         t("Total"),
         t("Note"),
@@ -110,10 +110,13 @@ def _list_points(row: TableRow, parts: Sequence[str], t: Translator) -> tuple[st
     return _format_cell(row.layers.get(Layer.SELF), t), *by_part, format_points(row.final, t)
 
 
+def _name_layers(row: TableRow, t: Translator) -> list[Markup]:
+    return [label_score_layer(x, t, of_periods=row.of_periods).capitalize() for x in _LAYERS]
+
+
 def tabulate_proposal(old: TableRow, new: TableRow, item: Item, t: Translator) -> WideTable:
     """Return an item's points by layer beside the proposed ones, above the total and the rank."""
-    layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
-    columns = (t("Item"), *layers, t("Current"), t("Proposed points"), "")
+    columns = (t("Item"), *_name_layers(old, t), t("Current"), t("Proposed points"), "")
     scores = old.items[item.code]
     proposed = new.items[item.code].final
     total = t("Total")
@@ -136,8 +139,7 @@ def tabulate_proposal(old: TableRow, new: TableRow, item: Item, t: Translator) -
 
 def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable:
     """Return a unit's items with the points of each layer and the reason, without any evidence."""
-    layers = (label_score_layer(layer, t).capitalize() for layer in _LAYERS)
-    columns = (t("Item"), *layers, t("Points"), t("Reason"))
+    columns = (t("Item"), *_name_layers(row, t), t("Points"), t("Reason"))
     rows = []
     for item in table.table_for(row).items:
         scores = row.items[item.code]
@@ -151,7 +153,7 @@ def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable
 def _describe_item(row: TableRow, item: Item, pieces: int, t: Translator) -> Markup:
     scores = row.items[item.code]
     layers = (
-        f"{label_score_layer(layer, t)} {t.points(scores.layers[layer])}"
+        f"{label_score_layer(layer, t, of_periods=row.of_periods)} {t.points(scores.layers[layer])}"
         for layer in _LAYERS
         if scores.differs and layer in scores.layers
     )

@@ -93,16 +93,11 @@ def render_unit(
     period_id = state.period.period_id
     listed = select_page(changes, page, CHANGES_PER_PAGE, "ranking.unit", row.sheet_id)
     changed = [
-        _list_change(change, state.table_for(row), row.sheet_id, t, may_object=may_object)
+        _list_change(change, state.table_for(row), row, t, may_object=may_object)
         for change in listed.rows
     ]
     if changed:
-        heading = t.n(
-            "%(count)s item differs from the self-score",
-            "%(count)s items differ from the self-score",
-            len(changes),
-        )
-        changed[0] = replace(changed[0], heading=heading)
+        changed[0] = replace(changed[0], heading=_count_changes(row, len(changes), t))
     late = Entry(t("Submitted after the deadline"), format_difference(-row.late_points, t))
     parts = join_with_dots(*(f"{code} {t.points(points)}" for code, points in row.by_part.items()))
     layout = Layout(
@@ -127,7 +122,10 @@ def render_unit(
             *_list_comparisons(state, row, earlier, t),
         ),
         details=Details(
-            t("By part"), join_lines(format_layers(row.layers, state.layers, t), parts)
+            t("By part"),
+            join_lines(
+                format_layers(row.layers, state.layers, t, of_periods=row.of_periods), parts
+            ),
         ),
         section=t("Our result") if is_own else t("Scoring results"),
     )
@@ -139,6 +137,16 @@ def render_unit(
     return compose(layout, rows, route=listed.route)
 
 
+def _count_changes(row: TableRow, count: int, t: Translator) -> Markup:
+    if row.of_periods:
+        return t("Different from the periods' own tables")
+    return t.n(
+        "%(count)s item differs from the self-score",
+        "%(count)s items differ from the self-score",
+        count,
+    )
+
+
 def make_total_figure(row: TableRow, t: Translator) -> Figure | None:
     """Return a unit's total, with its self-score if that differs."""
     declared = row.layers.get(Layer.SELF)
@@ -146,27 +154,29 @@ def make_total_figure(row: TableRow, t: Translator) -> Figure | None:
         return None if declared is None else Figure(t.points(declared), t("self-scored points"))
     is_changed = declared is not None and declared != row.final
     caption = join_with_dots(
-        t("points"), is_changed and format_layers(row.layers, (Layer.SELF,), t)
+        t("points"),
+        is_changed and format_layers(row.layers, (Layer.SELF,), t, of_periods=row.of_periods),
     )
     return Figure(t.points(row.final), caption)
 
 
 def _list_change(
-    change: ItemChange, table: CriteriaTable, sheet_id: int, t: Translator, *, may_object: bool
+    change: ItemChange, table: CriteriaTable, row: TableRow, t: Translator, *, may_object: bool
 ) -> Entry:
     gain = change.counted - change.declared
     code = change.item.code
     is_deduction = table.deductions is not None and code in table.deductions.codes
-    points = t(
-        "Self-scored %(declared)s, awarded %(counted)s.",
-        declared=t.points(change.declared),
-        counted=t.points(change.counted),
+    figures = {"declared": t.points(change.declared), "counted": t.points(change.counted)}
+    points = (
+        t("In its own table %(declared)s, awarded %(counted)s.", **figures)
+        if row.of_periods
+        else t("Self-scored %(declared)s, awarded %(counted)s.", **figures)
     )
     return Entry(
         name_item(change.item, t),
         format_difference(-gain if is_deduction else gain, t),
         note=join_lines(points, to_plain_text(join_reasons(change.scores, t), REASON_SHOWN)),
-        to=pack("objections.object" if may_object else "ranking.item", sheet_id, change.number),
+        to=pack("objections.object" if may_object else "ranking.item", row.sheet_id, change.number),
         action=t("Object") if may_object else "",
         short=t("Object to %(code)s", code=code) if may_object else code,
     )
@@ -264,7 +274,7 @@ def list_layers(row: TableRow, item: Item, t: Translator) -> tuple[Entry, ...]:
     """Return a row for each layer that has points for the item, and the reason of a change."""
     scores = row.items[item.code]
     entries = [
-        Entry(label_score_layer(layer, t).capitalize(), t.points(points))
+        Entry(label_score_layer(layer, t, of_periods=row.of_periods).capitalize(), t.points(points))
         for layer, points in scores.layers.items()
     ]
     if scores.why:

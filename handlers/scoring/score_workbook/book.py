@@ -127,7 +127,10 @@ class _Summary:
         return [
             unescape_text(t("Rank")),
             unescape_text(t("Unit")),
-            *(name_column(layer, t) for layer in self.layers),
+            *(
+                name_column(layer, t, of_periods=self.table.period.of_periods)
+                for layer in self.layers
+            ),
             *(score_table_words.name_part(self.table, part, t) for part in self.table.table.parts),
             unescape_text(t("Late")),
             unescape_text(t("Final points")),

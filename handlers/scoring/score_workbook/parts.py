@@ -200,7 +200,8 @@ class PartWriter:
                 UNIT_ROW, first, UNIT_ROW, last, row.short_name, self.look.head()
             )
         for index, column in enumerate(columns, start=first):
-            self.sheet.write_string(LAYER_ROW, index, name_column(column, self.t), self.look.head())
+            name = name_column(column, self.t, of_periods=self.table.period.of_periods)
+            self.sheet.write_string(LAYER_ROW, index, name, self.look.head())
 
     def _write_criterion(self, line: int, node: Group | Item) -> None:
         bold = isinstance(node, Group)
@@ -352,11 +353,11 @@ def _convert_to_pixels(width: float) -> int:
     return int(width * 7 + 0.5) + 5
 
 
-def name_column(column: Column, t: Translator) -> str:
+def name_column(column: Column, t: Translator, *, of_periods: bool = False) -> str:
     """Return the header of a column of points."""
     if column == FINAL:
         return unescape_text(t("Final points"))
-    return score_table_words.label_score_layer(Layer(column), t)
+    return score_table_words.label_score_layer(Layer(column), t, of_periods=of_periods)
 
 
 def add_landscape_sheet(book: "Workbook", name: str) -> "Worksheet":

@@ -10,13 +10,14 @@ from openpyxl import load_workbook
 from sqlalchemy import update
 
 from bot.files.import_export import import_criteria
-from models.criteria.rules.answers import Answer
+from models.criteria.rules.answers import Answer, to_json
 from models.people.tables import Membership
 from models.scoring.actions import stage_changes
 from models.scoring.actions.appraisal import agree_rest
+from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table import correcting
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
-from models.scoring.tables import Period, PeriodCode, Reopening
+from models.scoring.tables import Entry, Period, PeriodCode, Reopening
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER
 from tests.scoring.own_table.own_table_helpers import (
@@ -105,6 +106,13 @@ async def test_the_head_enters_the_points_of_a_skipped_quarter(stage):
     assert read_agreed(stage, year)[TREASURY] == "96.00"
     assert "không nộp bảng Quý III/2026; điểm được nhập bổ sung." in paper
     assert WHY in paper
+    assert "Từ các kỳ" in paper
+    assert "tự chấm" not in paper.casefold()
+
+    await head.tap_data(f"ranking.unit:{year.sheet_of('Kho bạc')}:0")
+
+    assert "từ các kỳ 50" in head.card
+    assert "tự chấm" not in head.card.casefold()
 
 
 # -- by the actions themselves ---------------------------------------------------------------------
@@ -211,3 +219,44 @@ def test_a_corrected_quarter_may_be_higher_than_any_before(flat):
     correct_customs(quarter, "115")
 
     assert read_total(follow_year(quarter)) == 115
+
+
+def start_year_of_earlier_release(stage, how, gap):
+    """Derive a year in which the customs' skipped second quarter is stored as `gap`."""
+    adopt_quarters(stage, how)
+    lock_quarter(stage, PeriodCode.Q2, but=(CUSTOMS,))
+    third = lock_quarter(stage, PeriodCode.Q3)
+    derive_period(third)
+    year = follow_year(third)
+    sheet_id = year.sheet_of("Hải quan")
+    author = stage.period().opened_by
+    entry = Entry(sheet_id=sheet_id, code="Q2", answer=to_json(gap), by=author, at=stage.clock())
+    stage.do(lambda session: session.add(entry))
+    return year
+
+
+def align(stage):
+    cluster_id = stage.period().cluster_id
+    stage.do(lambda session: align_sheets(session, cluster_id, stage.clock()))
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(("is_open", "total"), [(False, 50), (True, 100)])
+def test_an_earlier_releases_year_counts_a_skipped_quarter_until_it_is_open(flat, is_open, total):
+    year = start_year_of_earlier_release(flat, "average", Answer(not_assigned=True))
+    if is_open:
+        year.open()
+
+    align(flat)
+
+    assert read_total(year) == total
+
+
+@pytest.mark.in_ci
+def test_points_entered_for_a_skipped_quarter_outlast_a_reload(flat):
+    year = start_year_of_earlier_release(flat, "sum", Answer(Decimal(0)))
+    year.appraise_all({CUSTOMS: {"Q2": ("92", WHY)}})
+
+    align(flat)
+
+    assert read_total(year) == 192
