@@ -11,10 +11,14 @@ from models.voting.queries.open_votes import load_vote_board
 @on.act("voting.last_call")
 def call_last_minutes(turn: Turn, motion_id: int) -> Screen:
     """Close the vote in five minutes; a second press changes nothing."""
-    announce_last_call(turn.session, turn.me, motion_id, turn.now)
+    is_announced = announce_last_call(turn.session, turn.me, motion_id, turn.now)
     vote = load_vote_board(turn.session, turn.me, motion_id, turn.now).progress
-    notice = turn.t(
-        "✅ Voting closes at %(time)s. The units that have not voted are being told.",
-        time=turn.t.time(vote.closes_at),
-    )
+    closing_time = turn.t.time(vote.closes_at)
+    if is_announced:
+        notice = turn.t(
+            "✅ Voting closes at %(time)s. The units that have not voted are being told.",
+            time=closing_time,
+        )
+    else:
+        notice = turn.t("✅ Voting already closes at %(time)s.", time=closing_time)
     return follow_vote(turn, motion_id).with_notice(notice)

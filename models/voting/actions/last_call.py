@@ -27,13 +27,13 @@ from models.voting.rules.last_call import CONTINUED, choose_last_call_end, conti
 from models.voting.tables import Motion, read_recorded_manifest
 
 
-def announce_last_call(session: Session, me: Actor, motion_id: int, now: datetime) -> None:
+def announce_last_call(session: Session, me: Actor, motion_id: int, now: datetime) -> bool:
     """Close a vote in five minutes, with those of its opening that also have their quorum.
 
     Who: the chair. When: a running meeting waits for the vote, and enough units have voted. Does:
     moves the closing time, writes that into the record, and tells at once the units that have not
-    voted. A second time changes nothing. Refuses: NotForYou, NotYourCluster, NotOpenYet, VoteVoid,
-    VoteRestored, VoteClosed, NoLastCall.
+    voted. Returns False, and changes nothing, if the vote already ends that soon. Refuses:
+    NotForYou, NotYourCluster, NotOpenYet, VoteVoid, VoteRestored, VoteClosed, NoLastCall.
     """
     motion = motion_for(session, me, motion_id, Right.RUN)
     together = list_opened_together(session, motion.session_id, motion.opening)
@@ -42,7 +42,7 @@ def announce_last_call(session: Session, me: Actor, motion_id: int, now: datetim
         motion_for(session, me, other_id, lock=True)
     check_open(motion, now)
     if motion.closes_at and motion.closes_at <= choose_last_call_end(now):
-        return
+        return False
 
     votes = load_vote_progress(session, together, now)
     called = [vote for vote in votes if takes_last_call(session, vote, now)]
@@ -55,6 +55,7 @@ def announce_last_call(session: Session, me: Actor, motion_id: int, now: datetim
     _tell_pending_voters(session, me, motion, called, now)
     invalidate_motion_screens(session, motions, by=me.chat)
     recheck_reminders(session, motion.cluster_id, now)
+    return True
 
 
 def _shorten_vote(

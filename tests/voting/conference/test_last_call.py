@@ -47,7 +47,9 @@ async def test_a_vote_from_the_eve_is_counted_five_minutes_after_the_call(either
     await head.tap("Có mặt đủ")
     press = head.data(LAST_CALL)
     await head.tap_data(press)
+    assert "Bot đang báo các đơn vị" in head.card
     await head.tap_data(press)
+    assert "Biểu quyết sắp kết thúc" in head.card
 
     assert review.motion(motion_id).closes_at == stage.clock() + timedelta(minutes=5)
     assert count_last_calls(stage) == 1
