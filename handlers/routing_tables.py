@@ -43,7 +43,6 @@ from handlers.meetings import (
     substitute_codes,
 )
 from handlers.movements import movement
-from handlers.on import ACT_WORDS as ACT_WORDS
 from handlers.on import ACTS as ACTS
 from handlers.on import ANSWERS as ANSWERS
 from handlers.on import COMMANDS as COMMANDS
@@ -58,6 +57,7 @@ from handlers.on import IDEMPOTENT_ACTS as IDEMPOTENT_ACTS
 from handlers.on import LETTERS as LETTERS
 from handlers.on import LIGHT_ACTS as LIGHT_ACTS
 from handlers.on import NEEDS as NEEDS
+from handlers.on import ROUTE_WORDS as ROUTE_WORDS
 from handlers.on import ROUTES as ROUTES
 from handlers.on import FollowUp as FollowUp
 from handlers.on import Handler as Handler

@@ -10,7 +10,7 @@ from bot.zalo.allowed_routes import is_binding
 from handlers.i18n import Translator
 from handlers.reply_words import Word
 from handlers.route import get_route_name
-from handlers.routing_tables import ACT_WORDS
+from handlers.routing_tables import ROUTE_WORDS
 from handlers.screen import Button, Screen, to_plain_text
 from models.scoring.rules.sheet_shortcuts import SheetOrder, read_sheet_order
 from models.shared.text import COURTESIES, fold_text, strip_courtesies
@@ -71,14 +71,6 @@ _TYPED = {
     Word.ADJOURN: "be mac|adjourn",
 }
 _PARTICLES = (*COURTESIES, "vang", "ừ", "ok", "đi", "di", "luôn")
-_BY_ROUTE = {
-    "sheet.check": Word.SUBMIT,
-    "sheet.note": Word.NOTE,
-    "sheet.rest": Word.ALL_MET,
-    "evidence.show": Word.EVIDENCE,
-    "ask.edit": Word.CHANGE,
-    "ballot.vote": Word.CHANGE,
-}
 VERBS: dict[Word, set[str]] = {
     Word.SUBMIT: {"nộp", "submit"},
     Word.OPEN: {"mở", "open"},
@@ -105,7 +97,7 @@ _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")
 
 def choose_verb(label: str, route: str = "") -> Word:
     """Return the verb that a button's route declares, or its label begins with; else CHỐT."""
-    if declared := ACT_WORDS.get(get_route_name(route)):
+    if declared := ROUTE_WORDS.get(get_route_name(route)):
         return declared
     # “hạn nộp” is one noun, and submits nothing.
     words = re.findall(r"hạn nộp|\w+", label.lower())[:_VERB_WITHIN]
@@ -181,7 +173,7 @@ def find_word(button: Button, screen: Screen, t: Translator) -> Word | None:
     is_follow_up = button.role == "notice" or get_route_name(screen.route) in _SECOND_QUESTIONS
     if route == "sheet.item" and is_follow_up:
         return Word.CHANGE
-    return _BY_ROUTE.get(route)
+    return ROUTE_WORDS.get(route)
 
 
 def map_plain_answers(buttons: Sequence[Button]) -> dict[PlainAnswer, Button]:

@@ -19,6 +19,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
 from handlers.layout import Layout
 from handlers.meetings.send_invitations import doubt_venue
+from handlers.reply_words import Word
 from handlers.route import decode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.turn import Turn
@@ -218,7 +219,7 @@ def show_command(turn: Turn, verb: Verb, slot: CommandSlot | None = None) -> Scr
     return render_command(facts, command, slot)
 
 
-@on.show("ask.edit")
+@on.show("ask.edit", word=Word.CHANGE)
 def ask_what_to_change(turn: Turn) -> Screen:
     """Offer the slots of the command on the card."""
     (facts, command) = load_command(turn)

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.field_kinds import OwnDraft
+from handlers.reply_words import Word
 from handlers.scoring.rule_repair import add_rule_repair
 from handlers.scoring.sheets import (
     history_view,
@@ -75,7 +76,7 @@ def find_known_target_of(turn: Turn, sheet: SheetView, state: ItemState) -> Know
     return find_known_target(sheet, state, find_goal_offer(turn, sheet, state.item.code), turn.t)
 
 
-@on.show("sheet.note")
+@on.show("sheet.note", word=Word.NOTE)
 def ask_note(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Ask for an item's note."""
     sheet = load_sheet(turn, sheet_id)

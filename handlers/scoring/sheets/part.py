@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.reply_words import Word
 from handlers.route import pack, unpack
 from handlers.scoring.layouts import keep_to_notice
 from handlers.scoring.sheets import part_view as view
@@ -89,7 +90,7 @@ def _check_place(sheet: SheetView, part_index: int, page: int) -> PartPage:
     return PartPage(part_index, page)
 
 
-@on.act("sheet.rest", light=True, concludes=Work.SHEET)
+@on.act("sheet.rest", light=True, concludes=Work.SHEET, word=Word.ALL_MET)
 def confirm_rest(
     turn: Turn, sheet_id: int, part_index: int, page: PageNumber, batch: int
 ) -> Screen:

@@ -9,6 +9,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
+from handlers.reply_words import Word
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.casting import choice_view, secrecy_view
@@ -221,7 +222,7 @@ def acknowledge_secrecy(turn: Turn, motion_id: int, unit_id: int | None = None) 
 # -- choosing -------------------------------------------------------------------------------------
 
 
-@on.show("ballot.vote")
+@on.show("ballot.vote", word=Word.CHANGE)
 def resume_ballot(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Show the ballot paper with the choice so far, also to somebody who votes again."""
     paper = _resume_paper(turn, motion_id, unit_id)

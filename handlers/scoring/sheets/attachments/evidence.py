@@ -5,6 +5,7 @@ from dataclasses import replace
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue
+from handlers.reply_words import Word
 from handlers.route import pack, unpack
 from handlers.scoring.periods.progress_board_view import SHEET_PAGE
 from handlers.scoring.sheets import answer_confirmation_view
@@ -97,7 +98,7 @@ def _render_list(
     return view.render_list(sheet, code, pieces, uses, page, turn.t, fresh, other, folds=folds)
 
 
-@on.show("evidence.show")
+@on.show("evidence.show", word=Word.EVIDENCE)
 def list_evidence(
     turn: Turn, sheet_id: int, number: int, page: PageNumber = 0, other: int = 0
 ) -> Screen:

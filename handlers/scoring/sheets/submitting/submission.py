@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.reply_words import Word
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.part_view import name_confirmation
 from handlers.scoring.sheets.sheet import show_sheet
@@ -29,7 +30,7 @@ from models.shared.points import to_hundredths
 from models.shared.refusals import UnknownButton
 
 
-@on.show("sheet.check", concludes=Work.SHEET)
+@on.show("sheet.check", concludes=Work.SHEET, word=Word.SUBMIT)
 def show_checklist(turn: Turn, sheet_id: int) -> Screen:
     """Show the checklist before submitting, or the overview if the sheet cannot be changed."""
     sheet = load_sheet(turn, sheet_id)
