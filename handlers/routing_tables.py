@@ -45,6 +45,7 @@ from handlers.meetings import (
 from handlers.movements import movement
 from handlers.on import ACTS as ACTS
 from handlers.on import ANSWERS as ANSWERS
+from handlers.on import CODED_ACTS as CODED_ACTS
 from handlers.on import COMMANDS as COMMANDS
 from handlers.on import DAYTIME_LETTERS as DAYTIME_LETTERS
 from handlers.on import FAREWELL_LETTERS as FAREWELL_LETTERS

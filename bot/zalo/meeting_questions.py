@@ -11,11 +11,11 @@ from itertools import chain
 from markupsafe import Markup
 
 from bot.zalo.allowed_routes import drop_page_buttons
-from bot.zalo.option_keys import ANSWERS
 from bot.zalo.text_menu import write_unkeyed_text
 from handlers.home import zalo_view as view
 from handlers.meetings.rollcall_view import render_roll_letter
 from handlers.route import get_route_name, pack, unpack
+from handlers.routing_tables import CODED_ACTS
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
@@ -85,13 +85,13 @@ def _ask_for_presence(turn: Turn, meeting_id: int) -> Screen | None:
     state = load_roll_call(turn.session, turn.me, meeting_id, turn.today)
     if (letter := render_roll_letter(state, turn.now, turn.t)) is None:
         return None
-    rows = tuple(row for row in letter.rows if get_route_name(row[0].to) in ANSWERS)
+    rows = tuple(row for row in letter.rows if get_route_name(row[0].to) in CODED_ACTS)
     return replace(letter, rows=rows, route=pack("rollcall.show", meeting_id))
 
 
 def _ask_witness(turn: Turn, session_id: int) -> Screen | None:
     screen = show_hands_to_witness(turn, session_id)
-    is_asked = any(get_route_name(button.to) in ANSWERS for button in screen.buttons)
+    is_asked = any(get_route_name(button.to) in CODED_ACTS for button in screen.buttons)
     return _add_heading(screen, view.render_witness_request_heading(turn.t)) if is_asked else None
 
 

@@ -28,7 +28,6 @@ from bot.zalo.meeting_questions import (
 )
 from bot.zalo.meeting_summary import write_letters
 from bot.zalo.numbering_escape import reword_lines_resembling_options
-from bot.zalo.option_keys import ANSWERS
 from bot.zalo.question_codes import (
     choose_code_prefix,
     is_code,
@@ -44,6 +43,7 @@ from handlers.reminders.letters import find_letter_link
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack, unpack
+from handlers.routing_tables import CODED_ACTS
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.dissent import VOTE_REASON
@@ -128,7 +128,7 @@ def _needs_codes(item: News) -> bool:
     """Say whether a letter itself puts a question with codes, such as a request for consent."""
     if item.letter is None or item.question:
         return False
-    return any(get_route_name(button.to) in ANSWERS for button in item.letter.buttons)
+    return any(get_route_name(button.to) in CODED_ACTS for button in item.letter.buttons)
 
 
 def _is_mere_call(turn: Turn, letter: Letter) -> bool:

@@ -15,7 +15,7 @@ from handlers.home import zalo_view as view
 from handlers.i18n import Translator
 from handlers.reply_words import Word
 from handlers.route import get_route_name
-from handlers.routing_tables import LIGHT_ACTS, NEEDS
+from handlers.routing_tables import CODED_ACTS, LIGHT_ACTS, NEEDS
 from handlers.screen import Button, Screen
 
 LETTERS = "ABCDEGHLMNPQRSTUVY"
@@ -23,15 +23,6 @@ LETTERS = "ABCDEGHLMNPQRSTUVY"
 MOST_LETTERS = 5
 MORE = "zalo.more"
 """Stands for the route of “Thêm”, which shows what a message has left out."""
-ANSWERS = (
-    "agreeing.confirm",
-    "consent.give",
-    "consult.agree",
-    "hands.confirm",
-    "lots.confirm",
-    "rollcall.here",
-)
-"""Besides a ballot's options, these answer a question that the bot puts unasked."""
 FIELD_ANSWERS = ("entry", "choice", "option")
 _MINOR = ("link", "menu", "earlier", "tool")
 _FIGURE = re.compile(r"\W*[0-9][0-9.,]* ?(?:điểm|points?|%)?")
@@ -132,7 +123,7 @@ def _list_answers(buttons: Sequence[Button]) -> list[Button]:
     if options := [b for b in buttons if b.role == "option" and b.to.startswith("ballot.")]:
         return options
     main = [button for button in buttons if button.role in ("", "choice")]
-    return main if main and get_route_name(main[0].to) in ANSWERS else []
+    return main if main and get_route_name(main[0].to) in CODED_ACTS else []
 
 
 def _find_read_back_act(buttons: Sequence[Button]) -> Button | None:

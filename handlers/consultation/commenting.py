@@ -214,7 +214,7 @@ def set_comment_seconded(turn: Turn, comment_id: int, seconded: bool) -> Screen:
     return show_comment(turn, comment_id).with_notice(notice)
 
 
-@on.act("consult.agree", idempotent=True)
+@on.act("consult.agree", idempotent=True, coded=True)
 def agree_to_draft(turn: Turn, consultation_id: int, draft_number: int) -> Screen:
     """Record that the person's unit agrees to the whole draft; the letter has this button too."""
     act.agree_to_draft(turn.session, turn.me, consultation_id, draft_number, turn.now, wanted=True)

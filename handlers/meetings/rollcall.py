@@ -106,7 +106,7 @@ def end_meeting(turn: Turn, meeting_id: int) -> Screen:
 # -- arriving and leaving -------------------------------------------------------------------------
 
 
-@on.act("rollcall.here", idempotent=True, light=True)
+@on.act("rollcall.here", idempotent=True, light=True, coded=True)
 def report_presence(turn: Turn, meeting_id: int, unit_id: int, earlier_stays: int) -> Screen:
     """Report that the person's unit is present. This also works from a letter."""
     stay = act.check_in(turn.session, turn.me, meeting_id, unit_id, earlier_stays, turn.now)

@@ -317,7 +317,7 @@ def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
     return view.render_waiting(change, turn.t, may_drop=may_drop)
 
 
-@on.act("agreeing.confirm")
+@on.act("agreeing.confirm", coded=True)
 def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) -> Screen:
     """Confirm the correction as the second office, which makes it."""
     confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)

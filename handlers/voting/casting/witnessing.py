@@ -118,7 +118,7 @@ def _show_step(turn: Turn, session_id: int, step: str) -> Screen | None:
     return replace(show_step(turn, meeting_id, step), unasked=True)
 
 
-@on.act("hands.confirm", idempotent=True)
+@on.act("hands.confirm", idempotent=True, coded=True)
 def attest_hand_lists(turn: Turn, session_id: int, checksum: str) -> Screen:
     """Confirm the lists on screen, which makes their results final."""
     try:

@@ -85,7 +85,7 @@ def save_drawn_number(turn: Turn, motion_id: int) -> Screen:
     return show_tiebreak_draw(turn, motion_id).with_notice(notice)
 
 
-@on.act("lots.confirm", idempotent=True)
+@on.act("lots.confirm", idempotent=True, coded=True)
 def confirm_tiebreak_draw(turn: Turn, motion_id: int, mark: str) -> Screen:
     """Confirm the drawn number that `mark` identifies, so that the lot decides."""
     act.confirm_lot(turn.session, turn.me, motion_id, mark, turn.now)
