@@ -273,7 +273,7 @@ def _keeps_confirmation(facts: Facts, place: TypingPlace, request: Request) -> b
     return request.is_answered or not facts.votes  # any other text may be somebody's choice
 
 
-@on.act("ask.keep", light=True)
+@on.act("ask.keep", light=True, typable=True)
 def use_text_as_answer(
     turn: Turn, digest: str, *, answers: Mapping[str, on.Handler] = on.ANSWERS
 ) -> Screen:

@@ -15,10 +15,11 @@ from handlers.intents.current_screen import TypingPlace
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import TextProposal, get_kind
-from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM, DROP
+from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import extract_meaningful_words
+from handlers.on import TYPABLE_ACTS
 from handlers.route import get_route_name, unpack
 from handlers.screen import Button, Screen, to_plain_text
 from handlers.turn import Turn
@@ -43,7 +44,6 @@ _GO_AHEAD = (
     f"|{ENGLISH_GO_AHEAD}"
 )
 _DENIAL = r"^(?:không|không phải|sai|không đúng|chưa đúng|no)$"
-_OWN_ANSWERS = frozenset({"sheet.set", "sheet.step", "sheet.goal", "sheet.meant", "sheet.sure"})
 _LONGEST = 60
 
 
@@ -179,7 +179,7 @@ def _is_own(turn: Turn, action: Button) -> bool:
     if name in ("appraisal.save", "appraisal.agree", "appraisal.rest"):  # a draft until it is sent
         sheet_id = int(unpack(action.to)[1][0])
         return load_appraisal(turn.session, turn.me, sheet_id, turn.now).told_at is None
-    return name in (APPEND, DROP, "ask.keep", "sheet.undo", *_OWN_ANSWERS)
+    return name in TYPABLE_ACTS
 
 
 def _press_or_point(turn: Turn, place: TypingPlace, action: Button) -> TypedPress | Screen:

@@ -265,7 +265,7 @@ def confirm_proposal(turn: Turn, digest: str) -> Screen:
     return _run_handler(replace(turn, text=proposal.text), proposal.asks)
 
 
-@on.act(view.APPEND, light=True)
+@on.act(view.APPEND, light=True, typable=True)
 def append_proposal(turn: Turn, digest: str) -> Screen:
     """Add the proposed text below the field's draft."""
     proposal = load_proposal(turn, PROPOSAL, digest)
@@ -273,7 +273,7 @@ def append_proposal(turn: Turn, digest: str) -> Screen:
     return _run_handler(replace(turn, text=text), proposal.asks)
 
 
-@on.act(view.DROP, light=True)
+@on.act(view.DROP, light=True, typable=True)
 def drop_proposal(turn: Turn, digest: str) -> Screen:
     """Forget the proposed text, and ask the question again."""
     question = render_question(turn, load_proposal(turn, PROPOSAL, digest).route)

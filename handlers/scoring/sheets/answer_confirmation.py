@@ -202,7 +202,7 @@ def confirm_implausible_answer(turn: Turn, sheet_id: int, number: int, seen: int
     return confirm_doubtful_answer(turn, sheet_id, number, text, seen)
 
 
-@on.act("sheet.meant", light=True)
+@on.act("sheet.meant", light=True, typable=True)
 def save_as_meant(turn: Turn, sheet_id: int, number: int, seen: int, corrected: bool) -> Screen:
     """Store the answer that was read back, or the correction that was suggested for it."""
     sheet = load_sheet(turn, sheet_id)

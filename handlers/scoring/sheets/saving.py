@@ -25,7 +25,7 @@ from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
 from models.shared.refusals import StaleCard
 
 
-@on.act("sheet.set", light=True)
+@on.act("sheet.set", light=True, typable=True)
 def save_choice(
     turn: Turn,
     sheet_id: int,
@@ -56,7 +56,7 @@ def save_choice(
     return confirm_and_advance(turn, sheet_id, saved).with_notice(notice)
 
 
-@on.act("sheet.step", light=True)
+@on.act("sheet.step", light=True, typable=True)
 def save_plus_minus_count(
     turn: Turn, sheet_id: int, number: int, answer: str, expected_version: int
 ) -> Screen:
@@ -66,7 +66,7 @@ def save_plus_minus_count(
     return render_item(turn, sheet, get_item_code(sheet, number))
 
 
-@on.act("sheet.goal", light=True)
+@on.act("sheet.goal", light=True, typable=True)
 def copy_goal_result(
     turn: Turn, sheet_id: int, number: int, result: str, expected_version: int
 ) -> Screen:
@@ -171,7 +171,7 @@ def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
     return page
 
 
-@on.act("sheet.undo", light=True)
+@on.act("sheet.undo", light=True, typable=True)
 def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
     """Undo the person's last change, and show its item."""
     code = act.undo_answer(turn.session, turn.me, sheet_id, audit_id, turn.now)

@@ -151,7 +151,7 @@ def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False)
     return replace(question, kept=turn.kept) if question else show_sheet(turn, sheet_id)
 
 
-@on.act("sheet.sure", light=True)
+@on.act("sheet.sure", light=True, typable=True)
 def save_confirmed_lines(
     turn: Turn, sheet_id: int, batch: int = 0, meaning: Meaning | None = None
 ) -> Screen:
