@@ -13,7 +13,7 @@ from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.route import get_route_name
-from handlers.routing_tables import ACTS, NEEDS
+from handlers.routing_tables import ACTS, AMENDING_ACTS, NEEDS
 from handlers.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
 from models.shared.tables import execute_write, fetch_prepared, new_row, select_columns
@@ -24,19 +24,6 @@ RECENT = 24
 HISTORY = 150
 """How many are read for the chat, including those to presses that only led somewhere."""
 BUBBLE_LIMIT = 500
-_AMENDING = frozenset(
-    {
-        "sheet.undo",
-        "sheet.unrest",
-        "sheet.unnote",
-        "sheet.withdraw",
-        "evidence.move",
-        "evidence.remove",
-        "filing.put",
-        "sheetfiles.remove",
-    }
-)
-"""Presses that change what an earlier bubble has told, and so need one of their own."""
 
 _NEW = new_row(PageReply)
 _ALL = select_columns(*_NEW.table.columns)
@@ -73,11 +60,12 @@ def describe_answer(event: Event, card: Card) -> str:
     name = get_route_name(event.text)
     if name not in ACTS:
         return ""
+    amends = name in AMENDING_ACTS
     answers = (
         button
         for row in card.screen.get("rows", ())
         for button in row
-        if name in _AMENDING or button.get("role") == "choice" or button.get("style") == "primary"
+        if amends or button.get("role") == "choice" or button.get("style") == "primary"
     )
     return next((answer["label"] for answer in answers if answer.get("to") == event.text), "")
 

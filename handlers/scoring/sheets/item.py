@@ -98,7 +98,7 @@ def save_note(turn: Turn, sheet_id: int, number: int) -> Screen:
     return show_item(turn, sheet_id, number).with_notice(turn.t("✅ The note has been saved."))
 
 
-@on.act("sheet.unnote", light=True)
+@on.act("sheet.unnote", light=True, amends=True)
 def remove_note(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the item's note."""
     return save_note(replace(turn, text=""), sheet_id, number)

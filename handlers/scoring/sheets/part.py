@@ -124,7 +124,7 @@ def confirm_rest(
     return add_follow_ups(screen, ((undo,),)).with_notice(notice)
 
 
-@on.act("sheet.unrest", light=True)
+@on.act("sheet.unrest", light=True, amends=True)
 def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
     """Take back the answers that one press has confirmed, and show their list again."""
     codes = act.undo_batch(turn.session, turn.me, sheet_id, batch, turn.now)

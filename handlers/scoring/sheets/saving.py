@@ -171,7 +171,7 @@ def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
     return page
 
 
-@on.act("sheet.undo", light=True, typable=True)
+@on.act("sheet.undo", light=True, typable=True, amends=True)
 def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
     """Undo the person's last change, and show its item."""
     code = act.undo_answer(turn.session, turn.me, sheet_id, audit_id, turn.now)

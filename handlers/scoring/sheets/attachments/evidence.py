@@ -292,7 +292,7 @@ def confirm_removal(turn: Turn, evidence_id: int) -> Screen:
     return view.confirm_removal(sheet, piece, _find_position(turn, piece), turn.t)
 
 
-@on.act("evidence.remove", light=True)
+@on.act("evidence.remove", light=True, amends=True)
 def remove_evidence(turn: Turn, evidence_id: int, first_id: int = 0) -> Screen:
     """Remove a piece, and those that the person sent before it from `first_id` on."""
     piece = _load_piece(turn, evidence_id)
@@ -329,7 +329,7 @@ def ask_item_to_move_evidence_to(turn: Turn, evidence_id: int, first_id: int = 0
     return view.ask_item_to_move_evidence_to(sheet, piece, turn.t, first_id)
 
 
-@on.act("evidence.move", light=True)
+@on.act("evidence.move", light=True, amends=True)
 @on.text("evidence.moved", kind=OwnValue())
 def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int = 0) -> Screen:
     """Move a piece, or all from `first_id` on, to the item that was pressed or typed."""

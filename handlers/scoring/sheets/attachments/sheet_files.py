@@ -107,7 +107,7 @@ def attach_signed_copy(turn: Turn, sheet_id: int, files: act.Files, position: in
     return show_files(turn, sheet_id, position).with_notice(turn.t("✅ Attached to the sheet."))
 
 
-@on.act("sheetfiles.remove", light=True)
+@on.act("sheetfiles.remove", light=True, amends=True)
 def remove_file(turn: Turn, sheet_id: int, file_id: int, position: int = 0) -> Screen:
     """Remove a file that the person's unit attached, and stay with the paper at `position`."""
     act.remove_file(turn.session, turn.me, sheet_id, file_id, turn.now)

@@ -172,7 +172,7 @@ def attach_to_typed_item(turn: Turn, sheet_id: int, listed: int = 0) -> Screen:
     return _attach_files(turn, sheet_id, item.code)
 
 
-@on.act("filing.put", light=True)
+@on.act("filing.put", light=True, amends=True)
 def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Attach the waiting files to the item whose button was pressed."""
     item = load_sheet(turn, sheet_id).loaded.item_by_number(number)

@@ -100,7 +100,7 @@ def confirm_withdrawal(turn: Turn, sheet_id: int) -> Screen:
     return submission_view.confirm_withdrawal(sheet, turn.t)
 
 
-@on.act("sheet.withdraw")
+@on.act("sheet.withdraw", amends=True)
 def withdraw_sheet(turn: Turn, sheet_id: int) -> Screen:
     """Withdraw the submitted sheet, which makes it a draft again."""
     submission.withdraw_sheet(turn.session, turn.me, sheet_id, turn.now)
