@@ -71,7 +71,7 @@ def confirm_ending_consultation(turn: Turn, consultation_id: int) -> Screen:
     )
 
 
-@on.act("consult.end")
+@on.act("consult.end", returns_to="chair")
 def end_consultation(turn: Turn, consultation_id: int, early: bool = False) -> Screen:
     """End the consultation and notify everybody; the criteria's final text is the present table."""
     session = turn.session

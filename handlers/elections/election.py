@@ -95,7 +95,7 @@ def take_typed_term(turn: Turn, motion_id: int) -> Screen:
     return _render_election(turn, _load_election(turn, motion_id, days))
 
 
-@on.act("election.record")
+@on.act("election.record", returns_to="chair")
 def record_term(turn: Turn, motion_id: int, first_day: str, last_day: str, shorten: bool) -> Screen:
     """Record the term on screen. `shorten`: the head has seen that it ends other terms early."""
     days = (_read_day(first_day), _read_day(last_day))

@@ -150,7 +150,7 @@ def confirm_signing(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     return view.confirm_signing(agreement, unit, turn.t)
 
 
-@on.act("agreement.sign")
+@on.act("agreement.sign", returns_to="chair")
 def sign_agreement(turn: Turn, agreement_id: int, unit_id: int, text_hash: str) -> Screen:
     """Sign the text that was on screen; if another has replaced it, show that one instead."""
     agreement = _load_agreement(turn, agreement_id)
@@ -244,7 +244,7 @@ def ask_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     return view.ask_signed_page(agreement, unit_id, turn.t)
 
 
-@on.file("agreement.page")
+@on.file("agreement.page", returns_to="chair")
 def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Record the uploaded page as a signature on paper."""
     upload = turn.require_upload()
@@ -457,7 +457,7 @@ def _confirm_draft(turn: Turn, draft: AgreementDraft) -> Screen:
     return draft_view.confirm_sending(draft, count, turn.now, turn.t, signed=signed)
 
 
-@on.act("agreement.put")
+@on.act("agreement.put", returns_to="chair")
 def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> Screen:
     """Ask the units to sign the draft. A second press shows the agreement that it became."""
     access.require(turn.me, cluster_id, Right.RUN, get_signing_year(turn.me, cluster_id, year))

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from handlers.on import RETURNS_TO
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -19,29 +20,12 @@ from handlers.voting.conference.chair_view import (
 from handlers.voting.conference.hall_scores import follow_chair
 from models.voting.rules.conference import StepKind
 
-_VOTE_ERRANDS = frozenset({"board.remind", "proxy.save", "batch.save", "timer.end", "timer.set"})
-"""The acts after which a vote that waits for sheets is shown again."""
-_CHAIR_ERRANDS = frozenset(
-    {
-        "agreement.put",
-        "agreement.page",
-        "agreement.sign",
-        "consult.end",
-        "election.record",
-        "objections.record",
-        "objections.send",
-        "agreeing.closed",
-        "agreeing.request",
-        "agreeing.dropped",
-    }
-)
-"""Acts of other screens after which nothing is left to do there."""
-
 
 def return_from_errand(turn: Turn, request: str, screen: Screen) -> Screen:
     """Show where an errand began if this request has ended it; else `screen`, with a way back."""
     has_files_left = screen.route.startswith("batch.")
-    if VOTE_KEY in turn.kept and get_route_name(request) in _VOTE_ERRANDS and not has_files_left:
+    returns_to_vote = RETURNS_TO.get(get_route_name(request)) == "vote"
+    if VOTE_KEY in turn.kept and returns_to_vote and not has_files_left:
         screen = _show_waiting_vote(turn, screen)
     return return_to_chair_screen(turn, request, screen)
 
@@ -69,4 +53,4 @@ def _ends_chair_errand(turn: Turn, meeting_id: int, request: str) -> bool:
     name = get_route_name(request)
     if name == "dossier.written":  # the report's step needs several texts, this step only one
         return load_meeting_step(turn, meeting_id).step.kind is StepKind.TASKS
-    return name in _CHAIR_ERRANDS
+    return RETURNS_TO.get(name) == "chair"

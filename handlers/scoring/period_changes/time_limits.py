@@ -69,7 +69,7 @@ def confirm_new_time_limit(turn: Turn, period_id: int, name: str, until: datetim
     return _ask_or_confirm_end(turn, period_id, name, until)
 
 
-@on.act("timer.set")
+@on.act("timer.set", returns_to="vote")
 def set_new_time_limit(turn: Turn, period_id: int, name: str, until: datetime) -> Screen:
     """Set the end that was confirmed."""
     timer = _read_timer(name)
@@ -79,7 +79,7 @@ def set_new_time_limit(turn: Turn, period_id: int, name: str, until: datetime) -
     )
 
 
-@on.act("timer.end")
+@on.act("timer.end", returns_to="vote")
 def end_time_limit_now(turn: Turn, period_id: int, name: str) -> Screen:
     """End the time at once, and show the step that it held up."""
     period = access.period_to_finish(turn.session, turn.me, period_id)

@@ -93,7 +93,7 @@ def show_sheet(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
     return view.render_sheet(sheet, page, turn.t, proven=proven, warnings=warnings)
 
 
-@on.act("board.remind")
+@on.act("board.remind", returns_to="vote")
 def remind_units(turn: Turn, period_id: int, sheet_id: int) -> Screen:
     """Remind the unit of one sheet or, with 0, all units that have not submitted."""
     count = act.remind_missing_units(turn.session, turn.me, period_id, sheet_id or None, turn.now)

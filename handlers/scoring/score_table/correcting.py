@@ -237,7 +237,7 @@ def preview_ruling(
     return view.preview_request(change, ruling, turn.t)
 
 
-@on.act("objections.record")
+@on.act("objections.record", returns_to="chair")
 def record_change(
     turn: Turn,
     sheet_id: int,
@@ -265,7 +265,7 @@ def record_change(
     return show_table(turn, opened.period.id).with_notice(notice)
 
 
-@on.act("agreeing.request")
+@on.act("agreeing.request", returns_to="chair")
 def send_correction_request(
     turn: Turn,
     sheet_id: int,

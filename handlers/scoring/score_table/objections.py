@@ -221,7 +221,7 @@ def _warn_of_lock(turn: Turn, objection: Objection) -> tuple[Entry, ...]:
     )
 
 
-@on.act("objections.send")
+@on.act("objections.send", returns_to="chair")
 def decide_objection(turn: Turn, exchange_id: int) -> Screen:
     """Accept or decline the objection with the answer on screen."""
     ruling = load_ruling(turn)

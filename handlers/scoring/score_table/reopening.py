@@ -118,7 +118,7 @@ def confirm_declining(turn: Turn, period_id: int) -> Screen:
     return view.confirm_declining(load_period_state(turn, period), request.why, turn.t)
 
 
-@on.act("agreeing.dropped")
+@on.act("agreeing.dropped", returns_to="chair")
 def decline_reopening_request(turn: Turn, period_id: int) -> Screen:
     """Drop the request, and leave the table as agreed."""
     stage_changes.drop_reopening(turn.session, turn.me, period_id, turn.now)

@@ -111,7 +111,7 @@ def confirm_closing(turn: Turn, period_id: int) -> Screen:
     return offer_proxy_sheet_entry(turn, period, screen)
 
 
-@on.act("agreeing.closed")
+@on.act("agreeing.closed", returns_to="chair")
 def close_scoring(turn: Turn, period_id: int) -> Screen:
     """Close self-scoring, which begins the appraisal."""
     stage_changes.close_scoring(turn.session, turn.me, period_id, turn.now)

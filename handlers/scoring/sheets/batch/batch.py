@@ -174,7 +174,7 @@ def assign_file(turn: Turn, period_id: int, key: str, sheet_id: int) -> Screen:
     return _render_list(turn, period, files)
 
 
-@on.act("batch.save")
+@on.act("batch.save", returns_to="vote")
 def save_batch(turn: Turn, period_id: int, checksum: str) -> Screen:
     """Save the files that were read back with a total; the others stay on the list."""
     period = _load_period(turn, period_id)

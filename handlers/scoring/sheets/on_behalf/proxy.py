@@ -265,7 +265,7 @@ def set_day_sheet_received(turn: Turn, sheet_id: int, pressed: str = "") -> Scre
     return _render_draft(turn, opened, draft)
 
 
-@on.act("proxy.save")
+@on.act("proxy.save", returns_to="vote")
 def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     """Save what was read back, then offer the next unit."""
     opened, draft = open_draft(turn, sheet_id)
