@@ -64,6 +64,7 @@ from handlers.on import ROUTES as ROUTES
 from handlers.on import FollowUp as FollowUp
 from handlers.on import Handler as Handler
 from handlers.on import LetterWriter as LetterWriter
+from handlers.on import is_accepted_by as is_accepted_by
 from handlers.people import (
     consent,
     exposed_codes,

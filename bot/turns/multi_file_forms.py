@@ -1,15 +1,11 @@
 """Keeps a form with several files, or with text beside a file, from losing any of them."""
 
 from bot.turns.events import Event
-from bot.turns.routing import EVIDENCE_HANDLERS, UNASSIGNED_FILE_HANDLER
+from bot.turns.routing import UNASSIGNED_FILE_HANDLER
 from handlers.route import get_route_name
+from handlers.routing_tables import is_accepted_by
 from models.shared.messaging_tables import Card
 from models.shared.refusals import OneFileOnly
-
-_COLLECTING = (*EVIDENCE_HANDLERS, "sheetfiles.take", "meeting.paper", "dossier.file", "batch.take")
-"""These add each file to the others; everywhere else a second file replaces the first."""
-_CAPTIONED = (*EVIDENCE_HANDLERS, "announce.take")
-"""These read the text that is sent with a file."""
 
 
 def check_file_count(event: Event, card: Card) -> None:
@@ -18,16 +14,16 @@ def check_file_count(event: Event, card: Card) -> None:
         event.update_id
         and event.file
         and event.file.album
-        and _get_file_handler_name(card) not in _COLLECTING
+        and not is_accepted_by(_get_file_handler_name(card), "several files")
     ):
         raise OneFileOnly
 
 
 def find_unused_text(event: Event, card: Card) -> str:
     """Return the text beside a file, if the screen will not read it."""
-    return (
-        event.file.caption if event.file and _get_file_handler_name(card) not in _CAPTIONED else ""
-    )
+    if event.file is None or is_accepted_by(_get_file_handler_name(card), "caption"):
+        return ""
+    return event.file.caption
 
 
 def _get_file_handler_name(card: Card) -> str:

@@ -45,6 +45,7 @@ from handlers.routing_tables import (
     GROUP_ROUTES,
     IDEMPOTENT_ACTS,
     ROUTES,
+    is_accepted_by,
 )
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.batch import batch
@@ -77,17 +78,8 @@ WORKBOOK_HANDLER = "workbook.take"
 """Receives a workbook that is sent to a screen which asks for no file."""
 UNASSIGNED_FILE_HANDLER = "filing.take"
 """Receives any other such file, if the unit's sheet is open for evidence."""
-EVIDENCE_HANDLERS = (
-    UNASSIGNED_FILE_HANDLER,
-    "evidence.take",
-    "explaining.take",
-    "explaining.enclose",
-)
-"""These receive evidence. The unit's own filled-in workbook is imported instead."""
-_SHEET_HANDLERS = (WORKBOOK_HANDLER, UNASSIGNED_FILE_HANDLER, "proxy.take")
-"""These read a filled table into the sheet that is their first argument."""
-_TABLE_HANDLERS = (*_SHEET_HANDLERS, CRITERIA_HANDLER, "batch.take")
-"""These read a table, which may be a CSV or text file."""
+EVIDENCE_HANDLERS = tuple(name for name in FILES if is_accepted_by(name, "evidence"))
+"""If one of these is sent the unit's own filled-in workbook, it is imported instead."""
 _ITEM_ROUTES = ("sheet.item:", "evidence.show:", "explaining.item:")
 """These show one item of the unit's sheet, for which a file is then meant."""
 _SHEET_QUESTIONS = ("sheet.", "evidence.", "explaining.")
@@ -394,7 +386,7 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
         raise FileTooLarge(LARGEST_FILE >> 20)
     if event.upload is None:
         raise DownloadNeeded(event.chat_id, event.file)
-    if event.upload.kind == "txt" and name and name not in _TABLE_HANDLERS:
+    if event.upload.kind == "txt" and name and not is_accepted_by(name, "table"):
         if name != "evidence.take":
             raise FileKindUnknown(event.upload.name[-len(".txt") :])
         # A text file is never evidence, so at an item it can only be the filled table.
@@ -403,7 +395,7 @@ def _handle_file(turn: Turn, event: Event, card: Card) -> HandlerResult:
 
     turn = replace(turn, args=args, upload=event.upload)
     take = partial(_pass_upload, turn, name, card)
-    if name and name not in _SHEET_HANDLERS:
+    if name and not is_accepted_by(name, "sheet"):
         return HandlerResult(take(), below=False, taken=True)
 
     sheet_id = with_args(partial(_find_sheet_at_hand, topic=card.topic))(turn)

@@ -57,7 +57,7 @@ from handlers.intents.plain_yes import is_plain_yes
 from handlers.intents.vote_cancelling import find_cancelling_route
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import ROUTES, is_accepted_by
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.attachments.evidence import pack_removal
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
@@ -94,8 +94,6 @@ _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
 _STARTS_WITH_ITEM = re.compile(_ITEM)
 _BEFORE_ITEM = re.compile(rf"(?:; ?|, )(?={_ITEM})")
 _SIGNED_COPY = re.compile(r"^(?:ban|bang)(?: tu cham| diem)*(?: da| co chu)? ky\b|^signed sheet")
-_OTHER_PAPERS = ("agreement.", "invited.", "proxy.", "registration.", "report.", "tellers.")
-"""These ask for a signed paper of their own, which is not the unit's sheet."""
 _REMOVE_PHOTO = re.compile(
     r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
     r"|(?:remove|delete) (?:the )?photos?"
@@ -397,9 +395,8 @@ def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     """Direct a file to what its caption names; have a late one ask for its item."""
     if event.file is None:
         raise PhotosOnly(view.build_screen_url(turn.page, card.route))
-    is_signed_copy = not card.takes.startswith(_OTHER_PAPERS) and _SIGNED_COPY.search(
-        fold_text(event.file.caption)
-    )
+    awaits_other_paper = is_accepted_by(get_route_name(card.takes), "signed paper")
+    is_signed_copy = not awaits_other_paper and _SIGNED_COPY.search(fold_text(event.file.caption))
     if is_signed_copy and (sheet_id := file_targets.find_unit_sheet(turn, card.topic)):
         card.takes = pack("sheetfiles.take", sheet_id)
         return event

@@ -102,7 +102,7 @@ def save_announcement_text(turn: Turn, cluster_id: int) -> Screen:
     return _show_draft(turn, replace(draft, said=act.clean_announcement_text(turn.text)))
 
 
-@on.file("announce.take")
+@on.file("announce.take", accepts={"caption"})
 def attach_file(turn: Turn, cluster_id: int) -> Screen:
     """Attach the uploaded file to the draft; its caption, if any, becomes the text."""
     upload = turn.upload

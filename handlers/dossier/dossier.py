@@ -149,7 +149,7 @@ def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) ->
     return show_paper(turn, cluster_id, year, name).with_files(*drafts)
 
 
-@on.file("dossier.file")
+@on.file("dossier.file", accepts={"several files"})
 def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Put the head's own file in the place of a draft."""
     dossier = load_dossier(turn, cluster_id, year)

@@ -256,7 +256,7 @@ def list_papers(turn: Turn, meeting_id: int) -> Screen:
     return view.render_papers(state, turn.t)
 
 
-@on.file("meeting.paper")
+@on.file("meeting.paper", accepts={"several files"})
 def add_paper(turn: Turn, meeting_id: int) -> Screen:
     """Add the uploaded file to the meeting's papers."""
     upload = turn.upload

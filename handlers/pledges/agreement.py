@@ -244,7 +244,7 @@ def ask_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     return view.ask_signed_page(agreement, unit_id, turn.t)
 
 
-@on.file("agreement.page", returns_to="chair")
+@on.file("agreement.page", returns_to="chair", accepts={"signed paper"})
 def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Record the uploaded page as a signature on paper."""
     upload = turn.require_upload()
@@ -328,7 +328,7 @@ def add_typed_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     return _replace_content(turn, draft, len(draft.contents) + 1, read_contents(turn.text))
 
 
-@on.file("agreement.word")
+@on.file("agreement.word", accepts={"signed paper"})
 def import_word_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Take contents from a Word file: in place of the suggested text, or after what was typed."""
     draft = _load_draft(turn, cluster_id, year)

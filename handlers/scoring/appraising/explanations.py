@@ -70,7 +70,7 @@ def send_explanation(turn: Turn, sheet_id: int, key: str) -> Screen:
     return show_result(turn, sheet_id).with_notice(turn.t("✅ The explanation has been sent."))
 
 
-@on.file("explaining.take")
+@on.file("explaining.take", accepts={"evidence"})
 def attach_to_explanation(
     turn: Turn, sheet_id: int, number: int, shown: int | None = None
 ) -> Screen:
@@ -95,7 +95,7 @@ def attach_to_explanation(
     return screen.with_notice(_say_added(turn, evidence.name))
 
 
-@on.file("explaining.enclose")
+@on.file("explaining.enclose", accepts={"evidence"})
 def attach_to_answer(turn: Turn, exchange_id: int) -> Screen:
     """Attach a file to the item that the appraiser's question is about."""
     upload = turn.require_upload()

@@ -107,7 +107,7 @@ def list_evidence(
     return _render_list(turn, sheet_id, code, page, other)
 
 
-@on.file("evidence.take")
+@on.file("evidence.take", accepts={"evidence"})
 def attach_file(
     turn: Turn,
     sheet_id: int,

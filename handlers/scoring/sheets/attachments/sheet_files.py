@@ -90,7 +90,7 @@ def send_file(turn: Turn, sheet_id: int, file_id: int) -> Screen:
     return screen.with_files(File(file.name, stored=file.sha256))
 
 
-@on.file("sheetfiles.take")
+@on.file("sheetfiles.take", accepts={"several files"})
 def attach_file(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
     """Attach the uploaded file to the sheet as its signed copy, or as the paper at `position`."""
     upload = turn.require_upload()

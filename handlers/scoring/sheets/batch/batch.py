@@ -108,7 +108,7 @@ def _find_file(files: Sequence[BatchFile], key: str) -> BatchFile:
     raise StaleCard
 
 
-@on.file("batch.take")
+@on.file("batch.take", accepts={"table", "several files"})
 def add_upload(turn: Turn, period_id: int) -> Screen:
     """Add a file to the list. One that cannot be read is listed too, so that it is not missed."""
     period = _load_period(turn, period_id)

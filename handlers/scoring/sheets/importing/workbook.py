@@ -71,7 +71,7 @@ def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     )
 
 
-@on.file("workbook.take")
+@on.file("workbook.take", accepts={"sheet"})
 def import_workbook(turn: Turn, sheet_id: int | None = None) -> Screen:
     """Preview what an uploaded workbook would change in the sheet.
 
@@ -107,7 +107,7 @@ def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
-@on.file("filing.take")
+@on.file("filing.take", accepts={"evidence", "sheet"})
 def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: int = 0) -> Screen:
     """Read a file as the cluster's table, filled in; if it is none, ask what it proves.
 
