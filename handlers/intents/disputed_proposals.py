@@ -11,12 +11,13 @@ from handlers.intents.conversation_keys import DISPUTED
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
+from handlers.on import is_about
+from handlers.route import get_route_name
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from models.shared.leftovers import find_leftovers
 
 _OBJECTS = r"^(?:à|không(?= )|thôi)|nhầm|sai|sửa|đổi|chứ|riêng|trừ"
-_PROPOSALS = ("ask.command", "ask.reminder", "quick.new", "sheet.propose", "sheet.again")
 _SAVES = ("sheet.set", "sheet.meant")
 
 
@@ -74,7 +75,7 @@ def _restyle(screen: Screen, routes: list[str], style: Literal["", "primary"]) -
 
 
 def _is_proposal(screen: Screen) -> bool:
-    if screen.route.startswith(_PROPOSALS):
+    if is_about(get_route_name(screen.route), "proposal"):
         return True
     # Any other screen that holds typed input, such as an appraiser's points, and has refused the
     # text or replied beside it.

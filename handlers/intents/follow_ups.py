@@ -10,6 +10,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
+from handlers.on import is_about
 
 FILLERS = (
     r"thì sao|thế nào|ra sao|đơn vị|thế|vậy|còn|thì|sao|bên|của|với|và|nữa|rồi|so|nhé|nhỉ|ạ|à"
@@ -28,20 +29,6 @@ _QUESTION_OF_SCREEN = {
     "meeting.show": "meeting",
     "invited.show": "meeting",
 }
-_ITEM_SCREENS = (
-    "sheet.item",
-    "sheet.doubt",
-    "sheet.propose",
-    "evidence.show",
-    "explaining.item",
-    "appraisal.item",
-    "appraisal.why",
-)
-_APPRAISAL_SCREENS = tuple(f"appraisal.{name}" for name in ("sheet", "whole", "item", "why"))
-_DISPUTE_SCREENS = (
-    *("appraisal.exchange", "appraisal.keep", "appraisal.granting"),
-    *("objections.objection", "objections.answered"),
-)
 _INTENT_OF_QUESTION = {
     "appraising": "missing",
     "meeting": "next_meeting",
@@ -120,10 +107,10 @@ def recall_exchange(route: str) -> LastQuestion:
     numbers = [int(word) if word.isdecimal() else 0 for word in (*args, "", "", "")]
     return LastQuestion(
         _QUESTION_OF_SCREEN.get(name, ""),
-        item=numbers[1] if name in _ITEM_SCREENS else 0,
+        item=numbers[1] if is_about(name, "item") else 0,
         answered=numbers[2] if name == "sheet.item" else 0,
-        appraised_sheet=numbers[0] if name in _APPRAISAL_SCREENS else 0,
-        dispute=numbers[0] if name in _DISPUTE_SCREENS else 0,
+        appraised_sheet=numbers[0] if is_about(name, "appraisal") else 0,
+        dispute=numbers[0] if is_about(name, "dispute") else 0,
     )
 
 

@@ -283,7 +283,7 @@ def _suggest_times(turn: Turn, named: datetime | None) -> list[datetime]:
     return sorted(moments, key=lambda moment: (moment != named, moment))
 
 
-@on.show(QUESTION_ROUTE)
+@on.show(QUESTION_ROUTE, about={"proposal"})
 def show_reminder_question(turn: Turn) -> Screen:
     """Draw the open question about a reminder again."""
     return ask_about_draft(turn, load_draft(turn))

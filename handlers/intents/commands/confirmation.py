@@ -205,7 +205,7 @@ def _offer_moments(facts: Facts, command: Command) -> list[datetime]:
     return [end_of_working_day(start, days) for days in OFFERED_DAYS]
 
 
-@on.show("ask.command")
+@on.show("ask.command", about={"proposal"})
 def show_command(turn: Turn, verb: Verb, slot: CommandSlot | None = None) -> Screen:
     """Show the command on the card, or begin an empty one; with `slot`, ask for that."""
     facts = Facts(turn)

@@ -82,7 +82,7 @@ def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
     return load_appraisal(turn.session, turn.me, sheet_id, turn.now)
 
 
-@on.show("appraisal.sheet")
+@on.show("appraisal.sheet", about={"appraisal"})
 def show_sheet(turn: Turn, sheet_id: int, part: int | None = None, page: PageNumber = 0) -> Screen:
     """Show a sheet's list, or one of its parts counted from 0."""
     appraisal = _load_appraisal(turn, sheet_id)
@@ -121,14 +121,14 @@ def _list_other_sheets(turn: Turn, period_id: int, sheet_id: int) -> list[int]:
     return sorted(waiting, key=lambda other: (other < sheet_id, other))
 
 
-@on.show("appraisal.whole", "appraisal.sure")
+@on.show("appraisal.whole", "appraisal.sure", about={"appraisal"})
 def check_sheet(turn: Turn, sheet_id: int, _part: int = 0) -> Screen:
     """Show a sheet's list also on a PC, where it is the check before accepting."""
     screen = show_sheet(turn, sheet_id)
     return replace(screen, route=pack("appraisal.whole", sheet_id), grid_is_optional=True)
 
 
-@on.show("appraisal.item")
+@on.show("appraisal.item", about={"item", "appraisal"})
 def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show one item to its appraiser."""
     appraisal = _load_appraisal(turn, sheet_id)
@@ -309,7 +309,7 @@ def _describe_points(
     return describe_rulings(turn, sheet, number, version, Work.APPRAISAL)
 
 
-@on.show("appraisal.why", holds=_describe_points)
+@on.show("appraisal.why", holds=_describe_points, about={"item", "appraisal"})
 def show_proposed_points(
     turn: Turn, sheet_id: int, number: int, version: int | None = None
 ) -> Screen:

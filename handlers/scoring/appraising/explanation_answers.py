@@ -28,13 +28,13 @@ from models.scoring.refusals import AnsweredAlready, PointsNeeded
 from models.scoring.rules.typed_points import Ruling
 
 
-@on.show("appraisal.exchange")
+@on.show("appraisal.exchange", about={"dispute"})
 def show_explanation(turn: Turn, exchange_id: int) -> Screen:
     """Show a unit's explanation to the appraiser who is to answer it."""
     return view.render_explanation(*load_exchange(turn, exchange_id), turn.t)
 
 
-@on.show("appraisal.keep")
+@on.show("appraisal.keep", about={"dispute"})
 def ask_reason_to_keep(turn: Turn, exchange_id: int) -> Screen:
     """Ask why the recognised points stay despite the explanation."""
     return view.ask_reason_to_keep(*load_exchange(turn, exchange_id), turn.t)
@@ -55,7 +55,7 @@ def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
     return _render_answer(turn, exchange, ruling)
 
 
-@on.show("appraisal.granting", holds=describe_kept_text("typed", "why"))
+@on.show("appraisal.granting", holds=describe_kept_text("typed", "why"), about={"dispute"})
 def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again; the explanation if there is none."""
     return _render_answer(turn, load_exchange(turn, exchange_id), load_ruling(turn))

@@ -36,7 +36,7 @@ def show_result(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
     return view.render_result(_load_appraisal(turn, sheet_id), turn.now, turn.t, page)
 
 
-@on.show("explaining.item")
+@on.show("explaining.item", about={"item"})
 def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the appraisal of one item, and ask for an explanation if one can be given."""
     appraisal = _load_appraisal(turn, sheet_id)

@@ -125,7 +125,7 @@ def _load_objection(turn: Turn, exchange_id: int) -> tuple[Objection, OpenSheet]
     return objection, opened
 
 
-@on.show("objections.objection")
+@on.show("objections.objection", about={"dispute"})
 def show_objection(turn: Turn, exchange_id: int) -> Screen:
     """Show one objection with the item's points; whoever appraises the sheet may answer it."""
     objection, opened = _load_objection(turn, exchange_id)
@@ -194,7 +194,7 @@ def _prepare_vote(turn: Turn, objection: Objection, item: Item) -> Screen:
     return view.ask_accepted_points(objection, item, read_proposal(objection).reason, turn.t)
 
 
-@on.show("objections.answered", holds=describe_kept_text("typed", "why"))
+@on.show("objections.answered", holds=describe_kept_text("typed", "why"), about={"dispute"})
 def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again."""
     objection, judged = _load_disputed_item(turn, exchange_id)

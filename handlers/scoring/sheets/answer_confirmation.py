@@ -138,7 +138,7 @@ def _propose_typed_answer(
     return _propose_answer(turn, sheet, state, figures, is_doubtful=is_doubtful)
 
 
-@on.show("sheet.propose", holds=describe_answer)
+@on.show("sheet.propose", holds=describe_answer, about={"item", "proposal"})
 def propose_answer(
     turn: Turn, sheet_id: int, number: int, figures: str, is_doubtful: bool = False
 ) -> Screen:
@@ -195,7 +195,7 @@ def find_doubts(sheet: SheetView, pairs: Sequence[tuple[str, str]]) -> dict[str,
     }
 
 
-@on.show("sheet.doubt", holds=describe_answer)
+@on.show("sheet.doubt", holds=describe_answer, about={"item"})
 def confirm_implausible_answer(turn: Turn, sheet_id: int, number: int, seen: int) -> Screen:
     """Ask again whether the implausible answer was meant."""
     text = turn.kept_text(answer_confirmation_view.make_doubt_key(sheet_id, number))

@@ -20,7 +20,7 @@ from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, list_item_history
 
 
-@on.show("sheet.item")
+@on.show("sheet.item", about={"item"})
 def show_item(
     turn: Turn,
     sheet_id: int,

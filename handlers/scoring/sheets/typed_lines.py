@@ -139,7 +139,7 @@ def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
     return view.confirm_doubtful_answers(sheet, lost, doubts, turn.text, turn.t)
 
 
-@on.show("sheet.again", holds=describe_lines)
+@on.show("sheet.again", holds=describe_lines, about={"proposal"})
 def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False) -> Screen:
     """Ask again whether the typed lines, or those read from a sentence, are to be saved."""
     lines = turn.kept_text("typed")

@@ -70,7 +70,7 @@ def _require_head(turn: Turn, cluster_id: int) -> None:
     access.require(turn.me, cluster_id, Right.RUN, year)
 
 
-@on.show("quick.new")
+@on.show("quick.new", about={"proposal"})
 def ask_question(
     turn: Turn, cluster_id: int, minutes: int = 0, quorum: str = "", until: str = ""
 ) -> Screen:

@@ -98,7 +98,7 @@ def _render_list(
     return view.render_list(sheet, code, pieces, uses, page, turn.t, fresh, other, folds=folds)
 
 
-@on.show("evidence.show", word=Word.EVIDENCE)
+@on.show("evidence.show", word=Word.EVIDENCE, about={"item"})
 def list_evidence(
     turn: Turn, sheet_id: int, number: int, page: PageNumber = 0, other: int = 0
 ) -> Screen:
