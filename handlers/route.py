@@ -37,6 +37,14 @@ def get_route_name(route: str) -> str:
     return route.partition(":")[0]
 
 
+def is_ballot_route(route: str) -> bool:
+    """Say whether a route shows, marks or casts a ballot, and so may tell of a voter's choice.
+
+    This follows from the name, and is not declared, so that no new route of a ballot can lack it.
+    """
+    return route.startswith("ballot.")
+
+
 def encode_moment(moment: datetime) -> str:
     """Encode a moment for a payload, to the minute."""
     return moment.astimezone(UTC).strftime(STAMP)

@@ -17,6 +17,7 @@ from bot.page.forms import get_form_id
 from bot.page.rendering.tab_view import Bubble, Download, LetterPlace, LetterView, View
 from bot.turns.browser_replies import RECENT
 from handlers import formatting
+from handlers.route import is_ballot_route
 from handlers.routing_tables import FAREWELL_LETTERS
 from handlers.turn import Turn
 from models.shared.dates import local_date
@@ -160,7 +161,7 @@ def _list_exchanges(turn: Turn, replies: Replies, key: BrowserKey) -> list[Bubbl
         for reply in replies
         if reply.sealed
         and local_date(reply.made_at) == turn.today
-        and not any(route.startswith("ballot.") for route in (reply.origin, reply.route))
+        and not any(is_ballot_route(route) for route in (reply.origin, reply.route))
     ]
     bubbles = []
     for reply in reversed(todays[:EXCHANGES_SHOWN]):

@@ -31,7 +31,7 @@ from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.vote_auto_open import TabFollower
 from bot.sending.page_letters import mark_letters_seen
 from bot.turns.browser_replies import find_reply, is_complete, is_served, list_replies
-from handlers.route import url_of
+from handlers.route import is_ballot_route, url_of
 from handlers.turn import Turn
 from models.shared.dates import local_date
 from models.voting.queries.conferences.vote_auto_open import is_opening_topic
@@ -110,7 +110,7 @@ class Talk:
         """Answer input that must not reach the inbox: none, too much, or any on a secret ballot."""
         seen = posted.seen
         excess = posted.find_excess()
-        may_be_ballot = not posted.text.startswith("/") and (not seen or seen.startswith("ballot."))
+        may_be_ballot = not posted.text.startswith("/") and (not seen or is_ballot_route(seen))
         secret = may_be_ballot and await self._read(request, lambda x: x.is_secret_ballot(seen))
         if not secret and not excess and (posted.text or posted.filled or posted.files):
             return None
@@ -221,7 +221,7 @@ class Talk:
     ) -> Collection[str]:
         """Return what a tab follows. Mostly its ticket says so, and nothing is read."""
         watch = self._page.tickets.redeem(ticket, self._name_subject(request, seen))
-        if watch and not seen.route.startswith("ballot."):
+        if watch and not is_ballot_route(seen.route):
             return watch.topics
 
         def read(session: Session) -> Collection[str]:

@@ -11,7 +11,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.intents.conversation_keys import ASIDE, CONVERSATION_KEYS
-from handlers.route import get_route_name
+from handlers.route import get_route_name, is_ballot_route
 from handlers.screen import Button, Screen
 from handlers.voting.conference.back_to_chair import RETURN_KEYS
 from models.shared.dates import local_date
@@ -39,7 +39,7 @@ def follows_cluster(route: str, topic: str, stored: StoredScreen) -> bool:
     A ballot follows only its vote. A reply to a text, and a screen that speaks of one browser,
     cannot be drawn again without their request.
     """
-    if is_encrypted(stored) or (route.startswith("ballot.") and read_topic_id(topic, ballot_topic)):
+    if is_encrypted(stored) or (is_ballot_route(route) and read_topic_id(topic, ballot_topic)):
         return False
     is_reply = stored.get("text") == stored.get("notice")
     return bool(route) and not is_reply and not stored.get("per_device")

@@ -12,7 +12,7 @@ from bot.browser_key import encrypt_for
 from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.typed_codes import is_meant_as_code
-from handlers.route import get_route_name
+from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import ACTS, AMENDING_ACTS, NEEDS
 from handlers.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
@@ -47,7 +47,7 @@ class Echo:
 
 def describe_answer(event: Event, card: Card) -> str:
     """Return the person's answer in words; none for navigation, ballots, codes and PINs."""
-    if not event.reply_key or card.route.startswith("ballot."):
+    if not event.reply_key or is_ballot_route(card.route):
         return ""
     if event.file:
         return to_plain_text(f"📎 {event.file.name}\n{event.file.caption}".strip(), BUBBLE_LIMIT)

@@ -15,6 +15,7 @@ from bot.sending.screen_json import restore_buttons
 from handlers.intents.fields.unconfirmed_text import hash_typed_text
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
+from handlers.route import is_ballot_route
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card
@@ -80,7 +81,7 @@ def _hash_text(text: str) -> str:
 
 def _may_be_choice(card: Card, reply: Screen) -> bool:
     """Say whether the text may tell of a vote, which even its hash would give away."""
-    is_at_ballot = card.route.startswith("ballot.") or reply.route.startswith("ballot.")
+    is_at_ballot = is_ballot_route(card.route) or is_ballot_route(reply.route)
     return is_at_ballot or is_encrypted(card.screen)
 
 

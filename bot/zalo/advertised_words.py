@@ -10,7 +10,7 @@ from bot.zalo.keywords import parse_control_word
 from handlers import advertised
 from handlers.intents.unchanged_screens import warn_of_no_vote
 from handlers.reply_words import Word
-from handlers.route import pack
+from handlers.route import is_ballot_route, pack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.reminders.queries import own_duties
@@ -52,7 +52,7 @@ def _run_command(turn: Turn, event: Event, card: Card, command: advertised.Adver
     """Serve a command. On a ballot, a sheet's “submitted” must not sound like a cast vote."""
     sent = replace(event, kind="command", command=command.vi, text="")
     screen = handle_event(turn, sent, card).screen
-    if not card.route.startswith("ballot."):
+    if not is_ballot_route(card.route):
         return screen
     duties = own_duties(turn.session, turn.me, turn.now)
     is_awaited = any(duty.kind is DutyKind.BALLOT for duty in duties)

@@ -17,7 +17,7 @@ from bot.zalo.keywords import read_answer
 from bot.zalo.meeting_questions import ask_next_question, name_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
 from bot.zalo.stored_prompt import Prompt
-from handlers.route import pack
+from handlers.route import is_ballot_route, pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import resume_ballot, show_ballot
@@ -71,7 +71,7 @@ class BallotReply:
 
     def explain_no_vote(self, reply: Screen | None) -> Screen | None:
         """Add what stands to the reply that a text at a ballot has got, or give it as the reply."""
-        is_at_ballot = self._shown and self._card.route.startswith("ballot.")
+        is_at_ballot = self._shown and is_ballot_route(self._card.route)
         if not (is_at_ballot or (self._codes and not self._card.asks)):
             return self._answer_agreement(reply) or reply
         ballot = self._find_named_ballot() or self._shown
@@ -195,7 +195,7 @@ class BallotReply:
         for ballot, choices in named:
             if ballot.is_shown or not (answer and ballot.line.voted):
                 return self._ask_again(ballot, choices)
-        if self._shown is None or not self._card.route.startswith("ballot."):
+        if self._shown is None or not is_ballot_route(self._card.route):
             return None
         ballot = self._find_named_ballot() or self._shown
         mentioned = typed_choice.guess_choices(text, ballot.labels)
@@ -264,7 +264,7 @@ class BallotReply:
         self._card.screen = replace(self._prompt, questions=questions).store_in(self._card.screen)
         turn = self._turn
         vote = (ballot.state.motion_id, ballot.line.unit_id)
-        if self._card.route.startswith("ballot."):
+        if is_ballot_route(self._card.route):
             place, further = _lead_on_from_receipt(show_ballot(replace(turn, kept={}), *vote))
         else:
             place = redraw_unsent(turn, self._card)

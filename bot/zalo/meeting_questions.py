@@ -14,7 +14,7 @@ from bot.zalo.allowed_routes import drop_page_buttons
 from bot.zalo.text_menu import write_unkeyed_text
 from handlers.home import zalo_view as view
 from handlers.meetings.rollcall_view import render_roll_letter
-from handlers.route import get_route_name, pack, unpack
+from handlers.route import get_route_name, is_ballot_route, pack, unpack
 from handlers.routing_tables import CODED_ACTS
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
@@ -59,7 +59,7 @@ def name_question(route: str) -> str:
     name = get_route_name(route)
     if name in _ASKED_BY:
         return pack(_ASKED_BY[name], unpack(route)[1][0])
-    return pack("ballot.show", unpack(route)[1][0]) if name.startswith("ballot.") else ""
+    return pack("ballot.show", unpack(route)[1][0]) if is_ballot_route(name) else ""
 
 
 def render_question(turn: Turn, question: str) -> Screen | None:
@@ -137,7 +137,7 @@ def point_to_secret_ballots(turn: Turn, questions: Iterable[str]) -> Markup:
     states: dict[int, BallotState] = {}
     for question in questions:
         try:
-            votes = _list_uncast(turn, question) if question.startswith("ballot.") else []
+            votes = _list_uncast(turn, question) if is_ballot_route(question) else []
         except Refusal:
             continue
         states |= {state.motion_id: state for state, _ in votes if state.secret}

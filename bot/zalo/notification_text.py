@@ -42,7 +42,7 @@ from handlers.on import HOLDING
 from handlers.reminders.letters import find_letter_link
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
-from handlers.route import get_route_name, pack, unpack
+from handlers.route import get_route_name, is_ballot_route, pack, unpack
 from handlers.routing_tables import CODED_ACTS
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
@@ -152,7 +152,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
     """Compose the message, and make the card expect its answer. Raises NothingToSend."""
     before = Prompt.from_stored(card.screen)
     if _is_running_vote(card, before, turn.now):
-        news = [item for item in news if not item.question.startswith("ballot.")]
+        news = [item for item in news if not is_ballot_route(item.question)]
     news = [item for item in news if not _interrupts_count(turn, card, before, item)]
     if not news:
         raise NothingToSend
@@ -245,7 +245,7 @@ def _render_questions(
     had asked before.
     """
     screens: dict[str, Screen] = {}
-    is_asking = any(map(is_code, before.options)) or card.asks.startswith("ballot.")
+    is_asking = any(map(is_code, before.options)) or is_ballot_route(card.asks)
     asked = name_question(card.route) if is_asking else ""
     questions = dict.fromkeys(filter(None, (*called, asked, *before.waiting)))
     for question in sorted(questions, key=lambda route: not route.startswith("hands.")):

@@ -14,7 +14,7 @@ from bot.zalo.keywords import choose_verb, find_word
 from handlers.home import zalo_view as view
 from handlers.i18n import Translator
 from handlers.reply_words import Word
-from handlers.route import get_route_name
+from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import CODED_ACTS, LIGHT_ACTS, NEEDS
 from handlers.screen import Button, Screen
 
@@ -120,7 +120,7 @@ def _are_menu_lines(buttons: Sequence[Button]) -> bool:
 
 def _list_answers(buttons: Sequence[Button]) -> list[Button]:
     """Return a ballot's options, or the answers to another question of the bot."""
-    if options := [b for b in buttons if b.role == "option" and b.to.startswith("ballot.")]:
+    if options := [b for b in buttons if b.role == "option" and is_ballot_route(b.to)]:
         return options
     main = [button for button in buttons if button.role in ("", "choice")]
     return main if main and get_route_name(main[0].to) in CODED_ACTS else []

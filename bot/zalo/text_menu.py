@@ -22,7 +22,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.notice_tone import NoticeTone, find_tones, read_tone
 from handlers.reply_words import Word
-from handlers.route import get_route_name
+from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import ROUTES
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 
@@ -112,7 +112,7 @@ def compose_prompt(
         more=[[button.to, _format_label(button)] for button in menu.more],
         details=str(details),
         warnings=shorten_text("\n\n".join([*earlier, *fresh]), LONGEST_NOTICE),
-        ballots_linked=[x for x in list_linked_routes(message, page) if x.startswith("ballot.")],
+        ballots_linked=[x for x in list_linked_routes(message, page) if is_ballot_route(x)],
         repeats=0,
         version=1,
         number=number,

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from handlers.route import is_ballot_route
 from handlers.turn import Turn
 from handlers.voting.casting.dissent import VOTE_REASON
 
@@ -33,6 +34,6 @@ def hide_conversation(turn: Turn, route: str) -> Turn:
     """Return the turn as a route's handler may see it: with only the input that it stored."""
     if route.startswith("ask.") or CONVERSATION_KEYS.isdisjoint(turn.kept):
         return turn
-    hidden = CONVERSATION_KEYS - {VOTE_REASON} if route.startswith("ballot.") else CONVERSATION_KEYS
+    hidden = CONVERSATION_KEYS - {VOTE_REASON} if is_ballot_route(route) else CONVERSATION_KEYS
     kept = {key: value for key, value in turn.kept.items() if key not in hidden}
     return replace(turn, kept=kept)

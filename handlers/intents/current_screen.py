@@ -20,7 +20,7 @@ from handlers.intents.reply_view import (
 )
 from handlers.intents.request import extract_meaningful_words
 from handlers.on import CONCLUDING, HOLDING
-from handlers.route import get_route_name, unpack
+from handlers.route import get_route_name, is_ballot_route, unpack
 from handlers.scoring.sheets.part import postpone_item, read_field_numbers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -54,7 +54,7 @@ class TypingPlace:
     @property
     def is_ballot(self) -> bool:
         """Whether a text typed here may tell of a vote."""
-        return self.route.startswith("ballot.")
+        return is_ballot_route(self.route)
 
     @property
     def awaits_vote(self) -> bool:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Literal
 
-from handlers.route import url_of
+from handlers.route import is_ballot_route, url_of
 from models.shared.stored_screen import StoredScreen
 
 _LONG_AGO = datetime.min.replace(tzinfo=UTC)
@@ -110,7 +110,7 @@ class View:
     @property
     def private(self) -> bool:
         """Whether the browser must keep nothing of this screen."""
-        return self.has_encrypted_choice or self.route.startswith("ballot.")
+        return self.has_encrypted_choice or is_ballot_route(self.route)
 
     @property
     def draft_key(self) -> str:
