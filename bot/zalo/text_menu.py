@@ -54,7 +54,7 @@ def compose_prompt(
 
     `is_polled`: it is a ballot whose code may be lost between two polls.
     """
-    layout, details = _fold_layout(screen)
+    layout, details = _split_off_details(screen)
     menu = build_menu(
         screen, strip_tags(screen.text), t, has_details=bool(details), last_key=before.last_key
     )
@@ -96,7 +96,7 @@ def compose_prompt(
         if not is_waiting or view.says_what_to_send(body):
             closing = Markup()
         elif is_covered:
-            closing = _recall_act(menu, before, t)
+            closing = _recall_pending_act(menu, before, t)
     notices = [strip_tags(part) for part in screen.notice.split("\n\n")]
     fresh = [notice for notice in notices if _must_arrive(notice)]
     earlier = [notice for notice in unsent.split("\n\n") if notice and notice not in fresh]
@@ -142,7 +142,7 @@ def _find_layout(screen: Screen) -> Layout | None:
     return screen.layout if screen.layout and screen.layout.to_text() in screen.text else None
 
 
-def _fold_layout(screen: Screen) -> tuple[Layout | None, Markup]:
+def _split_off_details(screen: Screen) -> tuple[Layout | None, Markup]:
     """Split a screen into what its message says and what waits behind “Thêm”."""
     if (layout := _find_layout(screen)) is None:
         return None, Markup()
@@ -224,7 +224,7 @@ def _format_label(button: Button) -> str:
     return to_plain_text(label, LABEL)
 
 
-def _recall_act(menu: Menu, before: Prompt, t: Translator) -> Markup:
+def _recall_pending_act(menu: Menu, before: Prompt, t: Translator) -> Markup:
     """Say that the covered act is not done, unless it is a mere offer or follows a receipt."""
     if menu.verb is None or menu.verb is Word.REMIND or before.has_just_acted:
         return Markup()

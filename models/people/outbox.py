@@ -33,7 +33,7 @@ GROUP_NEWS = "group-news"
 
 _NOW = bindparam("now", type_=UTCDateTime())
 _LIES_AHEAD = col(Alarm.at) > _NOW
-_WAKE = (
+_BRING_CHECK_FORWARD = (
     update(Alarm)
     .where(col(Alarm.cluster_id) == bindparam("cluster"))
     .values(
@@ -162,20 +162,20 @@ def _insert_group_letter(
     return insert_new(session, Letter, **row)
 
 
-_LINKED = select_columns(ZaloGroup.cluster_id).where(
+_IN_ZALO = select_columns(ZaloGroup.cluster_id).where(
     col(ZaloGroup.cluster_id).in_(CLUSTERS), col(ZaloGroup.address).is_not(None)
 )
 
 
 def list_linked_clusters(session: Session, cluster_ids: Sequence[int]) -> list[int]:
     """Return those of the clusters that have linked a Zalo group."""
-    return sorted(row.cluster_id for row in fetch_prepared(session, _LINKED, clusters=cluster_ids))
+    return sorted(row.cluster_id for row in fetch_prepared(session, _IN_ZALO, clusters=cluster_ids))
 
 
 _IN_TELEGRAM = select_columns(Cluster.id).where(
     col(Cluster.id).in_(CLUSTERS), col(Cluster.group_chat_id).is_not(None)
 )
-_WITH_GROUP = _IN_TELEGRAM.union(_LINKED)
+_WITH_GROUP = _IN_TELEGRAM.union(_IN_ZALO)
 
 
 def list_clusters_with_group(session: Session, cluster_ids: Sequence[int]) -> list[int]:
@@ -266,11 +266,11 @@ def invalidate_screens(
 
     note_changed(session, topics)
     values = {f"topic_{index}": topic for index, topic in enumerate(topics)}
-    execute_write(session, _build_marks_insert(len(topics)), chat=but, **values)
+    execute_write(session, _build_invalidations_insert(len(topics)), chat=but, **values)
 
 
 @lru_cache(maxsize=50)
-def _build_marks_insert(count: int) -> Insert:
+def _build_invalidations_insert(count: int) -> Insert:
     chat = bindparam("chat", type_=BigInteger())
     return new_row(Mark).values(
         [{"topic": bindparam(f"topic_{index}"), "by": chat} for index in range(count)]
@@ -283,7 +283,7 @@ def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
     Call it last in a transaction: it waits for a reminder job that is checking this cluster.
     Reminders that were already past under the old dates are not sent under the new ones.
     """
-    has_alarm = execute_write(session, _WAKE, cluster=cluster_id, now=now)
+    has_alarm = execute_write(session, _BRING_CHECK_FORWARD, cluster=cluster_id, now=now)
     if not has_alarm:
         insert_new(session, Alarm, cluster_id=cluster_id, at=now, ran_until=now)
 

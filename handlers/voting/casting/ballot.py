@@ -83,7 +83,7 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     """
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return view.render_ended(state, turn.t, _state_outcome(turn, state))
+        return view.render_ended(state, turn.t, _describe_result(turn, state))
     if unit_id is not None:
         _check_casting(turn, motion_id, unit_id)
         return _show_paper_or_receipt(turn, state, state.line(unit_id))
@@ -113,7 +113,7 @@ def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
     return ballot_state(turn.session, turn.me, motion_id, turn.now)
 
 
-def _state_outcome(turn: Turn, state: BallotState) -> Markup:
+def _describe_result(turn: Turn, state: BallotState) -> Markup:
     """Give the result in a sentence; nothing before the count.
 
     A ballot that is only redrawn in Telegram leaves it to the letter that stands beside it.

@@ -36,7 +36,7 @@ from models.shared.tables import CLUSTERS, fetch_prepared, insert_all_new, selec
 
 STAMP = "%Y%m%dT%H%MZ"
 
-_OPEN = select_columns(Letter.id, Letter.tells).where(
+_LETTERS_WITH_OPEN_DUTIES = select_columns(Letter.id, Letter.tells).where(
     col(Letter.open),
     col(Letter.stale).is_(False),
     col(Letter.person_id).in_(
@@ -87,14 +87,14 @@ def queue_due_reminders(
     clusters_with_group = list_clusters_with_group(session, list(snapshots))
 
     due: dict[Recipient, datetime] = {}
-    pass_on_letters: list[dict[str, Any]] = []
+    by_hand_lists: list[dict[str, Any]] = []
     for alarm in alarms:
         snapshot = snapshots[alarm.cluster_id]
         since = _find_unchecked_since(alarm, now)
         reminded = find_latest_reminders(snapshot, since, now)
-        pass_on_letters += _make_pass_on_letters(snapshot, since, now, reminded)
-        for person, slot in reminded.items():
-            due[person] = max(slot, due.get(person, slot))
+        by_hand_lists += _make_by_hand_lists(snapshot, since, now, reminded)
+        for person, step_at in reminded.items():
+            due[person] = max(step_at, due.get(person, step_at))
         if snapshot.stand_ins and has_step_for_head(snapshot, since, now):
             report_lost_head(session, alarm.cluster_id, now)
         if alarm.cluster_id in clusters_with_group:
@@ -102,10 +102,10 @@ def queue_due_reminders(
         alarm.ran_until = now
         alarm.at = find_next_check_time(snapshot, now)
 
-    letters = _merge_letters(_make_reminder_letters(due, now), pass_on_letters)
+    letters = _attach_by_hand_lists(_make_reminder_letters(due, now), by_hand_lists)
     insert_all_new(session, Letter, sorted(letters, key=_rank_for_queue))
 
-    _mark_done(session, snapshots)
+    _mark_outdated_letters(session, snapshots)
     follow_reviews(session, list(snapshots), now)
     return len(alarms)
 
@@ -142,16 +142,16 @@ def _make_reminder_letters(
 ) -> Iterable[dict[str, Any]]:
     """Yield one letter per person; it lists whatever is due when it is sent."""
     latest: dict[int, tuple[datetime, Recipient]] = {}
-    for person, slot in due.items():
-        if person.person_id not in latest or slot > latest[person.person_id][0]:
-            latest[person.person_id] = slot, person
+    for person, step_at in due.items():
+        if person.person_id not in latest or step_at > latest[person.person_id][0]:
+            latest[person.person_id] = step_at, person
 
-    for slot, person in latest.values():
-        yield _make_letter_row("remind", slot.strftime(STAMP), person, slot, now)
+    for step_at, person in latest.values():
+        yield _make_letter_row("remind", step_at.strftime(STAMP), person, step_at, now)
 
 
-def _merge_letters(
-    reminders: Iterable[dict[str, Any]], pass_on_letters: Iterable[dict[str, Any]]
+def _attach_by_hand_lists(
+    reminders: Iterable[dict[str, Any]], by_hand_lists: Iterable[dict[str, Any]]
 ) -> list[dict[str, Any]]:
     """Let a person's reminder carry the list of whom to tell by hand.
 
@@ -160,7 +160,7 @@ def _merge_letters(
     """
     by_person = {letter["person_id"]: letter for letter in reminders}
     letters = list(by_person.values())
-    for letter in pass_on_letters:
+    for letter in by_hand_lists:
         reminder = by_person.get(letter["person_id"])
         if reminder is None:
             letters.append(letter)
@@ -179,7 +179,7 @@ def _rank_for_queue(letter: Mapping[str, Any]) -> tuple[bool, str]:
     return not key.startswith("pass-on:"), key
 
 
-def _make_pass_on_letters(
+def _make_by_hand_lists(
     snapshot: ReminderSnapshot, since: datetime, now: datetime, reminded: dict[Recipient, datetime]
 ) -> Iterable[dict[str, Any]]:
     """Yield letters that tell the head's and secretary's people which units to remind by hand.
@@ -189,8 +189,8 @@ def _make_pass_on_letters(
     for person in list_office_recipients(snapshot):
         duties = tuple(duty for duty in snapshot.duties if duty.unit_id != person.unit_id)
         other_units = replace(snapshot, duties=duties)
-        slot = find_step_to_pass_on(other_units, since, now)
-        if not (slot or person in reminded):
+        step_at = find_step_to_pass_on(other_units, since, now)
+        if not (step_at or person in reminded):
             continue
 
         later_today = {
@@ -199,30 +199,30 @@ def _make_pass_on_letters(
             for step in snapshot.list_later_today(duty, person.zone, now)
         }
         for at in sorted(later_today):
-            if slot is None and find_step_to_pass_on(other_units, now, at):
-                slot = now
-            if slot and person in find_latest_reminders(snapshot, now, at):
-                reminded.setdefault(person, slot)
+            if step_at is None and find_step_to_pass_on(other_units, now, at):
+                step_at = now
+            if step_at and person in find_latest_reminders(snapshot, now, at):
+                reminded.setdefault(person, step_at)
 
-        if slot:
-            key = f"{snapshot.cluster_id}:{local_date(slot)}"
+        if step_at:
+            key = f"{snapshot.cluster_id}:{local_date(step_at)}"
             yield _make_letter_row(
-                "pass-on", key, person, slot, now, cluster=snapshot.cluster_id, people=[]
+                "pass-on", key, person, step_at, now, cluster=snapshot.cluster_id, people=[]
             )
 
 
 def _make_letter_row(
-    kind: str, key: str, person: Recipient, slot: datetime, now: datetime, **params: Any
+    kind: str, key: str, person: Recipient, step_at: datetime, now: datetime, **params: Any
 ) -> dict[str, Any]:
     """Build the row of a letter that waits until the person's quiet hours are over."""
-    intended_at = person.skip_quiet_hours(slot)
+    intended_at = person.skip_quiet_hours(step_at)
     return {
         "key": f"{kind}:{key}:{person.person_id}",
         "kind": kind,
         "person_id": person.person_id,
-        "params": {"slot": slot.isoformat(), "meant": intended_at.isoformat(), **params},
+        "params": {"slot": step_at.isoformat(), "meant": intended_at.isoformat(), **params},
         "made_at": now,
-        "not_before": person.skip_quiet_hours(max(slot, now)),
+        "not_before": person.skip_quiet_hours(max(step_at, now)),
         "attempts": 0,
         "state": LetterState.WAITING,
     }
@@ -234,12 +234,12 @@ def mark_reminders_stale(session: Session, cluster_ids: Sequence[int], now: date
     Called after sending or editing letters, to catch duties that were finished meanwhile.
     """
     if cluster_ids:
-        _mark_done(session, load_snapshots(session, cluster_ids, now))
+        _mark_outdated_letters(session, load_snapshots(session, cluster_ids, now))
 
 
-def _mark_done(session: Session, snapshots: Mapping[int, ReminderSnapshot]) -> None:
+def _mark_outdated_letters(session: Session, snapshots: Mapping[int, ReminderSnapshot]) -> None:
     """Mark letters as stale if they mention a duty that is no longer open."""
-    rows = fetch_prepared(session, _OPEN, clusters=list(snapshots))
+    rows = fetch_prepared(session, _LETTERS_WITH_OPEN_DUTIES, clusters=list(snapshots))
     if not rows:
         return
 
@@ -254,9 +254,9 @@ def _select_finished(
     session: Session, snapshots: Mapping[int, ReminderSnapshot], keys: Iterable[str]
 ) -> set[str]:
     """Keep the keys of these clusters' duties that are no longer open."""
-    owed = {duty.key for snapshot in snapshots.values() for duty in snapshot.duties}
-    owed |= find_missing_confirmations(session, list(snapshots))
-    return {key for key in keys if int(key.partition("/")[0]) in snapshots} - owed
+    open_keys = {duty.key for snapshot in snapshots.values() for duty in snapshot.duties}
+    open_keys |= find_missing_confirmations(session, list(snapshots))
+    return {key for key in keys if int(key.partition("/")[0]) in snapshots} - open_keys
 
 
 def find_finished_duties(session: Session, keys: Collection[str], now: datetime) -> set[str]:

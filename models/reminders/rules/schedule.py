@@ -114,28 +114,32 @@ def _make_steps(
     return tuple(ReminderStep(days, hour, tone, audience) for days, tone, audience in steps)
 
 
-_LONG = _make_steps(
+_FROM_TWO_WEEKS = _make_steps(
     (14, Tone.CALM, OFFICERS),
     (7, Tone.CALM, OFFICERS),
     (3, Tone.PLAIN, OFFICERS),
     (1, Tone.PLAIN, UNIT),
     (0, Tone.URGENT, EVERYBODY),
 )
-_PAPER = _make_steps((7, Tone.PLAIN, OFFICERS), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY))
-_SHORT = _make_steps((3, Tone.PLAIN, OFFICERS), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY))
-_QUICK = _make_steps((1, Tone.PLAIN, OFFICERS), (0, Tone.URGENT, UNIT))
+_FROM_ONE_WEEK = _make_steps(
+    (7, Tone.PLAIN, OFFICERS), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY)
+)
+_FROM_THREE_DAYS = _make_steps(
+    (3, Tone.PLAIN, OFFICERS), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY)
+)
+_FROM_ONE_DAY = _make_steps((1, Tone.PLAIN, OFFICERS), (0, Tone.URGENT, UNIT))
 
 USUAL: Mapping[DutyKind, ReminderSchedule] = {
-    DutyKind.SHEET: ReminderSchedule(_LONG, 10),
-    DutyKind.APPRAISAL: ReminderSchedule(_SHORT, 10),
-    DutyKind.ANSWER: ReminderSchedule(_QUICK, 5),
-    DutyKind.CROSS: ReminderSchedule(_SHORT, 5),
-    DutyKind.INVITATION: ReminderSchedule(_SHORT, 3),
+    DutyKind.SHEET: ReminderSchedule(_FROM_TWO_WEEKS, 10),
+    DutyKind.APPRAISAL: ReminderSchedule(_FROM_THREE_DAYS, 10),
+    DutyKind.ANSWER: ReminderSchedule(_FROM_ONE_DAY, 5),
+    DutyKind.CROSS: ReminderSchedule(_FROM_THREE_DAYS, 5),
+    DutyKind.INVITATION: ReminderSchedule(_FROM_THREE_DAYS, 3),
     DutyKind.MEETING: ReminderSchedule(
         _make_steps((7, Tone.PLAIN, UNIT), (1, Tone.PLAIN, UNIT)), 0
     ),
-    DutyKind.DOCUMENT: ReminderSchedule(_PAPER, 5),
-    DutyKind.MOVEMENT: ReminderSchedule(_PAPER, 3),
+    DutyKind.DOCUMENT: ReminderSchedule(_FROM_ONE_WEEK, 5),
+    DutyKind.MOVEMENT: ReminderSchedule(_FROM_ONE_WEEK, 3),
     DutyKind.BALLOT: ReminderSchedule(
         _make_steps((3, Tone.PLAIN, UNIT), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY)), 0
     ),
@@ -159,8 +163,8 @@ def list_reminder_times(
 
     A step before or on the deadline's day is dropped if it would not come before the deadline.
     """
-    slots_by_time = {slot.at: slot for slot in _compute_times(schedule, due_at, ZoneInfo(zone))}
-    return tuple(slots_by_time[at] for at in sorted(slots_by_time))
+    by_moment = {time.at: time for time in _compute_times(schedule, due_at, ZoneInfo(zone))}
+    return tuple(by_moment[at] for at in sorted(by_moment))
 
 
 def _compute_times(
@@ -244,12 +248,12 @@ def list_overdue_days(after_days: int, *, daily: bool = False) -> tuple[int, ...
 
 def find_last_due_reminder(steps: Sequence[ReminderTime], now: datetime) -> ReminderTime | None:
     """Return the last slot whose time has come; None before the first."""
-    return next((slot for slot in reversed(steps) if slot.at <= now), None)
+    return next((step for step in reversed(steps) if step.at <= now), None)
 
 
 def next_after(steps: Sequence[ReminderTime], now: datetime) -> datetime | None:
     """Return the time of the next slot; None after the last."""
-    return next((slot.at for slot in steps if slot.at > now), None)
+    return next((step.at for step in steps if step.at > now), None)
 
 
 # -- schedule edits --------------------------------------------------------------------------------

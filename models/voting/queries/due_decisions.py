@@ -323,13 +323,15 @@ def find_review_of_vote(session: Session, motion: Motion, now: datetime) -> Revi
 def find_roll_before_vote(session: Session, motion: Motion, now: datetime) -> Meeting | None:
     """Find today's meeting that would decide a motion's matter, if its roll is yet to be called."""
     if classify_motion(motion.kind, motion.subject) is StepKind.CRITERIA:
-        return _find_own_roll(session, motion, now)
+        return _find_own_meeting_without_roll(session, motion, now)
 
     review = find_review_of_vote(session, motion, now)
     return find_meeting_without_roll(session, review, now) if review else None
 
 
-def _find_own_roll(session: Session, motion: Motion, now: datetime) -> Meeting | None:
+def _find_own_meeting_without_roll(
+    session: Session, motion: Motion, now: datetime
+) -> Meeting | None:
     """Find the review's meeting on whose agenda a motion stands, if it awaits its roll."""
     meeting_id = session.get_one(ReviewSession, motion.session_id).meeting_id
     called = _list_called_meetings(session, motion.cluster_id) if meeting_id else ()

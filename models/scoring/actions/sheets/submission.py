@@ -96,9 +96,9 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
-    standing = _find_current_submission(session, sheet)
-    if standing is not None and open_sheet.entry is None:
-        return standing.receipt
+    submitted_before = _find_current_submission(session, sheet)
+    if submitted_before is not None and open_sheet.entry is None:
+        return submitted_before.receipt
 
     require_approval(session, me, open_sheet, now)
     locked = require_editable_sheet(session, me, open_sheet, now)
