@@ -1,4 +1,8 @@
-"""A turn: the context in which a handler serves one update, inside one transaction."""
+"""A turn: the context in which a handler serves one update, inside one transaction.
+
+A seat is a person's place in a cluster, usually as the representative of one unit; a person may
+hold several. The page is the web app. A redraw renders a screen again because its data has changed.
+"""
 
 import re
 from collections.abc import Callable, Mapping
@@ -44,6 +48,7 @@ class Turn:
     session: Session
     now: datetime
     t: Translator
+    """Translates a message into the reader's language: `t("Saved")`."""
     rng: Random
     bot_name: str
     chat_id: int
@@ -52,11 +57,12 @@ class Turn:
     private: bool = True
     person: Actor | None = None
     args: tuple[str, ...] = ()
+    """What follows the route's name in the pressed button's payload."""
     text: str = field(default="", repr=False)
     filled: Mapping[str, str] = field(default_factory=dict, repr=False)
     """For an `on.form` handler: the submitted fields, by key."""
     kept: Mapping[str, Any] = field(default_factory=dict, repr=False)
-    """Unconfirmed input that the previous screen stored with the card."""
+    """Unconfirmed input that the chat's previous screen has passed on."""
     upload: Upload | None = field(default=None, repr=False)
     """For an `on.file` handler: the file that was sent."""
     keys: Keys = field(default_factory=NoKeys, repr=False)
@@ -66,7 +72,7 @@ class Turn:
     notifier_contacts: Mapping[str, str] = field(default_factory=dict)
     """The configured kinds of notification, each with the contact at which people subscribe."""
     read: dict[tuple[int, ...], Any] = field(default_factory=dict, repr=False)
-    """A cache of clusters' duties, shared by letters that are rendered together."""
+    """A cache of what units still have to do, shared by messages that are rendered together."""
     parser: Parser | None = field(default=None, repr=False)
     device: str = ""
     """Which of the person's browsers pressed the button; empty for anything else."""
@@ -120,7 +126,7 @@ class Turn:
 
     @property
     def written(self) -> datetime:
-        """The moment from which “mai” counts: the text may have waited for the bot."""
+        """When the text was written, from which “tomorrow” counts; it may have waited since."""
         if not self.sent_at:
             return self.now
         sent = datetime.fromtimestamp(self.sent_at / 1000, UTC)

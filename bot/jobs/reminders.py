@@ -1,4 +1,7 @@
-"""The jobs that queue due reminders, and edit those whose duty is done."""
+"""The jobs that queue due reminders, and edit the sent ones whose task is done.
+
+A letter is a message in the outbox. A cluster's alarm is the time of its next check for reminders.
+"""
 
 import asyncio
 from contextlib import suppress
@@ -91,7 +94,7 @@ class ReminderJobs:
             return 0
 
     async def edit_outdated_letters(self) -> int:
-        """Edit sent letters that mention a duty which is done; return how many."""
+        """Edit sent letters that mention a task which is done; return how many."""
         if self._is_rate_limited():
             return 0
 
@@ -129,7 +132,7 @@ class ReminderJobs:
             return False
         except (MessageNotFound, MessageRejected, ChatUnreachable):
             return True  # it can never be edited
-        except Exception as error:  # noqa: BLE001 - its hold ends, and it is tried again
+        except Exception as error:  # noqa: BLE001 - its claim expires, and it is tried again
             log_error("follow-up", error)
             return False
         return True

@@ -1,4 +1,13 @@
-"""Renders a screen as one message: its text, a few options, and a line that says what to send."""
+"""Render a screen as one message: its text, a few options, and a line that says what to send.
+
+Zalo has no buttons, so each button gets a key to send. A letter opens something, a figure picks a
+line of a list, and a code such as “P2” answers a question. An act that is final or reaches others
+is first read back, that is, shown for confirmation, and takes a verb such as SUBMIT. Further
+options wait behind “Thêm” (more).
+
+The message is stored with the meaning of its keys, as a `Prompt`. It is covered once the bot has
+written about something else.
+"""
 
 import html
 import re
@@ -225,7 +234,7 @@ def _format_label(button: Button) -> str:
 
 
 def _recall_pending_act(menu: Menu, before: Prompt, t: Translator) -> Markup:
-    """Say that the covered act is not done, unless it is a mere offer or follows a receipt."""
+    """Say that an act still awaits its verb, unless it is a mere offer or follows a receipt."""
     if menu.verb is None or menu.verb is Word.REMIND or before.has_just_acted:
         return Markup()
     return view.recall_act(menu.verb, menu.words[menu.verb].label, t)

@@ -1,5 +1,9 @@
 """A turn in Zalo: a message is read as a press, an answer or a photo, and gets one reply.
 
+The card is the row that holds a chat's current screen, and the prompt is that screen as it was
+sent, with the meaning of each reply. `text_menu.py` explains the replies: letters, figures, codes
+and verbs.
+
 Zalo has no buttons and no edits, and nothing says which message a reply is for. So each drawing of
 the card is a new message, and the card's `message_id` is the time at which Zalo took that message.
 A reply written before that time was meant for an older question; only a code is taken then.
@@ -152,7 +156,7 @@ def has_code(text: str, card: Card) -> bool:
 
 
 def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
-    """Answer a message that is withheld or unreadable; None for any other."""
+    """Answer a message that is unreadable, or withheld as a possible secret vote; else None."""
     if event.withheld:
         if allowed_routes.invites_secret_choice(turn.session, card.route):
             return allowed_routes.refer_to_secret_ballot(turn, card.route)
@@ -222,7 +226,7 @@ def _resume_question(
 
 
 def _doubt_disputed_act(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
-    """Read a disputed proposal back in place of confirming it; None if a text would not do so."""
+    """Ask again if a text would confirm what its writer has just failed to correct; else None."""
     agrees = read_answer(event.text) in (PlainAnswer.YES, PlainAnswer.ASSENT)
     is_yes = agrees or verbs.read_order(event.text, prompt)
     chosen = prompt.options.get(prompt.find_key(event.text), [""])[0]
@@ -354,7 +358,7 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
 
 
 def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:
-    """Return the route that “xóa ảnh” asks for, or “hoàn tác” right after a photo; else empty."""
+    """Return the route for “remove the photo”, or for “undo” right after a photo; else empty."""
     words = fold_text(event.text)
     is_at_evidence = get_route_name(card.route) == "evidence.show"
     if not (
@@ -477,7 +481,7 @@ def _note_message(turn: Turn, event: Event, card: Card, reply: Screen) -> Prompt
     is_resumed = view.ask_to_read_again(turn.t) in reply.notice
     is_choice = key in prompt.options and not is_resumed
     stays_in_field = card.asks and reply.asks == card.asks
-    # No order that replaces a quick vote takes MỞ, so that word can still bring its read-back.
+    # No order that replaces a quick vote takes OPEN, so that word can still bring its read-back.
     is_set_aside = card.route.startswith("quick.") and reply.route.startswith("ask.command")
     is_replaced_draft = card.route.startswith(_DRAFTS) and not (stays_in_field or is_set_aside)
     has_accepted = has_just_acted and done is not None and done.word == Word.ACCEPT

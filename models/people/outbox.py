@@ -1,7 +1,8 @@
 """How an action reaches other people: letters, screen invalidation, and reminders.
 
 A letter is a message in the transactional outbox. It is stored as a kind with parameters, and
-rendered in its reader's language when it is sent.
+rendered in its reader's language when it is sent. A post is a message to a cluster's group chat.
+A topic names what a screen shows, such as one sheet; invalidating it has such screens redrawn.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -113,7 +114,7 @@ def enqueue_daytime_letter(
     person_id: int,
     params: Mapping[str, Any],
 ) -> bool:
-    """Queue a letter that only the page shows before `quiet_until`; False if it is a duplicate."""
+    """Queue a letter that only the web app shows until `quiet_until`; False if a duplicate."""
     marked = _mark_own_letter(session, person_id, params)
     row = _make_daytime_row(now, quiet_until, kind, key, person_id, marked)
     return insert_new(session, Letter, **row)
@@ -242,7 +243,7 @@ def enqueue_daytime_letters(
 ) -> int:
     """Queue a letter for each person, to be sent outside their quiet hours; return how many.
 
-    Their page shows it at once. A letter with the same kind, key and person is queued only once.
+    The web app shows it at once. A letter with the same kind, key and person is queued only once.
     """
     quiet_until = find_quiet_hours_ends(session, list(people), now)
     rows = [
@@ -255,9 +256,9 @@ def enqueue_daytime_letters(
 def invalidate_screens(
     session: Session, *topics: str, but: int | None = None, by: int | None = None
 ) -> None:
-    """Have all cards about these topics redrawn, at most once a second each.
+    """Have all open screens about these topics redrawn, at most once a second each.
 
-    The card of the chat `but` is skipped, since its own turn draws it. `by` is ignored, and is
+    The chat `but` is skipped, since its own request draws its screen. `by` is ignored, and is
     accepted for scripts written for 0.1.0.
     """
     del by
@@ -278,7 +279,7 @@ def _build_invalidations_insert(count: int) -> Insert:
 
 
 def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
-    """Have the cluster's reminders checked now, because a duty was added, moved or done.
+    """Have the cluster's reminders checked now, because a task was added, moved or done.
 
     Call it last in a transaction: it waits for a reminder job that is checking this cluster.
     Reminders that were already past under the old dates are not sent under the new ones.

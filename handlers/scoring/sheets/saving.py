@@ -1,4 +1,8 @@
-"""Save or undo the answer that a button carries, and go on."""
+"""Save or undo the answer that a button carries, and show the next step.
+
+A sheet is a unit's self-assessment, with one answer for each item of the criteria. A button also
+carries the version of the answer that was on screen, so that a late press overwrites nothing.
+"""
 
 from dataclasses import replace
 
@@ -36,8 +40,9 @@ def save_choice(
     with_note: bool = False,
     listed: int = 0,
 ) -> Screen:
-    """Save the answer that a button carries, or the count of deduction `fault`, and go on.
+    """Save the answer that a button carries, and go on. `key` is the item's number or code.
 
+    With `fault`, the answer says how often the item's deduction of that number applies.
     `with_note` adds the remark that was typed beside the answer to the item's note.
     """
     if fault:
@@ -70,7 +75,10 @@ def save_plus_minus_count(
 def copy_goal_result(
     turn: Turn, sheet_id: int, number: int, result: str, expected_version: int
 ) -> Screen:
-    """Copy a goal's result with its comment and files, if it is still the one that was shown."""
+    """Answer an item with the result that the unit has reported for a goal of its year.
+
+    Its comment and files are copied too, if the result is still the one that was shown.
+    """
     sheet = load_sheet(turn, sheet_id)
     code = get_item_code(sheet, number)
     offer = find_goal_offer(turn, sheet, code)
@@ -157,8 +165,8 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
 def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
     """Return the next open step, or the screen from which a correction must have been opened.
 
-    The latest answer is corrected from the step that followed it, a slip from the check's warning,
-    and any other answer of a finished part from that part's list.
+    The latest answer is corrected from the step that followed it, an implausible one from the
+    warning before submitting, and any other answer of a finished part from that part's list.
     """
     state = sheet.items[saved.code]
     page = find_page(sheet, saved.code)

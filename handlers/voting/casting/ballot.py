@@ -1,4 +1,10 @@
-"""Casting a vote: a voter's open motions, the choice, its confirmation and the receipt."""
+"""Casting a vote: a voter's open motions, the choice, its confirmation and the receipt.
+
+A motion is a question that is put to the vote, and a session is a list of motions. A unit's line
+is its row in the list of those who may vote. Marks are the options that a voter has chosen, and to
+read them back is to show them for confirmation. A button carries a token in place of its choice, so
+that a secret ballot's buttons reveal nothing.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -116,7 +122,7 @@ def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
 def _describe_result(turn: Turn, state: BallotState) -> Markup:
     """Give the result in a sentence; nothing before the count.
 
-    A ballot that is only redrawn in Telegram leaves it to the letter that stands beside it.
+    A ballot that is only redrawn in Telegram omits it, since a message beside it gives the result.
     """
     is_beside_letter = state.mine and not (turn.user_id or turn.by_page or turn.by_zalo)
     if state.state is MotionState.OPEN or is_beside_letter:
@@ -233,9 +239,10 @@ def resume_ballot(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 
 
 def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | None:
-    """Load a ballot paper; None if its vote has ended, or a redraw finds it cast elsewhere.
+    """Load a ballot paper; None if its vote has ended.
 
-    A button press never does the latter: whoever presses wants the ballot, to vote again.
+    When the screen is only redrawn, also None if the vote has been cast elsewhere meanwhile.
+    Whoever presses a button wants the ballot even then, to vote again.
     """
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
@@ -415,7 +422,7 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     return _render_receipt(turn, states, motion_id, unit_id, token)
 
 
-# -- letters --------------------------------------------------------------------------------------
+# -- messages to voters ---------------------------------------------------------------------------
 
 
 def _load_opening(turn: Turn, params: Mapping[str, Any]) -> tuple[str, list[BallotState]]:

@@ -1,8 +1,14 @@
 """The scheduler's work: queue due reminders, and update those whose duties are done.
 
-Each reminder is an outbox row that is keyed by person and time, so neither a crash nor a jump of
-the clock can repeat it. The row holds no text: when it is sent, it lists what its reader still has
-to do.
+A duty is a task that a unit has yet to do, and a step is a time at which it is reminded of it. Each
+cluster has an alarm: a row that says when to look for due steps next.
+
+A reminder is a letter, which is a message in the outbox. It is keyed by person and step, so neither
+a crash nor a jump of the clock can repeat it. It holds no text: when it is sent, it lists what its
+reader still has to do. A sent letter that is marked stale gets edited.
+
+The head also gets a list of the units that she must remind by hand, since no message reaches them.
+Its letter has the kind `pass-on`.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -153,10 +159,10 @@ def _make_reminder_letters(
 def _attach_by_hand_lists(
     reminders: Iterable[dict[str, Any]], by_hand_lists: Iterable[dict[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Let a person's reminder carry the list of whom to tell by hand.
+    """Combine a person's reminder and her list of whom to remind by hand into one letter.
 
-    The carrier is a copy under the list's key, so the list is queued once, whether or not the
-    reminder's own key is taken.
+    That letter is a copy of the reminder under the list's key. So the list is queued once, even if
+    the reminder itself has been queued before.
     """
     by_person = {letter["person_id"]: letter for letter in reminders}
     letters = list(by_person.values())
@@ -171,8 +177,9 @@ def _attach_by_hand_lists(
 
 
 def _rank_for_queue(letter: Mapping[str, Any]) -> tuple[bool, str]:
-    """Put the lists of whom to tell first, so that a carrier's original finds its duties told.
+    """Return a sort key that puts the letters with a list of whom to remind by hand first.
 
+    A plain reminder that follows one then finds its duties mentioned already.
     The order depends only on the keys, so two processes that queue the same ones cannot deadlock.
     """
     key = letter["key"]
@@ -184,7 +191,8 @@ def _make_by_hand_lists(
 ) -> Iterable[dict[str, Any]]:
     """Yield letters that tell the head's and secretary's people which units to remind by hand.
 
-    A day's list and reminder come together at the earlier hour, which may add to `reminded`.
+    If a person's list and her own reminder are due on the same day, both come at the earlier hour.
+    That may add her to `reminded`.
     """
     for person in list_office_recipients(snapshot):
         duties = tuple(duty for duty in snapshot.duties if duty.unit_id != person.unit_id)

@@ -1,4 +1,9 @@
-"""Derive the units' duties of self-scoring, appraisal and cross-scoring."""
+"""Derive the units' duties of self-scoring, appraisal and cross-scoring.
+
+A duty is a task that a unit has yet to do, with its deadline. Duties are not stored, but computed
+from the data. Here they are to submit the unit's own sheet, to check (appraise) others' sheets, and
+to score other units (cross-scoring).
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -91,7 +96,7 @@ _TASKS = (
 def list_duties(
     session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
 ) -> list[Duty]:
-    """List the duties to hand in sheets, appraise them, answer exchanges and score peers."""
+    """List the duties to submit sheets, appraise them, answer questions and score other units."""
     survey = survey or Survey(session, cluster_ids, now)
 
     duties: list[Duty] = []

@@ -30,7 +30,7 @@ class Tone(StrEnum):
 
 
 class Audience(StrEnum):
-    """Who is reminded of a unit's duty: its officers, its leader, the cluster's head."""
+    """Who is reminded of a unit's task: its staff (officers), its leader, the cluster's head."""
 
     OFFICER = "officer"
     LEADER = "leader"
@@ -146,10 +146,10 @@ USUAL: Mapping[DutyKind, ReminderSchedule] = {
 }
 """The schedules that a cluster has until its head changes them."""
 LAST_CALL = ReminderSchedule(_make_steps((1, Tone.PLAIN, UNIT), (0, Tone.PLAIN, UNIT)), 0)
-"""Before a right lapses, the last of these steps that leaves `TIME_TO_ACT` is taken."""
+"""For something optional that has a deadline: only the last step that leaves `TIME_TO_ACT`."""
 TIME_TO_ACT = timedelta(hours=6)
 TIME_TO_VOTE = timedelta(minutes=30)
-"""A vote's reminder must leave this much; a vote in the hall gets none."""
+"""A vote's reminder must leave this much; a short vote at a meeting gets none."""
 _OFFICE_HOURS = range(8, 17)
 SNOOZE_HOURS = 3
 MORNING_HOUR = 9
@@ -190,7 +190,7 @@ def _compute_times(
 
 
 def list_last_call(until: datetime, zone: str) -> tuple[ReminderTime, ...]:
-    """Return the one reminder of a right that lapses at `until`."""
+    """Return the one reminder of something optional that can be done only until `until`."""
     return list_reminder_times(LAST_CALL, until - TIME_TO_ACT, zone)[-1:]
 
 
@@ -247,12 +247,12 @@ def list_overdue_days(after_days: int, *, daily: bool = False) -> tuple[int, ...
 
 
 def find_last_due_reminder(steps: Sequence[ReminderTime], now: datetime) -> ReminderTime | None:
-    """Return the last slot whose time has come; None before the first."""
+    """Return the last reminder whose time has come; None before the first."""
     return next((step for step in reversed(steps) if step.at <= now), None)
 
 
 def next_after(steps: Sequence[ReminderTime], now: datetime) -> datetime | None:
-    """Return the time of the next slot; None after the last."""
+    """Return the time of the next reminder; None after the last."""
     return next((step.at for step in steps if step.at > now), None)
 
 

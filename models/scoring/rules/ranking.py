@@ -1,4 +1,7 @@
-"""The ranking of a cluster (*xếp hạng*): every unit's final score, place, grade and proposal."""
+"""The ranking of a cluster (*xếp hạng*): every unit's final score, place and grade.
+
+The best units are proposed for honours: the titles and awards that the criteria table lists.
+"""
 
 from collections import Counter
 from collections.abc import Sequence

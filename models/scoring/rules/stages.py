@@ -1,4 +1,9 @@
-"""The stages of a period, and who sees what in each of them."""
+"""The stages of a period of scoring, and who sees what in each of them.
+
+The units score their own sheets, an appraiser checks each, and all review the table of scores,
+which is then locked and published. So an item has several layers of points: the unit's own
+(`SELF`), other units' (`CROSS`), the appraiser's (`STANDING`), and the agreed ones.
+"""
 
 import json
 import re
@@ -56,7 +61,7 @@ class Stage(StrEnum):
 
 
 # -- visibility ------------------------------------------------------------------------------------
-# Screens, pictures, files, letters and histories all ask here who may see which layer. Hidden
+# Screens, pictures, files, messages and histories all ask here who may see which layer. Hidden
 # layers are left out before anything is added up, so that no total reveals them. Two rules come
 # first: a unit never learns early how others have scored it, whatever office it holds; and peers'
 # scores stay hidden until the reader's own are submitted and the round is closed.
@@ -76,7 +81,7 @@ class Relation(Enum):
     MEMBER = auto()
     """Speaks for another unit of the cluster."""
     OBSERVER = auto()
-    """Observes for the standing body."""
+    """Observes for the standing body, the authority that oversees the cluster."""
     OUTSIDE = auto()
     """Appraises a part of this sheet for a body from outside the cluster, and sees only that."""
 
@@ -142,7 +147,7 @@ def sees_evidence(relations: frozenset[Relation], moment: Moment) -> bool:
     return _may_see_self_scores(relations, moment)
 
 
-# -- a sheet's stamp -------------------------------------------------------------------------------
+# -- a sheet's hash --------------------------------------------------------------------------------
 
 
 STAMP_DIGITS = 16
@@ -223,7 +228,10 @@ def read_verdict(text: str) -> TypedVerdict:
 
 
 class TableApproval(Enum):
-    """Whether the units have approved the current version of a score table by vote."""
+    """Whether the units have approved the current version of a score table by vote.
+
+    A second office is another office holder, such as the deputy, who confirms what the head asks.
+    """
 
     NONE = auto()
     APPROVED = auto()
@@ -232,7 +240,7 @@ class TableApproval(Enum):
     REJECTED = auto()
     """The last vote has failed, on whichever version."""
     OVERRULED = auto()
-    """It was locked in spite of that, which takes a second office."""
+    """It was locked in spite of a failed vote, with the consent of a second office."""
     CONFIRMED = auto()
     """The last vote was void or about other points, and a second office has answered instead."""
 

@@ -1,4 +1,8 @@
-"""Cast votes (*bỏ phiếu, biểu quyết*). Of a secret ballot, only the envelope is stored."""
+"""Cast votes (*bỏ phiếu, biểu quyết*) on a motion, which is a question that is put to the vote.
+
+Marks are the options that a voter has chosen. A named vote stores them openly. Of a secret ballot,
+only the envelope is stored: the encrypted marks.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -42,7 +46,7 @@ def cast_vote(
 ) -> str:
     """Cast a unit's vote, replacing any earlier one.
 
-    Who: the unit's voter on the motion's roll. When: from the opening until the closing time, even
+    Who: the unit's voter for this motion. When: from the opening until the closing time, even
     if the count comes later. Does: stores a secret ballot without a timestamp, in an envelope that
     nobody can open before the count, and returns its fingerprint; stores the marks of a named vote
     and returns "". `informed` means that the ballot itself explained secrecy, which counts as

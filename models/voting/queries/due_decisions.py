@@ -1,5 +1,9 @@
 """What a cluster has yet to decide in a review, with or without a meeting.
 
+A review is the scoring at mid-year or at the year's end, with the votes that conclude it. A motion
+is a question that is put to the vote. A meeting's roll records which units are present. The dossier
+is the set of documents with which the cluster finally proposes honours to its authority.
+
 Nothing here checks rights.
 """
 
@@ -65,7 +69,7 @@ class ReviewState:
 
     @property
     def key(self) -> Half:
-        """The cluster's id, the year and the kind, as routes take them."""
+        """What identifies the review: the cluster's id, the year, and which half of it."""
         return Half(self.cluster.id, self.year, self.code)
 
 
@@ -340,7 +344,10 @@ def _find_own_meeting_without_roll(
 
 
 def is_motion_on(session: Session, motion: Motion, review: ReviewState, decision: Decision) -> bool:
-    """Say whether a motion of the review's year is about this matter. Table and points are one."""
+    """Say whether a motion of the review's year is about this matter.
+
+    The table and a unit's points count as one matter.
+    """
     if decision in (Decision.TABLE, Decision.POINTS):
         return review.period is not None and is_about_scores(session, motion, review.period)
     return review.code is PeriodCode.YEAR_END and classify_decision(motion) is decision

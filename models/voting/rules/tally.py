@@ -1,5 +1,9 @@
 """Count ballots (*kiểm phiếu*) by a motion's terms, and decide how much of it is published.
 
+A motion's terms are the rules that it was opened with: the quorum, the majorities (thresholds), the
+number of winners (seats) and how ties are broken. Marks are the keys of the options that one ballot
+has chosen. Merits are figures that may break a tie, such as the units' scores.
+
 Libraries of voting methods are not used, because they have floating-point shares and break ties by
 hidden random draws.
 """

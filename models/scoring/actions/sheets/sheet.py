@@ -1,4 +1,9 @@
-"""Fill in a sheet, item by item or from an uploaded workbook."""
+"""Fill in a sheet, item by item or from an uploaded workbook.
+
+A sheet is a unit's self-assessment in one period of scoring. An entry holds its answer and note for
+one item of the criteria, and a target is an item's planned figure. A proxy entry is a whole sheet
+that somebody else has entered on the unit's behalf.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -57,12 +62,14 @@ from models.shared.topic_names import board_topic, sheet_topic
 
 @dataclass(frozen=True, slots=True)
 class LockedSheet:
-    """A locked sheet with its criteria table and targets, and the actor who is changing it."""
+    """A sheet whose row is locked, with the person who is changing it. Also named `desk`."""
 
     session: Session
     me: Actor
     found: OpenSheet
+    """The rows of the sheet and its period; `found.entry` is its proxy entry, if any."""
     loaded: Loaded
+    """The criteria table."""
     targets: Mapping[str, Decimal | None]
     now: datetime
 
@@ -180,7 +187,7 @@ def write_entry(
         entry.batch = batch
     entry.answer = stored
     entry.note = text
-    desk.sheet.handed_up_at = None  # the leader approves what was shown
+    desk.sheet.handed_up_at = None  # a changed sheet must go to the unit's leader again
     entry.version += 1
     entry.by = desk.me.person_id
     entry.at = desk.now
@@ -259,9 +266,9 @@ def answer_if_clear(
 ) -> Saved | None:
     """Record a typed answer as `record_answer` does; return None if it needs a question first.
 
-    It does if it has two readings or looks like a typo. Without `expected_version` the item is not
-    on screen, so it also does if it lowers the points, or if `key` also fits an item in the part of
-    the one numbered `beside`.
+    A question is needed if the text has two readings or looks like a typo. Without
+    `expected_version` the item is not on screen. A question is then also needed if the answer
+    lowers the points, or if `key` also fits an item in the same part as item number `beside`.
     """
     locked = lock_sheet_for_editing(session, me, sheet_id, now)
     item = _find_item(locked, key)
@@ -534,9 +541,9 @@ def apply_workbook(
 ) -> int:
     """Apply a workbook's answers and notes, all or none, and return how many items changed.
 
-    Who: anybody who speaks for the unit. When: the sheet can be changed, and still has the `stamp`
-    that it had when it was compared with the workbook. Does: logs every change as if it had been
-    typed, and updates the totals. Repeating it changes nothing. Refuses: NotYourUnit,
+    Who: anybody who speaks for the unit. When: the sheet can be changed, and still has the hash
+    (`stamp`) that it had when it was compared with the workbook. Does: logs every change as if it
+    had been typed, and updates the totals. Repeating it changes nothing. Refuses: NotYourUnit,
     SheetHandedIn, PeriodOver, WorkbookAgain, UnknownItem, ResultNeeded, TextTooLong, what
     `check_answer` refuses.
     """

@@ -1,4 +1,8 @@
-"""Submit and withdraw a sheet, and compute the points that come from comparing all units."""
+"""Submit and withdraw a sheet, and compute the points that come from comparing all units.
+
+A sheet is a unit's self-assessment. After self-scoring it is appraised: the cluster's head, or a
+unit that she appoints, checks its points.
+"""
 
 import json
 from datetime import datetime
@@ -85,11 +89,11 @@ def _log_computed_points(
 def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> str:
     """Submit the sheet, and return its receipt.
 
-    Who: anybody who speaks for the unit. When: until the deadline, or late within the grace. Does:
-    freezes the criteria table at the first submission, stores a copy of all entries, counts days
-    late, sends the receipt to the actor's colleagues and tells the head when all are in. A second
-    time returns the same receipt. It replaces what was entered on the unit's behalf. Refuses:
-    NotYourUnit, PeriodOver, SheetEmpty, LeaderApproves, EnteredByProxy.
+    Who: anybody who speaks for the unit. When: until the deadline, or late within its grace period.
+    Does: freezes the criteria table at the first submission, stores a copy of all entries, counts
+    days late, sends the receipt to the actor's colleagues and tells the head when all are in. A
+    second time returns the same receipt. It replaces what was entered on the unit's behalf.
+    Refuses: NotYourUnit, PeriodOver, SheetEmpty, LeaderApproves, EnteredByProxy.
     """
     # Exclusive lock: comparing all units must not see a sheet that is half submitted.
     access.hold_period(session, sheet_id, alone=True)
