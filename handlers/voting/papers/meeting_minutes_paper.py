@@ -319,7 +319,10 @@ def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> N
     paper.point(t("The totals before the points were agreed:"), bold=False)
     columns = [
         Column(t("Unit"), 16 - 2.6 * len(layers)),
-        *(Column(score_table_words.label_score_layer(x, t), 2.6, centred=True) for x in layers),
+        *(
+            Column(score_table_words.label_table_layer(table, x, t), 2.6, centred=True)
+            for x in layers
+        ),
     ]
     rows = [
         [row.name, *(score_table_words.format_plain_points(row.layers.get(x), t) for x in layers)]
