@@ -158,7 +158,7 @@ def _list_contents(state: Minutes, t: Translator) -> list[str]:
     points = split_programme(state.roll.programme)
     contents = [f"{number}. {point}" for number, point in enumerate(points[:MANY], start=1)]
     contents = contents or _list_agenda(state, t)
-    if points[MANY:]:
+    if len(points) > MANY:
         contents.append("\n".join(points[MANY:]))
     if state.roll.said:
         contents += [
