@@ -277,8 +277,12 @@ def _add_agreed_points(
         paper.point(explanation, bold=False, sticky=True)
     points = t("Self-scored") if table.period.is_unreviewed else t("Final points")
     graded = table.is_graded
-    grade_width = (3.2 if proposed else 5.8) if graded else 0
-    proposal_width = (4.2 if graded else 5.8) if proposed else 0
+    grade_width = 0.0
+    proposal_width = 0.0
+    if graded:
+        grade_width = 3.2 if proposed else 5.8
+    if proposed:
+        proposal_width = 4.2 if graded else 5.8
     columns = [
         Column(t("Rank") if table.ranked else t("No."), 1.4, centred=True),
         Column(t("Unit"), 12.2 - grade_width - proposal_width),

@@ -245,7 +245,8 @@ def _drafts(
     half = Half(cluster_id, year, PeriodCode.YEAR_END)
     sent = session.get(Dossier, (cluster_id, year))
     asked = Feature.REPORTS in load_features(session, cluster_id)
-    units = list_unit_reports(session, half, local_date(sent.at if sent else now)) if asked else ()
+    as_of = local_date(sent.at if sent else now)
+    units = list_unit_reports(session, half, as_of) if asked else ()
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
     agreed = agreed_version(session, cluster_id, year) is not None
     meeting = _review(session, cluster_id, year, now)
