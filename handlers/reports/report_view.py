@@ -49,11 +49,12 @@ def list_known_facts(known: UnitFacts, t: Translator) -> list[Markup]:
         returned = t("Self-scoring: returned, to be completed")
         fact_lines.append(returned if known.state is SheetState.RETURNED else unfinished)
     if known.signed is not None:
-        fact_lines.append(
+        agreement = (
             t("Emulation agreement: signed")
             if known.signed
             else t("Emulation agreement: not signed yet")
         )
+        fact_lines.append(agreement)
     return [*fact_lines, *(_format_movement(name, percent, t) for name, percent in known.movements)]
 
 
@@ -283,12 +284,12 @@ def render_report_list(
     `late` is the number of units that can be reminded now.
     """
     key = reports.half
+    submitted = Status(t("Submitted"), "good")
+    not_submitted = Status(t("Not submitted"), "waiting")
     entries = [
         Entry(
             report.short_name,
-            status=Status(t("Submitted"), "good")
-            if report.handed_in_at
-            else Status(t("Not submitted"), "waiting"),
+            status=submitted if report.handed_in_at else not_submitted,
             to=pack("report.show", *key, report.unit_id),
         )
         for report in reports.listed

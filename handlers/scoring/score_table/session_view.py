@@ -179,19 +179,19 @@ def render_items(
     route = "agreeing.correct" if may_correct else "ranking.item"
     purpose = [1] if for_vote else []
     items = table.table_for(row).items
-    entries = [
-        Entry(
-            name_item(item, t, 60),
-            format_counted(row, item, t),
-            note=_describe_item(row, item, evidence.get(item.code, 0), t),
-            to=""
-            if row.items[item.code].not_assigned
-            else pack(route, row.sheet_id, number, *purpose),
-            action=t("Correct") if may_correct else "",
-            short=t("Correct %(code)s", code=item.code) if may_correct else item.code,
+    entries = []
+    for number, item in enumerate(items, 1):
+        is_assigned = not row.items[item.code].not_assigned
+        entries.append(
+            Entry(
+                name_item(item, t, 60),
+                format_counted(row, item, t),
+                note=_describe_item(row, item, evidence.get(item.code, 0), t),
+                to=pack(route, row.sheet_id, number, *purpose) if is_assigned else "",
+                action=t("Correct") if may_correct else "",
+                short=t("Correct %(code)s", code=item.code) if may_correct else item.code,
+            )
         )
-        for number, item in enumerate(items, 1)
-    ]
     size = len(entries) if page is None else PART_SHOWN
     own_route = "decide.unit" if for_vote else "ranking.unit"
     listed = select_page(entries, page or 0, size, own_route, row.sheet_id)

@@ -203,11 +203,14 @@ def _list_comparisons(
         gain = row.final - before.final
         is_comparable = table.table.scale.base_max == state.table.scale.base_max
         rank = make_rank_status(table, before, t)
-        yield Entry(
-            period_of(table.period, t),
+        difference = (
             t("%(points)s points", points=format_difference(gain, t))
             if gain and is_comparable
-            else "",
+            else ""
+        )
+        yield Entry(
+            period_of(table.period, t),
+            difference,
             status=_compare_ranks(before.rank, row.rank, t),
             note=join_with_dots(
                 t("Then %(points)s points", points=t.points(before.final)),
