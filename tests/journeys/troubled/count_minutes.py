@@ -41,7 +41,8 @@ def check_count_minutes(papers, review):
             check_chair(paper, review.hall)
     periods = "\n".join(re.findall("Thời gian biểu quyết.*", "\n".join(papers)))
     for count in counts:
-        assert count.present is None or f"{count.day:%d/%m/%Y}" in periods
+        if count.present is not None:
+            assert f"{count.day:%d/%m/%Y}" in periods
 
 
 def _read_figures(section):
