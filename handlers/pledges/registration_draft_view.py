@@ -66,13 +66,16 @@ def read_draft(kept: Mapping[str, Any], at: tuple[int, int, int]) -> Registratio
     if not values or tuple(values["at"][:3]) != at:
         return None
     draft_id, expected_version = values["at"][3:]
+    cluster_id, year, unit_id = at
     return RegistrationDraft(
-        *at,
-        draft_id,
-        tuple(values["titles"]),
-        as_contents(values["targets"]),
-        values["why"],
-        expected_version,
+        cluster_id=cluster_id,
+        year=year,
+        unit_id=unit_id,
+        draft_id=draft_id,
+        titles=tuple(values["titles"]),
+        targets=as_contents(values["targets"]),
+        why=values["why"],
+        expected_version=expected_version,
     )
 
 

@@ -328,7 +328,16 @@ def _list_rows(
         )
         shares_rank = rank is not None and [*ranks.values()].count(rank) > 1
         points = None if final is None else Decimal(final)
-        yield PlanRow(unit_id, *names[unit_id], rank, points, shares_rank, honours)
+        name, short_name = names[unit_id]
+        yield PlanRow(
+            unit_id=unit_id,
+            name=name,
+            short_name=short_name,
+            rank=rank,
+            points=points,
+            shares_rank=shares_rank,
+            honours=honours,
+        )
 
 
 def list_honour_drafts(

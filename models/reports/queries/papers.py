@@ -123,7 +123,12 @@ def _list_asked(view: SheetView, files: Sequence[SheetFile]) -> Iterator[SheetPa
         if not document.auto:
             state = PaperState.PRESENT if document.code in sent else PaperState.MISSING
             yield SheetPaper(
-                PaperPlace.OTHER, state, piece.required, position, document, piece.signed_by_vi
+                kind=PaperPlace.OTHER,
+                state=state,
+                required=piece.required,
+                position=position,
+                document=document,
+                signed_by=piece.signed_by_vi,
             )
 
 

@@ -216,13 +216,13 @@ def _known(
         sheet = sheets.get(unit.unit_id)
         done = sheet is not None and sheet.state is SheetState.SUBMITTED
         facts_by_unit[unit.unit_id] = UnitFacts(
-            sheet.state if sheet else None,
-            sheet.points if sheet and done else None,
-            sheet.answered if sheet else 0,
-            sheet.countable if sheet else 0,
-            signed.get(unit.unit_id),
-            tuple(moving[unit.unit_id]),
-            sheet.id if sheet else None,
+            state=sheet.state if sheet else None,
+            points=sheet.points if sheet and done else None,
+            answered=sheet.answered if sheet else 0,
+            countable=sheet.countable if sheet else 0,
+            signed=signed.get(unit.unit_id),
+            movements=tuple(moving[unit.unit_id]),
+            sheet_id=sheet.id if sheet else None,
         )
     return facts_by_unit
 

@@ -316,6 +316,21 @@ def _progress(
     closes_at = motion.closes_at or opened_at
     if opened_at is None or closes_at is None:
         raise NotOpenYet
+    on_roll = []
+    for elector, voter in roll:
+        name, short_name = names.get(elector.unit_id, ("", ""))
+        on_roll.append(
+            OnRoll(
+                unit_id=elector.unit_id,
+                name=name,
+                short_name=short_name,
+                person_id=elector.person_id,
+                voter=voter,
+                excluded=elector.excluded,
+                present=elector.present,
+                voted=elector.unit_id in done,
+            )
+        )
     return VoteProgress(
         **same_fields(VoteProgress, motion),
         group_title=read_group_title(motion.subject),
@@ -328,18 +343,7 @@ def _progress(
         is_restored=motion.void_why == RESTORED,
         unheard_ids=frozenset(motion.unheard_units),
         is_quick=motion.kind is MotionKind.QUICK,
-        roll=tuple(
-            OnRoll(
-                elector.unit_id,
-                *names.get(elector.unit_id, ("", "")),
-                elector.person_id,
-                voter,
-                elector.excluded,
-                elector.present,
-                elector.unit_id in done,
-            )
-            for elector, voter in roll
-        ),
+        roll=tuple(on_roll),
     )
 
 

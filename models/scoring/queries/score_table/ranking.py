@@ -108,12 +108,12 @@ def score_table(
         rows = tuple(replace(row, honour="", decided_by="") for row in rows)
     cluster = session.get_one(Cluster, period.cluster_id)
     made = ScoreTable(
-        period_state(period, cluster.name, now),
-        period.stage,
-        table,
-        rows,
-        _shown(seen, scores),
-        period.version,
+        period=period_state(period, cluster.name, now),
+        stage=period.stage,
+        table=table,
+        rows=rows,
+        layers=_shown(seen, scores),
+        version=period.version,
         ranked=whole and ranks,
         sensitive=whole and with_honours and _is_sensitive(table, scores, units, ranking),
         undecided=ranking.undecided if whole and ranks else (),
@@ -273,13 +273,13 @@ def _items(
     agreed = standing.points if _has_agreed(scores) and Layer.AGREED in unit.layers else {}
     return {
         code: TableItem(
-            {layer: points[code] for layer, points in unit.layers.items() if code in points}
+            layers={layer: points[code] for layer, points in unit.layers.items() if code in points}
             | ({Layer.AGREED: agreed[code]} if code in agreed else {}),
-            standing.points.get(code),
-            code in unit.not_assigned,
-            reasons.get(code, "") if told else "",
-            scores.layer_reasons.get((sheet.id, code), {}) if told else {},
-            _find_gap(scores, sheet, code),
+            final=standing.points.get(code),
+            not_assigned=code in unit.not_assigned,
+            why=reasons.get(code, "") if told else "",
+            reasons=scores.layer_reasons.get((sheet.id, code), {}) if told else {},
+            gap=_find_gap(scores, sheet, code),
         )
         for code in (unit.collapsed or scores.declared.loaded.table).codes
     }

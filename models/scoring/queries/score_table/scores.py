@@ -112,21 +112,21 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
     rated = _list_rated_sheets(session, period)
     asked = asked_of_peers(declared.loaded.table) if rated else frozenset()
     return PeriodScores(
-        declared,
-        layers,
-        {
+        declared=declared,
+        layers=layers,
+        not_assigned={
             sheet_id: frozenset(
                 code for code, working in total.workings.items() if working.not_assigned
             )
             for sheet_id, total in totals.items()
         },
-        _pick_last_reasons([*recognised, *agreed], layer_reasons),
-        _grounds(session, period),
-        peers,
-        asked,
-        layer_reasons,
-        frozenset(totals.keys() - rated),
-        _map_uncounted(session, declared, standing, asked),
+        reasons=_pick_last_reasons([*recognised, *agreed], layer_reasons),
+        grounds=_grounds(session, period),
+        peers=peers,
+        asked=asked,
+        layer_reasons=layer_reasons,
+        unrated=frozenset(totals.keys() - rated),
+        uncounted=_map_uncounted(session, declared, standing, asked),
     )
 
 

@@ -62,12 +62,12 @@ def change_units(
     if request.leaving:
         gains = request.other_id and access.list_own_unit_ids(me, cluster_id) & {*request.leaving}
         seats = SeatChange(
-            ConsentKind.UNITS,
-            cluster_id,
-            me.person_id,
-            list(request.unit_ids),
-            None,
-            me.person_id if gains else None,
+            kind=ConsentKind.UNITS,
+            cluster_id=cluster_id,
+            asked_by=me.person_id,
+            units=list(request.unit_ids),
+            mandate_id=None,
+            person_id=me.person_id if gains else None,
             details=request.to_json(),
         )
         require_consent(session, seats, now, consent)

@@ -69,13 +69,15 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
     held = sorted((event for event in events if since <= event.at <= until), key=lambda x: x.at)
     units = conference.agreement.units if conference.agreement else ()
     signed = tuple(unit.name for unit in units if unit.signed and unit.at and unit.at <= until)
+    voted_offices, skipped_offices = _divide_offices(session, conference, until)
     return Proceedings(
-        tuple(_number_step(conference, step) for step in _drop_repetitions(held)),
-        max(locks, default=None),
-        conference.agreement_year,
-        len(signed),
-        len(units),
-        *_divide_offices(session, conference, until),
+        steps=tuple(_number_step(conference, step) for step in _drop_repetitions(held)),
+        locked_at=max(locks, default=None),
+        agreement_year=conference.agreement_year,
+        signed=len(signed),
+        signers=len(units),
+        voted_offices=voted_offices,
+        skipped_offices=skipped_offices,
         later_honours=_list_later_honours(session, meeting),
         reopenings=list_reopenings(session, meeting_id, until),
         sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
