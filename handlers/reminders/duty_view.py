@@ -203,7 +203,7 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
         ),
         Begin.AGREE: t("Agree on the score table for %(period)s", period=_name_period(duty, t)),
         Begin.VOTE: t("Vote on the scores: %(period)s", period=_name_period(duty, t)),
-    }[begin]
+    }[Begin(begin)]
 
 
 def _find_period_to_open(duty: Duty) -> PeriodCode:

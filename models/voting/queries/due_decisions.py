@@ -15,8 +15,9 @@ from enum import StrEnum
 from sqlmodel import Session, col, select
 
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
+from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.honour_plan import Stand, load_plan
-from models.honours.queries.honours import list_honour_motions, list_proposals, votes_of_year
+from models.honours.queries.honours import list_proposals, votes_of_year
 from models.meetings.rules import compute_roll_call_end
 from models.meetings.tables import Meeting
 from models.people.tables import Cluster, Office, OfficeTerm

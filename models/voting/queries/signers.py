@@ -219,7 +219,7 @@ def _map_holders(session: Session, meeting: Meeting) -> dict[Office, int]:
         day = find_office_day(session, meeting.cluster_id, meeting.year, day)
     day = _find_meetings_office_day(session, meeting) or day
     members = member_units(session, meeting.cluster_id, day)
-    holders = {
+    holders: dict[Office, int] = {
         office: unit.unit_id
         for office in (Office.HEAD, Office.DEPUTY)
         for unit in members
