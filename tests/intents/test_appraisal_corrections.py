@@ -28,7 +28,7 @@ TWO_CUTS = "dân số cho 3 vì thiếu hồ sơ, tài chính cho 4 vì bị xu�
         ([*CUT, "thôi tài chính trả lại cho họ 5", "lưu đi"], {"II.2": (5, "")}),
         ([*CUT, "trả lại cho họ 5", "lưu đi"], {"II.2": (3, "bị xuất toán")}),
         ([TWO_CUTS, "à thôi dân số để nguyên cho họ", "lưu đi"], {"II.2": (4, "bị xuất toán")}),
-        ([CUT[0], "sửa lại là 4 điểm", "lưu đi"], {}),
+        ([CUT[0], "sửa lại là 4 điểm", "lưu đi"], {"II.2": (4, "bị xuất toán")}),
         ([TWO_CUTS, "II.4 vẫn 5", "lưu đi"], {"II.2": (4, "bị xuất toán"), "II.4": (5, "")}),
         (
             ["chất lượng bệnh viện chỉ loại khá", "cho 2", "theo kết luận của Sở", "lưu đi"],

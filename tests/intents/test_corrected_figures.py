@@ -107,3 +107,23 @@ async def test_an_appraiser_corrects_the_points_and_keeps_the_reason(stage, chan
         await person.choose("ưu mục P1.2: 3")
 
         assert [(row.code, row.reason) for row in stage.rows(Appraisal)] == [("P1.2", REASON)]
+
+
+@pytest.mark.parametrize("channel", ["zalo", "telegram"])
+async def test_an_appraiser_is_offered_both_items_at_the_next_one(stage, channel):
+    adopt_free_table(stage, (4, 3))
+    person = await join(stage, channel, HEAD)
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    await stage.later(minutes=5)
+    await person.open(f"appraisal.item:{way.sheet_of(UNIT)}:2")
+    for step in (f"5 vì {REASON}", "lưu", "thôi để 3"):
+        await person.send(step)
+
+    assert "P1.3" in person.text
+    await person.choose("P1.2 vừa lưu")
+    await person.choose("ưu mục P1.2: 3")
+
+    assert [(row.code, row.reason) for row in stage.rows(Appraisal)] == [("P1.2", REASON)]
+    assert not person.card.drafts

@@ -61,6 +61,7 @@ from models.scoring.queries.sheets.evidence import cross_duplicates, list_eviden
 from models.scoring.queries.sheets.sheet import list_item_history
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
+    find_lone_figure,
     names_points,
     only_agrees,
     parse_appraisal_command,
@@ -70,7 +71,7 @@ from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, 
 from models.scoring.tables import ExchangeKind
 from models.shared.dates import end_of_working_day
 from models.shared.points import to_hundredths
-from models.shared.refusals import UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
 RETURN_ROUTE = "return_route"
@@ -191,7 +192,27 @@ def read_typed_points(
     if subject.number != number or version is None:
         typing = replace(turn, kept={})
         version = appraisal.by_number(subject.number).version
-    return _keep_origin(turn, _propose_points(typing, appraisal, subject, version))
+    screen = _propose_points(typing, appraisal, subject, version)
+    figure = find_lone_figure(turn.text)
+    if figure and not figure.is_count and subject.number == number and not pending.rows:
+        screen = _offer_for_saved_item(turn, appraisal, just_saved, screen)
+    return _keep_origin(turn, screen)
+
+
+def _offer_for_saved_item(
+    turn: Turn, appraisal: AppraisalView, just_saved: int | None, proposal: Screen
+) -> Screen:
+    """Offer proposed points that have no reason for the item just saved, if it can have them."""
+    ruling = load_ruling(replace(turn, kept=proposal.kept))
+    if not (just_saved and ruling.value) or ruling.reason:
+        return proposal
+
+    saved = appraisal.by_number(just_saved)
+    try:
+        act.parse_recognition(saved, ruling.value)
+    except Refusal:
+        return proposal
+    return item_view.offer_as_correction(proposal, appraisal, saved, turn.t)
 
 
 def _keep_origin(turn: Turn, screen: Screen) -> Screen:
@@ -311,12 +332,17 @@ def _describe_points(
 
 @on.show("appraisal.why", holds=_describe_points, about={"item", "appraisal"})
 def show_proposed_points(
-    turn: Turn, sheet_id: int, number: int, version: int | None = None
+    turn: Turn, sheet_id: int, number: int, version: int | None = None, keeps_reason: bool = False
 ) -> Screen:
-    """Show the proposed points again; the item if neither they nor a reason were typed."""
+    """Show the proposed points again; the item if neither they nor a reason were typed.
+
+    With `keeps_reason` they correct the item's saved points, whose reason stays.
+    """
     appraisal = _load_appraisal(turn, sheet_id)
     item = appraisal.by_number(number)
     ruling = load_ruling(turn)
+    if keeps_reason and ruling.value and item.judgement:
+        ruling = replace(ruling, reason=item.judgement.reason)
     reason = ruling.reason or turn.kept_text(item_view.REMARK)
     if reason and not ruling.value and version is not None and view.can_appraise(appraisal):
         ruling = check_reason(Ruling(reason=reason))
@@ -329,7 +355,11 @@ def show_proposed_points(
     ):
         sheet = _describe_sheet(turn, appraisal)
         return _keep_origin(turn, propose_rulings(sheet, rulings, turn.t))
-    return _keep_origin(turn, _render_proposal(turn, appraisal, item, ruling, version))
+
+    screen = _render_proposal(turn, appraisal, item, ruling, version)
+    if (just_saved := turn.kept.get(item_view.JUST_SAVED)) != number:
+        screen = _offer_for_saved_item(turn, appraisal, just_saved, screen)
+    return _keep_origin(turn, screen)
 
 
 @on.act("appraisal.save")

@@ -67,6 +67,8 @@ from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import ExchangeKind
 from models.shared.topic_names import sheet_topic
 
+JUST_SAVED = "just_saved"
+"""The key under which proposed points keep the other item for which they may be meant."""
 REMARK = "remark"
 """The key of a sentence without points, which a press makes their reason."""
 
@@ -240,6 +242,16 @@ def propose_points(
         asks=pack("appraisal.because", *args),
         kept=store_ruling(ruling),
     )
+
+
+def offer_as_correction(
+    proposal: Screen, view: AppraisalView, saved: AppraisedItem, t: Translator
+) -> Screen:
+    """Add to proposed points the button that gives them to the item just saved instead."""
+    label = t("It is for %(code)s, just saved", code=saved.code)
+    move = button(label, "appraisal.why", *make_item_route_args(view, saved), saved.version, 1)
+    rows = (*proposal.rows[:-1], (move,), *proposal.rows[-1:])
+    return replace(proposal, rows=rows, kept={**proposal.kept, JUST_SAVED: saved.state.number})
 
 
 def offer_as_reason(screen: Screen, text: str, t: Translator) -> Screen:
