@@ -14,6 +14,7 @@ from markupsafe import Markup
 from bot.turns.events import Event
 from bot.turns.routing import HandlerResult, render_card_route
 from bot.turns.waiting_inputs import (
+    MOST_OFFERS,
     InputWaits,
     WaitingInput,
     find_waiting,
@@ -33,8 +34,6 @@ from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 from models.shared.topic_names import read_topic_id, sheet_topic
 
-MOST_OFFERS = 3
-"""After so many offers, input is mentioned again only when its work is concluded."""
 _PASSING_KEYS = CONVERSATION_KEYS - {PROPOSAL, DISPUTED}
 """What a card keeps of the reply that stands above the input."""
 
@@ -77,7 +76,8 @@ class _InputGuard:
 
     def complete_reply(self, reply: Screen) -> Screen:
         """Return the reply, or the input below the reply's receipt."""
-        self._inputs = load_waiting(self._turn, self._card)  # without what she has just settled
+        inputs = load_waiting(self._turn, self._card)  # without what she has just settled
+        self._inputs = [waiting for waiting in inputs if not waiting.is_spent]
         held = self._remember(reply.route, reply.kept, reply.asks)
         others = [waiting for waiting in self._inputs if waiting is not held]
         left = find_waiting(others, self._shown_route)
@@ -118,12 +118,14 @@ class _InputGuard:
     def _describe(self, route: str, kept: Mapping[str, Any]) -> UnsavedInput | None:
         """Describe a screen's input as things stand now; None if it cannot be saved any more."""
         describe = HOLDING.get(get_route_name(route))
-        if describe is None:
-            return describe_text(TextProposal(*kept[PROPOSAL]).text, self._turn.t)
+        at_screen = replace(self._turn, args=unpack(route)[1], kept=kept)
         try:
-            return describe(replace(self._turn, args=unpack(route)[1], kept=kept))
+            unsaved = describe(at_screen) if describe else None
         except Refusal:
             return None
+        if unsaved is None and PROPOSAL in kept:
+            return describe_text(TextProposal(*kept[PROPOSAL]).text, self._turn.t)
+        return unsaved
 
     def _drop_outdated(self, inputs: list[WaitingInput], reply: Screen) -> None:
         """End the inputs that cannot be saved any more, or whose items were answered anew."""
@@ -203,8 +205,7 @@ class _InputGuard:
 
     def _finish(self, screen: Screen) -> Screen:
         """Store the inputs that still wait, and name those that were lost."""
-        waiting = [x for x in self._inputs if x.work or x.offers < MOST_OFFERS]
-        store_waiting(self._card, waiting)
+        store_waiting(self._card, [waiting for waiting in self._inputs if not waiting.is_spent])
         for lost in self._lost:
             screen = view.say_not_saved(self._turn, screen, _read_name(lost))
         return screen

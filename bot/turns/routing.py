@@ -114,24 +114,24 @@ def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
         return replace(result, screen=heed_correction(turn, event, card, result.screen))
     if event.kind == "command" and (result := _handle_command_as_request(turn, event, card)):
         return result
-    if event.kind == "tap":
-        turn = _prepare_press(turn, event, card)
+    resumed = _prepare_press(turn, event, card) if event.kind == "tap" else None
+    turn = resumed or turn
     turn = hide_conversation(turn, {"tap": event.text, "text": card.asks}.get(event.kind, ""))
     drafts = Drafts(strip_return_route(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
     request = {"tap": event.text, "file": card.takes, "text": card.asks}.get(event.kind, "")
     screen = return_from_errand(turn, request, drafts.save_changes(result.screen))
-    return replace(result, screen=screen)
+    return replace(result, screen=keep_conversation(resumed, screen) if resumed else screen)
 
 
-def _prepare_press(turn: Turn, event: Event, card: Card) -> Turn:
-    """Return the turn with the input to which a button leads back. Raises InputWaits."""
+def _prepare_press(turn: Turn, event: Event, card: Card) -> Turn | None:
+    """Return the turn with the input to which a button leads back, if any. Raises InputWaits."""
     if is_current_message(card, event.message_id):
         waiting_inputs.end_input_by_press(turn, card, event.text)
     if get_route_name(event.text) not in ROUTES:
         waiting_inputs.check_nothing_waits(turn, card, event.text)
     resumed = waiting_inputs.find_resumed_input(turn, card, event.text)
-    return turn if resumed is None else replace(turn, kept=resumed)
+    return None if resumed is None else replace(turn, kept=resumed)
 
 
 def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> HandlerResult:
@@ -346,6 +346,7 @@ def _describe_place(turn: Turn, event: Event, card: Card) -> TypingPlace:
         holds_input=bool(strip_return_route(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
         actions=[button for button in buttons if button not in showing],
+        has_waiting_input=waiting_inputs.shows_waiting_input(turn, card),
     )
 
 

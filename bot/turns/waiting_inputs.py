@@ -5,13 +5,15 @@ reply, a notification or a redraw. `bot/turns/input_guard.py` decides what the r
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import date
 from typing import Any
 
+from sqlmodel import col, select
+
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
-from handlers.on import CONCLUDING
+from handlers.on import CONCLUDING, NEEDS
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -19,6 +21,8 @@ from handlers.unsaved_input import Work
 from models.shared.messaging_tables import Card
 
 MOST_WAITING = 10
+MOST_OFFERS = 3
+"""After so many offers, input is mentioned again only when its work is concluded."""
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -37,6 +41,11 @@ class WaitingInput:
     """The day on which it was entered."""
     offers: int = 0
     """How often it has been offered since it left the screen."""
+
+    @property
+    def is_spent(self) -> bool:
+        """Whether nothing will bring it up again."""
+        return not self.work and self.offers >= MOST_OFFERS
 
 
 class InputWaits(Exception):  # noqa: N818 - a state of the turn, not an error
@@ -71,6 +80,11 @@ def find_waiting(inputs: Sequence[WaitingInput], route: str) -> WaitingInput | N
     return next((waiting for waiting in reversed(inputs) if waiting.route == route), None)
 
 
+def shows_waiting_input(turn: Turn, card: Card) -> bool:
+    """Say whether the chat's present screen holds input that waits."""
+    return find_waiting(load_waiting(turn, card), card.route) is not None
+
+
 def find_resumed_input(turn: Turn, card: Card, pressed: str) -> Mapping[str, Any] | None:
     """Return what was kept with the input to which a button leads back; else None."""
     waiting = find_waiting(load_waiting(turn, card), pressed)
@@ -100,7 +114,35 @@ def end_input_by_field(turn: Turn, card: Card, reply: Screen) -> None:
 
 
 def check_nothing_waits(turn: Turn, card: Card, pressed: str) -> None:
-    """Raise InputWaits if an act would pass over unsaved input."""
+    """Raise InputWaits if an act would pass over unsaved input, in any of the person's chats."""
     work = CONCLUDING.get(get_route_name(pressed))
-    if work and any(waiting.work == work for waiting in load_waiting(turn, card)):
+    if work is None:
+        return
+    inputs = [*_take_from_other_chats(turn, card, work), *load_waiting(turn, card)]
+    if any(waiting.work == work for waiting in inputs):
+        store_waiting(card, inputs)
         raise InputWaits(work)
+
+
+def _take_from_other_chats(turn: Turn, card: Card, work: Work) -> list[WaitingInput]:
+    """Return the inputs of a work that wait in the person's other chats, and end them there."""
+    # Two turns that waited for each other's cards would deadlock.
+    others = (
+        select(Card)
+        .where(Card.person_id == turn.me.person_id, Card.chat_id != card.chat_id)
+        .where(col(Card.drafts).is_not(None))
+        .with_for_update(skip_locked=True)
+    )
+    taken = []
+    for other in turn.session.exec(others).all():
+        inputs = load_waiting(turn, other)
+        moved = [x for x in inputs if x.work == work and _can_be_shown(turn, x)]
+        # That chat may still show the input, and would store it anew if it found no trace of it.
+        spent = [replace(x, work="", offers=MOST_OFFERS) for x in moved]
+        store_waiting(other, [*(x for x in inputs if x not in moved), *spent])
+        taken += moved
+    return taken
+
+
+def _can_be_shown(turn: Turn, waiting: WaitingInput) -> bool:
+    return not (turn.by_zalo and get_route_name(waiting.route) in NEEDS)

@@ -16,6 +16,7 @@ from bot.sending.cards import is_drawn_today, lock_or_create_card
 from bot.sending.screen_json import serialize_screen
 from bot.sending.styled_text import split_bold
 from bot.turns.routing import render_card_route
+from bot.turns.waiting_inputs import shows_waiting_input
 from bot.zalo import allowed_routes
 from bot.zalo.interruptions import cover_question, forget_old_exchanges, list_interruptions_with
 from bot.zalo.keywords import PlainAnswer
@@ -38,7 +39,6 @@ from bot.zalo.question_codes import (
 from bot.zalo.stored_prompt import Prompt
 from bot.zalo.text_menu import compose_prompt, strip_tags, write_unkeyed_text
 from handlers.home import zalo_view as view
-from handlers.on import HOLDING
 from handlers.reminders.letters import find_letter_link
 from handlers.reminders.public_duties_view import format_link
 from handlers.reply_words import Word
@@ -180,7 +180,7 @@ def prepare_message(turn: Turn, card: Card, news: Sequence[News]) -> Outgoing:
     if step := _render_chair_screen(turn, card, news):
         is_told = all(x.letter and "voting.count" in _find_main_route(x.letter) for x in news)
         return _take_card(turn, card, before, step if is_told else step.with_notice(text))
-    if _keeps_screen(card, before, news, turn.now) and not _outdates_receipt(turn, card, news[-1]):
+    if _keeps_screen(turn, card, before, news) and not _outdates_receipt(turn, card, news[-1]):
         text = join_lines(
             text, _has_task(news[-1]) and not turn.page and view.postpone_news(turn.t)
         )
@@ -307,14 +307,15 @@ def _is_recent(card: Card, now: datetime, within: timedelta = AT_WORK) -> bool:
     return card.used_at is not None and card.used_at <= now < card.used_at + within
 
 
-def _keeps_screen(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:
+def _keeps_screen(turn: Turn, card: Card, before: Prompt, news: Sequence[News]) -> bool:
     """Say whether news come as an aside, because she is at work on the chat's screen."""
+    now = turn.now
     if is_at_chair_screen(card) and _holds_up_count(news[-1]):
         return False
     is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
     is_confirming = before.find_act() and not is_resting
     asks_nothing = all(map(_asks_nothing, news))
-    reads_back = card.route.startswith("ask.command") or get_route_name(card.route) in HOLDING
+    reads_back = card.route.startswith("ask.command") or shows_waiting_input(turn, card)
     if (is_confirming and card.asks) or reads_back:
         return True
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking

@@ -25,7 +25,7 @@ from bot.turns.repeated_texts import (
     note_leading_text,
     refuse_repeated_text,
 )
-from bot.turns.routing import HandlerResult, handle_event, render_card_route
+from bot.turns.routing import HandlerResult, handle_event, open_typed_route, render_card_route
 from bot.zalo import allowed_routes, dialogs, verbs
 from bot.zalo.advertised_words import serve_advertised_word
 from bot.zalo.ballot_replies import BallotReply
@@ -141,6 +141,8 @@ def _serve_message(turn: Turn, event: Event, card: Card, reading: timedelta) -> 
     if event.kind == "file":
         event = _route_photo(turn, event, card, prompt)
     elif route := event.kind == "text" and WORDS.get(fold_text(event.text)):
+        if route == allowed_routes.HOME:  # unlike the screen's own way home, it declines nothing
+            return open_typed_route(turn, event, card, route)
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
         return _serve_text(turn, event, card, prompt, reading * READINGS)

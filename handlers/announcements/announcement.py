@@ -12,6 +12,7 @@ from handlers.announcements.announcement_draft_view import AnnouncementDraft
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.announcements import actions as act
 from models.announcements.queries import (
     Announced,
@@ -277,7 +278,7 @@ def _get_pending_text(turn: Turn, announcement_id: int, step: str, key: str) -> 
     return turn.kept_text(key) if turn.kept.get(step) == announcement_id else ""
 
 
-@on.show("announce.correct")
+@on.show("announce.correct", holds=describe_kept_text("text"))
 def ask_correction(turn: Turn, announcement_id: int) -> Screen:
     """Ask for the corrected text."""
     text = _get_pending_text(turn, announcement_id, "correct", "text")
@@ -305,7 +306,7 @@ def apply_correction(turn: Turn, announcement_id: int, confirm_again: bool) -> S
     return show_announcement(turn, announcement_id).with_notice(notice)
 
 
-@on.show("announce.withdraw")
+@on.show("announce.withdraw", holds=describe_kept_text("why"))
 def ask_withdrawal_reason(turn: Turn, announcement_id: int) -> Screen:
     """Ask why the announcement is withdrawn."""
     reason = _get_pending_text(turn, announcement_id, "withdraw", "why")

@@ -10,6 +10,7 @@ from handlers.field_kinds import ForOthers
 from handlers.honours import honours_view as view
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from handlers.voting.corrections.revote_buttons import offer_revote
 from models.honours.actions import honours as act
 from models.honours.queries.doubtful_honours import find_present_rank
@@ -76,7 +77,7 @@ def take_typed_decision(turn: Turn, proposal_id: int) -> Screen:
     return _read_back_decision(turn, proposal_id, turn.text)
 
 
-@on.show("honours.deciding")
+@on.show("honours.deciding", holds=describe_kept_text("decision"))
 def confirm_decision(turn: Turn, proposal_id: int) -> Screen:
     """Read back the decision that the screen keeps, or ask for one."""
     text = turn.kept_text("decision")
@@ -104,7 +105,7 @@ def ask_rejection_reason(turn: Turn, proposal_id: int) -> Screen:
     return view.ask_rejection_reason(_load_proposal(turn, proposal_id, Right.RUN), turn.t)
 
 
-@on.show("honours.back")
+@on.show("honours.back", holds=describe_kept_text("why"))
 def ask_withdrawal_reason(turn: Turn, proposal_id: int) -> Screen:
     """Ask why the proposal is withdrawn, or show the reason that the screen keeps."""
     reason = turn.kept_text("why") if turn.kept.get("withdraw") == proposal_id else ""

@@ -50,6 +50,8 @@ class TypingPlace:
     """The buttons whose labels are the `choices`."""
     quoted_votes: Sequence[int] | None = None
     """For a reply: the votes of the message that it quotes. It answers no other."""
+    has_waiting_input: bool = False
+    """Whether `bot/turns` guards some input on this screen."""
 
     @property
     def is_ballot(self) -> bool:
@@ -85,8 +87,8 @@ class TypingPlace:
 
     @property
     def awaits_confirmation(self) -> bool:
-        """Whether its route has declared that it reads back unsaved input."""
-        return get_route_name(self.route) in HOLDING
+        """Whether it reads back unsaved input, as its route has declared that it may."""
+        return self.has_waiting_input and get_route_name(self.route) in HOLDING
 
     @property
     def exchange(self) -> LastQuestion:

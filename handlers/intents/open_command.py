@@ -18,7 +18,7 @@ from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import read_draft
-from handlers.intents.follow_ups import FILLERS, LastQuestion
+from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.dates_and_times import TIMES, read_moment
@@ -29,6 +29,7 @@ from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words
+from handlers.intents.withdrawals import PADDING, is_giving_up
 from handlers.route import pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -37,7 +38,6 @@ from models.voting.rules.further_options import is_choice, split_draft
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _NOT_AFTER_ALL = r"^thôi(?: ,)? (?:không|khỏi) \S+ nữa"
-_GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
 _ADDRESSES_UNITS = "^(?:kính |trân trọng )?(?:đề nghị|yêu cầu)|^(?:kính|trân trọng) (?:mời|gửi)"
 _SENDING_VERBS = (Verb.REMIND, Verb.REMIND_VOTERS, Verb.REMIND_INVITED, Verb.ANNOUNCE)
 """Other orders may be what is put to the vote: “Họp lúc 8 giờ”, “Gia hạn cho Kho bạc”."""
@@ -52,10 +52,10 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     """Take a time on a quick vote's preview for its deadline, and drop it for “thôi bỏ đi”."""
     if not (place.asks.startswith("quick.typed") and place.holds_input) or len(turn.text) > LONGEST:
         return ""
-    sentence = mark_slots(Facts(turn), turn.text)
-    rest = sentence.drop(f"để|thôi|đi|luôn|này|{FILLERS}")
-    if rest.find(_GIVING_UP):
+    if is_giving_up(turn.text):
         return _render_dropped(turn)
+    sentence = mark_slots(Facts(turn), turn.text)
+    rest = sentence.drop(PADDING)
     if rest.find("^(?:vẫn )?mở$"):  # it is no new wording, even while the preview asks for one
         return place.route
     usual = f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|trả lời|mở|:"

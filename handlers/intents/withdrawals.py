@@ -1,5 +1,6 @@
 """Recognise the words by which somebody takes back what has just been read back to her."""
 
+from handlers.intents.follow_ups import FILLERS
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST, extract_meaningful_words
@@ -7,12 +8,19 @@ from models.scoring.rules.appraiser_replies import ends_by_keeping, only_keeps, 
 from models.scoring.rules.clauses import split_off_rejection
 
 TAKES_BACK = "^không|^sai|nhầm"
+PADDING = f"để|thôi|đi|luôn|này|{FILLERS}"
+_GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
+
+
+def is_giving_up(text: str) -> bool:
+    """Say whether a text only says to drop a draft: “thôi bỏ đi”."""
+    return bool(Sentence.read(text[:LONGEST]).drop(PADDING).find(_GIVING_UP))
 
 
 def is_cancelling(text: str) -> bool:
-    """Say whether a text is nothing but “back” or “cancel”."""
+    """Say whether a text is nothing but “back”, “cancel” or “drop it”."""
     control = match_control_phrase(extract_meaningful_words(text[:LONGEST]))
-    return control in (ControlWord.BACK, ControlWord.CANCEL)
+    return control in (ControlWord.BACK, ControlWord.CANCEL) or is_giving_up(text)
 
 
 def is_taking_back(text: str) -> bool:

@@ -26,6 +26,7 @@ from handlers.meetings.meeting_form import MEETING
 from handlers.meetings.meeting_letters_view import make_paper_files, propose_title
 from handlers.screen import File, Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
 from models.meetings.actions import meeting as act
 from models.meetings.actions.copy_last_meeting import prepare_like
 from models.meetings.queries.meeting import (
@@ -117,7 +118,17 @@ def _show_draft(turn: Turn, meeting_id: int) -> Screen:
 # -- fields -----------------------------------------------------------------------------------
 
 
-@on.show("meeting.more")
+def _describe_changes(turn: Turn, meeting_id: int) -> UnsavedInput | None:
+    if not view.read_pending_changes(meeting_id, turn.kept):
+        return None
+    return UnsavedInput(
+        name=turn.t("your changes to the meeting"),
+        parts={f"meeting:{meeting_id}": 0},
+        ends_at_field=True,
+    )
+
+
+@on.show("meeting.more", holds=_describe_changes)
 def show_change_menu(turn: Turn, meeting_id: int) -> Screen:
     """Ask which field of a called meeting to change."""
     _, state = load_editable_meeting(turn, meeting_id)
@@ -132,7 +143,7 @@ def _add_implied(turn: Turn, state: MeetingState, changes: Changes) -> Changes:
     return add_implied_changes(changes, state.starts_at, state.ends_at, turn.now)
 
 
-@on.show("meeting.part")
+@on.show("meeting.part", holds=_describe_changes)
 def edit_field(turn: Turn, meeting_id: int, part: MeetingField) -> Screen:
     """Ask for one field of the meeting."""
     _, state = load_editable_meeting(turn, meeting_id)
@@ -207,7 +218,7 @@ def set_quorum(turn: Turn, meeting_id: int, share: str) -> Screen:
     return screen.with_notice(turn.t("✅ Quorum: at least %(share)s.", share=share))
 
 
-@on.show("meeting.sure")
+@on.show("meeting.sure", holds=_describe_changes)
 def confirm_changes(turn: Turn, meeting_id: int) -> Screen:
     """Ask before making the changes that the screen stores."""
     return _preview_changes(turn, meeting_id, view.read_pending_changes(meeting_id, turn.kept))

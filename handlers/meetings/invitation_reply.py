@@ -18,6 +18,7 @@ from handlers.meetings.invitation_reply_form import ANSWER, AnswerDraft
 from handlers.meetings.meeting_view import add_agenda_button
 from handlers.screen import File, Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.meetings.actions import invitation_reply as act
 from models.meetings.queries.meeting import (
     InvitedUnit,
@@ -305,7 +306,7 @@ def preview_absence_excuse(
     return view.confirm_invitation_answer(state, own, draft, turn.t)
 
 
-@on.show("invited.sure")
+@on.show("invited.sure", holds=describe_kept_text("name", "why"))
 def confirm_invitation_answer(
     turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
 ) -> Screen:

@@ -13,6 +13,7 @@ from handlers.people.reminder_receipt import say_units_reminded
 from handlers.route import pack
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from handlers.year.layout_parts import list_warnings
 from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
 from models.meetings.actions import meeting as act
@@ -187,7 +188,7 @@ def read_cancellation_reason(turn: Turn, meeting_id: int) -> Screen:
     return _confirm_with_reason(turn, meeting_id, clean_reason(turn.text))
 
 
-@on.show("meeting.cancelling")
+@on.show("meeting.cancelling", holds=describe_kept_text("why"))
 def confirm_cancellation(turn: Turn, meeting_id: int) -> Screen:
     """Show the confirmation again, with the reason that the screen stores."""
     return _confirm_with_reason(turn, meeting_id, clean_reason(turn.kept_text("why")))

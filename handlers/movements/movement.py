@@ -15,6 +15,7 @@ from handlers.movements import movement_view as view
 from handlers.movements.movement_form import MOVEMENT, MovementDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.movements import actions as act
 from models.movements.queries import (
     MovementState,
@@ -120,7 +121,7 @@ def preview_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
     return questions_view.confirm_join(movement, unit, many_lines(turn.text), turn.t)
 
 
-@on.show("movement.joining")
+@on.show("movement.joining", holds=describe_kept_text("pledge"))
 def redraw_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
     """Show the unconfirmed pledge again, or ask for one."""
     if pledge := turn.kept_text("pledge"):
@@ -209,7 +210,7 @@ def preview_end_reason(turn: Turn, movement_id: int) -> Screen:
     return _confirm_end(turn, movement_id, checked_reason(turn.text))
 
 
-@on.show("movement.ending")
+@on.show("movement.ending", holds=describe_kept_text("why"))
 def redraw_end_reason(turn: Turn, movement_id: int) -> Screen:
     """Show the unconfirmed reason again, or ask for one."""
     reason = turn.kept_text("why")

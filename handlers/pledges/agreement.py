@@ -24,6 +24,7 @@ from handlers.pledges.agreement_files import (
 from handlers.pledges.agreement_text import parse_agreement_file
 from handlers.screen import NO_WORDS, File, Screen, button
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.consultation.queries import find_open_consultation
 from models.consultation.refusals import WordNeeded
 from models.consultation.rules.consultation import ConsultedKind
@@ -188,7 +189,7 @@ def preview_reservation_or_refusal(
     )
 
 
-@on.show("agreement.spoken")
+@on.show("agreement.spoken", holds=describe_kept_text("agreement-word"))
 def redraw_reservation_or_refusal(
     turn: Turn, agreement_id: int, unit_id: int, signed: bool
 ) -> Screen:

@@ -1,15 +1,22 @@
 """Input that awaits confirmation outlives every interruption, and ends only with her knowledge."""
 
+import re
+
 import pytest
 
 from handlers import routing_tables  # noqa: F401 - registers the routes
 from handlers.on import HOLDING
+from models.people.tables import Account
 from models.scoring.tables import Appraisal, Evidence, Submission
 from models.voting.rules.motion import VotingForm
+from models.voting.tables import Motion
 from tests.bot.unsaved_input_helpers import (
+    HEAD,
     NEED_FILES,
     WAYS,
+    InTelegram,
     at_first_part,
+    join,
     name_screen,
     read_points,
 )
@@ -38,13 +45,14 @@ CASES = [
 
 async def ask_question(person):
     await person.send("khi nào họp?")
-    assert "họp" in person.text
+    assert re.search("họp|Hội nghị tổng kết năm 2026: ", person.text)
 
 
 async def cast_vote(person):
+    before = [*list_votes(person.stage)]
     motion = await call_vote(SparseSitting(person.stage))
     await person.agree_in_vote()
-    assert [*list_votes(person.stage)] == [motion]
+    assert [*list_votes(person.stage)] == [*before, motion]
 
 
 async def go_home(person):
@@ -240,6 +248,67 @@ async def test_a_proposed_text_that_is_left_is_said_to_be_lost(stage):
     await phone.send("/start")
 
     assert "⚠️ Bot không lưu nội dung “Theo báo cáo số 15”." in phone.card
+
+
+async def test_a_text_that_would_replace_a_draft_comes_back_with_it(stage):
+    person = await WAYS["extension.ask"](stage, "telegram")
+    await person.send("Kế toán đang nghỉ ốm")
+    proposal = person.card.kept
+    await person.send("/start")
+    await person.choose(RESUME)
+
+    assert "Kế toán đang nghỉ ốm" in person.text
+    assert person.card.kept == proposal
+
+
+@CHANNELS
+async def test_a_draft_vote_that_was_left_is_opened_once_and_then_forgotten(stage, channel):
+    person = await WAYS["quick.new"](stage, channel)
+    await person.send("menu")
+    await person.choose(RESUME)
+    await person.choose("Mở")
+
+    assert len(stage.rows(Motion)) == 1
+    assert not person.card.drafts
+
+
+async def test_news_take_the_place_of_an_old_question_that_holds_no_input(stage):
+    person = await join(stage, "zalo", HEAD)
+    await person.open("quick.new:1")
+    await stage.later(hours=3)
+    await call_vote(SparseSitting(stage))
+
+    assert name_screen(person) != "quick.new"
+
+
+async def add_telegram(stage, person):
+    phone = stage.stranger()
+    person_id = person.card.person_id
+    account = Account(channel="telegram", user_id=phone.user_id, person_id=person_id)
+    stage.do(lambda session: session.add(account))
+    await phone.send("/start")
+    return InTelegram(phone)
+
+
+@pytest.mark.parametrize(("reply", "points"), [("vâng", 2), ("không", 10)])
+async def test_input_in_another_of_her_chats_is_settled_first(either_stage, reply, points):
+    in_zalo = await at_first_part(either_stage, "zalo")
+    await in_zalo.send("mục P1.2 chúng tôi chỉ được 2 điểm thôi")
+    elsewhere = await add_telegram(either_stage, in_zalo)
+    await elsewhere.open(in_zalo.first_part)
+    await elsewhere.send("đạt hết")
+
+    assert SETTLE in elsewhere.text
+    assert read_points(either_stage) == {}
+
+    await elsewhere.send(reply)
+    await elsewhere.open(in_zalo.first_part)
+    await elsewhere.send("đạt hết")
+    assert read_points(either_stage)["P1.2"] == points
+
+    await in_zalo.send("menu")
+    assert UNSAVED not in in_zalo.text
+    assert DROPPED not in in_zalo.text
 
 
 async def test_the_offer_stops_after_three_replies_and_returns_before_submitting(stage):

@@ -5,13 +5,22 @@ from decimal import Decimal
 
 from bot.zalo.stored_prompt import Prompt
 from handlers.route import get_route_name
+from models.announcements.actions import ToSend, send_announcement
+from models.honours.actions.honours import forward_proposals
+from models.movements.actions import launch_movement
 from models.people.tables import identify_channel
+from models.pledges.tables import Agreement
 from models.scoring.actions.explanations import explain_item
 from models.scoring.tables import Exchange
 from models.shared.messaging_tables import Card
 from models.voting.actions.conferences.scoring_session import propose_change
+from models.voting.rules.motion import MotionKind, OwnUnitRule, VotingForm
 from tests.criteria.own_tables import HEADINGS
 from tests.documents.sample_files import picture
+from tests.honours.honours_helpers import MERIT, Honours
+from tests.meetings.meetings import Gathering
+from tests.movements.movement_helpers import PLAN
+from tests.pledges.agreement_helpers import cluster_in, put_up
 from tests.scoring.appraising.appraisal_helpers import DECLARED, PLACE, UNIT
 from tests.scoring.appraising.explaining_helpers import CHANGES
 from tests.scoring.cross_scoring.rounds import Round
@@ -20,6 +29,8 @@ from tests.scoring.sheets.filled_tables import excel_file, fill, open_own_table
 from tests.scoring.sheets.parts_helpers import adopt_free_table, read_answers
 from tests.scoring.sheets.sheet_helpers import by_parts
 from tests.scoring.way import PeriodDriver
+from tests.voting.room import Room, SparseSitting
+from tests.voting.sessions import USUAL
 from tests.zalo.zalo_chat_helpers import join_without_page
 
 HEAD = "Cục Thuế"
@@ -30,7 +41,7 @@ class InTelegram:
     def __init__(self, phone):
         self.phone, self.stage = phone, phone.stage
         self.send, self.open, self.choose = phone.send, phone.tap_data, phone.tap
-        self.send_photo = phone.send_photo
+        self.send_photo, self.press = phone.send_photo, phone.tap_data
 
     @property
     def text(self):
@@ -64,6 +75,9 @@ class InZalo:
     async def open(self, route):
         """Follow a letter that leads to this route, in place of the menus on the way to it."""
         await self.send("menu")
+        await self.press(route)
+
+    async def press(self, route):
         chat_id = self.card.chat_id
 
         def offer(session):
@@ -204,6 +218,88 @@ async def _object(stage):
     return way, f"objections.objection:{exchange_id}"
 
 
+async def _ask_quickly(stage):
+    return None, f"quick.new:{cluster_in(stage)}"
+
+
+def _at_meeting(route):
+    async def prepare(stage):
+        return None, route.format(Gathering(stage).id)
+
+    return prepare
+
+
+def _at_paper_vote(route, *units):
+    """Open one vote on paper, or one for the honour of each of these units."""
+
+    async def prepare(stage):
+        room = Room(stage)
+        paper = {"form": VotingForm.PAPER, "terms": replace(USUAL, own_unit=OwnUnitRule.ALLOWED)}
+        subjects = [{"unit": room.unit(unit), "honour": MERIT} for unit in units]
+        honours = [room.add(MotionKind.HONOUR, subject=x, **paper) for x in subjects]
+        motions = honours or [room.add(**paper)]
+        room.open(*motions)
+        return None, f"{route}:{motions[0]}"
+
+    return prepare
+
+
+def _at_announcement(route):
+    async def prepare(stage):
+        draft = ToSend("s", "Các đơn vị gửi báo cáo trước thứ Sáu")
+        return None, f"{route}:{SparseSitting(stage).by(send_announcement, 1, draft)}"
+
+    return prepare
+
+
+def _at_movement(route):
+    async def prepare(stage):
+        sitting = SparseSitting(stage)
+        return None, route.format(sitting.by(launch_movement, 1, PLAN), sitting.unit(UNIT))
+
+    return prepare
+
+
+def _at_honour(route):
+    async def prepare(stage):
+        honours = Honours(stage, {UNIT: (1, MERIT)}).all_voted()
+        honours.by(forward_proposals, 1, 2026, stage.clock().date())
+        return None, f"{route}:{honours.proposal(UNIT).id}"
+
+    return prepare
+
+
+async def _put_up_agreement(stage):
+    await put_up(stage)
+    return None, f"agreement.say:{stage.rows(Agreement)[0].id}:{SparseSitting(stage).unit(UNIT)}:1"
+
+
+def _at_sheet(route):
+    async def prepare(stage):
+        way = PeriodDriver(stage)
+        return way, route.format(way.sheet_of(UNIT))
+
+    return prepare
+
+
+async def _lock_table(stage):
+    way = await under_review(stage)
+    await stage.later(days=7)
+    way.agree()
+    return way, f"agreeing.reopen:{way.period_id}"
+
+
+def open_after(way, route):
+    """Go on by a button that takes the input along, wherever the channel has put it."""
+
+    async def reach(stage, channel):
+        person = await way(stage, channel)
+        await person.press(route)
+        return person
+
+    return reach
+
+
 def type_after(prepare, unit, text):
     async def reach(stage, channel):
         person = await join(stage, channel, unit)
@@ -216,6 +312,9 @@ def type_after(prepare, unit, text):
     return reach
 
 
+DRAFT_VOTE = type_after(_ask_quickly, HEAD, "Có tổ chức giao lưu thể thao không?")
+NEW_PLACE = type_after(_at_meeting("meeting.part:{}:place"), HEAD, "Hội trường B")
+REASON = "Lãnh đạo bận công tác đột xuất"
 WAYS = {
     "sheet.propose": type_at_item(1, "95", "sửa mục I.1.1 thành 90%"),
     "sheet.doubt": type_at_item(1, "0,95"),
@@ -238,6 +337,30 @@ WAYS = {
     ),
     "objections.answered": type_after(_object, HEAD, "giữ nguyên vì số liệu đã đối chiếu"),
     "agreeing.correcting": type_after(_open_table("agreeing.correct"), HEAD, RULING),
+    "agreeing.reasoned": type_after(_lock_table, HEAD, "Cộng nhầm điểm của một đơn vị"),
+    "extension.ask": type_after(_at_sheet("extension.ask:{}"), UNIT, REASON),
+    "extension.confirm": type_after(_at_sheet("extension.confirm:{}:20261225T1000Z"), HEAD, REASON),
+    "quick.new": DRAFT_VOTE,
+    "quick.edit": open_after(DRAFT_VOTE, "quick.edit:1:0:0"),
+    "quick.quorum": open_after(DRAFT_VOTE, "quick.quorum:1:0"),
+    "quick.majority": open_after(DRAFT_VOTE, "quick.majority:1:0"),
+    "meeting.sure": NEW_PLACE,
+    "meeting.more": open_after(NEW_PLACE, "meeting.more:1"),
+    "meeting.part": open_after(NEW_PLACE, "meeting.part:1:starts_at"),
+    "meeting.cancelling": type_after(_at_meeting("meeting.cancel:{}"), HEAD, REASON),
+    "invited.sure": type_after(_at_meeting("invited.excuse:{}"), UNIT, REASON),
+    "voting.voiding": type_after(_at_paper_vote("voting.voiding"), HEAD, "Phiếu in thiếu tên"),
+    "tellers.enter": type_after(_at_paper_vote("tellers.enter"), UNIT, "8"),
+    "tellers.slip": type_after(_at_paper_vote("tellers.slip", "Hải quan", HEAD), UNIT, "8 8"),
+    "announce.correct": type_after(_at_announcement("announce.correct"), HEAD, "Gửi báo cáo giấy"),
+    "announce.withdraw": type_after(_at_announcement("announce.withdraw"), HEAD, "Trùng nội dung"),
+    "movement.joining": type_after(_at_movement("movement.join:{}:{}"), UNIT, "Mọi hồ sơ đúng hẹn"),
+    "movement.ending": type_after(_at_movement("movement.end:{}"), HEAD, "Đã đạt mục tiêu"),
+    "honours.back": type_after(_at_honour("honours.back"), HEAD, "Đơn vị xin rút"),
+    "honours.deciding": type_after(
+        _at_honour("honours.decision"), HEAD, "12/QĐ-UBND ngày 09/11/2026 của UBND tỉnh"
+    ),
+    "agreement.spoken": type_after(_put_up_agreement, UNIT, "Chỉ tiêu thu còn cao"),
 }
 """How somebody comes to each route that holds input."""
 NEED_FILES = ("workbook.preview", "batch.show", "batch.whose")

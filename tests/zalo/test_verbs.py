@@ -175,7 +175,9 @@ async def test_only_a_new_order_replaces_the_draft_of_a_quick_vote(stage, text, 
     await head.send("/bieuquyet Có đi tham quan không?")
     await head.choose("Việc khác")
 
-    assert ("tham quan" not in await head.send(text)) is is_replaced
+    reply = await head.send(text)
+    assert reply.count("tham quan") == 1
+    assert reply.startswith("Chưa lưu dự thảo biểu quyết") is is_replaced
 
     await head.send("thôi để sau")
 

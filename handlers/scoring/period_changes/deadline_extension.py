@@ -15,6 +15,7 @@ from handlers.scoring.period_changes.common import (
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
 from models.people.access import Right, may
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -43,7 +44,11 @@ def _show_request(turn: Turn, sheet_id: int, reason: str) -> Screen:
     return view.ask_extension_reason(status, reason, turn.now, turn.t)
 
 
-@on.show("extension.ask")
+def _describe_reason(turn: Turn, sheet_id: int) -> UnsavedInput | None:
+    return describe_text(_read_reason(turn, sheet_id), turn.t)
+
+
+@on.show("extension.ask", holds=_describe_reason)
 def ask_extension_reason_or_show_request(turn: Turn, sheet_id: int) -> Screen:
     """Ask the unit why it needs more time, or show the request that waits."""
     return _show_request(turn, sheet_id, _read_reason(turn, sheet_id))
@@ -102,7 +107,7 @@ def read_extension_deadline(turn: Turn, sheet_id: int) -> Screen:
     return _preview_grant(turn, sheet_id, parse_moment(turn.text, turn.written), "")
 
 
-@on.show("extension.confirm")
+@on.show("extension.confirm", holds=_describe_reason)
 def confirm_deadline_extension(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     """Show the new deadline with its reason: the unit's own, unless the head types one."""
     return _preview_grant(turn, sheet_id, due_at, _read_reason(turn, sheet_id))

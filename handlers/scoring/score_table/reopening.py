@@ -14,6 +14,7 @@ from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.stage_changes import list_review_deadlines, load_period_state
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from models.people.access import Right, may
 from models.people.tables import Person
 from models.scoring import access
@@ -44,7 +45,7 @@ def read_back_reopening_reason(turn: Turn, period_id: int) -> Screen:
     return _preview_request(turn, period_id, checked_reason(turn.text))
 
 
-@on.show("agreeing.reasoned")
+@on.show("agreeing.reasoned", holds=describe_kept_text("why"))
 def confirm_request(turn: Turn, period_id: int) -> Screen:
     """Show the unsent request again."""
     return _preview_request(turn, period_id, turn.kept_text("why"))

@@ -9,6 +9,7 @@ from handlers.field_kinds import ForOthers
 from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
+from handlers.unsaved_input import describe_kept_text
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.open_votes import extend_or_end_view
 from handlers.voting.open_votes.opening import preview_drafts
@@ -51,7 +52,7 @@ def _ask_reason(turn: Turn, motion_id: int) -> Screen:
     )
 
 
-@on.show("voting.voiding")
+@on.show("voting.voiding", holds=describe_kept_text("why"))
 def ask_void_reason(
     turn: Turn, motion_id: int, was_mistake: bool = False, late_unit_id: int = 0
 ) -> Screen:

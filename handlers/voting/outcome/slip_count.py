@@ -6,8 +6,14 @@ from handlers import on
 from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
 from handlers.voting.outcome.slip_count_view import Lines, render_slip_count
-from handlers.voting.outcome.tellers import refer_to_chair, show_after_count, show_count
+from handlers.voting.outcome.tellers import (
+    describe_count,
+    refer_to_chair,
+    show_after_count,
+    show_count,
+)
 from models.honours.refusals import TooManyLines
 from models.shared.refusals import UnknownButton
 from models.voting.actions.tellers import put_count
@@ -60,7 +66,11 @@ def _add_line(counts: Sequence[PaperCounts], lines: Lines, numbers: Sequence[int
     return [*lines, votes]
 
 
-@on.show("tellers.slip")
+def _describe_lines(turn: Turn, motion_id: int) -> UnsavedInput | None:
+    return describe_count(turn, motion_id) if turn.kept.get("lines") else None
+
+
+@on.show("tellers.slip", holds=_describe_lines)
 def show_slip_count(turn: Turn, motion_id: int) -> Screen:
     """Show the count as far as it has been entered."""
     return _render_progress(turn, motion_id, *_load_slip(turn, motion_id))

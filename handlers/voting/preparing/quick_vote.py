@@ -10,8 +10,9 @@ from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnDraft
 from handlers.i18n import Translator
 from handlers.route import encode_moment
-from handlers.screen import Screen
+from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
 from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.majority_words import format_share
 from handlers.voting.next_screen import follow_opened_vote
@@ -70,7 +71,17 @@ def _require_head(turn: Turn, cluster_id: int) -> None:
     access.require(turn.me, cluster_id, Right.RUN, year)
 
 
-@on.show("quick.new", about={"proposal"})
+def _describe_question(turn: Turn, cluster_id: int) -> UnsavedInput | None:
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return None
+    title = to_plain_text(question.text.partition("\n")[0])
+    return UnsavedInput(
+        name=turn.t("the draft vote “%(title)s”", title=title), parts={f"quick:{cluster_id}": 0}
+    )
+
+
+@on.show("quick.new", holds=_describe_question, about={"proposal"})
 def ask_question(
     turn: Turn, cluster_id: int, minutes: int = 0, quorum: str = "", until: str = ""
 ) -> Screen:
@@ -96,7 +107,7 @@ def choose_answer_count(turn: Turn, cluster_id: int, minutes: int, is_poll: bool
     return _render_preview(turn, question, minutes)
 
 
-@on.show("quick.edit")
+@on.show("quick.edit", holds=_describe_question)
 def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> Screen:
     """Ask for another wording of the typed question, or else for another deadline."""
     _require_head(turn, cluster_id)
@@ -232,7 +243,7 @@ def _read_content(turn: Turn, question: QuickQuestion, form: VotingForm) -> Moti
     return edit_content(content, MotionPart.QUORUM, question.quorum) if question.quorum else content
 
 
-@on.show("quick.quorum")
+@on.show("quick.quorum", holds=_describe_question)
 def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     """Ask how many units must vote on the typed question."""
     _require_head(turn, cluster_id)
@@ -244,7 +255,7 @@ def ask_quorum(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     )
 
 
-@on.show("quick.majority")
+@on.show("quick.majority", holds=_describe_question)
 def ask_majority(turn: Turn, cluster_id: int, minutes: int) -> Screen:
     """Ask how many units must agree to the typed question."""
     _require_head(turn, cluster_id)
