@@ -68,7 +68,7 @@ def test_each_field_of_a_meeting_is_copied_to_its_repetition_or_left_out_on_purp
     fresh = (
         "id made_by made_at called_at version time_version cancelled_at cancelled_why closed_at"
         " roll_opened_at roll_until discussion conclusion minutes_no step_order skipped_steps"
-        " held_steps is_held_on_paper postponed_at"
+        " held_steps is_held_on_paper postponed_at acting_unit_id acting_until"
     )
 
     assert set(Meeting.model_fields) == {*COPIED_FIELDS, *derived.split(), *fresh.split()}
