@@ -20,7 +20,12 @@ from pydantic import (
 )
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
-from bot.installation_folder import detect_env_encoding, find_installation_folder
+from bot.installation_folder import (
+    detect_env_encoding,
+    find_installation_folder,
+    has_system_language,
+    read_language_setting,
+)
 from bot.stored_settings import GROUPS, SERVER_ONLY, read_groups
 from models.shared.dates import enter_days, read_days
 
@@ -477,8 +482,11 @@ def read_config(folder: Path, needed: Collection[str] | None = None) -> Config:
 
 
 def _validate(file: Path, encoding: str, needed: Collection[str] | None) -> Config:
+    given: dict[str, Any] = {}
+    if has_system_language():
+        given["language"] = read_language_setting(file.parent)
     try:
-        return Config(_env_file=file, _env_file_encoding=encoding)
+        return Config(_env_file=file, _env_file_encoding=encoding, **given)
     except ValidationError as error:
         faults = {
             str(problem["loc"][0]): problem["msg"].removeprefix("Value error, ")
@@ -489,4 +497,4 @@ def _validate(file: Path, encoding: str, needed: Collection[str] | None) -> Conf
     # The settings of a group require each other, so one faulty setting takes the others with it.
     unusable = set(faults).union(*(names for names in GROUPS.values() if faults.keys() & names))
     defaults = {name: Config.model_fields[name].default for name in unusable}
-    return Config(_env_file=file, _env_file_encoding=encoding, **defaults)
+    return Config(_env_file=file, _env_file_encoding=encoding, **(given | defaults))

@@ -25,6 +25,8 @@ DATABASE = "data/thidua.db"
 RELOCATION_JOURNAL = "thidua-relocating.json"
 TRACES = (".env", DATABASE, RELOCATION_JOURNAL)
 """The files by which an installation's folder is recognised."""
+_LANGUAGES = ("vi", "en")
+_SYSTEM_LOCALES = re.compile(r"(?:[a-z]{2,3}|c|posix)(?:[_.:@-].*)?")
 
 
 def find_installation_folder() -> Path:
@@ -104,12 +106,35 @@ def read_raw_setting(name: str) -> str | None:
     """Read one raw setting without loading the configuration, so that `--help` starts quickly."""
     if name in os.environ:
         return os.environ[name]
+    return _read_env_file_setting(name, find_installation_folder())
+
+
+def has_system_language() -> bool:
+    """Say whether LANGUAGE holds the operating system's locales, such as `en_US:en` or `fr`."""
+    value = os.environ.get("LANGUAGE", "").lower()
+    return value not in _LANGUAGES and _SYSTEM_LOCALES.fullmatch(value) is not None
+
+
+def read_language_setting(folder: Path | None = None) -> str:
+    """Read LANGUAGE; empty if it is not set.
+
+    The operating system's locales count only if `.env` names no language, and only if one of them
+    is Vietnamese or English.
+    """
+    in_file = _read_env_file_setting("LANGUAGE", folder or find_installation_folder()) or ""
+    if not has_system_language():
+        return os.environ.get("LANGUAGE", in_file)
+    codes = re.findall(r"(?:^|:)([a-z]+)", os.environ["LANGUAGE"].lower())
+    return in_file or next((code for code in codes if code in _LANGUAGES), "")
+
+
+def _read_env_file_setting(name: str, folder: Path) -> str | None:
     try:
-        text = (find_installation_folder() / ".env").read_text(detect_env_encoding())
+        text = (folder / ".env").read_text(detect_env_encoding(folder))
     except (OSError, UnicodeDecodeError):
         return None
     matches = re.findall(
-        rf"^\s*(?:export\s+)?{name}\s*=\s*(\S*)", text, re.MULTILINE | re.IGNORECASE
+        rf"^\s*(?:export\s+)?{name}\s*=[ \t]*(\S*)", text, re.MULTILINE | re.IGNORECASE
     )
     return matches[-1].strip("'\"") if matches else None
 

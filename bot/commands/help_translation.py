@@ -7,7 +7,7 @@ import typer
 from typer.core import TyperGroup
 
 from bot.commands.help_sections import SECTIONS
-from bot.installation_folder import read_raw_setting
+from bot.installation_folder import read_language_setting
 
 if TYPE_CHECKING:
     from handlers.i18n import Translator
@@ -24,7 +24,7 @@ class Commands(TyperGroup):
         for part in _list_parts(self):
             if getattr(part, "is_flag", False):
                 part.metavar = ""  # Typer would show `<bool>`, as if the flag took a value
-        if (read_raw_setting("LANGUAGE") or "").lower().startswith("vi"):
+        if read_language_setting().lower().startswith("vi"):
             from handlers.i18n import translator
 
             t = translator("vi")

@@ -20,7 +20,7 @@ from bot.installation_folder import (
     is_chosen,
     is_relocating,
     list_endangered_folders,
-    read_raw_setting,
+    read_language_setting,
 )
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ err = Console(stderr=True)
 
 def choose_language() -> str:
     """Return LANGUAGE, or else Vietnamese; in a pipe English, whose lines scripts may parse."""
-    return read_raw_setting("LANGUAGE") or ("vi" if sys.stdout.isatty() else "en")
+    return read_language_setting() or ("vi" if sys.stdout.isatty() else "en")
 
 
 def spell_program() -> str:

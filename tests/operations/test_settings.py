@@ -42,6 +42,33 @@ def test_a_terminal_gets_the_default_language(monkeypatch, setting, is_terminal,
     assert get_translator().locale == language
 
 
+@pytest.mark.parametrize(
+    ("in_environment", "in_file", "language"),
+    [
+        ("en", "vi", "en"),
+        ("vi", "en", "vi"),
+        (None, "en", "en"),
+        ("en_US:en", "vi", "vi"),
+        ("en_US:en", "", "en"),
+        ("fr_FR:fr", "en", "en"),
+        ("fr_FR:fr", "", "vi"),
+        ("de:en_GB", "", "en"),
+        ("de", "", "vi"),
+        ("C.UTF-8", "", "vi"),
+    ],
+)
+def test_the_systems_locales_yield_to_the_operators_language(
+    monkeypatch, tmp_path, in_environment, in_file, language
+):
+    (tmp_path / ".env").write_text(f"LANGUAGE={in_file}\nLOG_LEVEL=INFO\n")
+    monkeypatch.delenv("LANGUAGE", raising=False)
+    if in_environment:
+        monkeypatch.setenv("LANGUAGE", in_environment)
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+
+    assert (load_config().language, get_translator().locale) == (language, language)
+
+
 def test_env_in_an_old_code_page_is_refused_in_a_line(tmp_path):
     (tmp_path / ".env").write_bytes("SMTP_SENDER=Thi đua <a@example.vn>".encode("cp1258"))
 
