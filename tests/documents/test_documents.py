@@ -92,9 +92,9 @@ def test_a_difference_is_told_by_its_sign_not_by_colour_alone():
     cells = build_score_picture_data(replace(table, rows=(row,)), VI, NOW)["rows"][0]["cells"]
 
     assert [(cell["points"], cell["difference"]) for cell in cells] == [
-        ("950,00", ""),
+        ("950", ""),
         ("–", ""),
-        ("937,50", "−12,50"),
+        ("937,5", "−12,5"),
         ("–", ""),
     ]
 
@@ -107,17 +107,17 @@ def test_a_deduction_is_shown_once_however_many_layers_repeat_it():
         "CỤM TRƯỞNG"
     )[0]
 
-    assert summary.count("−1,50") == 1
+    assert summary.count("−1,5") == 1
     assert "Dưới điểm số là chênh lệch: thẩm định so với tự chấm." in summary
 
 
 @pytest.mark.parametrize(
     ("points", "differences", "note"),
     [
-        ((20, 18, 19), ["−2,00", "+1,00"], "thẩm định 18 (PAR giảm); thống nhất 19 (đính chính)"),
-        ((20, 18, 20), ["−2,00", "+2,00"], "thẩm định 18 (PAR giảm); thống nhất 20 (đính chính)"),
-        ((20, 18, 18), ["−2,00", ""], "thẩm định 18 (PAR giảm)"),
-        ((20, 20, 19), ["", "−1,00"], "thống nhất 19 (đính chính)"),
+        ((20, 18, 19), ["−2", "+1"], "thẩm định 18 (PAR giảm); thống nhất 19 (đính chính)"),
+        ((20, 18, 20), ["−2", "+2"], "thẩm định 18 (PAR giảm); thống nhất 20 (đính chính)"),
+        ((20, 18, 18), ["−2", ""], "thẩm định 18 (PAR giảm)"),
+        ((20, 20, 19), ["", "−1"], "thống nhất 19 (đính chính)"),
         ((20, 20, 20), ["", ""], ""),
     ],
 )
@@ -180,7 +180,7 @@ def test_the_paper_names_motto_units_ranks_and_who_signs():
     for row in table.rows:
         assert row.name in text
         assert f"{row.rank}" in text
-        assert VI.points2(row.final) in text
+        assert VI.points(row.final) in text
 
 
 @pytest.mark.parametrize("units", [1, 9, 14, 16, 17, 30])
@@ -270,7 +270,7 @@ def test_every_item_and_every_units_final_points_are_in_the_annexes():
     for row in table.rows:
         scored = [item for item in row.items.values() if item.final is not None]
         assert scored
-        assert all(VI.points2(item.final) in text for item in scored)
+        assert all(VI.points(item.final) in text for item in scored)
 
 
 def test_annexes_leave_out_units_without_items_and_bonuses_that_nobody_has():
@@ -354,7 +354,7 @@ def test_a_layer_that_the_reader_may_not_see_is_nowhere(shown):
     ):
         assert (words in text) == (layer in shown)
     for layer, points in SECRETS.items():
-        assert (VI.points2(points) in text) == (layer in shown)
+        assert (VI.points(points) in text) == (layer in shown)
     assert ("lý do kín" in text) == (Layer.STANDING in shown)
     assert "613,13" not in text  # the difference between a hidden layer and a shown one
 
@@ -394,12 +394,12 @@ def test_the_lateness_column_appears_only_if_a_unit_was_late():
     assert "Nộp chậm" not in text_of(build_score_pdf(table, VI, NOW))
     text = text_of(build_score_pdf(replace(table, rows=(late, *table.rows[1:])), VI, NOW))
     assert "Nộp chậm" in text
-    assert "−4,50" in text
+    assert "−4,5" in text
 
 
 def test_both_languages_are_complete_and_keep_their_own_figures():
     table = score_table(3)
-    first = VI.points2(table.rows[0].final), EN.points2(table.rows[0].final)
+    first = VI.points(table.rows[0].final), EN.points(table.rows[0].final)
 
     assert first[0] in text_of(build_score_pdf(table, VI, NOW))
     assert first[1] in text_of(build_score_pdf(table, EN, NOW))

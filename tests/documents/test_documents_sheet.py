@@ -20,7 +20,7 @@ def test_the_sheets_paper_has_every_item_its_answer_and_the_receipt():
         assert state.item.name_vi in text
     assert "Hoàn thành tốt nhiệm vụ" in text
     assert "chờ so toàn cụm" in text
-    assert f"TỔNG ĐIỂM {VI.points2(view.points)}" in text
+    assert f"TỔNG ĐIỂM {VI.points(view.points)}" in text
 
 
 def test_a_blank_sheet_is_a_draft_of_dashes():
@@ -42,8 +42,8 @@ def test_lateness_is_a_line_of_the_sheets_sum():
     )
     text = text_of(build_sheet_pdf(late, VI, NOW))
 
-    assert "Trừ do nộp chậm 2 ngày −3,00" in text
-    assert f"TỔNG ĐIỂM {VI.points2(points)}" in text
+    assert "Trừ do nộp chậm 2 ngày −3" in text
+    assert f"TỔNG ĐIỂM {VI.points(points)}" in text
 
 
 @pytest.mark.parametrize("name", HOSTILE)

@@ -27,8 +27,8 @@ def test_a_sheet_shows_the_points_of_each_block():
     rows = build_sheet_paper_data(view_of(read(BLOCKS), answers), VI, NOW)["rows"]
     shown = {row["code"]: (row["max"], row["points"]) for row in rows}
 
-    assert shown["1.1"] == ("40", "40,00")
-    assert shown["2.2"] == ("−10", VI.points2(Decimal(-10)))
+    assert shown["1.1"] == ("40", "40")
+    assert shown["2.2"] == ("−10", VI.points(Decimal(-10)))
 
 
 def test_the_criteria_name_a_ceiling_and_the_score_table_applies_it():
@@ -37,7 +37,7 @@ def test_the_criteria_name_a_ceiling_and_the_score_table_applies_it():
     scores = build_score_pdf(score_table(3, table=table), VI, NOW)
 
     assert "tính tối đa 20 điểm" in " ".join(find_row(criteria, "I.1")[-1].split())
-    assert "20,00" in find_row(scores, "I.1")[3:]
+    assert "20" in find_row(scores, "I.1")[3:]
 
 
 def test_the_criteria_name_the_limit_of_a_part_s_deductions():

@@ -94,7 +94,7 @@ async def check_papers(year, units, proposed):
         assert find_honours(read(report)[0], names) == proposed
     for table in map(read_text, (files[3], await year.download(f"ranking.pdf:{year.period_id}"))):
         for unit in units:
-            rank, name, final = unit["rank"], unit["name"], VI.points2(Decimal(unit["final"]))
+            rank, name, final = unit["rank"], unit["name"], VI.points(Decimal(unit["final"]))
             assert re.search(rf" {rank} (đồng hạng )?{re.escape(name)} [\d.,−+ ]*{final} HT", table)
         listed = table.partition("Đề nghị khen thưởng")[2].partition("Ghi chú")[0]
         assert find_honours(re.split(r" \d ", listed), names) == proposed
@@ -133,12 +133,9 @@ async def test_a_period_without_ranking_has_no_rank_or_grade_on_any_paper(stage)
     stage.do(lambda s: setattr(s.get(Period, year.period_id), "code", PeriodCode.MID_YEAR))
     best = json.loads(stage.rows(TableVersion)[-1].content)["units"][0]
 
-    for payload, write_points in (
-        (f"report.draft:{year.key}:SK6", VI.points),
-        (f"ranking.pdf:{year.period_id}", VI.points2),
-    ):
+    for payload in (f"report.draft:{year.key}:SK6", f"ranking.pdf:{year.period_id}"):
         text = read_text(await year.download(payload)).partition("Phụ lục I")[0]
-        assert write_points(Decimal(best["final"])) in text
+        assert VI.points(Decimal(best["final"])) in text
         assert not re.search("Hạng|đồng hạng|Xếp loại|HTXSNV|Hoàn thành xuất sắc", text)
 
 

@@ -15,9 +15,9 @@
   body
 }
 
-// The decimals get a width of their own, so that the commas of a column stand in line.
+// The decimals get a width of their own, even if there are none, so that a column stands in line.
 #let figure(words) = {
-  let cut = words.match(regex("^(.*)([.,]\d\d)$"))
+  let cut = words.match(regex("^(.*?\d)([.,]\d\d?|)$"))
   if cut == none { words } else {
     cut.captures.at(0)
     box(width: 1.68em, align(left, cut.captures.at(1)))

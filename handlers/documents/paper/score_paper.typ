@@ -1,6 +1,8 @@
 // The score table on paper: the summary upright, one annex across for each part.
 #import "decree.typ": annex-mark, counted, counted-annex, footed, landscape, letterhead, portrait, signatures, titled
+#import "points.typ": in-column
 #let data = json(bytes(sys.inputs.data))
+#let aligned(points) = in-column(points, data.lang)
 
 #let up = rgb("#0b57a4")
 #let down = rgb("#a83200")
@@ -21,7 +23,7 @@
   text(weight: "bold", size: 0.95em, words)
 })
 #let apart(cell) = if cell.difference != "" {
-  text(fill: if cell.sign > 0 { up } else { down }, cell.difference)
+  text(fill: if cell.sign > 0 { up } else { down }, aligned(cell.difference))
 }
 
 // -- the summary -----------------------------------------------------------------------------
@@ -46,10 +48,10 @@
         { place-of(at, row); if row.tied != "" { linebreak(); text(size: 8pt, row.tied) } },
         row.name,
         ..row.cells.map(cell => {
-          cell.points
+          aligned(cell.points)
           if cell.difference != "" { linebreak(); text(size: 9pt, apart(cell)) }
         }),
-        strong(row.final),
+        strong(aligned(row.final)),
         ..if-graded(row.grade),
       )
     },
@@ -66,7 +68,7 @@
     align: (center + horizon, left + horizon, ..data.parts.columns.map(_ => right + horizon), right + horizon),
     table.header(..(summary.rank, summary.unit, ..data.parts.columns, summary.final).map(head)),
     ..for (at, row) in data.parts.rows.enumerate() {
-      (place-of(at, row), row.name, ..row.cells, strong(row.final))
+      (place-of(at, row), row.name, ..row.cells.map(aligned), strong(aligned(row.final)))
     },
   )
 }
@@ -127,16 +129,16 @@
         ..for row in sheet.rows {
           if row.kind == "group" and "cells" in row {
             (strong(row.code), strong(row.name), strong(row.max),
-              ..row.cells.map(cell => strong(cell.points)))
+              ..row.cells.map(cell => strong(aligned(cell.points))))
           } else if row.kind == "group" {
             (strong(row.code), strong(row.name), strong(row.max),
               table.cell(colspan: units)[])
           } else if row.kind == "sum" {
             (table.cell(colspan: 2, fill: shade, strong(row.name)), table.cell(fill: shade, strong(row.max)),
-              ..row.cells.map(cell => table.cell(fill: shade, strong(cell.points))))
+              ..row.cells.map(cell => table.cell(fill: shade, strong(aligned(cell.points)))))
           } else {
             (row.code, row.name, row.max, ..row.cells.map(cell => {
-              cell.points
+              aligned(cell.points)
               if cell.difference != "" { linebreak(); text(size: 8.5pt, apart(cell)) }
             }))
           }

@@ -1,6 +1,8 @@
 // A unit's self-score sheet on paper.
 #import "decree.typ": counted, footed, letterhead, portrait, signatures, titled
+#import "points.typ": in-column
 #let data = json(bytes(sys.inputs.data))
+#let aligned(points) = in-column(points, data.lang)
 
 #let shade = luma(235)
 
@@ -35,13 +37,13 @@
     table.header(..data.columns.map(head)),
     ..for row in data.rows {
       if row.kind == "item" {
-        (row.code, row.name, row.max, row.result, row.points,
+        (row.code, row.name, row.max, row.result, aligned(row.points),
           text(size: 9.5pt, row.note))
       } else {
         let fill = if row.kind == "part" { shade } else { none }
         let bold(words) = table.cell(fill: fill, strong(words))
         (bold(row.code), bold(row.name), bold(row.max), table.cell(fill: fill)[],
-          bold(row.points), table.cell(fill: fill)[])
+          bold(aligned(row.points)), table.cell(fill: fill)[])
       }
     },
 ))
@@ -51,7 +53,7 @@
   of-sheet(
     ..for row in data.sums {
       (table.cell(colspan: 4, fill: shade, align: left, strong(row.name)),
-        table.cell(fill: shade, strong(row.points)), table.cell(fill: shade)[])
+        table.cell(fill: shade, strong(aligned(row.points))), table.cell(fill: shade)[])
     },
   )
   set text(size: 11.5pt)

@@ -165,7 +165,7 @@ def _list_part_rows(
         "name": t("Total of part %(code)s", code=part.code),
         "max": score_table_words.format_maximum_points(part, t),
         "cells": [
-            {"points": score_table_words.format_points(row.by_part.get(part.code), t)}
+            {"points": score_table_words.format_plain_points(row.by_part.get(part.code), t)}
             for row in rows
         ],
     }
@@ -205,7 +205,7 @@ def _format_group_points(table: ScoreTable, group: Group, row: TableRow, t: Tran
             points[code] = table.table.item(code).max
         elif not row.items[code].not_assigned and (final := row.items[code].final) is not None:
             points[code] = final
-    return score_table_words.format_points(group.add_up(points) if points else None, t)
+    return score_table_words.format_plain_points(group.add_up(points) if points else None, t)
 
 
 def _build_annex_cell(table: ScoreTable, item: TableItem | None, t: Translator) -> Data:
@@ -218,7 +218,7 @@ def _build_annex_cell(table: ScoreTable, item: TableItem | None, t: Translator) 
         return {"points": unscored, "difference": "", "sign": 0}
     difference = score_table_words.compute_final_difference(item, table)
     return {
-        "points": t.points2(item.final),
+        "points": t.points(item.final),
         "difference": score_table_words.format_difference(difference, t),
         "sign": score_table_words.get_sign(difference),
     }
@@ -373,12 +373,12 @@ def _build_parts_table(table: ScoreTable, t: Translator) -> Data:
 def _build_parts_row(table: ScoreTable, row: TableRow, late: bool, t: Translator) -> Data:
     cells = [_format_part_points(table, row, part, t) for part in table.table.parts]
     if late:
-        cells.append(score_table_words.format_difference(-row.late_points, t) or t.points2(ZERO))
+        cells.append(score_table_words.format_difference(-row.late_points, t) or t.points(ZERO))
     return {
         "rank": score_table_words.format_rank(row),
         "name": row.name,
         "cells": cells,
-        "final": score_table_words.format_points(row.final, t),
+        "final": score_table_words.format_plain_points(row.final, t),
     }
 
 
@@ -386,7 +386,7 @@ def _format_part_points(table: ScoreTable, row: TableRow, part: Group, t: Transl
     points = row.by_part.get(part.code)
     if points and part is table.table.deductions:
         return score_table_words.format_difference(-points, t)
-    return score_table_words.format_points(points, t)
+    return score_table_words.format_plain_points(points, t)
 
 
 def _build_proposals(table: ScoreTable, t: Translator) -> Data:

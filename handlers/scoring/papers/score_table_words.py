@@ -51,13 +51,8 @@ def list_visible_layers(table: ScoreTable) -> tuple[Layer, ...]:
     return tuple(layer for layer in Layer if layer in table.layers)
 
 
-def format_points(value: Decimal | None, t: Translator) -> str:
-    """Format points with two decimals for a right-aligned column; a dash for None."""
-    return NONE if value is None else t.points2(value)
-
-
 def format_plain_points(value: Decimal | None, t: Translator) -> str:
-    """Format points without trailing zeros, for a sentence or a centred cell; a dash for None."""
+    """Format points without trailing zeros; a dash for None."""
     return NONE if value is None else t.points(value)
 
 
@@ -68,10 +63,10 @@ def format_maximum_points(node: Group | Item, t: Translator) -> str:
 
 
 def format_difference(difference: Decimal, t: Translator) -> str:
-    """Format a difference with its sign, as "+2,00" or "−12,50"; empty for zero."""
+    """Format a difference with its sign, as "+2" or "−12,5"; empty for zero."""
     if not difference:
         return ""
-    return ("+" if difference > 0 else MINUS) + t.points2(abs(difference))
+    return ("+" if difference > 0 else MINUS) + t.points(abs(difference))
 
 
 def list_scoring_steps(scored: TableItem | TableRow, table: ScoreTable) -> list[Layer]:
@@ -119,7 +114,7 @@ def make_layer_cell(row: TableRow, layer: Layer, table: ScoreTable, t: Translato
     """Return a unit's total in one layer, with what that step of scoring has changed."""
     difference = compute_layer_difference(row, layer, table)
     return {
-        "points": format_points(row.layers.get(layer), t),
+        "points": format_plain_points(row.layers.get(layer), t),
         "difference": format_difference(difference, t),
         "sign": get_sign(difference),
     }
@@ -132,7 +127,7 @@ def make_summary_row(table: ScoreTable, row: TableRow, name: str, t: Translator)
         "tied": t("tied") if row.tied else "",
         "name": name,
         "cells": [make_layer_cell(row, layer, table, t) for layer in list_visible_layers(table)],
-        "final": format_points(row.final, t),
+        "final": format_plain_points(row.final, t),
         "grade": row.grade,
     }
 

@@ -83,7 +83,7 @@ def _list_introduction(view: SheetView, t: Translator) -> list[Data]:
 
 
 def _list_part_rows(view: SheetView, part: Group, t: Translator) -> Iterator[Data]:
-    points = t.points2(view.totals.by_part[part.code])
+    points = t.points(view.totals.by_part[part.code])
     yield _build_heading("part", part, points, t)
     if part.code in view.items:  # only its total is known
         return
@@ -92,7 +92,7 @@ def _list_part_rows(view: SheetView, part: Group, t: Translator) -> Iterator[Dat
             yield _build_item_row(view, view.items[node.code], t)
         else:
             total = view.totals.by_group.get(node.code)
-            yield _build_heading("group", node, "" if total is None else t.points2(total), t)
+            yield _build_heading("group", node, "" if total is None else t.points(total), t)
 
 
 def _build_heading(kind: str, node: Group, points: str, t: Translator) -> Data:
@@ -123,7 +123,7 @@ def _build_item_row(view: SheetView, state: ItemState, t: Translator) -> Data:
 def _format_points(state: ItemState, t: Translator) -> str:
     if state.points is None or state.not_assigned or (state.answer and state.answer.not_assigned):
         return NONE
-    return t.points2(state.points)
+    return t.points(state.points)
 
 
 def _format_result(state: ItemState, t: Translator) -> str:
@@ -145,16 +145,16 @@ def _list_totals(view: SheetView, t: Translator) -> list[Data]:
     if totals.rescaled_base != totals.base:
         name = t(
             "Parts converted to the scale (%(base)s of %(assigned)s assigned)",
-            base=t.points2(totals.base),
+            base=t.points(totals.base),
             assigned=t.points(totals.assigned_max),
         )
-        rows.append({"name": name, "points": t.points2(totals.rescaled_base)})
+        rows.append({"name": name, "points": t.points(totals.rescaled_base)})
     late = totals.final - view.points
     if late > ZERO:
         days = view.status.late_days
         name = t.n("Taken off for %(count)s day late", "Taken off for %(count)s days late", days)
-        rows.append({"name": name, "points": f"−{t.points2(late)}"})
-    return [*rows, {"name": t("TOTAL"), "points": t.points2(view.points)}]
+        rows.append({"name": name, "points": f"−{t.points(late)}"})
+    return [*rows, {"name": t("TOTAL"), "points": t.points(view.points)}]
 
 
 def _list_notes(view: SheetView, t: Translator) -> list[str]:

@@ -35,7 +35,7 @@ def build_sheet_picture_data(view: SheetView, t: Translator, now: datetime) -> D
         "subtitle": f"{status.period.cluster_name} · {unescape_text(period_of(status.period, t))}",
         "state": describe_state(view, t),
         "about": list_submission_details(view, t),
-        "points": t.points2(view.points),
+        "points": t.points(view.points),
         "points_word": t("points"),
         "parts": [_build_part(view, part, t) for part in view.loaded.table.parts],
         "edition": t("drawn up at %(when)s", when=t.moment(now)),
@@ -78,7 +78,7 @@ def _build_part(view: SheetView, part: Group, t: Translator) -> Data:
     points = view.totals.by_part[part.code]
     return {
         "name": f"{part.code}. {t.pick(part.name_vi, part.name_en)}",
-        "points": (sign if points else "") + t.points2(points),
+        "points": (sign if points else "") + t.points(points),
         "max": f" / {format_standard_points(part, t)}",
         "rows": []
         if is_extra or part.code in view.items
@@ -91,7 +91,7 @@ def _build_group_row(view: SheetView, node: Group | Item, t: Translator) -> Data
     points = _sum_points(view, node)
     return {
         "name": f"{node.code}. {t.pick(node.name_vi, node.name_en)}",
-        "points": t.points2(points),
+        "points": t.points(points),
         "max": f" / {format_standard_points(node, t)}",
         "share": int(max(points, ZERO) * PERCENT / node.max) if node.max else 0,
     }

@@ -153,7 +153,7 @@ async def test_without_a_method_of_its_own_a_table_only_shows_the_cross_scores(s
     paper = await reads_pdf(head, way)
 
     assert read_agreed(stage, way) == ["90.00"] * 8
-    assert "100,00 80,00 90,00" in paper
+    assert "100 80 90" in paper
     assert "Điểm chấm chéo không tính vào tổng." in paper
 
 

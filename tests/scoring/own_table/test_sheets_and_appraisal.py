@@ -54,8 +54,8 @@ async def test_units_score_themselves_in_the_chat_and_by_their_own_file(stage):
     await locks_table(head, way)
     paper = await reads_pdf(head, way)
 
-    assert "7 Kho bạc Nhà nước tỉnh 57,00 38,00 95,00" in paper
-    assert "8 Cục Hải quan Thanh Hóa 56,50 31,00 87,50" in paper  # two faults cost 4
+    assert "7 Kho bạc Nhà nước tỉnh 57 38 95" in paper
+    assert "8 Cục Hải quan Thanh Hóa 56,5 31 87,5" in paper  # two faults cost 4
 
 
 async def test_an_item_that_requires_evidence_scores_nothing_without_it(stage):
@@ -76,7 +76,7 @@ async def test_an_item_that_requires_evidence_scores_nothing_without_it(stage):
     await locks_table(head, way)
 
     assert read_agreed(stage, way) == ["80.00"] * 4 + ["100.00"] + ["80.00"] * 3
-    assert "1 Cục Hải quan Thanh Hóa 60,00 40,00 100,00" in await reads_pdf(head, way)
+    assert "1 Cục Hải quan Thanh Hóa 60 40 100" in await reads_pdf(head, way)
 
 
 async def test_the_workbook_has_no_column_for_a_lateness_that_an_item_deducts(stage):
@@ -128,7 +128,7 @@ async def test_the_head_an_appointed_unit_and_an_outside_body_appraise(stage):
     await locks_table(head, way)
     paper = await reads_pdf(head, way)
 
-    assert "8 Cục Hải quan Thanh Hóa 54,00 37,00 91,00" in paper  # 36 + 18, and 27 + 10
+    assert "8 Cục Hải quan Thanh Hóa 54 37 91" in paper  # 36 + 18, and 27 + 10
     assert "tự chấm 30; thẩm định 27 (thiếu một phong trào)" in paper
 
 
@@ -198,7 +198,7 @@ async def test_a_typed_result_is_read_back_with_its_unit_and_its_points(stage):
     await head.tap("Công nhận")
     await locks_table(head, way)
 
-    assert "8 Cục Hải quan Thanh Hóa 45,00 40,00 85,00" in await reads_pdf(head, way)
+    assert "8 Cục Hải quan Thanh Hóa 45 40 85" in await reads_pdf(head, way)
 
 
 async def test_a_result_is_read_back_in_a_list_and_in_the_open_table(stage):
