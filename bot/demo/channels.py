@@ -170,7 +170,7 @@ def begin_zalo_chats(world: World) -> None:
     """Have everybody in Zalo write once, without which nothing can be sent to them."""
     for window in world.windows.values():
         if window.write is not None:
-            window.write("Hướng dẫn")
+            window.write("Help" if world.language == "en" else "Hướng dẫn")
 
 
 def _enter_hall(persona: Persona, window: Window, clock: Clock, session: Session) -> None:

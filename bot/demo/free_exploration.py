@@ -7,6 +7,7 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 from random import Random
 
@@ -29,6 +30,7 @@ from bot.demo.cluster import (
     play_first_week,
 )
 from bot.demo.conference import play_conference
+from bot.demo.language import adopt_language
 from bot.demo.personas import PROVINCES, Cast, invite_and_join_everybody
 from bot.demo.year import play_year
 from bot.files.import_export import (
@@ -129,11 +131,14 @@ async def _play(
 ) -> None:
     database = bot.database
     clock = bot.clock
+    world.language_changed.append(partial(adopt_language, world, database))
+    await adopt_language(world, database)  # it may have been chosen during the preparation
     async with (
         run_pages_mail_and_zalo(world, cast, database, bot.store, bot.keys, bot.accept) as ways,
         bot.running(url, ways) as app,
     ):
         begin_zalo_chats(world)
+        world.language_changed.append(partial(_write_in_zalo_again, world))
         world.next_deadline = lambda: database.do(lambda session: next_deadline(session, clock()))
         world.next_reminder = lambda: database.do(lambda session: next_reminder(session, clock()))
         world.clock_moved.append(app.upkeep.force_daily_redraw)
@@ -154,6 +159,11 @@ async def _play(
             soft_wrap=True,  # a broken address cannot be clicked
         )
         await stop.wait()
+
+
+async def _write_in_zalo_again(world: World) -> None:
+    """Get each Zalo chat an answer in the new language, since Zalo cannot redraw a message."""
+    begin_zalo_chats(world)
 
 
 async def _until_answered(app: App, world: World, cast: Cast) -> None:

@@ -15,7 +15,7 @@ from starlette.applications import Starlette
 from starlette.convertors import Convertor, register_url_convertor
 from starlette.middleware import Middleware
 from starlette.requests import Request
-from starlette.responses import FileResponse, HTMLResponse, RedirectResponse, Response
+from starlette.responses import HTMLResponse, RedirectResponse, Response
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
@@ -33,6 +33,7 @@ from bot.web_server import EmbeddedServer, bind_socket
 
 PAGE = Path(__file__).with_name("page")
 LOCAL = {"127.0.0.1", "localhost"}
+LANGUAGES = ("vi", "en")
 
 
 class _Negative(Convertor[int]):
@@ -118,18 +119,26 @@ async def _waiting(world: World, _: Request) -> Response:
     if not world.preparing:
         people = ",".join(map(str, world.opened))
         return RedirectResponse(f"/#people={people}", 303)
-    page = (PAGE / "waiting.html").read_text("utf-8")
+    page = _read_page("waiting.html", world)
     again = {"Refresh": "1", "Cache-Control": "no-store"}
     return HTMLResponse(page.replace("{said}", escape(world.preparing)), headers=again)
 
 
-async def _index(world: World, _: Request) -> Response:
+def _read_page(name: str, world: World) -> str:
+    """Read a page's HTML, marked with the language in which it is to be shown."""
+    page = (PAGE / name).read_text("utf-8")
+    return page.replace('<html lang="vi">', f'<html lang="{world.language}">')
+
+
+async def _index(world: World, request: Request) -> Response:
+    """Show the page. `?lang=` chooses its language, which then holds until another is chosen."""
+    if (language := request.query_params.get("lang", "")) in LANGUAGES:
+        await world.switch_language(language)
     if world.preparing:
         return RedirectResponse("/waiting", 303)
-    page = PAGE / "index.html"
-    if not page.exists():
+    if not (PAGE / "index.html").exists():
         return json_reply({"error": "The page is not here."}, 404)
-    answer = FileResponse(page, headers={"Cache-Control": "no-cache"})
+    answer = HTMLResponse(_read_page("index.html", world), headers={"Cache-Control": "no-cache"})
     set_sign_in_cookies(answer, world.windows)
     return answer
 

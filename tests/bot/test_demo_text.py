@@ -35,6 +35,7 @@ async def test_the_readme_quotes_the_english_tour_in_its_order():
     assert len(quoted) > 10
     assert [line for line in quoted if line not in rest] == []
     assert VIETNAMESE_WORD.findall(" ".join(lines)) == []
+    assert lines[-1].endswith("make run LANGUAGE=en")
 
     tour = "\n".join(lines)
     summary = tour.partition("The meeting is over")[2].partition("\n\n")[0]

@@ -111,6 +111,7 @@ async def test_an_english_reader_does_what_each_sentence_says_and_gets_the_minut
 
         await reach_step(page, "finished")
         await expect(page.locator("#jobs .done")).to_have_count(4)
+        await expect(page.locator("#jobs p b")).to_have_text("make run LANGUAGE=en")
         await expect(page.locator("#minutes img")).not_to_have_js_property("naturalWidth", 0)
         minutes = await page.request.get(url + await page.get_attribute("#download", "href"))
         assert (await minutes.body()).startswith(b"%PDF")

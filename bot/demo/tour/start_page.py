@@ -22,7 +22,6 @@ from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.telegram.state import World
 
 PAGE = Path(__file__).with_name("page")
-LANGUAGES = ("vi", "en")
 
 OpenTour = Callable[[str, str], AbstractAsyncContextManager[ASGIApp]]
 """Takes a language and a number, and runs a tour during a block."""
@@ -73,7 +72,7 @@ class Entrance:
     async def open(self, open_tour: OpenTour) -> None:
         """Start the tours that browsers wait for, or else the Vietnamese one, and wait for one."""
         self._open_tour.set_result(open_tour)
-        await self._find_run(next(iter(self._runs), LANGUAGES[0])).wait_for_app()
+        await self._find_run(next(iter(self._runs), server.LANGUAGES[0])).wait_for_app()
 
     async def aclose(self) -> None:
         """Stop all tours."""
@@ -85,7 +84,7 @@ class Entrance:
 
     def _find_run(self, language: str) -> _Run:
         """Return a language's tour, which is started if there is none."""
-        if language not in LANGUAGES:
+        if language not in server.LANGUAGES:
             raise PlaygroundError(404, "There is no tour in this language.")
         if self._is_closed:
             raise PlaygroundError(503, "The demo is stopping.")

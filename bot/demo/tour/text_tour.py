@@ -44,7 +44,10 @@ async def _play_steps(
 
     transcript.narrate(_make_heading(t("The result")))
     await helper.head.open(pack("ranking.show", installation.cluster.period_id))
-    transcript.narrate(t("That is the whole tour. You can also play it yourself, in a browser."))
+    transcript.narrate(
+        t("That is the whole tour. You can also play it yourself, in a browser."),
+        t("To set up your own cluster, run: make run LANGUAGE=en"),
+    )
 
 
 def _introduce_steps(t: Translator) -> dict[TourStep, tuple[str, ...]]:
@@ -63,10 +66,10 @@ def _introduce_steps(t: Translator) -> dict[TourStep, tuple[str, ...]]:
             t("The Treasury submits too, the sheets are appraised, and the meeting day comes."),
         ),
         TourStep.CALL: (t("The head calls the vote."),),
-        TourStep.VOTE: (t("Three units vote out of sight, and these three on their screens."),),
+        TourStep.VOTE: (t("Three units vote off screen. Here are the other three."),),
         TourStep.COUNT: (
             t("Everyone has voted, so the head need not wait for the deadline."),
-            t("This tour leaves out the meeting’s steps 3 to 5: honours, elections and agreement."),
+            t("This tour skips the meeting’s steps 3 to 5: honours, elections and the agreement."),
         ),
         TourStep.MINUTES: (
             _make_heading(t("4. The bot writes the minutes")),

@@ -50,7 +50,7 @@ async function call(method, path, { json, form, query, signal } = {}) {
     throw new Away(error.message);
   }
   report(true);
-  if (!answer.ok) throw new Refused(answer.status, data.error ?? `Lỗi ${answer.status}`);
+  if (!answer.ok) throw new Refused(answer.status, data.error ?? `HTTP ${answer.status}`);
   return data;
 }
 

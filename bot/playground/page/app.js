@@ -9,6 +9,7 @@ import { toastIn } from "./notices.js";
 import { askGroup, askPerson, Picker } from "./people.js";
 import { Poller } from "./poll.js";
 import { Window } from "./window.js";
+import { t, translateDocument } from "./words.js";
 
 const REMEMBERED = "thidua.playground.people";
 const AT_FIRST = 3;
@@ -26,8 +27,8 @@ class Board {
     this.tabs = find(".tabs");
     this.picker = new Picker(find("[data-testid=person-picker]"), find("#people"), this);
     this.nobody = el("div", { class: "nobody", hidden: true });
-    this.nobody.append(icon("people"), el("b", {}, "Chưa mở màn hình của ai"));
-    this.nobody.append(el("p", {}, "Chọn người ở nút «Người tham gia» phía trên."));
+    this.nobody.append(icon("people"), el("b", {}, t("Chưa mở màn hình của ai")));
+    this.nobody.append(el("p", {}, t("Chọn người ở nút «Người tham gia» phía trên.")));
     this.place.append(this.nobody);
     this.place.addEventListener("scroll", () => this.#markTab(), { passive: true });
     window.addEventListener("hashchange", () => this.#follow(fromHash() ?? this.open));
@@ -171,12 +172,13 @@ function remember(ids) {
   }
 }
 
+translateDocument();
 find("#to-tour").hidden = window.location.pathname === "/"; // alone, the playground has no tour
 const board = new Board();
 const offline = find(".offline");
 api.connection.addEventListener("change", (event) => {
   const { online } = event.detail;
-  offline.textContent = online ? "" : "Mất kết nối, đang thử lại…";
+  offline.textContent = online ? "" : t("Mất kết nối, đang thử lại…");
   offline.classList.toggle("shown", !online);
   if (online) board.reload().catch(() => {});
 });

@@ -3,6 +3,7 @@
 import * as api from "./api.js";
 import { moment, timeForm } from "./clock.js";
 import { el } from "./dom.js";
+import { t } from "./words.js";
 
 const EVERY_MS = 1000;
 const MOST = 200;
@@ -10,10 +11,10 @@ const MOST = 200;
 export function runCalls(drawer, toggle) {
   const list = el("ol", { class: "call-list" });
   const polls = el("input", { type: "checkbox" });
-  const close = el("button", { type: "button", class: "quiet", onclick: () => open(false) }, "Đóng");
+  const close = el("button", { type: "button", class: "quiet", onclick: () => open(false) }, t("Đóng"));
   drawer.append(
     el("header", {}, el("h2", {}, "Bot API"), close),
-    el("label", { class: "check" }, polls, "Hiện cả getUpdates"),
+    el("label", { class: "check" }, polls, t("Hiện cả getUpdates")),
     list,
   );
   polls.addEventListener("change", () => list.classList.toggle("with-polls", polls.checked));
@@ -58,7 +59,7 @@ export function runCalls(drawer, toggle) {
 function row(call) {
   const at = moment(call.at);
   const state = call.ok ? "ok" : "failed";
-  const took = Number.isFinite(call.ms) ? `${call.ms.toLocaleString("vi-VN", { maximumFractionDigits: call.ms < 10 ? 1 : 0 })} ms` : "";
+  const took = Number.isFinite(call.ms) ? `${call.ms.toLocaleString(document.documentElement.lang, { maximumFractionDigits: call.ms < 10 ? 1 : 0 })} ms` : "";
   const summary = el(
     "summary",
     {},

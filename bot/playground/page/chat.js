@@ -5,7 +5,7 @@ import { Composer } from "./composer.js";
 import { avatar, disclose, el, icon, safeUrl } from "./dom.js";
 import { Log } from "./log.js";
 import { alertIn, toastIn } from "./notices.js";
-import { t } from "./words.js";
+import { t, translateNote } from "./words.js";
 
 const GONE = "Nút này không còn trên màn hình";
 const PENDING_MS = 5000;
@@ -30,9 +30,9 @@ export class Column {
     this.chatTabs = el("div", { class: "chat-tabs", role: "tablist", "aria-label": t("Các cuộc trò chuyện") });
     this.chatTabs.hidden = true;
     this.notices = el("div", { class: "notices" });
-    this.blockedBar = el("div", { class: "blocked", hidden: true }, el("p", {}, "Bạn đã chặn bot."));
+    this.blockedBar = el("div", { class: "blocked", hidden: true }, el("p", {}, t("Bạn đã chặn bot.")));
     const unblock = () => this.#act("unblock");
-    this.blockedBar.append(el("button", { type: "button", onclick: unblock }, "Bỏ chặn"));
+    this.blockedBar.append(el("button", { type: "button", onclick: unblock }, t("Bỏ chặn")));
     this.node = el(
       "section",
       { class: "phone", "data-testid": "column", "data-person-id": person.id, "aria-label": person.first_name },
@@ -50,7 +50,7 @@ export class Column {
     const { person } = this;
     const more = el(
       "button",
-      { type: "button", class: "round", "aria-label": `Thao tác với ${person.first_name}`, "data-testid": "more" },
+      { type: "button", class: "round", "aria-label": `${t("Thao tác với")} ${person.first_name}`, "data-testid": "more" },
       icon("more"),
     );
     const menu = el("div", { class: "menu", hidden: true });
@@ -65,11 +65,11 @@ export class Column {
     this.blockEntry = entry("", () => this.#act(this.blocked ? "unblock" : "block"), "block");
     menu.append(
       this.blockEntry,
-      entry("Tạo nhóm với người đang mở…", () => this.board.askGroup()),
-      entry("Thêm người…", () => this.board.askPerson()),
-      entry("Đóng màn hình này", () => this.board.toggle(person.id, false), "close-column"),
+      entry(t("Tạo nhóm với người đang mở…"), () => this.board.askGroup()),
+      entry(t("Thêm người…"), () => this.board.askPerson()),
+      entry(t("Đóng màn hình này"), () => this.board.toggle(person.id, false), "close-column"),
     );
-    const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, person.note || "Người dùng Telegram")];
+    const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, translateNote(person.note) || t("Người dùng Telegram"))];
     return el(
       "header",
       { class: "phone-header" },
@@ -173,7 +173,7 @@ export class Column {
     const here = chat.chat_id === this.chat;
     const unread = here ? 0 : (chat.unread ?? 0);
     const title = chat.type === "private" ? "Bot" : chat.title;
-    const words = { "aria-label": `${unread} tin chưa đọc`, class: "badge" };
+    const words = { "aria-label": `${unread} ${t("tin chưa đọc")}`, class: "badge" };
     return el(
       "button",
       {
@@ -278,7 +278,7 @@ export class Column {
   /** Who blocked the bot cannot write to it in private; groups go on. */
   #showBlocked(blocked) {
     this.blocked = blocked;
-    this.blockEntry.textContent = blocked ? "Bỏ chặn bot" : "Chặn bot";
+    this.blockEntry.textContent = blocked ? t("Bỏ chặn bot") : t("Chặn bot");
     const silent = blocked && this.chat === this.person.id;
     this.blockedBar.hidden = !silent;
     this.node.classList.toggle("is-blocked", silent);

@@ -1,4 +1,4 @@
-// The clock of the demo and its buttons, in Vietnamese words and Vietnam's time.
+// The clock of the demo and its buttons, in Vietnam's time.
 
 import * as api from "./api.js";
 import { t } from "./words.js";
@@ -23,6 +23,7 @@ const format = new Intl.DateTimeFormat("en-GB", {
   minute: "2-digit",
   hourCycle: "h23",
 });
+const namedMonth = new Intl.DateTimeFormat("en-GB", { timeZone: ZONE, day: "numeric", month: "short" });
 const EVERY_MS = 3000;
 
 /** A moment from the server: ISO text or Unix seconds; null if it is neither. */
@@ -34,22 +35,26 @@ export function moment(value) {
 
 function parts(date) {
   const found = Object.fromEntries(format.formatToParts(date).map((part) => [part.type, part.value]));
-  return { ...found, weekday: t(DAYS[found.weekday]) };
+  // English names the month, because its readers disagree about what 09/11 is.
+  const isEnglish = document.documentElement.lang === "en";
+  const short = isEnglish ? namedMonth.format(date) : `${found.day}/${found.month}`;
+  const long = `${short}${isEnglish ? " " : "/"}${found.year}`;
+  return { ...found, short, long, weekday: t(DAYS[found.weekday]) };
 }
 
 export function longForm(date) {
   const at = parts(date);
-  return `${at.weekday} ${at.day}/${at.month}/${at.year}, ${at.hour}:${at.minute}`;
+  return `${at.weekday} ${at.long}, ${at.hour}:${at.minute}`;
 }
 
 export function deadlineForm(date) {
   const at = parts(date);
-  return `${at.hour}:${at.minute} ${at.weekday} ${at.day}/${at.month}`;
+  return `${at.hour}:${at.minute} ${at.weekday} ${at.short}`;
 }
 
 export function dayForm(date) {
   const at = parts(date);
-  return `${at.weekday} ${at.day}/${at.month}/${at.year}`;
+  return `${at.weekday} ${at.long}`;
 }
 
 export function timeForm(date) {
@@ -82,7 +87,7 @@ export function runClock(topbar, complain) {
     for (const jump of jumps) {
       jump.to = moment(state[jump.field]);
       jump.button.disabled = jump.to === null;
-      jump.button.querySelector("small").textContent = jump.to ? deadlineForm(jump.to) : jump.none;
+      jump.button.querySelector("small").textContent = jump.to ? deadlineForm(jump.to) : t(jump.none);
     }
   }
 
@@ -101,7 +106,7 @@ export function runClock(topbar, complain) {
       face.classList.remove("moved");
       requestAnimationFrame(() => face.classList.add("moved"));
     } catch (error) {
-      complain(error instanceof api.Away ? "Chưa đổi được giờ: mất kết nối." : error.message);
+      complain(error instanceof api.Away ? t("Chưa đổi được giờ: mất kết nối.") : error.message);
     } finally {
       button.removeAttribute("aria-busy");
     }

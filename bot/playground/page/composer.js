@@ -89,7 +89,7 @@ export class Composer {
           this.closeMenu(true);
           this.deliver({ text: name });
         };
-        return el("button", { type: "button", onclick: pick }, el("b", {}, name), el("small", {}, description));
+        return el("button", { type: "button", onclick: pick }, el("b", {}, name), el("small", {}, t(description)));
       }),
     );
   }
@@ -165,12 +165,12 @@ export class Composer {
     const rows = [];
     this.kind = null;
     if (this.replyTo) {
-      const words = this.replyTo.text?.split("\n")[0] || "tin nhắn";
+      const words = this.replyTo.text?.split("\n")[0] || t("tin nhắn");
       const drop = () => {
         this.replyTo = null;
         this.#drawTray();
       };
-      rows.push(trayRow("Trả lời", words, null, drop));
+      rows.push(trayRow(t("Trả lời"), words, null, drop));
     }
     if (this.file) {
       const image = IMAGE.test(this.file.type);

@@ -79,7 +79,7 @@ export function fileSize(bytes) {
     unit += 1;
   }
   const digits = unit === 0 || size >= 100 ? 0 : 1;
-  return `${size.toLocaleString("vi-VN", { maximumFractionDigits: digits })} ${units[unit]}`;
+  return `${size.toLocaleString(document.documentElement.lang, { maximumFractionDigits: digits })} ${units[unit]}`;
 }
 
 /** Make `button` open and close `panel`; Escape and a click elsewhere close it. */

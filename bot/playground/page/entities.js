@@ -92,7 +92,7 @@ function spoiler(children) {
     class: "spoiler",
     role: "button",
     tabindex: "0",
-    "aria-label": "Nội dung được che, bấm để xem",
+    "aria-label": t("Nội dung được che, bấm để xem"),
   });
   const inner = el("span", { "aria-hidden": "true" }, ...children);
   cover.append(inner);

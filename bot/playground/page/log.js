@@ -166,9 +166,9 @@ export class Log {
 
   #drawEmpty() {
     this.empty.hidden = this.messages.size > 0;
-    this.emptyTitle.textContent = this.scene.group ? "Nhóm chưa có tin nhắn" : t("Chưa có tin nhắn");
+    this.emptyTitle.textContent = this.scene.group ? t("Nhóm chưa có tin nhắn") : t("Chưa có tin nhắn");
     this.emptyWords.textContent = this.scene.group
-      ? "Tin nhắn của nhóm sẽ hiện ở đây."
+      ? t("Tin nhắn của nhóm sẽ hiện ở đây.")
       : t("Bấm «Bắt đầu» để trò chuyện với bot.");
     this.empty.querySelector("button").hidden = this.scene.group;
   }
@@ -184,7 +184,7 @@ export class Log {
     this.pinned = pinned;
     const text = this.messages.get(pinned)?.message.text;
     this.pinBar.hidden = pinned === null;
-    this.pinWords.textContent = text?.split("\n").find((line) => line.trim()) ?? "Xem tin";
+    this.pinWords.textContent = text?.split("\n").find((line) => line.trim()) ?? t("Xem tin");
   }
 
   #drawDown() {

@@ -34,8 +34,8 @@ export function drawMessage(message, scene, node = el("article", { class: "messa
 }
 
 function serviceLine(message, scene) {
-  const who = message.from === "me" ? "Bạn" : senderName(message, scene);
-  return [el("p", { class: "service-words" }, `${who} ${message.text}`)];
+  const who = message.from === "me" ? t("Bạn") : senderName(message, scene);
+  return [el("p", { class: "service-words" }, `${who} ${t(message.text)}`)];
 }
 
 function bubbleAndKeys(message, scene, at) {
@@ -71,7 +71,7 @@ function meta(message, at) {
 function replyButton(message, scene) {
   return el(
     "button",
-    { type: "button", class: "reply", "aria-label": "Trả lời tin này", onclick: () => scene.hooks.reply(message) },
+    { type: "button", class: "reply", "aria-label": t("Trả lời tin này"), onclick: () => scene.hooks.reply(message) },
     icon("reply"),
   );
 }
@@ -80,20 +80,20 @@ function quoted(message, scene) {
   const target = message.reply_to;
   if (target === undefined || target === null) return null;
   const id = typeof target === "object" ? target.message_id : target;
-  const words = (typeof target === "object" && target.text) || scene.hooks.textOf(id) || "Tin nhắn";
+  const words = (typeof target === "object" && target.text) || scene.hooks.textOf(id) || t("Tin nhắn");
   return el("button", { type: "button", class: "quoted", onclick: () => scene.hooks.jump(id) }, words);
 }
 
 function attachment(file) {
   if (!file) return [];
   const url = safeUrl(locate(file.url));
-  const name = file.name || "Tệp đính kèm";
+  const name = file.name || t("Tệp đính kèm");
   const photo = file.kind ? file.kind === "photo" : PHOTO.test(name);
   if (photo && url) {
     const image = el("img", { src: url.href, alt: `${t("Ảnh")}: ${name}`, loading: "lazy" });
     return [el("a", { class: "photo", href: url.href, target: "_blank", rel: "noopener noreferrer" }, image)];
   }
-  const kind = name.includes(".") ? name.split(".").at(-1).slice(0, 4).toUpperCase() : "TỆP";
+  const kind = name.includes(".") ? name.split(".").at(-1).slice(0, 4).toUpperCase() : t("TỆP");
   const card = [
     el("span", { class: "file-kind", "aria-hidden": "true" }, kind),
     el("span", { class: "file-words" }, el("b", {}, name), el("small", {}, fileSize(file.size))),

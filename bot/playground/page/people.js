@@ -2,16 +2,17 @@
 
 import * as api from "./api.js";
 import { avatar, disclose, el, icon } from "./dom.js";
+import { t, translateNote } from "./words.js";
 
 /** Fill the picker; `board` knows who is open and opens or closes them. */
 export class Picker {
   constructor(button, panel, board) {
     Object.assign(this, { button, panel, board });
     this.count = el("span", { class: "count" });
-    button.append(icon("people"), el("span", { class: "picker-word" }, "Người tham gia"), this.count);
+    button.append(icon("people"), el("span", { class: "picker-word" }, t("Người tham gia")), this.count);
     this.list = el("div", { class: "person-list" });
-    const grow = el("button", { type: "button", "data-testid": "new-person" }, "Thêm người…");
-    const group = el("button", { type: "button", "data-testid": "new-group" }, "Tạo nhóm…");
+    const grow = el("button", { type: "button", "data-testid": "new-person" }, t("Thêm người…"));
+    const group = el("button", { type: "button", "data-testid": "new-group" }, t("Tạo nhóm…"));
     panel.append(this.list, el("div", { class: "panel-buttons" }, grow, group));
     this.close = disclose(button, panel, () => this.draw());
     grow.addEventListener("click", () => this.#ask(askPerson));
@@ -26,7 +27,7 @@ export class Picker {
   draw() {
     const { people, open } = this.board;
     this.count.textContent = String(open.length);
-    this.button.setAttribute("aria-label", `Người tham gia, đang mở ${open.length} trên ${people.length}`);
+    this.button.setAttribute("aria-label", `${t("Người tham gia, đang mở")} ${open.length} ${t("trên")} ${people.length}`);
     this.list.replaceChildren(...people.map((person) => this.#row(person, open.includes(person.id))));
   }
 
@@ -45,8 +46,8 @@ export class Picker {
 }
 
 function noteOf(person) {
-  const left = person.deactivated ? "đã xoá tài khoản" : "";
-  return [person.note, left].filter(Boolean).join(" · ");
+  const left = person.deactivated ? t("đã xoá tài khoản") : "";
+  return [translateNote(person.note), left].filter(Boolean).join(" · ");
 }
 
 /** Run a form dialog: `submit(data)` may throw a sentence to show. */
@@ -61,7 +62,7 @@ function ask(dialog, submit) {
       await submit(new FormData(form));
       dialog.close();
     } catch (error) {
-      problem.textContent = error instanceof api.Away ? "Mất kết nối, xin thử lại." : error.message;
+      problem.textContent = error instanceof api.Away ? t("Mất kết nối, xin thử lại.") : error.message;
     }
   };
   dialog.querySelector("[data-close]").onclick = () => dialog.close();
@@ -71,7 +72,7 @@ function ask(dialog, submit) {
 export function askPerson(board) {
   ask(document.querySelector("#new-person"), async (data) => {
     const first_name = data.get("first_name").trim();
-    if (!first_name) throw new Error("Xin ghi họ và tên.");
+    if (!first_name) throw new Error(t("Xin ghi họ và tên."));
     const made = await api.newPerson({ first_name, language_code: data.get("language_code") });
     await board.reload();
     board.toggle(made.id, true);
@@ -90,8 +91,8 @@ export function askGroup(board) {
   ask(dialog, async (data) => {
     const title = data.get("title").trim();
     const members = data.getAll("members").map(Number);
-    if (!title) throw new Error("Xin ghi tên nhóm.");
-    if (members.length === 0) throw new Error("Xin chọn ít nhất một thành viên.");
+    if (!title) throw new Error(t("Xin ghi tên nhóm."));
+    if (members.length === 0) throw new Error(t("Xin chọn ít nhất một thành viên."));
     const made = await api.newGroup(title, members);
     board.groupMade(made.chat_id, members);
   });

@@ -2,7 +2,7 @@
 
 import * as api from "./api.js";
 import { avatar, el, icon } from "./dom.js";
-import { t } from "./words.js";
+import { t, translateNote } from "./words.js";
 
 const LOOK_MS = 1500;
 const LINK = /(https?:\/\/[\w.-]+(?::\d+)?(?:\/\S*)?)/u;
@@ -29,7 +29,7 @@ export class Messages {
   }
 
   #writer(label) {
-    const placeholder = this.chat === "own" ? t("Nhắn tin…") : "Hỏi bot trong nhóm…";
+    const placeholder = this.chat === "own" ? t("Nhắn tin…") : t("Hỏi bot trong nhóm…");
     const field = el("input", { "aria-label": `${t("Nhắn trong")} ${label}`, placeholder, maxlength: 500 });
     const send = async (file) => {
       const text = field.value.trim();
@@ -94,19 +94,19 @@ export class Window {
     const { port, way, writes, path, hall, group } = person.window;
     // The same host as ours: its cookies are let in only there.
     const address = `http://${location.hostname}:${port}`;
-    this.frame = el("iframe", { src: address + path, title: `Trang của ${person.first_name}` });
-    this.pageTab = this.makeTab("Trình duyệt", null, "page-tab");
-    this.sides = [new Messages(this, "own", way, writes)];
-    if (group) this.sides.push(new Messages(this, "group", group, true));
-    const close = el("button", { type: "button", class: "round", "aria-label": "Đóng màn hình này" }, icon("close"));
+    this.frame = el("iframe", { src: address + path, title: `${t("Trang của")} ${person.first_name}` });
+    this.pageTab = this.makeTab(t("Trình duyệt"), null, "page-tab");
+    this.sides = [new Messages(this, "own", t(way), writes)];
+    if (group) this.sides.push(new Messages(this, "group", t(group), true));
+    const close = el("button", { type: "button", class: "round", "aria-label": t("Đóng màn hình này") }, icon("close"));
     close.addEventListener("click", () => board.toggle(person.id, false));
-    const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, person.note)];
+    const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, translateNote(person.note))];
     const header = el("header", { class: "phone-header" }, avatar(person.first_name, person.id));
     header.append(el("div", { class: "phone-words" }, ...words), close);
     const tabs = el("div", { class: "chat-tabs", role: "tablist", hidden: !way }, this.pageTab, ...this.sides.map((side) => side.tab));
     if (hall) {
       const show = () => window.open(address + hall, "_blank", "noopener");
-      header.insertBefore(el("button", { type: "button", class: "primary", "data-testid": "hall", onclick: show }, "Màn chiếu ↗"), close);
+      header.insertBefore(el("button", { type: "button", class: "primary", "data-testid": "hall", onclick: show }, t("Màn chiếu ↗")), close);
     }
     const facts = { class: "phone window", "data-testid": "column", "data-person-id": person.id };
     this.node = el("section", { ...facts, "aria-label": person.first_name }, header, tabs, this.frame, ...this.sides.map((side) => side.node));

@@ -90,6 +90,9 @@ class World:
         self.preparing = ""
         """The progress text shown while the demo is being prepared; empty once it is ready."""
         self.opened: Sequence[int] = ()
+        self.language = "vi"
+        """The language of the playground's page: "vi" or "en"."""
+        self.language_changed: list[Callable[[], Awaitable[None]]] = []
         self._version = 0
         self._last_id = 0
         self._last_query = 0
@@ -99,6 +102,13 @@ class World:
         """Mark the demo as ready, and choose the people whom the page opens first."""
         self.preparing = ""
         self.opened = people
+
+    async def switch_language(self, language: str) -> None:
+        """Show the page in this language, and have the program inside follow if it is new."""
+        if language != self.language:
+            self.language = language
+            for follow in self.language_changed:
+                await follow()
 
     def next_version(self) -> int:
         """Return the next version number, which orders all visible changes."""

@@ -143,6 +143,7 @@ function translatePage() {
 async function runTour() {
   mountAt(`/tour/${language}`);
   translatePage();
+  find("explore").setAttribute("href", `/explore?lang=${language}`);
   find("download").setAttribute("href", locate("/minutes.pdf"));
   find("jobs").replaceChildren(...drawJobs([], texts.starting));
   /** @type {Tour | undefined} */
