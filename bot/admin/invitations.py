@@ -35,7 +35,10 @@ async def create_invitations(visit: Visit) -> Response:
 
     made = await visit.run(work)
     ways = _find_ways_in(visit)
-    texts = [(invitation, format_plain_invitation(invitation, ways)) for invitation in made]
+    texts = [
+        (person, format_plain_invitation(person, ways), ways.links(person.code, person.locale))
+        for person in made
+    ]
     config = visit.load_config()
     lacks_zalo = config.has_zalo and not ways.zalo
     lacks_telegram = bool(config.telegram_token) and not ways.bot_name

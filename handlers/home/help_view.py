@@ -84,9 +84,9 @@ def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:
     """Return the title and the path of each guide that this person needs."""
     if seat is None:
         return []
-    guides = [(t("Open the guide for representatives"), f"{GUIDES_PATH}dai-dien")]
+    guides = [(t("Representative's guide (in Vietnamese)"), f"{GUIDES_PATH}dai-dien")]
     if Office.HEAD in seat.offices:
-        guides.append((t("Open the guide for the head of the cluster"), f"{GUIDES_PATH}cum-truong"))
+        guides.append((t("Head's guide (in Vietnamese)"), f"{GUIDES_PATH}cum-truong"))
     return guides
 
 

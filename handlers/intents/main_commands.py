@@ -43,7 +43,7 @@ def _show_own_sheet(turn: Turn, route: str) -> Screen:
     ways = [facts.make_button(opening)] if opening else []
     if sheet_id:
         ways.append(button(turn.t("Our sheet"), "sheet.show", sheet_id))
-    sentence = join_lines(turn.t("You have no sheet to score just now."), describe_stage(facts))
+    sentence = join_lines(turn.t("You have no sheet to fill in."), describe_stage(facts))
     return render_reply(sentence, ways, turn.t, route="ask.offer")
 
 

@@ -19,20 +19,18 @@ def mention_quiet_hours(turn: Turn, letter_kind: str) -> Markup:
     """Say how many people get the turn's letters only after their quiet hours; else nothing."""
     if not (ends := list_quiet_hours_delays(turn.session, letter_kind, turn.now)):
         return NO_WORDS
-    delay = turn.t.n(
+    return turn.t.n(
         "%(count)s person is in quiet hours, and will get it by %(when)s.",
         "%(count)s people are in quiet hours, and will get it by %(when)s.",
         len(ends),
         when=turn.t.moment(max(ends)),
     )
-    has_page = turn.by_page or turn.page
-    return join_lines(delay, has_page and turn.t("In the web app it can be read at once."))
 
 
 def mention_unreached(turn: Turn, count: int) -> Markup:
     """Say that so many of the reminded units get no alert."""
     return turn.t.n(
-        "%(count)s unit will only see it on opening the web app.",
-        "%(count)s units will only see it on opening the web app.",
+        "%(count)s unit gets no notification, and will only see it in the web app.",
+        "%(count)s units get no notification, and will only see it in the web app.",
         count,
     )

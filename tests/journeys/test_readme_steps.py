@@ -11,7 +11,8 @@ from playwright.async_api import expect
 from models.shared.dates import ZONE
 from tests.browser import open_browser
 from tests.journeys.first_use_helpers import (
-    choose_english,
+    MAIN,
+    Reader,
     invite_units,
     join,
     open_reader,
@@ -40,6 +41,25 @@ async def expect_message(reader, words):
     await expect(message).to_be_in_viewport(ratio=0.75)
     await reader.read()
     return message
+
+
+async def click_invitation(admin, link, name):
+    """Join in the tab that the link opens. The click alone signs nobody in, and keeps the codes."""
+    cookies = await admin.page.context.cookies()
+    async with admin.page.context.expect_page() as opened:
+        await admin.page.get_by_role("link", name=link).click()
+    reader = Reader(await opened.value, admin.server)
+    await reader.read()
+    await expect(reader.page.locator("#code")).to_have_value(link.partition("#")[2])
+    assert await admin.page.context.cookies() == cookies
+    await expect(admin.page.locator("section.card a")).to_have_count(len(UNITS))
+
+    await reader.follow(MAIN)
+    await expect(reader.card).to_contain_text(HEAD)
+    await reader.press("join.accept")
+    await expect(reader.card.get_by_role("button", name="Not now")).to_be_visible()
+    await reader.say(name)
+    return reader
 
 
 async def remind(server, head, member):
@@ -75,14 +95,15 @@ async def vote_on_scores(head, member):
 
 @pytest.mark.parametrize("hour", [12, 0], ids=["noon", "midnight"])
 async def test_the_seven_steps_end_with_a_locked_table(hour, tmp_path, monkeypatch):
-    monkeypatch.delenv("LANGUAGE", raising=False)
+    monkeypatch.setenv("LANGUAGE", "en")  # as `make run LANGUAGE=en` does
     start = datetime(2026, 11, 17, hour, tzinfo=ZONE)
     async with run_program(tmp_path, start) as server, open_browser() as browser:
         head = await open_reader(browser, server)
-        await choose_english(head, await server.wait_for_link())
+        await head.open(await server.wait_for_link())
+        await head.follow(MAIN)
         await set_up_cluster(head, UNITS, CRITERIA)
         links = await invite_units(head, UNITS)
-        await join(head, links[HEAD], "Ann Lee")
+        head = await click_invitation(head, links[HEAD], "Ann Lee")
         member = await join(await open_reader(browser, server), links[MEMBER], "Bob Ray")
 
         await choose(head, "Open a self-scoring period")

@@ -152,7 +152,7 @@ class Finger:
 
     async def join(self, link):
         await self.follow(link)
-        await self.tap("Tiếp tục", "Đúng", "Giữ nguyên")
+        await self.tap("Tiếp tục", "Đúng", "Để sau")
 
 
 async def read_until(process, pattern):

@@ -109,7 +109,8 @@ def render_name_prompt(present: str, t: Translator) -> Screen:
         body=t("It will appear in the cluster's lists and minutes."),
         placeholder=t("Name"),
     )
-    rows = ((button(t("Leave it as it is"), "home.show", role="link"),),)
+    skip = t("Not now") if is_placeholder_name(present) else t("Leave it as it is")
+    rows = ((button(skip, "home.show", role="link"),),)
     return compose(layout, rows, route="settings.name", asks="settings.named")
 
 

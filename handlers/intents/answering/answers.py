@@ -193,7 +193,9 @@ def _tell_next_due(facts: Facts) -> Answer:
 
 def _say_no_scoring(facts: Facts) -> Answer:
     t = facts.turn.t
-    return t("No self-scoring is open now."), button(t("Calendar"), "calendar.show", facts.cluster)
+    return t("Self-scoring is not open at the moment."), button(
+        t("Calendar"), "calendar.show", facts.cluster
+    )
 
 
 def _describe_sheet(status: SheetStatus, t: Translator) -> Markup:
@@ -403,7 +405,12 @@ def _tell_progress_of_units(facts: Facts) -> Answer:
     sentence = join_lines(
         *(_describe_progress(row, t) for row in rows),
         (absent or not rows)
-        and t("%(unit)s has no sheet in this period.", unit=name_units(facts, absent)),
+        and t.n(
+            "%(unit)s has no sheet in this period.",
+            "%(unit)s have no sheets in this period.",
+            len(absent),
+            unit=name_units(facts, absent),
+        ),
     )
     if len(rows) == 1 and progress.may_read and rows[0].points is not None:
         return sentence, button(rows[0].short_name, "board.unit", rows[0].sheet_id)

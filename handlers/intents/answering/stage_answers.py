@@ -13,7 +13,7 @@ def describe_stage(facts: Facts) -> Markup:
     t = facts.turn.t
     period = facts.latest
     if period is None:
-        return t("No self-scoring is open now.")
+        return t("Self-scoring is not open at the moment.")
     if period.stage is Stage.SCORING:
         return join_lines(
             t("The units are still scoring themselves."),

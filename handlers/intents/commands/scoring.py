@@ -3,6 +3,7 @@
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
+from enum import Enum, auto
 
 from markupsafe import Markup
 
@@ -61,25 +62,77 @@ def _list_sheets(facts: Facts, command: Command) -> list[int]:
     return [row.sheet_id for row in _list_rows(facts, command)]
 
 
+class _Exclusion(Enum):
+    """Why a command cannot be about a unit."""
+
+    NO_SHEET = auto()
+    SUBMITTED = auto()
+    REMINDED_TODAY = auto()
+    NOT_JOINED = auto()
+    NOT_SUBMITTED = auto()
+
+
 def _keep_units(facts: Facts, command: Command, possible: list[int]) -> Command:
-    """Drop the units that the command cannot be about, and say why."""
-    t = facts.turn.t
-    rows = {row.unit_id: row for row in facts.rows}
-    for unit_id in (unit_id for unit_id in command.units if unit_id not in possible):
-        name = name_units(facts, (unit_id,))
-        row = rows.get(unit_id)
-        if row is None:
-            why = t("%(unit)s has no sheet in this period.", unit=name)
-        elif unit_id not in facts.owing:
-            why = t("%(unit)s <b>has submitted</b>.", unit=name)
-        elif row.reminded_today:
-            why = t("%(unit)s has not submitted, and was reminded today.", unit=name)
-        elif facts.board and row in facts.board.unheard:
-            why = t("%(unit)s has not submitted, and nobody from it has joined.", unit=name)
-        else:
-            why = t("%(unit)s <b>has not submitted</b>.", unit=name)
-        command = command.remark(why)
+    """Drop the units that the command cannot be about, and give each reason once."""
+    dropped: dict[_Exclusion, list[int]] = {}
+    for unit_id in command.units:
+        if unit_id not in possible:
+            dropped.setdefault(_find_exclusion(facts, unit_id), []).append(unit_id)
+    for reason, unit_ids in dropped.items():
+        command = command.remark(_explain_exclusion(facts, reason, tuple(unit_ids)))
     return replace(command, units=tuple(unit for unit in command.units if unit in possible))
+
+
+def _find_exclusion(facts: Facts, unit_id: int) -> _Exclusion:
+    row = next((row for row in facts.rows if row.unit_id == unit_id), None)
+    if row is None:
+        return _Exclusion.NO_SHEET
+    if unit_id not in facts.owing:
+        return _Exclusion.SUBMITTED
+    if row.reminded_today:
+        return _Exclusion.REMINDED_TODAY
+    if facts.board and row in facts.board.unheard:
+        return _Exclusion.NOT_JOINED
+    return _Exclusion.NOT_SUBMITTED
+
+
+def _explain_exclusion(facts: Facts, reason: _Exclusion, unit_ids: tuple[int, ...]) -> Markup:
+    t = facts.turn.t
+    count = len(unit_ids)
+    names = name_units(facts, unit_ids)
+    sentences = {
+        _Exclusion.NO_SHEET: t.n(
+            "%(unit)s has no sheet in this period.",
+            "%(unit)s have no sheets in this period.",
+            count,
+            unit=names,
+        ),
+        _Exclusion.SUBMITTED: t.n(
+            "%(units)s <b>has submitted</b>.",
+            "%(units)s <b>have submitted</b>.",
+            count,
+            units=names,
+        ),
+        _Exclusion.REMINDED_TODAY: t.n(
+            "%(unit)s has not submitted, and was reminded today.",
+            "%(unit)s have not submitted, and were reminded today.",
+            count,
+            unit=names,
+        ),
+        _Exclusion.NOT_JOINED: t.n(
+            "%(unit)s has not submitted, and nobody from there has joined.",
+            "%(unit)s have not submitted, and nobody from there has joined.",
+            count,
+            unit=names,
+        ),
+        _Exclusion.NOT_SUBMITTED: t.n(
+            "%(units)s <b>has not submitted</b>.",
+            "%(units)s <b>have not submitted</b>.",
+            count,
+            units=names,
+        ),
+    }
+    return sentences[reason]
 
 
 def _count_days(command: Command, start: datetime) -> Command:

@@ -127,7 +127,7 @@ def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bo
         body=t("Open any item that falls short, then confirm at the end.") if has_claims else "",
         footnote=hint if is_blank else "",
         confirms_list=has_claims,
-        placeholder=t("Type a question or message…"),
+        placeholder=t("Ask or type a message…"),
     )
 
 
@@ -203,7 +203,7 @@ def name_confirmation(claims: Sequence[Claim], t: Translator, *, is_whole: bool)
     if is_whole and len(claims) > 1:
         return t("All %(count)s items have full marks", count=len(claims))
     return t.n(
-        "The remaining %(count)s item has full marks",
+        "The remaining item has full marks",
         "The other %(count)s items have full marks",
         len(claims),
     )
@@ -246,7 +246,7 @@ def _ask_for_extras(
     extras = table.parts[len(table.sections) :]
     title = t("Bonuses, penalties") if len(extras) > 1 else part_name(extras[0], table, t)
     layout = Layout(
-        title, placeholder=t("Type a question or message…"), confirms_list=view.status.editable
+        title, placeholder=t("Ask or type a message…"), confirms_list=view.status.editable
     )
     if not view.status.editable:
         return layout, set_button_role("link", listed.turning)

@@ -130,7 +130,7 @@ def ask_item(
             layout,
             progress=ProgressBar(status.answered, status.countable),
             question=join_lines(question, not (by_page or by_zalo) and hint),
-            placeholder=t("Type a question or message…") if fields else hint,
+            placeholder=t("Ask or type a message…") if fields else hint,
         )
     file_target = (status.sheet_id, answered) if previous else item_args
     origin: tuple[int, ...] = (answered, 1) if is_edit else (answered,) if previous else ()

@@ -63,7 +63,7 @@ def list_step_names(
         StepKind.CRITERIA: t("Next year's criteria"),
         StepKind.HONOURS: t("Vote on honours"),
         StepKind.ELECTION: t(
-            "Election of %(head)s and %(deputy)s",
+            "Election of the %(head)s and %(deputy)s",
             head=office_name(Office.HEAD, cluster, t),
             deputy=office_name(Office.DEPUTY, cluster, t),
         ),

@@ -23,7 +23,7 @@ from models.meetings.actions.review_deadlines import (
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
-from models.people.queries.delivery_settings import find_quiet_hours_ends
+from models.people.queries.delivery_settings import list_notification_delays
 from models.people.queries.members import joined_people, office_people
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.beginning import FirstStep, propose_beginning
@@ -61,10 +61,9 @@ Result = OfferOutcome | Delivery
 
 
 def _describe_delivery(session: Session, people: Sequence[int], now: datetime) -> Result:
-    moments = find_quiet_hours_ends(session, people, now).values()
-    if not moments:
+    if not people:
         return OfferOutcome.NOBODY
-    return Delivery(len(moments), tuple(at for at in moments if at > now))
+    return Delivery(len(set(people)), tuple(list_notification_delays(session, people, now)))
 
 
 def offer_criteria(

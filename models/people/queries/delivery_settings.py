@@ -61,7 +61,20 @@ def list_quiet_hours_delays(session: Session, kind: str, now: datetime) -> list[
     readers = select_columns(Letter.person_id).where(
         IS_WAITING, col(Letter.kind) == kind, col(Letter.made_at) == now
     )
-    ends = find_quiet_hours_ends(session, session.scalars(readers).all(), now)
+    return list_notification_delays(session, session.scalars(readers).all(), now)
+
+
+def list_notification_delays(
+    session: Session, people: Sequence[int], now: datetime
+) -> list[datetime]:
+    """List when quiet hours end for those of these people whose notifications they hold back.
+
+    Nothing is held back from somebody who has only the web app.
+    """
+    notified = select_columns(Person.id).where(
+        col(Person.id).in_(people), can_be_notified(Person.id)
+    )
+    ends = find_quiet_hours_ends(session, session.scalars(notified).all(), now)
     return [end for end in ends.values() if end > now]
 
 

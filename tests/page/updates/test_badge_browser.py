@@ -15,6 +15,7 @@ from tests.voting.assembly import Assembly
 
 MOST_PRESSES = 40
 TITLE_ROOM = 90
+IS_WHOLE = "(x) => x.scrollWidth <= x.clientWidth && x.scrollHeight <= x.clientHeight + 2"
 OWN_BALLOT = '#card [value^="ballot."]'
 
 
@@ -61,6 +62,8 @@ async def test_the_chair_of_a_whole_meeting_is_shown_only_what_others_did(stage,
         await expect(badge).to_have_text("1 tin mới")
         await expect(page.locator("#card h1")).to_be_in_viewport(ratio=0.99)
         assert (await page.locator(".top .title").bounding_box())["width"] > TITLE_ROOM
+        await expect(page.locator(".top time")).to_be_visible()
+        assert await page.locator(".top .title").evaluate(IS_WHOLE)
         await page.screenshot(path=tmp_path / "news.png")
         await badge.click()
         await expect(badge).to_be_hidden()

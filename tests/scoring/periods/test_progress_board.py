@@ -91,6 +91,7 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
     assert len(stage.rows(Letter, kind="reminder")) == 6
 
 
+@pytest.mark.by_page_too
 @pytest.mark.parametrize(("hours", "is_delayed"), [(0, False), (14, True)])
 @pytest.mark.parametrize("is_typed", [False, True])
 async def test_a_reminders_receipt_says_if_quiet_hours_delay_it(
@@ -103,9 +104,22 @@ async def test_a_reminders_receipt_says_if_quiet_hours_delay_it(
     await head.tap("Gửi lời nhắc" if is_typed else "🔔 Nhắc")
 
     delay = "3 người đang trong giờ yên lặng, sẽ nhận chậm nhất lúc 07:00 ngày 10/11/2026."
-    assert (delay in "".join(head.texts)) == is_delayed
     is_held_back = is_delayed and not by_page  # the page makes no sound, and does not wait
+    assert (delay in "".join(head.texts)) == is_held_back
+    assert ("giờ yên lặng" in "".join(head.texts)) == is_held_back
     assert ("Kính nhắc" in "".join(half.texts)) != is_held_back
+
+
+async def test_the_units_that_have_not_joined_share_one_warning(stage):
+    stage.open_period()
+    head = await stage.head()
+    await stage.joins("Cục Hải quan")
+    await head.send("/nhacviec")
+
+    [warning] = [line for line in head.card.splitlines() if "chưa có ai tham gia" in line]
+    names = warning.partition(" chưa nộp")[0].split(", ")
+    assert len(names) == 6
+    assert "Kho bạc Nhà nước" in warning
 
 
 @pytest.mark.telegram  # a page alone reaches nobody
