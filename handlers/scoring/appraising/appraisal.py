@@ -386,7 +386,7 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     notice = say_saved(
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
-    item = None if saved_codes[1:] else appraisal.after(saved_codes[0])
+    item = None if len(saved_codes) > 1 else appraisal.after(saved_codes[0])
     if RETURN_ROUTE in turn.kept or item is None:
         screen = _render_sheet(turn, appraisal).with_notice(notice)
     else:

@@ -71,6 +71,8 @@ JUST_SAVED = "just_saved"
 """The key under which proposed points keep the other item for which they may be meant."""
 REMARK = "remark"
 """The key of a sentence without points, which a press makes their reason."""
+_ITEM_ARGUMENTS = 3
+"""The payload of an item's field: the sheet, the item's number and its version."""
 
 
 def render_item(
@@ -258,7 +260,8 @@ def offer_as_reason(screen: Screen, text: str, t: Translator) -> Screen:
     """Say on an item's screen that a sentence gave no points, and offer it as their reason."""
     args = unpack(screen.asks)[1]
     use = button(t("Use it as the reason"), "appraisal.why", *args, role="notice")
-    rows = (*screen.rows[:-1], (use,), *screen.rows[-1:]) if args[2:] else screen.rows
+    is_at_item = len(args) >= _ITEM_ARGUMENTS
+    rows = (*screen.rows[:-1], (use,), *screen.rows[-1:]) if is_at_item else screen.rows
     notice = t("The points in that message were not clear, so nothing was saved.")
     return replace(screen, rows=rows, kept={**screen.kept, REMARK: text}).with_notice(notice)
 
