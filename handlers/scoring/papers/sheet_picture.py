@@ -74,11 +74,11 @@ def list_submission_details(view: SheetView, t: Translator) -> list[str]:
 def _build_part(view: SheetView, part: Group, t: Translator) -> Data:
     table = view.loaded.table
     is_extra = part in (table.bonus, table.deductions)
-    sign = ("+" if part is table.bonus else "−") if is_extra else ""
+    sign = "+" if part is table.bonus else "−"
     points = view.totals.by_part[part.code]
     return {
         "name": f"{part.code}. {t.pick(part.name_vi, part.name_en)}",
-        "points": (sign if points else "") + t.points(points),
+        "points": (sign if is_extra and points else "") + t.points(points),
         "max": f" / {format_standard_points(part, t)}",
         "rows": []
         if is_extra or part.code in view.items

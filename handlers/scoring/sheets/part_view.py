@@ -361,7 +361,8 @@ def _describe_row(
     value = t.points(points)
     if item.code not in table.standard_codes:
         is_bonus = table.bonus is not None and state.part == table.bonus.code
-        value = ("+" if is_bonus else "−") + value if points else value
+        if points:
+            value = ("+" if is_bonus else "−") + value
     elif points < item.max:
         value += f"/{format_standard_points(item, t)}"
     midyear = claim and _recall_midyear(view, state, t, unless=answer)

@@ -133,7 +133,11 @@ def ask_item(
             placeholder=t("Ask or type a message…") if fields else hint,
         )
     file_target = (status.sheet_id, answered) if previous else item_args
-    origin: tuple[int, ...] = (answered, 1) if is_edit else (answered,) if previous else ()
+    origin: tuple[int, ...] = ()
+    if is_edit:
+        origin = (answered, 1)
+    elif previous:
+        origin = (answered,)
     guard: tuple[object, ...] = GUARDED if state.complete and state.answer and not is_edit else ()
     if listed:
         origin = (answered, 1, listed)
