@@ -243,10 +243,13 @@ def _tell_missing(facts: Facts) -> Answer:
     missing = [sheet.items[code] for code in sheet.totals.missing]
     unproven = [entry.item.code for entry in sheet.items.values() if entry.unproven]
     codes = join_first_names([entry.item.code for entry in missing], t)
-    sentence = join_lines(
+    progress = (
         t("Not scored yet (<b>%(count)s</b>): %(codes)s.", count=len(missing), codes=codes)
         if missing
-        else _describe_sheet(status, t),
+        else _describe_sheet(status, t)
+    )
+    sentence = join_lines(
+        progress,
         unproven and t("Evidence is missing for %(codes)s.", codes=join_first_names(unproven, t)),
     )
     if not missing:
@@ -276,10 +279,13 @@ def _tell_evidence_sent(facts: Facts) -> Answer:
     items = my_sheet(turn.session, turn.me, status.sheet_id, turn.now).items.values()
     proven = [entry.item.code for entry in items if entry.proof.pieces]
     unproven = [entry.item.code for entry in items if entry.unproven]
-    sentence = join_lines(
+    sent = (
         t("Evidence has been sent for %(codes)s.", codes=", ".join(proven))
         if proven
-        else t("No evidence has been sent yet."),
+        else t("No evidence has been sent yet.")
+    )
+    sentence = join_lines(
+        sent,
         unproven and t("Evidence is missing for %(codes)s.", codes=join_first_names(unproven, t)),
     )
     return sentence, button(t("Open the sheet"), "sheet.show", status.sheet_id)
@@ -418,10 +424,13 @@ def _tell_progress_of_units(facts: Facts) -> Answer:
 
 
 def _describe_progress(row: UnitRow, t: Translator) -> Markup:
-    return join_lines(
+    submission = (
         t("%(unit)s <b>has submitted</b>.", unit=row.short_name)
         if row.standing is BoardStatus.SUBMITTED
-        else t("%(unit)s <b>has not submitted</b>.", unit=row.short_name),
+        else t("%(unit)s <b>has not submitted</b>.", unit=row.short_name)
+    )
+    return join_lines(
+        submission,
         row.standing is BoardStatus.UNDER_WAY
         and t("It has scored %(done)s/%(all)s items.", done=row.answered, all=row.countable),
         row.points is not None

@@ -103,11 +103,12 @@ def render_item(
     rules = join_lines(
         explain_scoring(appraised.state, t), name_required_evidence(view.sheet, appraised.state, t)
     )
+    status = (
+        Status(t("Needs reappraisal"), "bad") if appraised.stale else make_mark_status(appraised, t)
+    )
     layout = replace(
         lay_out_item(view.sheet, appraised.state, t, *body),
-        status=Status(t("Needs reappraisal"), "bad")
-        if appraised.stale
-        else make_mark_status(appraised, t),
+        status=status,
         details=Details(t("Rules"), rules) if rules else None,
         footnote=_explain_changing(appraised, t) if can_appraise(view) else "",
         placeholder=t("Correction and reason") if can_appraise(view) else "",
@@ -337,15 +338,18 @@ def render_explanation(
         entries=list_points(appraised, t),
     )
     if answerable:
-        layout = replace(
-            layout,
-            question=t("Type new points and a reason, or keep the appraised points."),
-            footnote=""
+        example = (
+            ""
             if appraised.computed or appraised.declared is None
             else t(
                 "For example: %(points)s because the decision was provided",
                 points=t.points(appraised.declared),
-            ),
+            )
+        )
+        layout = replace(
+            layout,
+            question=t("Type new points and a reason, or keep the appraised points."),
+            footnote=example,
             placeholder=t("Correction and reason"),
         )
     args = make_item_route_args(view, appraised)

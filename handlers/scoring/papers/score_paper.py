@@ -232,11 +232,10 @@ def _list_annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str
     if len(_list_shown(table, part)) < len(list(walk_nodes(part))):
         notes.append(t("Items for which no unit has points are not listed."))
     if any(score_table_words.compute_final_difference(item, table) for item in items):
-        notes.append(
-            t("Below the points: the difference from the period's own table.")
-            if table.period.of_periods
-            else t("Below the points: the difference from the unit's self-score.")
-        )
+        if table.period.of_periods:
+            notes.append(t("Below the points: the difference from the period's own table."))
+        else:
+            notes.append(t("Below the points: the difference from the unit's self-score."))
     if any(item.not_assigned and not item.gap for item in items):
         notes.append(t("n/a: the target was not assigned to the unit."))
     return [*map(unescape_text, notes), *_list_reasons(table, part, t)]

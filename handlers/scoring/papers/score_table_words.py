@@ -247,11 +247,12 @@ def list_departures(table: ScoreTable, t: Translator) -> list[str]:
     for row in table.rows:
         if row.left_on:
             params = {"unit": row.name, "day": t.date(row.left_on)}
-            notes.append(
+            note = (
                 t("From %(day)s, %(unit)s is no longer a member, and is not ranked.", **params)
                 if row.unranked
                 else t("From %(day)s, %(unit)s is no longer a member.", **params)
             )
+            notes.append(note)
     return list(map(unescape_text, notes))
 
 

@@ -100,14 +100,15 @@ def render_part(
     # With the batch in it, a text that was typed below other claims counts as an old answer.
     batch = identify_batch(claims) if claims else 0
     first = listed.rows[0].number if items else 0
+    asks = (
+        pack("sheet.typed", status.sheet_id, "", batch, 0, "", 0, first) if status.editable else ""
+    )
     return compose(
         layout,
         (*rows, make_back_row(t, "sheet.show", status.sheet_id, label=t("📋 Sheet"))),
         route=listed.route,
         topic=sheet_topic(status.sheet_id),
-        asks=pack("sheet.typed", status.sheet_id, "", batch, 0, "", 0, first)
-        if status.editable
-        else "",
+        asks=asks,
         takes=pack_file_route(view, number, None) if status.editable else "",
     )
 

@@ -102,6 +102,11 @@ def ask_item(
     )
     known = find_known_target(view, state, goal, t) if status.editable else None
     fields = list_item_fields(state, known, t) if by_page and status.editable else ()
+    appraisal_note = (
+        t("Self-scoring is closed, and the sheets are being appraised.")
+        if status.period.stage is Stage.APPRAISAL
+        else Markup()
+    )
     layout = replace(
         lay_out_item(
             view,
@@ -112,9 +117,7 @@ def ask_item(
             _name_target(state, known, t, has_fields=bool(fields)),
             *list_note_lines(state, t),
             warn_no_evidence(state, t),
-            t("Self-scoring is closed, and the sheets are being appraised.")
-            if status.period.stage is Stage.APPRAISAL
-            else Markup(),
+            appraisal_note,
             explain_late_evidence(view, code, t),
         ),
         kind="question",
@@ -143,6 +146,11 @@ def ask_item(
         origin = (answered, 1, listed)
         guard = (0, "", 0, listed)
     links = _offer_links(view, state, t)
+    takes = (
+        pack("evidence.take", *file_target, state.number, state.version)
+        if view.takes_evidence(code)
+        else ""
+    )
     return compose(
         _join_heading(layout, state.item, t) if by_zalo else layout,
         # The fields bring the main button with them.
@@ -156,9 +164,7 @@ def ask_item(
         route=pack("sheet.item", *item_args, *origin),
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", *item_args, state.version, *guard) if status.editable else "",
-        takes=pack("evidence.take", *file_target, state.number, state.version)
-        if view.takes_evidence(code)
-        else "",
+        takes=takes,
     )
 
 

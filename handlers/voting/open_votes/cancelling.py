@@ -95,20 +95,24 @@ def _preview_cancelling(turn: Turn, motion: Motion, reason: str) -> Screen:
     needs_consent = is_outcome_foreseeable(turn.session, motion) and needs_second_office(
         turn.session, turn.me, motion.cluster_id
     )
+    consent_note = (
+        t("So many units have voted that another unit must confirm this") if needs_consent else None
+    )
+    outcome_note = (
+        t("Voting continues until this is confirmed.")
+        if needs_consent
+        else t("This cannot be undone: you would have to open a new vote.")
+    )
     correction = Correction(
         t("Cancel the vote"),
         format_title(motion.title, motion.round, t),
         reason,
         [
-            t("So many units have voted that another unit must confirm this")
-            if needs_consent
-            else None,
+            consent_note,
             t("Votes already cast are not counted, and sealed ballots stay unopened"),
             t("All units are notified, and the minutes give the reason"),
         ],
-        stays=t("Voting continues until this is confirmed.")
-        if needs_consent
-        else t("This cannot be undone: you would have to open a new vote."),
+        stays=outcome_note,
     )
     label = t("Cancel and ask for confirmation") if needs_consent else t("Cancel the vote")
     cancel_all = button(
