@@ -101,6 +101,7 @@ def _draw_units(rng, channels):
     )
     if deputy.channel and deputy.presence is Presence.THROUGHOUT and rng.random() < 0.25:
         head = replace(head, presence=rng.choice([Presence.ABSENT, Presence.LATE]))
+        deputy = replace(deputy, objects=False)  # she could not answer herself
     return _tie_best_units(rng, [head, deputy, *others])
 
 

@@ -1,5 +1,7 @@
 """A show of hands, which the chair records and another unit confirms."""
 
+from datetime import timedelta
+
 from tests.journeys.people_helpers import PageUser
 from tests.journeys.troubled.review import News
 from tests.journeys.troubled.story import Choice
@@ -73,5 +75,8 @@ def _watch_hall(review):
 
 async def _witness(review, news):
     await wait_for_news(review.stage)
-    witness, *_ = news.list_readers("Có đúng như đồng chí thấy")
-    await witness.choose("Đúng")
+    if witnesses := news.list_readers("Có đúng như đồng chí thấy"):
+        await witnesses[0].choose("Đúng")
+    else:  # all who could confirm them have left
+        await review.wait_until(review.now + timedelta(minutes=5))
+        await review.return_to_chair("Chốt kết quả")

@@ -30,7 +30,7 @@ async def answer_objections(review, objectors):
     chair = review.chair
     for unit in objectors:
         checks.check_lock(review)
-        await take_task(review.stage, chair, "Trả lời")
+        await _list_objections(review)
         await choose_from_pages(chair, unit.name)
         if review.story.accepts_objection:
             points = int(re.search(r"tự chấm: (\d+)", chair.screen)[1])
@@ -39,6 +39,14 @@ async def answer_objections(review, objectors):
         else:
             await chair.send("giữ nguyên vì chưa có minh chứng")
         await send_points(review)
+
+
+async def _list_objections(review):
+    """Only the head's unit has the task on its home screen."""
+    if review.hall.is_sitting and review.hall.chairing_unit is not review.members[0]:
+        await take_task(review.stage, review.chair, "Kết quả", "Ý kiến")
+    else:
+        await take_task(review.stage, review.chair, "Trả lời")
 
 
 async def send_points(review):

@@ -48,7 +48,7 @@ async def end_vote(review, counts):
     silent = [unit for unit in expected if unit not in count.answers]
     if not silent:
         await _count_early(review, count)
-    elif hall.is_sitting and not count.is_void:
+    elif hall.is_sitting:
         await _call_last_minutes(review, silent, _map_voters(review, count))
     else:
         await review.wait_until(review.running_vote.closes_at + timedelta(minutes=1))

@@ -75,7 +75,9 @@ class Review:
         return [unit for unit in self.story.units if unit.sheet in sheets]
 
     def fit_manner(self, manner):
-        return manner if self.hall.is_sitting or manner in ON_PHONES else Manner.NAMED
+        """Hands and paper need the hall, and in it a second unit that confirms or counts."""
+        has_two = self.hall.is_sitting and len(self.list_able_units(Manner.NAMED)) > 1
+        return manner if has_two or manner in ON_PHONES else Manner.NAMED
 
     def list_joined_members(self):
         return [unit for unit in self.members if unit.channel]

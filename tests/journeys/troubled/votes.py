@@ -1,5 +1,7 @@
 """Open, cast and count a vote, in any manner."""
 
+from datetime import timedelta
+
 from tests.journeys.troubled import checks, hands, paper_ballots, phones
 from tests.journeys.troubled.model.counts import Matter
 from tests.journeys.troubled.story import ON_PHONES, Manner
@@ -32,7 +34,7 @@ async def open_vote(review, questions, manner):
         checks.check_needed_votes(read_back, review.rules)
 
     await chair.choose("Mở biểu quyết")
-    if chair.is_offered("Vẫn mở"):
+    if "sẽ không đủ phiếu" in chair.screen:
         await chair.choose("Vẫn mở")
     if "Vì sao phải biểu quyết lại" in chair.screen:
         await chair.send("Các đơn vị đã trao đổi thêm")
@@ -47,7 +49,11 @@ async def cast_votes(review, counts):
 
 
 async def count_votes(review, counts):
-    await COUNTING[counts[0].manner](review, counts)
+    """End a vote. One that lacks its quorum runs to its deadline, unless tellers count it."""
+    if counts[0].is_void and counts[0].manner is not Manner.PAPER:
+        await review.wait_until(review.running_vote.closes_at + timedelta(minutes=1))
+    else:
+        await COUNTING[counts[0].manner](review, counts)
     await wait_for_news(review.stage)
     assert review.running_vote is None, "the vote has not ended"
     review.decisions.counts += counts
