@@ -108,10 +108,10 @@ async def vote_without_awaiting_receipts(installation, people):
 async def vote_on_honours_on_paper(stage, people):
     await chair(stage, people[0], "UBND tỉnh", "Mở bình xét")
     await wait_for_news(stage)
-    tellers = [person for person in people if person.is_offered("Kiểm phiếu giấy")]
+    tellers = [person for person in people if "Mời đồng chí kiểm phiếu" in person.screen]
     assert len(tellers) == 2
     for teller in tellers:
-        await teller.choose("Kiểm phiếu giấy", "thu đủ 10")
+        await teller.choose("thu đủ 10")
         for _ in range(3):
             await teller.send("9 1 0 0")
         await teller.choose("Xác nhận số liệu")

@@ -151,7 +151,7 @@ async def test_a_paper_vote_outside_a_meeting_calls_voters_tellers_and_then_the_
 
     for teller in tellers:
         assert "khớp nhau" not in head.last
-        await teller.choose("Kiểm phiếu giấy")
+        assert "Mời đồng chí kiểm phiếu giấy" in teller.last
         await teller.send("8 8 0 8 0 0")
         await teller.choose("Xác nhận")
         await notified(stage)
