@@ -11,6 +11,9 @@ from handlers.i18n import Translator
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
 
+ORDER_PART = "order"
+"""The part that all typed orders share, so that a newer one replaces the one that was read back."""
+
 
 class Work(StrEnum):
     """What is confirmed or handed in as a whole, and so must not leave any input behind."""
@@ -32,6 +35,10 @@ class UnsavedInput:
     is_file: bool = False
     ends_at_field: bool = False
     """Whatever the screen's own field accepts has saved or replaced it."""
+    work_id: int = 0
+    """The sheet or task of that work, which routes take first; 0 if it may be any."""
+    is_kept: bool = True
+    """False if it is only right at this moment. Once it has left the screen, it is dropped."""
 
 
 Describer = Callable[Concatenate[Turn, ...], UnsavedInput | None]
@@ -43,6 +50,11 @@ def describe_text(text: str, t: Translator) -> UnsavedInput | None:
     if not text:
         return None
     return UnsavedInput(t("the text “%(text)s”", text=to_plain_text(text)), ends_at_field=True)
+
+
+def describe_order(name: Markup) -> UnsavedInput:
+    """Describe a typed order that is read back, and that no later button may bring back."""
+    return UnsavedInput(name, parts={ORDER_PART: 0}, ends_at_field=True, is_kept=False)
 
 
 def describe_kept_text(*keys: str) -> Describer:

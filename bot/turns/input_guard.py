@@ -2,7 +2,8 @@
 
 Input ends by its writer's own yes, no or back, by newer input for the same thing, or with a
 sentence that says that it was not saved. Anything else is served beside it, and it is offered
-again. A step that concludes its work brings it back first.
+again, unless it is only right at the moment, as a typed order is.
+A step that concludes its work brings it back first.
 """
 
 from collections.abc import Callable, Mapping
@@ -17,25 +18,23 @@ from bot.turns.waiting_inputs import (
     MOST_OFFERS,
     InputWaits,
     WaitingInput,
+    find_kept,
     find_waiting,
     load_waiting,
     store_waiting,
 )
 from handlers.intents import unsaved_input_view as view
-from handlers.intents.conversation_keys import CONVERSATION_KEYS, DISPUTED, PROPOSAL
+from handlers.intents.conversation_keys import ORDER_KEYS, PROPOSAL, select_input
 from handlers.intents.fields.unconfirmed_text import TextProposal
 from handlers.intents.withdrawals import is_cancelling, is_taking_back
-from handlers.on import CONCLUDING, HOLDING, ROUTES
+from handlers.on import HOLDING, ROUTES
 from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.unsaved_input import ORDER_PART, UnsavedInput, describe_text
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 from models.shared.topic_names import read_topic_id, sheet_topic
-
-_PASSING_KEYS = CONVERSATION_KEYS - {PROPOSAL, DISPUTED}
-"""What a card keeps of the reply that stands above the input."""
 
 
 def guard_unsaved_input(
@@ -49,7 +48,7 @@ def guard_unsaved_input(
     try:
         result = serve()
     except InputWaits as waits:
-        return HandlerResult(guard.ask_before_act(waits.work), below=event.kind != "tap")
+        return HandlerResult(guard.ask_before_act(waits.route), below=event.kind != "tap")
     return replace(result, screen=guard.complete_reply(result.screen))
 
 
@@ -64,14 +63,14 @@ class _InputGuard:
         self._inputs = load_waiting(turn, card)
         self._lost: list[WaitingInput] = []
         # An earlier release, or another tab of the browser, may have drawn the screen.
-        if find_waiting(self._inputs, card.route) is None:
+        if find_kept(self._inputs, card.route) is None:
             self._remember(card.route, card.kept, card.asks)
             store_waiting(card, self._inputs)
 
-    def ask_before_act(self, work: str) -> Screen:
+    def ask_before_act(self, route: str) -> Screen:
         """Return the input that an act would have passed over; else say that it is lost."""
         self._inputs = load_waiting(self._turn, self._card)
-        screen = self._ask_to_settle(work) or self._show_whole(self._card)
+        screen = self._ask_to_settle([route]) or self._show_whole(self._card)
         return self._finish(screen)
 
     def complete_reply(self, reply: Screen) -> Screen:
@@ -81,8 +80,11 @@ class _InputGuard:
         held = self._remember(reply.route, reply.kept, reply.asks)
         others = [waiting for waiting in self._inputs if waiting is not held]
         left = find_waiting(others, self._shown_route)
+        is_new = held is not None and find_waiting(inputs, reply.route) is None
+        if left and ORDER_PART in left.parts and self._ends_order(reply, has_new_input=is_new):
+            self._inputs.remove(left)
         if read_topic_id(reply.topic, sheet_topic) is not None:
-            self._drop_outdated(others, reply)
+            self._drop_outdated([waiting for waiting in others if waiting.is_kept], reply)
         if left and left in self._inputs:
             self._drop_withdrawn(left)
 
@@ -95,8 +97,8 @@ class _InputGuard:
         if PROPOSAL not in kept and get_route_name(route) not in HOLDING:
             return None
 
-        kept = {key: value for key, value in kept.items() if key not in _PASSING_KEYS}
-        held = find_waiting(self._inputs, route)
+        kept = select_input(route, kept)
+        held = find_kept(self._inputs, route)
         if held is None or held.kept != kept:
             if (unsaved := self._describe(route, kept)) is None:
                 return None
@@ -109,6 +111,8 @@ class _InputGuard:
                 ending_field=asks if unsaved.ends_at_field else "",
                 person=self._card.person_id,
                 on=self._turn.today.isoformat(),
+                work_id=unsaved.work_id,
+                is_kept=unsaved.is_kept,
             )
         held = replace(held, offers=0)
         others = [x for x in self._inputs if not x.parts.keys() <= held.parts.keys()]
@@ -138,6 +142,14 @@ class _InputGuard:
                 if not reply.notice_tone.confirms:  # so the newer answer is a colleague's
                     self._lost.append(waiting)
 
+    def _ends_order(self, reply: Screen, *, has_new_input: bool) -> bool:
+        """Say whether she has completed, replaced or withdrawn the order that was on screen."""
+        is_dropped = view.say_draft_is_dropped(self._turn.t) in reply.notice
+        if is_dropped or not ORDER_KEYS.isdisjoint(reply.kept):
+            return True
+        is_typed = self._event.kind in ("text", "command")
+        return is_typed and (has_new_input or is_taking_back(self._event.text))
+
     def _drop_withdrawn(self, waiting: WaitingInput) -> None:
         """End the input that has just left the screen, if her words have taken it back."""
         text = self._event.text if self._event.kind == "text" else ""
@@ -152,21 +164,21 @@ class _InputGuard:
 
     def _bring_back(self, reply: Screen) -> Screen | None:
         """Return the input that takes the place of a reply, below its receipt; else None."""
-        left = find_waiting(self._inputs, self._shown_route)
+        left = find_kept(self._inputs, self._shown_route)
         is_receipt = reply.notice_tone.confirms
         screen = None
-        if work := CONCLUDING.get(get_route_name(reply.route)):
-            screen = self._ask_to_settle(work)
+        if any(waiting.blocks(reply.route) for waiting in self._inputs):
+            screen = self._ask_to_settle([reply.route])
         elif left and self._event.kind == "file":
             screen = self._redraw(left)
             return screen.with_notice(reply.notice) if screen and is_receipt else None
-        elif left and not is_receipt and _leads_to_conclusion(reply, left.work):
-            screen = self._ask_to_settle(left.work)
+        elif left and not is_receipt and (acts := _list_blocked_acts(reply, left)):
+            screen = self._ask_to_settle(acts)
         return screen.with_notice(reply.notice) if screen and is_receipt else screen
 
-    def _ask_to_settle(self, work: str) -> Screen | None:
-        """Show the newest input of a work that can still be saved; None if there is none."""
-        for waiting in [x for x in reversed(self._inputs) if x.work == work]:
+    def _ask_to_settle(self, routes: list[str]) -> Screen | None:
+        """Show the newest input that blocks one of these routes and can still be saved, if any."""
+        for waiting in [x for x in reversed(self._inputs) if any(map(x.blocks, routes))]:
             unsaved = self._describe(waiting.route, waiting.kept)
             screen = unsaved and self._redraw(waiting)
             if unsaved and screen:
@@ -192,7 +204,8 @@ class _InputGuard:
             return reply
         others = [waiting for waiting in self._inputs if waiting is not held]
         for waiting in others:
-            if get_route_name(waiting.route) not in HOLDING:  # no route draws a proposed text
+            is_drawn = get_route_name(waiting.route) in HOLDING  # no route draws a proposed text
+            if not (waiting.is_kept and is_drawn):
                 self._lose(waiting)
 
         due = [x for x in others if x in self._inputs and x.offers < MOST_OFFERS]
@@ -207,7 +220,8 @@ class _InputGuard:
         """Store the inputs that still wait, and name those that were lost."""
         store_waiting(self._card, [waiting for waiting in self._inputs if not waiting.is_spent])
         for lost in self._lost:
-            screen = view.say_not_saved(self._turn, screen, _read_name(lost))
+            say = view.say_order_not_kept if ORDER_PART in lost.parts else view.say_not_saved
+            screen = say(self._turn, screen, _read_name(lost))
         return screen
 
 
@@ -217,11 +231,12 @@ def _is_overtaken(waiting: WaitingInput, unsaved: UnsavedInput) -> bool:
     return all(unsaved.parts.get(part, version) != version for part, version in versions)
 
 
-def _leads_to_conclusion(reply: Screen, work: str) -> bool:
-    """Say whether a screen of a sheet has a button that concludes this work at once."""
-    acts = {get_route_name(button.to) for button in reply.buttons} - ROUTES.keys()
-    is_of_sheet = read_topic_id(reply.topic, sheet_topic) is not None
-    return is_of_sheet and any(CONCLUDING.get(act) == work for act in acts)
+def _list_blocked_acts(reply: Screen, waiting: WaitingInput) -> list[str]:
+    """List the buttons of a sheet's screen that would conclude an input's work at once."""
+    if read_topic_id(reply.topic, sheet_topic) is None:
+        return []
+    acts = (button.to for button in reply.buttons if get_route_name(button.to) not in ROUTES)
+    return [act for act in acts if waiting.blocks(act)]
 
 
 def _is_ballot(screen: Screen) -> bool:

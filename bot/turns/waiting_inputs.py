@@ -14,10 +14,9 @@ from sqlmodel import col, select
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
 from handlers.on import CONCLUDING, NEEDS
-from handlers.route import get_route_name
+from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.unsaved_input import Work
 from models.shared.messaging_tables import Card
 
 MOST_WAITING = 10
@@ -41,36 +40,53 @@ class WaitingInput:
     """The day on which it was entered."""
     offers: int = 0
     """How often it has been offered since it left the screen."""
+    work_id: int = 0
+    is_kept: bool = True
+    """False if nothing is left of it but its name, for the sentence that it was not saved."""
 
     @property
     def is_spent(self) -> bool:
         """Whether nothing will bring it up again."""
         return not self.work and self.offers >= MOST_OFFERS
 
+    def blocks(self, route: str) -> bool:
+        """Say whether a route would conclude the work to which this input belongs."""
+        if CONCLUDING.get(get_route_name(route)) != self.work:
+            return False
+        return not self.work_id or unpack(route)[1][:1] == (str(self.work_id),)
+
+    def give_up(self) -> "WaitingInput":
+        """Return what is needed to tell its writer that it was not saved."""
+        if self.is_spent:
+            return self
+        return replace(self, kept={}, work="", offers=0, is_kept=False)
+
 
 class InputWaits(Exception):  # noqa: N818 - a state of the turn, not an error
     """An act would conclude the work to which unsaved input belongs, and has not run."""
 
-    def __init__(self, work: Work) -> None:
-        super().__init__(work)
-        self.work = work
+    def __init__(self, route: str) -> None:
+        super().__init__(get_route_name(route))
+        self.route = route
 
 
 def load_waiting(turn: Turn, card: Card) -> list[WaitingInput]:
     """Return the inputs that wait in a chat, the newest last."""
     stored = (WaitingInput(**draft["input"]) for draft in card.drafts or () if "input" in draft)
+    oldest_day = turn.today - KEPT_FOR
     return [
-        waiting
+        waiting.give_up() if date.fromisoformat(waiting.on) < oldest_day else waiting
         for waiting in stored
         if waiting.person == card.person_id  # the chat may have been somebody else's
-        and turn.today - date.fromisoformat(waiting.on) <= KEPT_FOR
     ]
 
 
 def store_waiting(card: Card, inputs: Sequence[WaitingInput]) -> None:
     """Replace the inputs that wait in a chat."""
     others = [draft for draft in card.drafts or () if "input" not in draft]
-    drafts = [*others, *({"input": asdict(x)} for x in inputs[-MOST_WAITING:])] or None
+    newest = [waiting for waiting in inputs if waiting.is_kept][-MOST_WAITING:]
+    stored = (waiting if waiting in newest else waiting.give_up() for waiting in inputs)
+    drafts = [*others, *({"input": asdict(waiting)} for waiting in stored)] or None
     if drafts != card.drafts:  # even an equal value would be written
         card.drafts = drafts
 
@@ -80,14 +96,19 @@ def find_waiting(inputs: Sequence[WaitingInput], route: str) -> WaitingInput | N
     return next((waiting for waiting in reversed(inputs) if waiting.route == route), None)
 
 
+def find_kept(inputs: Sequence[WaitingInput], route: str) -> WaitingInput | None:
+    """Return the newest of the inputs that this route can bring back."""
+    return find_waiting([waiting for waiting in inputs if waiting.is_kept], route)
+
+
 def shows_waiting_input(turn: Turn, card: Card) -> bool:
     """Say whether the chat's present screen holds input that waits."""
-    return find_waiting(load_waiting(turn, card), card.route) is not None
+    return find_kept(load_waiting(turn, card), card.route) is not None
 
 
 def find_resumed_input(turn: Turn, card: Card, pressed: str) -> Mapping[str, Any] | None:
     """Return what was kept with the input to which a button leads back; else None."""
-    waiting = find_waiting(load_waiting(turn, card), pressed)
+    waiting = find_kept(load_waiting(turn, card), pressed)
     return waiting.kept if waiting else None
 
 
@@ -115,17 +136,16 @@ def end_input_by_field(turn: Turn, card: Card, reply: Screen) -> None:
 
 def check_nothing_waits(turn: Turn, card: Card, pressed: str) -> None:
     """Raise InputWaits if an act would pass over unsaved input, in any of the person's chats."""
-    work = CONCLUDING.get(get_route_name(pressed))
-    if work is None:
+    if get_route_name(pressed) not in CONCLUDING:
         return
-    inputs = [*_take_from_other_chats(turn, card, work), *load_waiting(turn, card)]
-    if any(waiting.work == work for waiting in inputs):
+    inputs = [*_take_from_other_chats(turn, card, pressed), *load_waiting(turn, card)]
+    if any(waiting.blocks(pressed) for waiting in inputs):
         store_waiting(card, inputs)
-        raise InputWaits(work)
+        raise InputWaits(pressed)
 
 
-def _take_from_other_chats(turn: Turn, card: Card, work: Work) -> list[WaitingInput]:
-    """Return the inputs of a work that wait in the person's other chats, and end them there."""
+def _take_from_other_chats(turn: Turn, card: Card, pressed: str) -> list[WaitingInput]:
+    """Return the inputs in the person's other chats that block an act, and end them there."""
     # Two turns that waited for each other's cards would deadlock.
     others = (
         select(Card)
@@ -136,7 +156,7 @@ def _take_from_other_chats(turn: Turn, card: Card, work: Work) -> list[WaitingIn
     taken = []
     for other in turn.session.exec(others).all():
         inputs = load_waiting(turn, other)
-        moved = [x for x in inputs if x.work == work and _can_be_shown(turn, x)]
+        moved = [x for x in inputs if x.blocks(pressed) and _can_be_shown(turn, x)]
         # That chat may still show the input, and would store it anew if it found no trace of it.
         spent = [replace(x, work="", offers=MOST_OFFERS) for x in moved]
         store_waiting(other, [*(x for x in inputs if x not in moved), *spent])

@@ -9,6 +9,7 @@ from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
 from models.consultation.actions.consultation import answer_comment
 from models.consultation.actions.consulted_table import reword_row
 from models.consultation.refusals import RowGone
@@ -34,7 +35,12 @@ def _load_rewording(
     return Rewording(state=state, table=state.table, key=key, row=row, comment=comment, typed=typed)
 
 
-@on.show("consult.wording")
+def _describe_wording(turn: Turn) -> UnsavedInput | None:
+    *_, typed = turn.kept.get("wording") or [""]
+    return describe_text(typed, turn.t)
+
+
+@on.show("consult.wording", holds=_describe_wording)
 def show_rewording(turn: Turn, consultation_id: int, key: int, comment_id: int = 0) -> Screen:
     """Show a row's wording beside the comment's; without a comment, ask for the new wording."""
     return view.render_rewording(_load_rewording(turn, consultation_id, key, comment_id), turn.t)

@@ -1,6 +1,8 @@
 """The keys under which a screen stores the state of a typed conversation."""
 
+from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 from handlers.route import is_ballot_route
 from handlers.turn import Turn
@@ -28,6 +30,17 @@ CONVERSATION_KEYS = frozenset(
     {TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE, REMINDER, DISPUTED, VOTE_REASON}
 )
 """What a card keeps of the conversation. Only the `ask.` routes see all of it."""
+ORDER_KEYS = frozenset({COMMAND, DONE, REMINDER})
+"""A screen with one of these is about a typed order, or is its receipt."""
+_PASSING_KEYS = CONVERSATION_KEYS - {PROPOSAL, DISPUTED}
+_DRAFT_KEYS = frozenset({TYPED, COMMAND, REMINDER, VOTE_REASON})
+"""Under these, the `ask.` routes store their own input."""
+
+
+def select_input(route: str, kept: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what a screen keeps, without the state of a reply that stands above its input."""
+    passing = _PASSING_KEYS - _DRAFT_KEYS if route.startswith("ask.") else _PASSING_KEYS
+    return {key: value for key, value in kept.items() if key not in passing}
 
 
 def hide_conversation(turn: Turn, route: str) -> Turn:

@@ -29,6 +29,7 @@ from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words
+from handlers.intents.unsaved_input_view import say_draft_is_dropped
 from handlers.intents.withdrawals import PADDING, is_giving_up
 from handlers.route import pack, unpack
 from handlers.screen import Screen
@@ -220,8 +221,7 @@ def cancel_open_command(turn: Turn, request: Request) -> Screen | None:
 
 
 def _render_dropped(turn: Turn) -> Screen:
-    dropped = turn.t("All right, the draft is dropped. Nothing was sent.")
-    return render_reply(dropped, [], turn.t, route="ask.offer")
+    return render_reply(say_draft_is_dropped(turn.t), [], turn.t, route="ask.offer")
 
 
 def _send_substitute(turn: Turn) -> Screen | None:

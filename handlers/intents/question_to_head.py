@@ -25,6 +25,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
 from models.people.access import Right, may, seat_in
 from models.people.actions.questions_to_head import ask_head, reply_to
 from models.people.queries.lost_people import is_head_lost
@@ -77,10 +78,16 @@ def _render_question(turn: Turn, cluster_id: int, text: str) -> Screen:
     )
     rows = ((send,), make_home_row(t)) if text else (make_home_row(t),)
     stored = {TYPED: ["", text]} if text else {}
-    return compose(layout, rows, route=pack("ask.head", cluster_id), asks=asks, kept=stored)
+    # With a route of its own, a waiting question does not answer the button that begins another.
+    route = pack("ask.head", cluster_id, "draft") if text else pack("ask.head", cluster_id)
+    return compose(layout, rows, route=route, asks=asks, kept=stored)
 
 
-@on.show("ask.head")
+def _describe_question(turn: Turn) -> UnsavedInput | None:
+    return describe_text(_find_unsent(turn, ""), turn.t)
+
+
+@on.show("ask.head", holds=_describe_question)
 def show_question(turn: Turn, cluster_id: int) -> Screen:
     """Ask for the question, or read back the text that was not understood."""
     return _render_question(turn, cluster_id, _find_unsent(turn, ""))
@@ -148,7 +155,11 @@ def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
     )
 
 
-@on.show("ask.inquiry")
+def _describe_reply(turn: Turn, inquiry_id: int) -> UnsavedInput | None:
+    return describe_text(_find_unsent(turn, pack("ask.drafted", inquiry_id)), turn.t)
+
+
+@on.show("ask.inquiry", holds=_describe_reply)
 def show_inquiry(turn: Turn, inquiry_id: int) -> Screen:
     """Show a question with its reply; ask the head for one."""
     return _render_inquiry(turn, inquiry_id, _find_unsent(turn, pack("ask.drafted", inquiry_id)))

@@ -27,6 +27,7 @@ from handlers.reminders.requested import format_reminder_time
 from handlers.reminders.timing_view import ask_day_of_rhythm, say_how_to_stop
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_order
 from models.people import access
 from models.reminders.actions import requested as act
 from models.reminders.actions.schedules import Snooze, find_snooze_end, snooze_duties_until
@@ -283,7 +284,14 @@ def _suggest_times(turn: Turn, named: datetime | None) -> list[datetime]:
     return sorted(moments, key=lambda moment: (moment != named, moment))
 
 
-@on.show(QUESTION_ROUTE, about={"proposal"})
+def _describe_draft(turn: Turn) -> UnsavedInput | None:
+    draft = load_draft(turn)
+    if not (draft.text or draft.cluster):
+        return None
+    return describe_order(turn.t("the reminder that you were drafting"))
+
+
+@on.show(QUESTION_ROUTE, holds=_describe_draft, about={"proposal"})
 def show_reminder_question(turn: Turn) -> Screen:
     """Draw the open question about a reminder again."""
     return ask_about_draft(turn, load_draft(turn))

@@ -29,6 +29,16 @@ def say_not_saved(turn: Turn, screen: Screen, name: Markup) -> Screen:
     return _add_sentence(turn, screen, turn.t("⚠️ I have not saved %(input)s.", input=name))
 
 
+def say_order_not_kept(turn: Turn, screen: Screen, name: Markup) -> Screen:
+    """Add to a screen that an order was left. A warning would seem to refuse her new request."""
+    return _add_sentence(turn, screen, turn.t("I have not kept %(input)s.", input=name))
+
+
+def say_draft_is_dropped(t: Translator) -> Markup:
+    """Answer somebody who has withdrawn her draft in words."""
+    return t("All right, the draft is dropped. Nothing was sent.")
+
+
 def _add_sentence(turn: Turn, screen: Screen, sentence: Markup) -> Screen:
     # Zalo would send a lone notice without the screen, if that has not changed.
     needs_screen = turn.by_zalo and not screen.notice

@@ -17,6 +17,7 @@ from handlers.route import pack
 from handlers.scoring.score_table.ranking import show_own_result
 from handlers.screen import Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.casting.dissent import (
     UnsentReason,
@@ -62,7 +63,11 @@ def begin_objection(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     return render_command(facts, draft_objection(facts, reason.text))
 
 
-@on.show("ask.reason")
+def _describe_reason(turn: Turn, motion_id: int, unit_id: int) -> UnsavedInput | None:
+    return describe_text(load_reason(turn, motion_id, unit_id).text, turn.t)
+
+
+@on.show("ask.reason", holds=_describe_reason)
 def show_reason(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Ask for the reason for a vote, or read back the one that came with it."""
     return _render_reason(turn, load_reason(turn, motion_id, unit_id))
@@ -95,7 +100,9 @@ def _render_reason(turn: Turn, reason: UnsentReason) -> Screen:
         rows.insert(0, (send,))
 
     asks = pack("ask.reason_typed", *vote)
-    screen = compose(layout, tuple(rows), route=pack("ask.reason", *vote), asks=asks)
+    # With a route of its own, a waiting reason does not answer the button below a changed vote.
+    route = pack("ask.reason", *vote, "draft") if reason.text else pack("ask.reason", *vote)
+    screen = compose(layout, tuple(rows), route=route, asks=asks)
     return keep_reason(screen, reason)
 
 

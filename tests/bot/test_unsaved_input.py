@@ -4,6 +4,8 @@ import re
 
 import pytest
 
+from bot.turns import waiting_inputs
+from bot.turns.drafts import KEPT_FOR
 from handlers import routing_tables  # noqa: F401 - registers the routes
 from handlers.on import HOLDING
 from models.people.tables import Account
@@ -13,6 +15,8 @@ from models.voting.tables import Motion
 from tests.bot.unsaved_input_helpers import (
     HEAD,
     NEED_FILES,
+    ORDER,
+    PASSING,
     WAYS,
     InTelegram,
     at_first_part,
@@ -78,7 +82,8 @@ INTERRUPTIONS = (ask_question, cast_vote, go_home, send_command, order_submittin
 
 
 def test_every_route_that_holds_input_is_tried():
-    assert HOLDING.keys() - {"objections.rechanged"} == WAYS.keys()  # an old name of the last
+    old_names = {"objections.rechanged"}
+    assert HOLDING.keys() - old_names == WAYS.keys() | PASSING.keys()
 
 
 @pytest.mark.parametrize(("route", "channel"), CASES)
@@ -88,6 +93,8 @@ async def test_input_is_still_offered_after_every_interruption(stage, route, cha
     held = person.card
 
     for interrupt in INTERRUPTIONS:
+        if interrupt is order_submitting and route == "consult.wording":
+            continue  # any statement is read back as the row's new wording
         await interrupt(person)
         if RESUME in str(person.card.screen["rows"]):
             assert UNSAVED in person.text, interrupt.__name__
@@ -95,9 +102,98 @@ async def test_input_is_still_offered_after_every_interruption(stage, route, cha
 
         if interrupt is send_photo and route.startswith(("filing.", "batch.")):
             assert ".jpg" in person.text  # it has joined the files that wait
+        elif interrupt is send_photo and route == "tellers.fill":
+            assert person.card.kept["said"] == held.kept["said"]  # the photo is its paper
         else:
             assert person.card.route == held.route, interrupt.__name__
             assert person.card.kept.items() >= held.kept.items(), interrupt.__name__
+
+
+@CHANNELS
+@pytest.mark.parametrize("route", PASSING)
+async def test_input_that_is_not_kept_stays_on_screen_or_is_said_to_be_lost(stage, route, channel):
+    person = await join(stage, channel, HEAD)
+    prepare, text = PASSING[route]
+    _, start = await prepare(stage)
+    await stage.later(minutes=5)
+    await stage.later(seconds=30)
+
+    for interrupt in INTERRUPTIONS:
+        if interrupt is cast_vote and route.startswith("hands."):
+            continue  # her hall is voting already
+        await person.open(start)
+        await person.send(text)
+        if route == "ask.edit":
+            await person.press(route)
+        assert name_screen(person) == route, person.text
+
+        await interrupt(person)
+        is_on_screen = name_screen(person) in (route, "ask.command")
+        assert person.text.count(DROPPED) == (0 if is_on_screen else 1), interrupt.__name__
+
+
+@CHANNELS
+async def test_an_order_that_she_ends_or_replaces_gets_no_remark(stage, channel):
+    person = await join(stage, channel, HEAD)
+    for text in ("hủy", "thôi không gửi nữa", "gia hạn cho Kho bạc 3 ngày"):
+        await person.send(ORDER)
+        assert name_screen(person) == "ask.command"
+
+        await person.send(text)
+        assert DROPPED not in person.text, text
+        await person.open("home.show")
+
+
+async def test_an_order_that_was_left_is_named_once_and_no_button_brings_it_back(stage):
+    person = await join(stage, "telegram", HEAD)
+    await person.send(ORDER)
+    route = person.card.route
+    await person.send("/start")
+    assert "Bot không lưu yêu cầu “Gửi thông báo”." in person.text
+
+    await person.open(route)
+    assert DROPPED not in person.text
+    assert "thứ Sáu" not in person.text
+
+
+async def test_a_waiting_question_does_not_take_the_place_of_a_new_one(stage):
+    person = await WAYS["ask.head"](stage, "telegram")
+    await person.send("/start")
+    await person.open("ask.head:1")
+
+    assert "ask.send" not in str(person.card.screen["rows"])
+    assert RESUME in person.phone.buttons
+
+
+async def test_input_that_has_grown_too_old_is_said_to_be_lost_once(stage):
+    person = await WAYS["ask.head"](stage, "telegram")
+    await person.send("/start")
+    await stage.later(days=KEPT_FOR.days + 1)
+    await person.send("/start")
+
+    assert "Bot không lưu nội dung “Bảng có cần đóng dấu không?”." in person.text
+    assert not person.card.drafts
+
+
+async def test_input_beyond_the_newest_is_said_to_be_lost(stage, monkeypatch):
+    monkeypatch.setattr(waiting_inputs, "MOST_WAITING", 1)
+    person = await WAYS["sheet.propose"](stage, "telegram")
+    await person.open("ask.head:1")
+    for text in ("Bảng có cần đóng dấu không?", "/start"):
+        await person.send(text)
+
+    assert "Bot không lưu câu trả lời cho mục I.1.1." in person.text
+    assert "Chưa lưu nội dung “Bảng có cần đóng dấu không?”." in person.text
+
+
+async def test_unsaved_points_do_not_hold_up_the_sheet_of_another_unit(stage):
+    person = await WAYS["appraisal.why"](stage, "telegram")
+    other_id = int(person.card.route.split(":")[1]) + 1
+    await person.open(f"appraisal.whole:{other_id}")
+    await person.choose("ông nhận")
+
+    assert {row.sheet_id for row in stage.rows(Appraisal)} == {other_id}
+    assert RESUME in person.phone.buttons
 
 
 @pytest.mark.in_ci

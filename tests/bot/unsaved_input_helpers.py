@@ -8,6 +8,7 @@ from handlers.route import get_route_name
 from models.announcements.actions import ToSend, send_announcement
 from models.honours.actions.honours import forward_proposals
 from models.movements.actions import launch_movement
+from models.people.actions.questions_to_head import ask_head
 from models.people.tables import identify_channel
 from models.pledges.tables import Agreement
 from models.scoring.actions.explanations import explain_item
@@ -30,7 +31,8 @@ from tests.scoring.sheets.parts_helpers import adopt_free_table, read_answers
 from tests.scoring.sheets.sheet_helpers import by_parts
 from tests.scoring.way import PeriodDriver
 from tests.voting.room import Room, SparseSitting
-from tests.voting.sessions import USUAL
+from tests.voting.sessions import USUAL, SessionDriver
+from tests.zalo.vote_helpers import call_vote
 from tests.zalo.zalo_chat_helpers import join_without_page
 
 HEAD = "Cục Thuế"
@@ -289,6 +291,71 @@ async def _lock_table(stage):
     return way, f"agreeing.reopen:{way.period_id}"
 
 
+async def _ask_head(stage):
+    return None, f"ask.head:{cluster_in(stage)}"
+
+
+async def _receive_question(stage):
+    way = PeriodDriver(stage)
+
+    def ask(session):
+        actor = way.actors(session)[way.sheets(session)[PLACE].unit_id]
+        return ask_head(session, actor, 1, "Có cần đóng dấu không?", stage.clock())
+
+    return None, f"ask.inquiry:{stage.do(ask)}"
+
+
+async def give_reason(stage, channel):
+    person = await join(stage, channel)
+    sitting = SparseSitting(stage)
+    motion = await call_vote(sitting, "Kế hoạch giao lưu")
+    await person.agree_in_vote()
+    await person.open(f"ask.reason:{motion}:{sitting.unit(UNIT)}")
+    await person.send("Kinh phí năm nay còn hạn chế")
+    return person
+
+
+async def _count_vote(stage):
+    room = SessionDriver(stage)
+    motion = room.add(form=VotingForm.OPEN)
+    room.open(motion)
+    room.cast_all(motion, *["yes"] * len(room.units()))
+    room.close_early(motion)
+    return None, f"revote.preview:{motion}"
+
+
+async def reword_row(stage, channel):
+    head = await stage.head()
+    await head.tap_data("consult.open:1:2027:criteria")
+    await head.tap("Gửi các đơn vị góp ý")
+    person = await join(stage, channel, HEAD)
+    await _read_news(person)
+    await person.open("consult.wording:1:1")
+    await person.send("Hoàn thành kế hoạch")
+    return person
+
+
+async def _ask_in_writing(stage):
+    sitting = SessionDriver(stage)
+    motion = sitting.add(MotionKind.QUESTION, VotingForm.OPEN)
+    sitting.open()
+    return None, f"tellers.fill:{motion}:{sitting.unit('Kho bạc')}:0"
+
+
+async def _stay_at_home(_stage):
+    return None, "home.show"
+
+
+def _at_show_of_hands(route):
+    async def prepare(stage):
+        room = Room(stage)
+        motion = room.add(form=VotingForm.OPEN)
+        room.open(motion, by_hands=True)
+        return None, f"{route}:{motion}"
+
+    return prepare
+
+
 def open_after(way, route):
     """Go on by a button that takes the input along, wherever the channel has put it."""
 
@@ -361,7 +428,22 @@ WAYS = {
         _at_honour("honours.decision"), HEAD, "12/QĐ-UBND ngày 09/11/2026 của UBND tỉnh"
     ),
     "agreement.spoken": type_after(_put_up_agreement, UNIT, "Chỉ tiêu thu còn cao"),
+    "ask.head": type_after(_ask_head, UNIT, "Bảng có cần đóng dấu không?"),
+    "ask.inquiry": type_after(_receive_question, HEAD, "Chỉ cần chữ ký của lãnh đạo"),
+    "ask.reason": give_reason,
+    "revote.preview": type_after(_count_vote, HEAD, "Thư ký ghi nhầm hai phiếu"),
+    "consult.wording": reword_row,
+    "tellers.fill": type_after(_ask_in_writing, HEAD, "Nên tổ chức vào quý hai"),
 }
 """How somebody comes to each route that holds input."""
+ORDER = "thông báo các đơn vị: gửi báo cáo trước thứ Sáu"
+PASSING = {
+    "ask.command": (_stay_at_home, ORDER),
+    "ask.edit": (_stay_at_home, ORDER),
+    "ask.reminder": (_stay_at_home, "nhắc tôi gọi điện cho kế toán"),
+    "hands.show": (_at_show_of_hands("hands.show"), "Hải quan"),
+    "hands.divided": (_at_show_of_hands("voting.follow"), "Hải quan không đồng ý"),
+}
+"""Where the head begins, and what she types, for each route whose input is not kept."""
 NEED_FILES = ("workbook.preview", "batch.show", "batch.whose")
 """Zalo carries only photos."""

@@ -23,6 +23,7 @@ from handlers.reply_words import Word
 from handlers.route import decode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_order
 from handlers.voting.deciding.decision_list import put_decisions_first
 from handlers.voting.preparing.quick_vote import ask_change, preview_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
@@ -205,7 +206,18 @@ def _offer_moments(facts: Facts, command: Command) -> list[datetime]:
     return [end_of_working_day(start, days) for days in OFFERED_DAYS]
 
 
-@on.show("ask.command", about={"proposal"})
+def _describe_command(turn: Turn) -> UnsavedInput | None:
+    """Describe the command on the card, once it is complete or holds words of its writer."""
+    command = find_command(turn)
+    if command is None:
+        return None
+    kind = KINDS[command.verb]
+    if not command.text and _find_missing(kind, command):
+        return None
+    return describe_order(turn.t("the request “%(name)s”", name=kind.name(Facts(turn))))
+
+
+@on.show("ask.command", holds=_describe_command, about={"proposal"})
 def show_command(turn: Turn, verb: Verb, slot: CommandSlot | None = None) -> Screen:
     """Show the command on the card, or begin an empty one; with `slot`, ask for that."""
     facts = Facts(turn)
@@ -219,7 +231,7 @@ def show_command(turn: Turn, verb: Verb, slot: CommandSlot | None = None) -> Scr
     return render_command(facts, command, slot)
 
 
-@on.show("ask.edit", word=Word.CHANGE)
+@on.show("ask.edit", holds=_describe_command, word=Word.CHANGE)
 def ask_what_to_change(turn: Turn) -> Screen:
     """Offer the slots of the command on the card."""
     (facts, command) = load_command(turn)

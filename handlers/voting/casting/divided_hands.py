@@ -12,6 +12,7 @@ from handlers.reply_words import Word
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
 from handlers.voting.casting.show_of_hands_view import map_answers_to_labels, summarise_hands
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.unit_numbers import decode_numbers, encode_numbers, number_voting_units
@@ -80,7 +81,17 @@ def word_hands_receipt(turn: Turn, state: ShowOfHands) -> Markup:
     return t("✅ Recorded. %(hands)s", hands=hands)
 
 
-@on.show("hands.divided")
+def describe_typed_hands(turn: Turn, motion_id: int) -> UnsavedInput:
+    """Describe hands that are read back. They are not kept, since the room may have changed."""
+    return UnsavedInput(
+        name=turn.t("the hands that you typed"),
+        parts={f"hands:{motion_id}": 0},
+        ends_at_field=True,
+        is_kept=False,
+    )
+
+
+@on.show("hands.divided", holds=describe_typed_hands)
 def read_divided_hands_back(turn: Turn, motion_id: int, in_favour: str, against: str) -> Screen:
     """Say how the hands would stand, and which of the named units can have none."""
     t = turn.t

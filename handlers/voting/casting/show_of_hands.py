@@ -9,8 +9,9 @@ from handlers.field_kinds import OwnDraft
 from handlers.reply_words import Word
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
 from handlers.voting.casting import show_of_hands_view as view
-from handlers.voting.casting.divided_hands import word_hands_receipt
+from handlers.voting.casting.divided_hands import describe_typed_hands, word_hands_receipt
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.unit_numbers import encode_numbers
 from models.shared.refusals import UnknownButton
@@ -37,7 +38,13 @@ def _load_answers(
     return state, answers, order[order.index(answer) if answer else 0 :]
 
 
-@on.show("hands.show")
+def _describe_read_back(
+    turn: Turn, motion_id: int, _answer: str = "", typed: str = ""
+) -> UnsavedInput | None:
+    return describe_typed_hands(turn, motion_id) if typed else None
+
+
+@on.show("hands.show", holds=_describe_read_back)
 def show_raised_hands_form(turn: Turn, motion_id: int, answer: str = "", typed: str = "") -> Screen:
     """Ask which units raise their hands for one answer, or read back those that were `typed`."""
     state, answers, (answer, *_) = _load_answers(turn, motion_id, answer)

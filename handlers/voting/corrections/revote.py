@@ -17,6 +17,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
 from handlers.voting.conference.chair_view import load_meeting_step
 from handlers.voting.conference.vote_panels import list_repeatable_votes
 from handlers.voting.corrections import revote_plan as plans
@@ -210,7 +211,16 @@ def _read_reason(vote: EarlierVote, mistake: Mistake) -> str:
     return typed or plans.state_usual_reason(mistake, load_cluster_translator(vote.cluster))
 
 
-@on.show("revote.preview")
+def _describe_reason(turn: Turn, motion_id: int, name: str = "count") -> UnsavedInput | None:
+    """Describe the reason on screen, unless it is the usual one, which nobody has typed."""
+    t = load_cluster_translator(_load_vote(turn, motion_id).cluster)
+    reason = turn.kept_text("why")
+    if reason == plans.state_usual_reason(_read_mistake(name), t):
+        return None
+    return describe_text(reason, turn.t)
+
+
+@on.show("revote.preview", holds=_describe_reason)
 def preview_revote(turn: Turn, motion_id: int, name: str = "count", choice: str = "") -> Screen:
     """Show the new vote and what would follow from it."""
     vote = _load_vote(turn, motion_id)

@@ -7,6 +7,7 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput
 from handlers.voting.outcome import written_opinions_view as view
 from handlers.voting.outcome.written_opinions_view import OpinionDraft
 from models.scoring.actions.sheets.evidence import NewEvidence
@@ -66,7 +67,15 @@ def _load_draft(turn: Turn, motion_id: int, unit_id: int) -> tuple[Writing, OnRo
     return state, unit, draft or OpinionDraft(state.motion_id, unit.unit_id)
 
 
-@on.show("tellers.fill")
+def _describe_opinion(turn: Turn, motion_id: int, unit_id: int) -> UnsavedInput | None:
+    entry = view.read_opinion_draft(turn.kept, motion_id, unit_id)
+    if entry is None or entry == OpinionDraft(motion_id, unit_id):
+        return None
+    name = turn.t("the written opinion that you were entering")
+    return UnsavedInput(name, parts={f"opinion:{motion_id}:{unit_id}": 0})
+
+
+@on.show("tellers.fill", holds=_describe_opinion)
 def ask_opinion(turn: Turn, motion_id: int, unit_id: int, page: PageNumber = 0) -> Screen:
     """Ask the office what an absent unit has written."""
     state, unit, entry = _load_draft(turn, motion_id, unit_id)
