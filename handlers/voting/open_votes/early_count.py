@@ -60,7 +60,7 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
         ends_at=vote.closes_at,
     )
     rows = make_rows(
-        _offer_next_step(turn, board),
+        *_list_next_steps(turn, board),
         *as_links(*list_hand_steps(board, t)),
         make_back_row(t, "voting.follow", motion_id),
     )
@@ -69,17 +69,19 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
     )
 
 
-def _offer_next_step(turn: Turn, board: VoteBoard) -> Button | None:
-    """Return the reader's own ballot if that is missing, or else the last call or a reminder."""
+def _list_next_steps(turn: Turn, board: VoteBoard) -> list[Button]:
+    """List the reader's own ballot if that is missing, and the last call; or else a reminder."""
     vote = board.progress
+    steps = []
     if any(unit.person_id == turn.me.person_id for unit in board.missing):
-        return button(turn.t("Cast my unit's vote"), "ballot.show", vote.motion_id, style="primary")
+        steps.append(button(turn.t("Cast my unit's vote"), "ballot.show", vote.motion_id))
     if board.offers_last_call:
-        return replace(offer_last_call(vote.motion_id, turn.t), style="primary")
+        steps.append(offer_last_call(vote.motion_id, turn.t))
+    if steps:
+        return [replace(steps[0], style="primary"), *steps[1:]]
 
     is_reminded = is_reminded_lately(turn.session, vote.session_id, vote.opening, turn.now)
     if is_reminded or not (board.may_remind and board.missing):
-        return None
-    return button(
-        turn.t("🔔 Remind those yet to vote"), "voting.remind", vote.motion_id, style="primary"
-    )
+        return []
+    label = turn.t("🔔 Remind those yet to vote")
+    return [button(label, "voting.remind", vote.motion_id, style="primary")]

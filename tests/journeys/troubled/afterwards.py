@@ -109,7 +109,7 @@ async def _exchange_honours(review, first, second):
     was_secret = review.decisions.find_last_count(Matter.FLAG).manner is Manner.SECRET
     manner = Manner.SECRET if was_secret else Manner.NAMED
     for count in await _vote_in_favour(review, questions, manner):
-        review.decisions.withdraw_proposals(count.question.matter)
+        review.decisions.withdraw_proposals(count.question.matter, count.day)
         review.decisions.add_winner(count.question.matter, *count.list_winners(), count.day)
 
 

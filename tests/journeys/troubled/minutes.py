@@ -87,14 +87,23 @@ def _check_votes(part, counts):
 
 def _check_notes(notes, decisions):
     """Whatever came after the closing is noted with its day."""
-    additions = re.findall(r"Ngày (\S+), bổ sung đề nghị(.*)", notes)
-    added = [
-        (honour, name, day)
-        for day, units in additions
-        for name, honour in re.findall(rf"Xã ({NAME}) \(({HONOUR})\)", units)
-    ]
-    later = [x for x in decisions.proposals if x not in decisions.at_closing.proposals]
-    assert sorted(added) == sorted((x.honour.value, x.unit, f"{x.day:%d/%m/%Y}") for x in later)
+    withdrawn = [proposal._replace(day=day) for proposal, day in decisions.withdrawals]
+    ever_proposed = [*decisions.proposals, *(x.proposal for x in decisions.withdrawals)]
+    added = [x for x in ever_proposed if x not in decisions.at_closing.proposals]
+    assert _read_noted_proposals(notes, "bổ sung đề nghị") == _format_proposals(added)
+    assert _read_noted_proposals(notes, "rút đề nghị") == _format_proposals(withdrawn)
 
     corrections = [f"{day:%d/%m/%Y}" for day in [decisions.corrected_on] if day]
     assert re.findall(r"Ngày (\S+), điểm mục", notes) == corrections
+
+
+def _read_noted_proposals(notes, change):
+    return sorted(
+        (honour, name, day)
+        for day, units in re.findall(rf"Ngày (\S+), {change}(.*)", notes)
+        for name, honour in re.findall(rf"Xã ({NAME}) \(({HONOUR})\)", units)
+    )
+
+
+def _format_proposals(proposals):
+    return sorted((x.honour.value, x.unit, f"{x.day:%d/%m/%Y}") for x in proposals)

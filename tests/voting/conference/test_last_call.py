@@ -62,6 +62,17 @@ async def test_a_vote_from_the_eve_is_counted_five_minutes_after_the_call(either
     assert checked(stage).startswith("ĐẠT")
 
 
+async def test_a_chair_who_has_not_voted_is_offered_her_ballot_and_the_call(stage):
+    head, review, motion_id = await open_on_the_eve(stage, voters=0)
+    others = [name for _, name in review.units() if "Cục Thuế" not in name]
+    for name in others[:6]:
+        review.cast(motion_id, name, "yes")
+    await head.tap("Có mặt đủ")
+    await head.tap_data(f"voting.waiting:{motion_id}")
+
+    assert head.buttons[:2] == ["Bỏ phiếu của đơn vị mình", LAST_CALL]
+
+
 @pytest.mark.parametrize(("voters", "has_roll"), [(7, False), (5, True), (8, True)])
 async def test_it_takes_the_roll_the_quorum_and_a_missing_vote(stage, voters, has_roll):
     head, review, motion_id = await open_on_the_eve(stage, voters)

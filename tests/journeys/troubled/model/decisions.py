@@ -12,6 +12,11 @@ class Proposal(NamedTuple):
     day: date
 
 
+class Withdrawal(NamedTuple):
+    proposal: Proposal
+    day: date
+
+
 class Closing(NamedTuple):
     """What the meeting left."""
 
@@ -28,6 +33,7 @@ class Decisions:
         self.counts = []
         self.is_table_agreed = False
         self.proposals = []
+        self.withdrawals = []
         self.next_head = None
         self.corrected_on = None
         self.at_closing = None
@@ -41,7 +47,8 @@ class Decisions:
     def list_proposed(self, honour):
         return [proposal.unit for proposal in self.proposals if proposal.honour is honour]
 
-    def withdraw_proposals(self, honour):
+    def withdraw_proposals(self, honour, day):
+        self.withdrawals += [Withdrawal(x, day) for x in self.proposals if x.honour is honour]
         self.proposals = [proposal for proposal in self.proposals if proposal.honour is not honour]
 
     def list_approvals(self):
