@@ -43,6 +43,7 @@ from handlers.voting.papers.signers import (
     list_recipients,
     make_signer,
 )
+from handlers.voting.words import describe_tie_steps
 from models.people.tables import Office
 from models.record.rules import SHORT
 from models.shared.dates import local_date
@@ -198,6 +199,9 @@ def _add_terms(paper: Official, result: Result, t: Translator) -> None:
         paper.point(t("Needed to pass:"), f"{majority}.")
     if tie := to_paper_text(results_words.describe_tie_break(result, t)):
         paper.point(t("Equal votes:"), f"{tie} {_describe_lot(result, t)}".strip())
+    elif result.few and result.terms.is_plurality and result.terms.ties:
+        # Whether there was a tie is withheld, so "the most votes" alone could be false.
+        paper.say(f"{to_paper_text(describe_tie_steps(result.terms, t))}.")
 
 
 def _list_majorities(result: Result, t: Translator) -> list[str]:
@@ -262,7 +266,7 @@ def explain_counting(
     explanations = {
         VotingForm.SECRET: t(
             "Electronic secret ballots were sealed as they were cast. All of them were opened "
-            "once, after the end of the vote, and counted; nobody could read any before."
+            "once, after the end of the vote, and counted. Until then, the bot showed none."
         ),
         VotingForm.OPEN: t("In an open vote each unit has one voice; its last answer counts."),
         VotingForm.PAPER: t(

@@ -20,7 +20,7 @@ from models.voting.actions import counting, tie_break_lots
 from models.voting.actions.counting import close_early
 from models.voting.queries.minutes import count_minutes, load_minutes
 from models.voting.refusals import NotClosed, StillOpen
-from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.rules.motion import PLURALITY, MotionKind, TieStep, VotingForm
 from models.voting.tables import MotionState, PaperCount
 from tests.databases import OTHER_CLUSTER
 from tests.documents.minutes.count_minutes_helpers import EN, VI, numbered, said_in, state_of
@@ -197,6 +197,23 @@ async def test_few_valid_ballots_stay_untold_on_paper_too(stage):
     assert "Có dưới 05 phiếu hợp lệ" in text
     assert "Nội dung lựa chọn" not in text
     assert "phiếu thu về: 4." in text
+
+
+@pytest.mark.parametrize("places", [(0, 0, 1, 1), (0, 0, 0, 1)])
+async def test_withheld_figures_leave_open_whether_there_was_a_tie(stage, places):
+    sitting = SessionDriver(stage)
+    ties = (TieStep.SHARE,)
+    terms = replace(RULES, quorum=(1, 3), preset=PLURALITY, thresholds=(), ties=ties)
+    options = sitting.unit_options("Kho bạc", "Hải quan")
+    motion = sitting.add(MotionKind.CHOICE, title="Chọn một", options=options, terms=terms)
+    sitting.open(motion)
+    keys = [option["key"] for option in sitting.motion(motion).options]
+    sitting.cast_all(motion, *(keys[place] for place in places))
+    await sitting.run_out(motion)
+    text = said_in(sitting, numbered(sitting))
+
+    assert "Khi bằng phiếu: 1) " in text
+    assert "Trường hợp bằng phiếu" not in text
 
 
 async def test_paper_ballots_name_their_tellers(stage):

@@ -19,6 +19,7 @@ COUNTING = {
     Manner.HANDS: hands.end_vote,
     Manner.PAPER: paper_ballots.end_vote,
 }
+WARNINGS = ("sẽ không đủ phiếu", "Có đơn vị dự họp chưa bỏ phiếu được")
 
 
 async def open_vote(review, questions, manner):
@@ -34,7 +35,7 @@ async def open_vote(review, questions, manner):
         checks.check_needed_votes(read_back, review.rules)
 
     await chair.choose("Mở biểu quyết")
-    if "sẽ không đủ phiếu" in chair.screen:
+    if any(warning in chair.screen for warning in WARNINGS):
         await chair.choose("Vẫn mở")
     if "Vì sao phải biểu quyết lại" in chair.screen:
         await chair.send("Các đơn vị đã trao đổi thêm")
