@@ -315,6 +315,8 @@ def _keeps_screen(turn: Turn, card: Card, before: Prompt, news: Sequence[News]) 
     is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
     is_confirming = before.find_act() and not is_resting
     asks_nothing = all(map(_asks_nothing, news))
+    if not asks_nothing and _is_at_ended_count(turn, card):
+        return False
     reads_back = card.route.startswith("ask.command") or shows_waiting_input(turn, card)
     if (is_confirming and card.asks) or reads_back:
         return True
@@ -326,6 +328,14 @@ def _keeps_screen(turn: Turn, card: Card, before: Prompt, news: Sequence[News]) 
     keeps_menu = (asks_nothing or not news[-1].letter) and not is_resting
     is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
     return bool(is_open or is_at_chair_screen(card)) and _is_recent(card, now)
+
+
+def _is_at_ended_count(turn: Turn, card: Card) -> bool:
+    """Say whether a teller still has the figures of a vote on screen that has since ended."""
+    if get_route_name(card.route) != "tellers.show":
+        return False
+    motion = turn.session.get(Motion, int(unpack(card.route)[1][0]))
+    return motion is not None and motion.state is not MotionState.OPEN
 
 
 def _holds_up_count(item: News) -> bool:

@@ -185,10 +185,13 @@ def check_ranking(plan, ranking, papers):
             assert printed == ranking
     for unit, (rank, points) in ranking.items():
         row = re.search(
-            rf"{rank} (?:đồng hạng )?{unit}((?: [\d.,–−+]+,\d\d| –)+)", papers[SCORES].text
+            rf"{rank} (?:đồng hạng )?{unit}((?: [\d.,–−+]+)+) (.*)", papers[SCORES].text
         )
         assert row, (unit, papers[SCORES].text)
-        assert read_number(row[1].split()[-1]) == points
+        cells = row[1].split()
+        if row[2].startswith(("đồng hạng", *ranking)):
+            cells.pop()  # the next row's rank
+        assert read_number(cells[-1]) == points
 
 
 def check_honours(plan, honours, papers):

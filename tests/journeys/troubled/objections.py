@@ -44,7 +44,8 @@ async def answer_objections(review, objectors):
 async def _list_objections(review):
     """Only the head's unit has the task on its home screen."""
     if review.hall.is_sitting and review.hall.chairing_unit is not review.members[0]:
-        await take_task(review.stage, review.chair, "Kết quả", "Ý kiến")
+        await take_task(review.stage, review.chair, "Kết quả")
+        await review.chair.choose("Trả lời" if review.chair.is_offered("Trả lời") else "Ý kiến")
     else:
         await take_task(review.stage, review.chair, "Trả lời")
 

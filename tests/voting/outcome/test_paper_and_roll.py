@@ -143,6 +143,24 @@ async def test_tellers_in_zalo_are_led_past_a_latecomer_and_a_mismatch(stage):
     assert "MENU" not in first.last
 
 
+async def test_the_chair_is_asked_again_while_a_second_latecomer_is_missing(stage):
+    head, teller = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    room = Room(stage, LATE, "Ngân hàng")
+    await notified(stage)
+    open_on_paper(room)
+    await notified(stage)
+    await teller.send("8 8 0 5 3 0")
+
+    for latecomer in (LATE, "Ngân hàng"):
+        await teller.send(find_verb(teller.last))
+        await notified(stage)
+        await head.choose("Điểm danh bổ sung")
+        await head.choose(latecomer)
+    await teller.send(find_verb(teller.last))
+
+    assert len(stage.rows(PaperCount)) == 1
+
+
 async def test_a_slip_of_honours_waits_for_the_roll_with_its_numbers(stage):
     teller, head = await stage.joins("Kho bạc"), await stage.head()
     room = Room(stage, LATE)
