@@ -8,6 +8,7 @@ from tests.journeys.troubled.story import Choice
 from tests.journeys.year_helpers import wait_for_news
 
 ASK_WITNESS = "Mời xác nhận"
+WITNESS_QUESTION = "Có đúng như đồng chí thấy"
 NOBODY = "không ai"
 
 
@@ -67,6 +68,11 @@ async def confirm_hands(review):
         await review.chair.choose(ASK_WITNESS)
         await _witness(review, news)
         await review.return_to_chair()
+        # One witness may not be able to confirm every vote.
+        for witness in news.list_readers(WITNESS_QUESTION)[1:]:
+            if "Chờ xác nhận" in review.chair.screen:
+                await witness.choose("Đúng")
+                await review.return_to_chair()
 
 
 def _watch_hall(review):
@@ -75,7 +81,7 @@ def _watch_hall(review):
 
 async def _witness(review, news):
     await wait_for_news(review.stage)
-    if witnesses := news.list_readers("Có đúng như đồng chí thấy"):
+    if witnesses := news.list_readers(WITNESS_QUESTION):
         await witnesses[0].choose("Đúng")
     else:  # all who could confirm them have left
         await review.wait_until(review.now + timedelta(minutes=5))
