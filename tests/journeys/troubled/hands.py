@@ -66,6 +66,8 @@ async def confirm_hands(review):
     if review.chair.is_offered(ASK_WITNESS):
         news = _watch_hall(review)
         await review.chair.choose(ASK_WITNESS)
+        if "Nhắn GỬI để mời xác nhận" in review.chair.screen:  # Zalo has only read it back
+            await review.chair.send("GỬI")
         await _witness(review, news)
         await review.return_to_chair()
         # One witness may not be able to confirm every vote.
