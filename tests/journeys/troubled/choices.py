@@ -111,4 +111,6 @@ async def _draw_lots(review, matter):
     await wait_for_news(review.stage)
     witness, *_ = news.list_readers("12345")
     await witness.choose("đúng số rút được")
-    return re.search(rf"(?:cho|bầu) Xã ({NAME})", witness.screen)[1]
+    winner = re.search(rf"(?:cho|bầu) Xã ({NAME})", witness.screen)[1]
+    await wait_for_news(review.stage)
+    return winner
