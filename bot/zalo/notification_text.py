@@ -320,6 +320,8 @@ def _keeps_screen(turn: Turn, card: Card, before: Prompt, news: Sequence[News]) 
     reads_back = card.route.startswith("ask.command") or shows_waiting_input(turn, card)
     if (is_confirming and card.asks) or reads_back:
         return True
+    if _asks_to_confirm_lot(news[-1]):  # the hall waits, and MENU would not lead to it
+        return False
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
         is_fetching = not card.route.startswith("sheet.") and _is_recent(card, now, FETCHING_PAPER)
         if is_fetching or (asks_nothing and is_drawn_today(card, now)):
@@ -336,6 +338,10 @@ def _is_at_ended_count(turn: Turn, card: Card) -> bool:
         return False
     motion = turn.session.get(Motion, int(unpack(card.route)[1][0]))
     return motion is not None and motion.state is not MotionState.OPEN
+
+
+def _asks_to_confirm_lot(item: News) -> bool:
+    return item.letter is not None and _find_main_route(item.letter).startswith("lots.confirm")
 
 
 def _holds_up_count(item: News) -> bool:

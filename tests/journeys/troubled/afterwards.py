@@ -36,7 +36,7 @@ async def finish_year(review):
 
 async def _add_flag(review):
     """Let the head enter the flag whose vote was void, or else one for the last unit."""
-    head, *members = review.people.values()
+    head, *members = (review.people[unit] for unit in review.list_joined_members())
     places = review.table.rank_units()
     name = max(places, key=lambda name: places[name].rank)
     honour_counts = [x for x in review.decisions.counts if x.question.matter in HONOURS]
