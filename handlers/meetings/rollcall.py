@@ -15,16 +15,18 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions import rollcall as act
 from models.meetings.actions.rollcall import Noted
+from models.meetings.queries.meeting import meeting_for
 from models.meetings.queries.rollcall import Roll, RollUnit, load_roll_call
 from models.meetings.refusals import NotInvited, NotKeepingRoll, RollNotOpened, RollTooEarly
 from models.meetings.rules import compute_roll_call_end, compute_roll_call_start
-from models.people import access
+from models.meetings.tables import Meeting
 from models.people.access import Right
 from models.people.queries.members import Speaker, list_representatives
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import UnknownButton
 from models.voting.actions.show_of_hands import note_departure_before_vote, strike_with_hands
 from models.voting.queries.show_of_hands import has_open_hand
+from models.voting.queries.signers import needs_chair_named
 
 MINUTES = (15, 30, 60)
 """The durations that are offered for a roll call."""
@@ -46,7 +48,7 @@ def show_attendance(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen
 def _load_roll_as_head(turn: Turn, meeting_id: int) -> Roll:
     """Load the roll of a meeting that the person runs; refuse if it is too early to call it."""
     state = _load_roll(turn, meeting_id)
-    access.require(turn.me, state.cluster_id, Right.RUN, state.year)
+    meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
     if turn.now < compute_roll_call_start(state.starts_at):
         raise RollTooEarly(compute_roll_call_start(state.starts_at))
     return state
@@ -88,11 +90,10 @@ def close_roll_call(turn: Turn, meeting_id: int) -> Screen:
 def confirm_ending_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Ask before ending the meeting."""
     state = _load_roll_as_head(turn, meeting_id)
-    return (
-        show_attendance(turn, meeting_id)
-        if state.closed_at
-        else view.confirm_ending_meeting(state, turn.t)
-    )
+    if state.closed_at:
+        return show_attendance(turn, meeting_id)
+    lacks_chair = needs_chair_named(turn.session, turn.session.get_one(Meeting, meeting_id))
+    return view.confirm_ending_meeting(state, turn.t, lacks_chair=lacks_chair)
 
 
 @on.act("rollcall.end")

@@ -333,8 +333,8 @@ def _make_duration_row(
     return (button(label, "rollcall.opened", state.meeting_id, until),)
 
 
-def confirm_ending_meeting(state: Roll, t: Translator) -> Screen:
-    """Ask before ending the meeting, which fixes the attendance list."""
+def confirm_ending_meeting(state: Roll, t: Translator, *, lacks_chair: bool = False) -> Screen:
+    """Ask before ending the meeting, which fixes the attendance list; its chair is named first."""
     names = [unit.short_name for unit in state.absent]
     layout = replace(
         _describe_turnout(state, t),
@@ -344,9 +344,14 @@ def confirm_ending_meeting(state: Roll, t: Translator) -> Screen:
             "as present until the end."
         ),
     )
+    step = button(t("🏁 End the meeting now"), "rollcall.end", state.meeting_id, style="danger")
+    if lacks_chair:
+        notice = t("The chair is not on the attendance list yet.")
+        layout = replace(layout, body=join_lines(layout.body, notice))
+        step = button(t("Name the chair"), "chair.who", state.meeting_id, 1)
     rows = (
         (button(t("◀️ Go on with it"), "rollcall.show", state.meeting_id, style="primary"),),
-        (button(t("🏁 End the meeting now"), "rollcall.end", state.meeting_id, style="danger"),),
+        (step,),
     )
     return compose(layout, rows, route=pack("rollcall.ending", state.meeting_id))
 

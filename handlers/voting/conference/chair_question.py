@@ -18,7 +18,12 @@ from models.meetings.tables import Meeting, Reply
 from models.people.access import Right, may
 from models.record.rules import hash_value
 from models.voting.queries.motion import has_roll
-from models.voting.queries.signers import NOBODY, list_possible_chairs, load_meeting_signers
+from models.voting.queries.signers import (
+    NOBODY,
+    list_possible_chairs,
+    load_meeting_signers,
+    needs_chair_named,
+)
 
 
 def identify_attendee(attendee: Attendee) -> str:
@@ -26,20 +31,25 @@ def identify_attendee(attendee: Attendee) -> str:
     return hash_value([attendee.unit.unit_id, attendee.name])[:8]
 
 
-def list_chair_answers(turn: Turn, meeting: Meeting) -> list[Button]:
-    """Return a button for each person who may have chaired."""
+def list_chair_answers(turn: Turn, meeting: Meeting, *, is_ending: bool = False) -> list[Button]:
+    """Return a button for each person who may have chaired; `is_ending` as in `ask_who_chaired`."""
+    origin = (1,) if is_ending else ()
     answers = []
     for attendee in list_possible_chairs(turn.session, meeting):
         name = "" if is_unnamed(attendee.name) else attendee.name
         post = format_job_title(attendee.title, attendee.unit.short_name)
         label = ", ".join(filter(None, (name, post)))
-        answers.append(button(label, "chair.name", meeting.id, identify_attendee(attendee)))
+        key = identify_attendee(attendee)
+        answers.append(button(label, "chair.name", meeting.id, key, *origin))
     return answers
 
 
 @on.show("chair.who")
-def ask_who_chaired(turn: Turn, meeting_id: int) -> Screen:
-    """Ask for the name under which the meeting's papers are signed."""
+def ask_who_chaired(turn: Turn, meeting_id: int, is_ending: bool = False) -> Screen:
+    """Ask for the name under which the meeting's papers are signed.
+
+    `is_ending`: she is ending the meeting at its attendance list, to which the answer leads back.
+    """
     t = turn.t
     meeting = meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
     layout = Layout(
@@ -48,11 +58,12 @@ def ask_who_chaired(turn: Turn, meeting_id: int) -> Screen:
         section=t("Chair the meeting"),
     )
     rows = make_rows(
-        *list_chair_answers(turn, meeting),
+        *list_chair_answers(turn, meeting, is_ending=is_ending),
         button(t("Attendance list"), "rollcall.show", meeting_id, role="link"),
-        back_button(t, "chair.show", meeting_id),
+        not is_ending and back_button(t, "chair.show", meeting_id),
     )
-    return compose(layout, rows, route=pack("chair.who", meeting_id), is_dialog=True)
+    route = pack("chair.who", meeting_id, int(is_ending))
+    return compose(layout, rows, route=route, is_dialog=True)
 
 
 def require_known_chair(context: StepContext, panel: Panel) -> Panel:
@@ -68,7 +79,8 @@ def require_known_chair(context: StepContext, panel: Panel) -> Panel:
         return replace(panel, action=ask, links=(panel.action, *panel.links))
 
     is_closing = panel.action is not None and get_route_name(panel.action.to) == "chair.close"
-    if is_closing and (answers := list_answers_before_closing(turn, meeting)):
+    if is_closing and needs_chair_named(turn.session, meeting):
+        answers = list_chair_answers(turn, meeting)
         layout = replace(panel.layout, question=turn.t("Who chaired the meeting?"), footnote="")
         return replace(panel, layout=layout, action=None, rows=make_rows(*answers))
 
@@ -79,13 +91,6 @@ def require_known_chair(context: StepContext, panel: Panel) -> Panel:
     )
     is_named = any(stay.is_chair for unit in context.conference.units for stay in unit.stays)
     return replace(panel, links=(*panel.links, ask)) if is_named or is_substitute else panel
-
-
-def list_answers_before_closing(turn: Turn, meeting: Meeting) -> list[Button]:
-    """Return the answers to the question for the chair; none if the attendance list tells."""
-    if load_meeting_signers(turn.session, meeting).is_chair_listed:
-        return []
-    return list_chair_answers(turn, meeting)
 
 
 def offer_naming_chair(turn: Turn, screen: Screen, meeting_id: int) -> Screen:

@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.layout import Layout
+from handlers.meetings.rollcall import confirm_ending_meeting
 from handlers.reply_words import Word
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -21,8 +22,8 @@ from models.voting.queries.signers import list_possible_chairs
 
 
 @on.act("chair.name", light=True)
-def record_chair(turn: Turn, meeting_id: int, key: str) -> Screen:
-    """Note who has chaired the meeting."""
+def record_chair(turn: Turn, meeting_id: int, key: str, is_ending: bool = False) -> Screen:
+    """Note who has chaired the meeting, and go back to where that was asked."""
     meeting = meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
     candidates = {identify_attendee(x): x for x in list_possible_chairs(turn.session, meeting)}
     chair = candidates.get(key)
@@ -31,7 +32,8 @@ def record_chair(turn: Turn, meeting_id: int, key: str) -> Screen:
 
     name_chair(turn.session, turn.me, meeting_id, chair.unit.unit_id, chair.name, turn.now)
     receipt = turn.t("✅ Chair of the meeting: %(name)s.", name=chair.name)
-    return show_chair_screen(turn, meeting_id).with_notice(receipt)
+    show = confirm_ending_meeting if is_ending else show_chair_screen
+    return show(turn, meeting_id).with_notice(receipt)
 
 
 @on.act("chair.stand_in", word=Word.OPEN)

@@ -10,8 +10,9 @@ from models.meetings.actions.rollcall import (
     list_stays,
     lock_called_meeting,
     note_stay,
+    strike_stay,
 )
-from models.meetings.queries.chair import CHAIR_NAMED
+from models.meetings.queries.chair import CHAIR_NAMED, ChairNaming, find_last_naming
 from models.meetings.refusals import MeetingEnded, NotInvited
 from models.meetings.rules import NAME_LIMIT, is_among_guests, split_guest_names
 from models.meetings.tables import Invitee, Meeting, Presence
@@ -25,24 +26,42 @@ def name_chair(
     """Say who chairs or has chaired a meeting, and put that person on its attendance list.
 
     Who: the head or the secretary. When: roll has been called; after the closing, only for a unit
-    that attended. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
-    MeetingNotCalled, MeetingCancelled, RollNotOpened, NotInvited, MeetingEnded, NothingTyped,
-    TextTooLong.
+    that attended. A correction takes off the list whoever only the earlier answer had put on it.
+    Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, MeetingNotCalled,
+    MeetingCancelled, RollNotOpened, NotInvited, MeetingEnded, NothingTyped, TextTooLong.
     """
     meeting = lock_called_meeting(session, me, meeting_id, Right.PREPARE)
     name = one_line(name, NAME_LIMIT)
+    stays = list_stays(session, meeting_id)
     stay = _ensure_stay(session, me, meeting, unit_id, name, now)
+    if stay.is_chair and is_among_guests(name, stay.name.partition(";")[0]):
+        return
+
+    is_unit_listed = stay in stays
+    corrected = next((other for other in stays if other.is_chair), None)
+    if corrected and (naming := find_last_naming(session, meeting_id)):
+        _withdraw_naming(corrected, naming)
+        is_left_over = not (naming.was_unit_listed or corrected.name)
+        if is_left_over and corrected is stay:
+            is_unit_listed = False
+        elif is_left_over:
+            strike_stay(session, me, meeting, corrected, now)
 
     guests = split_guest_names(stay.name)
     own = next((guest for guest in guests if is_among_guests(name, guest)), name)
     names = one_line("; ".join(dict.fromkeys((own, *guests))), NAME_LIMIT)
-    if stay.is_chair and stay.name == names:
-        return
-
-    for other in list_stays(session, meeting_id):
-        other.is_chair = other is stay
-    note_stay(session, me, meeting, stay, CHAIR_NAMED, now, old=stay.name, new=names)
+    listed_before = stay.name if is_unit_listed else None
+    note_stay(session, me, meeting, stay, CHAIR_NAMED, now, old=listed_before, new=names)
     stay.name = names
+    stay.is_chair = True
+
+
+def _withdraw_naming(stay: Presence, naming: ChairNaming) -> None:
+    """Take the chair from a stay, and the named person too unless she was listed before."""
+    stay.is_chair = False
+    if not naming.was_person_listed:
+        guests = split_guest_names(stay.name)
+        stay.name = "; ".join(guest for guest in guests if not is_among_guests(naming.name, guest))
 
 
 def _ensure_stay(

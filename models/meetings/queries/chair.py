@@ -7,7 +7,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.queries.rollcall import RollUnit
-from models.meetings.rules import compute_roll_call_end, is_among_guests
+from models.meetings.rules import compute_roll_call_end, is_among_guests, list_guest_names
 from models.meetings.tables import Meeting, Reply, is_meeting_held
 from models.people.queries.members import Speaker
 from models.people.tables import Role
@@ -26,6 +26,15 @@ class Attendee:
     unit: RollUnit
     name: str
     title: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ChairNaming:
+    """Who was named as chair, and whether the attendance list had her and her unit before."""
+
+    name: str
+    was_person_listed: bool
+    was_unit_listed: bool
 
 
 def find_chair(
@@ -98,6 +107,21 @@ def find_last_change_of_chair(session: Session, meeting_id: int) -> int:
     query = select(Audit.id).where(Audit.thing == f"meeting:{meeting_id}")
     query = query.where(col(Audit.verb).in_(verbs)).order_by(col(Audit.id).desc())
     return session.exec(query).first() or 0
+
+
+def find_last_naming(session: Session, meeting_id: int) -> ChairNaming | None:
+    """Return the last answer to the question for a meeting's chair, from the audit log."""
+    query = select(Audit).filter_by(thing=f"meeting:{meeting_id}", verb=CHAIR_NAMED)
+    entry = session.exec(query.order_by(col(Audit.id).desc())).first()
+    if entry is None:
+        return None
+
+    name = list_guest_names(entry.new)[0]
+    return ChairNaming(
+        name=name,
+        was_person_listed=is_among_guests(name, entry.old or ""),
+        was_unit_listed=entry.old is not None,
+    )
 
 
 def find_takeover_time(session: Session, meeting_id: int) -> datetime | None:

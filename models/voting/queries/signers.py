@@ -204,6 +204,13 @@ def list_possible_chairs(session: Session, meeting: Meeting) -> list[Attendee]:
     return [*candidates.values()]
 
 
+def needs_chair_named(session: Session, meeting: Meeting) -> bool:
+    """Say whether a meeting must not close yet, since its attendance list lacks the chair."""
+    if not has_roll(meeting) or load_meeting_signers(session, meeting).is_chair_listed:
+        return False
+    return bool(list_possible_chairs(session, meeting))
+
+
 def _find_meetings_office_day(session: Session, meeting: Meeting) -> date | None:
     """Return a day in office of the head who ran a meeting; None if the log names no head."""
     if meeting.acting_unit_id:

@@ -10,6 +10,7 @@ from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.refusals import MeetingEnded, NotInvited
 from models.meetings.tables import Presence, Reply
 from models.people.tables import Role
+from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.voting.conference.chair_paper_helpers import find_chair_line, read_papers
 from tests.voting.conference.chairing import Hall
 
@@ -104,3 +105,63 @@ async def test_a_chair_whose_unit_was_not_ticked_in_is_listed_from_the_start(sta
     meeting.by(rollcall.end_meeting, meeting.id)
     with pytest.raises(MeetingEnded):
         meeting.by(name_chair, meeting.id, meeting.unit("Hải quan"), "Lê Thị Cúc")
+
+
+def list_attendance(stage):
+    return [(stay.name, stay.is_chair) for stay in stage.rows(Presence)]
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_corrected_chair_leaves_the_list_on_which_only_the_mistake_had_put_her(
+    stage, is_closed
+):
+    hall = await run_by_officer(stage)
+    head, officer = hall.meeting.person(HEAD), hall.meeting.person(HEAD, Role.OFFICER)
+    await hall.tap(head)
+    if is_closed:
+        await hall.follow("Bế mạc")
+        await hall.show()
+
+    await hall.tap("Ghi người chủ trì", officer)
+    await (hall.tap("Tải biên bản") if is_closed else hall.follow("Bế mạc"))
+
+    for paper in read_papers(hall.phone):
+        assert officer in find_chair_line(paper)
+        assert head not in paper
+
+
+@pytest.mark.in_ci
+async def test_a_corrected_chair_stays_listed_only_if_she_was_listed_before(stage):
+    hall = Hall(stage, await stage.head())
+    meeting = hall.meeting
+    await hall.arrive()
+    meeting.by(rollcall.open_roll, meeting.id, None)
+    meeting.by(rollcall.check_in, meeting.id, meeting.unit(DEPUTY), 0, who=DEPUTY)
+    head, deputy = meeting.person(HEAD), meeting.person(DEPUTY)
+
+    meeting.by(name_chair, meeting.id, meeting.unit(DEPUTY), deputy)
+    meeting.by(name_chair, meeting.id, meeting.unit(HEAD), head)
+    assert list_attendance(stage) == [(deputy, False), (head, True)]
+
+    meeting.by(name_chair, meeting.id, meeting.unit(HEAD), "Lê Thị Cúc")
+    assert list_attendance(stage) == [(deputy, False), ("Lê Thị Cúc", True)]
+
+    meeting.by(name_chair, meeting.id, meeting.unit(DEPUTY), deputy)
+    assert list_attendance(stage) == [(deputy, True)]
+
+
+async def test_ending_at_the_attendance_list_asks_for_a_chair_who_is_not_on_it(stage):
+    hall = Hall(stage, await stage.head())
+    meeting = hall.meeting
+    await hall.arrive()
+    meeting.by(rollcall.open_roll, meeting.id, None)
+    meeting.by(rollcall.mark_unit_present, meeting.id, meeting.unit("Kho bạc"), 0)
+
+    await hall.phone.tap_data(f"rollcall.ending:{meeting.id}", hall.card.message_id)
+    assert "chưa có người chủ trì" in hall.text
+
+    await hall.tap("Ghi người chủ trì", meeting.person(HEAD), "Kết thúc cuộc họp")
+
+    assert meeting.row.closed_at is not None
+    assert list_attendance(stage) == [("", False), (meeting.person(HEAD), True)]
