@@ -239,7 +239,7 @@ def deny_hands(
 ) -> None:
     """Deny the list behind a provisional result, which annuls it and the votes that rest on it.
 
-    Who and when: as `confirm_hands`, but not the head's unit. Refuses: NotYourCluster,
+    Who and when: as `confirm_hands`, but not the chair's unit. Refuses: NotYourCluster,
     NotAWitness, HandsChanged.
     """
     session_for(session, me, session_id, lock=True)  # so that no dependent vote opens meanwhile

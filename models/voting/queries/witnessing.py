@@ -15,7 +15,7 @@ from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from models.meetings.rules import is_among_guests
-from models.meetings.tables import Presence
+from models.meetings.tables import Meeting, Presence
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.members import map_unit_codes
 from models.record.rules import hash_value
@@ -84,6 +84,8 @@ class HandList:
     replaces_result: bool = False
     """The vote puts a decided question again, so no notice period can stand in for a witness."""
     year: int | None = None
+    acting_unit_id: int | None = None
+    """The deputy's unit, if it chairs the vote's meeting in the head's place."""
 
     @property
     def awaits_witness(self) -> bool:
@@ -142,9 +144,12 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
     is_second = not is_counted and replaces_result(session, motion, local_date(now))
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
     to_witness = {*codes} if is_second and has_other_voters else {*voters}
+    agenda = session.get_one(ReviewSession, motion.session_id)
+    meeting = session.get(Meeting, agenda.meeting_id) if agenda.meeting_id else None
     return HandList(
         **same_fields(HandList, motion),
-        year=session.get_one(ReviewSession, motion.session_id).year,
+        year=agenda.year,
+        acting_unit_id=meeting.acting_unit_id if meeting else None,
         motion_id=motion.id,
         method=method,
         options=options,

@@ -35,9 +35,13 @@ from models.voting.tables import (
 
 
 def may_deny(me: Actor, hand_list: HandList) -> bool:
-    """Say whether somebody had no part in a count: the office cannot undo its own result alone."""
-    has_entered = list_own_unit_ids(me, hand_list.cluster_id) & hand_list.entering_units
-    return not (has_entered or may(me, hand_list.cluster_id, Right.RUN, hand_list.year))
+    """Say whether somebody had no part in a count: the chair cannot undo her own result alone."""
+    own = list_own_unit_ids(me, hand_list.cluster_id)
+    if own & hand_list.entering_units:
+        return False
+    if hand_list.acting_unit_id is not None:
+        return hand_list.acting_unit_id not in own
+    return not may(me, hand_list.cluster_id, Right.RUN, hand_list.year)
 
 
 def annul_denied_vote(
