@@ -8,6 +8,7 @@ from inspect import signature
 from types import NoneType, UnionType
 from typing import Annotated, Any, Concatenate, TypeVar, get_args
 
+from handlers.subject_chair import limit_chair_to_subject
 from handlers.subject_cluster import follow_subject
 from handlers.turn import Turn
 from models.shared.refusals import UnknownButton
@@ -45,7 +46,9 @@ def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[T
         count = max(required, len(turn.args))
         given = (readers + rest * count)[:count]
         values = [read(turn, position) for position, read in enumerate(given)]
-        return handler(follow_subject(turn, zip(names, values, strict=False)), *values)
+        by_name = dict(zip(names, values, strict=False))
+        turn = limit_chair_to_subject(follow_subject(turn, by_name.items()), by_name)
+        return handler(turn, *values)
 
     return call
 

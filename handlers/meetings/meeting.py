@@ -108,7 +108,7 @@ def list_invitees(turn: Turn, meeting: Meeting) -> tuple[InvitedUnit, ...]:
 
 def _find_powers(turn: Turn, meeting: Meeting) -> view.Powers:
     return view.Powers(
-        runs=may(turn.me, meeting.cluster_id, Right.RUN, meeting.year),
+        runs=may(turn.me, meeting.cluster_id, Right.MANAGE, meeting.year),
         reminds=may(turn.me, meeting.cluster_id, Right.REMIND, meeting.year),
     )
 
@@ -254,7 +254,7 @@ def _load_answer(turn: Turn, meeting_id: int, unit_id: int) -> tuple[MeetingStat
 def show_unit_answer(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Show one unit's answer in full."""
     state, invitee = _load_answer(turn, meeting_id, unit_id)
-    may_invite = state.stands(turn.now) and may(turn.me, state.cluster_id, Right.RUN, state.year)
+    may_invite = state.stands(turn.now) and may(turn.me, state.cluster_id, Right.MANAGE, state.year)
     return reply_list_view.render_unit_answer(state, invitee, turn.t, may_invite=may_invite)
 
 

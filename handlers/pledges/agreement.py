@@ -461,7 +461,8 @@ def _confirm_draft(turn: Turn, draft: AgreementDraft) -> Screen:
 @on.act("agreement.put", returns_to="chair")
 def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> Screen:
     """Ask the units to sign the draft. A second press shows the agreement that it became."""
-    access.require(turn.me, cluster_id, Right.RUN, get_signing_year(turn.me, cluster_id, year))
+    signing_year = get_signing_year(turn.me, cluster_id, year)
+    access.require(turn.me, cluster_id, Right.RUN, signing_year)
     agreement_id = find_agreement_by_key(turn.session, access.draft_key(turn.me, draft_id))
     if agreement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id, year)
@@ -477,8 +478,10 @@ def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> S
             draft.sign_by,
             turn.now,
         )
-        if draft.place and may(turn.me, cluster_id, Right.RUN, year - 1):
-            set_missing_place(turn.session, turn.me, cluster_id, year - 1, draft.place, turn.now)
+        if draft.place:
+            set_missing_place(
+                turn.session, turn.me, cluster_id, signing_year, draft.place, turn.now
+            )
     notice = turn.t("✅ The units are being asked to sign.")
     return show_agreement(turn, agreement_id).with_notice(notice)
 

@@ -58,6 +58,10 @@ class ChairedMeeting:
     """The code of the period that it reviews; empty if it reviews none, or is closed."""
     is_closed: bool
 
+    def reviews(self, year: int, period_code: str) -> bool:
+        """Say whether the meeting is running, and reviews that period."""
+        return (self.year, self.period_code) == (year, period_code)
+
 
 @dataclass(frozen=True, slots=True)
 class Seat:
@@ -216,6 +220,12 @@ _MEETING = table_named(
     *map(column, ("id", "cluster_id", "year", "kind", "closed_at", "acting_unit_id")),
     column("acting_until", Date()),
 )
+_CHAIRED = (
+    _MEETING.c.id.label("chaired_id"),
+    _MEETING.c.year.label("chaired_year"),
+    _MEETING.c.kind.label("chaired_kind"),
+    _MEETING.c.closed_at.is_not(None).label("chaired_is_closed"),
+)
 _REVIEWED_PERIOD = {"mid_year": "SK6", "preparatory": "TK", "year_end": "TK"}
 """The code of the period that each kind of meeting reviews."""
 _HANDED_OVER = (
@@ -307,10 +317,7 @@ _SEATS = (
         *_TERM,
         ((col(OfficeTerm.to_on) >= TODAY) | not_followed(TODAY)).label("held"),
         ended_lately(TODAY).label("ended_lately"),
-        _MEETING.c.id.label("chaired_id"),
-        _MEETING.c.year.label("chaired_year"),
-        _MEETING.c.kind.label("chaired_kind"),
-        _MEETING.c.closed_at.is_not(None).label("chaired_is_closed"),
+        *_CHAIRED,
     )
     .select_from(Person)
     .outerjoin(
@@ -468,14 +475,17 @@ def _with_chair(seat: Seat, row: Row[Any]) -> Seat:
     """Add the row's meeting to the seat; of two on one day, the one that is not closed."""
     if row.chaired_id is None or (seat.chairs and row.chaired_is_closed):
         return seat
+    return replace(seat, chairs=_read_chaired_meeting(row))
+
+
+def _read_chaired_meeting(row: Row[Any]) -> ChairedMeeting:
     is_closed = bool(row.chaired_is_closed)
-    meeting = ChairedMeeting(
+    return ChairedMeeting(
         meeting_id=row.chaired_id,
         year=row.chaired_year,
         period_code="" if is_closed else _REVIEWED_PERIOD.get(row.chaired_kind, ""),
         is_closed=is_closed,
     )
-    return replace(seat, chairs=meeting)
 
 
 def _with_term(seat: Seat, row: Row[Any], today: date) -> Seat:
@@ -533,15 +543,14 @@ def map_outgoing_heads(
     }
 
 
-def list_acting_units(session: Session, cluster_id: int, year: int, today: date) -> list[int]:
-    """List the units that are chairing a meeting of that year in the head's place."""
-    query = select_columns(_MEETING.c.acting_unit_id).where(
+def map_acting_units(session: Session, cluster_id: int, today: date) -> dict[ChairedMeeting, int]:
+    """Map each running meeting that a deputy chairs in the head's place to her unit."""
+    query = select_columns(*_CHAIRED, _MEETING.c.acting_unit_id).where(
         _MEETING.c.cluster_id == cluster_id,
-        _MEETING.c.year == year,
         _MEETING.c.acting_until >= today,
         _MEETING.c.closed_at.is_(None),
     )
-    return list(session.scalars(query))
+    return {_read_chaired_meeting(row): row.acting_unit_id for row in session.execute(query)}
 
 
 # -- access ---------------------------------------------------------------------------------------

@@ -64,7 +64,7 @@ def _load_period(
 
 
 def _limit_chair(me: Actor, period: Period) -> Actor:
-    return leave_chair(me, unless=lambda chaired: chaired.period_code == period.code)
+    return leave_chair(me, unless=lambda chaired: chaired.reviews(period.year, period.code))
 
 
 def period_for(session: Session, me: Actor, period_id: int, right: Right | None = None) -> Period:

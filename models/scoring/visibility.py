@@ -144,8 +144,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
 
 def _chairs_review(seat: Seat, period: Period) -> bool:
     """Say whether a seat chairs the meeting that reviews this period, in the head's place."""
-    meeting = seat.chairs
-    return meeting is not None and (meeting.year, meeting.period_code) == (period.year, period.code)
+    return seat.chairs is not None and seat.chairs.reviews(period.year, period.code)
 
 
 _UNITS: BindParameter[Sequence[int]] = bindparam("units", expanding=True)

@@ -2,16 +2,24 @@
 
 from collections import deque
 from contextlib import closing
+from datetime import timedelta
 
 import pytest
 
+from models.meetings.actions.rollcall import end_meeting
+from models.meetings.tables import Meeting
 from models.people.tables import Account
+from models.voting.actions.conferences.acting_chair import take_chair
+from tests.meetings.meetings import STARTS, Gathering
 from tests.one_person.decided_states import (
     approve_table_that_is_still_open,
     lock_table_and_refuse_her_honour,
     raise_five_hands_against_her,
 )
 from tests.one_person.lone_head import LoneHead
+from tests.scoring.score_table.correcting_helpers import DEPUTY
+from tests.voting.conference.sitting_helpers import score_units
+from tests.voting.sessions import SessionDriver
 
 
 async def open_scoring(stage):
@@ -60,3 +68,28 @@ async def test_whatever_the_head_and_a_member_are_offered_is_served(stage, prepa
 
         assert not refused, "\n".join(refused)
         assert count >= at_least
+
+
+@pytest.mark.before_release
+@pytest.mark.parametrize(
+    ("kind", "is_closed"),
+    [("year_end", False), ("year_end", True), ("mid_year", False), ("signing", False)],
+)
+async def test_whatever_the_deputy_in_the_chair_is_offered_is_served(stage, kind, is_closed):
+    await stage.head()
+    deputy = await stage.joins(DEPUTY)
+    score_units(stage).open()
+    later = Gathering(stage, starts_at=STARTS + timedelta(days=9))
+    SessionDriver(stage, meeting_id=later.id).add()
+    meeting = Gathering(stage)
+    stage.do(lambda s: s.get_one(Meeting, meeting.id).sqlmodel_update({"kind": kind}).id)
+    stage.clock.set(STARTS)
+    meeting.by(take_chair, meeting.id, who=DEPUTY)
+    if is_closed:
+        meeting.by(end_meeting, meeting.id, who=DEPUTY)
+
+    with closing(LoneHead(stage, deputy.user_id)) as user:
+        count, refused = press_everything(user)
+
+    assert not refused, "\n".join(refused)
+    assert count >= 100

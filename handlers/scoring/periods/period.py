@@ -161,7 +161,7 @@ def list_periods(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Ask for the deadline, unless the year lacks criteria or the period adds up shorter ones."""
     access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
-    is_head = access.may(turn.me, cluster_id, Right.RUN, year)
+    is_head = access.may(turn.me, cluster_id, Right.MANAGE, year)
     if find_standing_table(turn.session, cluster_id, year) is None:
         if not is_head:
             raise NoCriteria(year)
@@ -274,7 +274,7 @@ def preview_period(
         units=len(units),
         people=len(told),
         missing=tuple(names[unit_id][1] for unit_id in units if unit_id not in joined),
-        is_head=access.may(turn.me, cluster_id, Right.RUN, year),
+        is_head=access.may(turn.me, cluster_id, Right.MANAGE, year),
     )
     warning = _warn_of_deadline(turn, plan, due_at, plan.closes_at)
     return view.render_preview(plan, turn.now, turn.t, warning)

@@ -206,7 +206,7 @@ def _offer_sheets(state: Board, t: Translator) -> Rows:
 
 def _list_adjustments(state: Board, t: Translator) -> Rows:
     period = state.period
-    if not state.may_run or period.stage.is_fixed:
+    if not state.may_run or state.is_chair_only or period.stage.is_fixed:
         return ()
     move = button(t("🗓 Move the deadline"), "period.move", period.period_id)
     adjust = button(t("⚙️ Adjust the period"), "period.manage", period.period_id)

@@ -13,7 +13,7 @@ from handlers.turn import Turn
 from handlers.voting.deciding.programme_entries import list_programme_entries
 from handlers.voting.deciding.words import offer_decision
 from handlers.voting.words import extend_letter
-from models.people.access import Right, get_chaired_year, get_led_year, may
+from models.people.access import Right, get_chaired_year, get_led_year, leave_chair, may
 from models.people.tables import Office
 from models.scoring.rules.stages import Stage
 from models.voting.queries.decision_obstacles import find_running_vote
@@ -32,7 +32,8 @@ from models.voting.tables import Motion, ReviewSession
 
 def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
     """List the decisions that the reader may open; an outgoing head holds no election."""
-    if not may(turn.me, review.cluster.id, Right.RUN, review.year):
+    me = leave_chair(turn.me, unless=lambda chaired: chaired.reviews(review.year, review.code))
+    if not may(me, review.cluster.id, Right.RUN, review.year):
         return []
     return [
         decision

@@ -9,7 +9,6 @@ from handlers.field_kinds import OwnValue, is_name
 from handlers.meetings.rollcall import get_invited_unit, load_roll_as_keeper
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_slips import render_qr_picture
-from handlers.people.representatives import load_managed_seat
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.open_votes import stand_ins_view as view
@@ -17,7 +16,7 @@ from handlers.voting.open_votes.absent_voters import make_back_button, show_abse
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import list_guest_names
-from models.people.access import Right
+from models.people.access import Right, may
 from models.people.queries.consent import list_waiting
 from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Role
@@ -97,7 +96,9 @@ def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
     )
     if not code:
         return follow_code(turn, meeting_id, unit_id, mandate_id)
-    cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
+    cluster_id = meeting_for(turn.session, turn.me, meeting_id).cluster_id
+    people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
+    speaker = next(person for person in people if person.mandate_id == mandate_id)
     links = find_ways_in(turn).links(code)
     screen = _render_code_card(turn, cluster_id, meeting_id, unit_id, speaker)
     screen = replace(screen, secrets=(view.describe_code(code, links, turn.t),))
@@ -128,5 +129,6 @@ def _render_code_card(
     turn: Turn, cluster_id: int, meeting_id: int, unit_id: int, speaker: Speaker
 ) -> Screen:
     back = make_back_button(turn, meeting_id)
-    screen = view.render_code(meeting_id, unit_id, speaker, back, turn.t)
+    may_rename = may(turn.me, cluster_id, Right.RESPELL)
+    screen = view.render_code(meeting_id, unit_id, speaker, back, turn.t, may_rename=may_rename)
     return replace(screen, kept=turn.kept, topic=cluster_topic(cluster_id))

@@ -1,6 +1,7 @@
 """The chair's two questions about somebody who has come in a leader's place."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from zlib import crc32
 
 from markupsafe import Markup, escape
@@ -90,6 +91,8 @@ def render_code(
     speaker: Speaker,
     back: Button,
     t: Translator,
+    *,
+    may_rename: bool = True,
 ) -> Screen:
     """Render the card of a substitute's code, short enough to leave its QR code in sight.
 
@@ -98,9 +101,10 @@ def render_code(
     args = (meeting_id, unit_id)
     name = speaker.name
     layout = Layout(t("Show this code only to %(name)s.", name=name), section=t("Roll call"))
+    rename = button(t("Correct the name"), "standin.rename", *args, hash_person_name(name))
     rows = make_rows(
         Button(str(t("Continue")), to=back.to, style="primary"),
-        button(t("Correct the name"), "standin.rename", *args, hash_person_name(name), role="link"),
+        may_rename and replace(rename, role="link"),
     )
     return compose(
         layout, rows, route=pack("standin.code", *args, speaker.mandate_id), is_dialog=True

@@ -57,7 +57,8 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     name = access.seat_in(turn.me, cluster_id).cluster_name
     reviews = list_cluster_sessions(turn.session, cluster_id)
     year = reviews[0].year if reviews else turn.this_year(cluster_id)
-    prepares = may(turn.me, cluster_id, Right.PREPARE, access.get_led_year(turn.me, cluster_id))
+    own_year = access.get_year_to_finish(turn.me, cluster_id)
+    prepares = may(turn.me, cluster_id, Right.PREPARE, own_year)
     runs = may(turn.me, cluster_id, Right.RUN) or has_own_decisions(turn, cluster_id)
     return view.render_sessions(
         cluster_id, name, year, reviews, page, turn.t, prepares=prepares, runs=runs

@@ -15,7 +15,7 @@ from models.dossier.rules.paper_details import (
 )
 from models.dossier.tables import DossierDraft
 from models.meetings.tables import Meeting
-from models.people.access import Actor
+from models.people.access import Actor, Right, require
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
 from models.shared.dates import local_date
@@ -99,11 +99,12 @@ def set_missing_place(
 ) -> None:
     """Record the place name of a cluster that has none, for a paper outside the dossier.
 
-    Who: the head of that year. Does: papers that are drafted from now on state it; a place that
-    is recorded stays. Refuses: NotForYou, NotYourCluster, and what `read_detail` raises.
+    Who: the head of that year, or the deputy in the chair. Does: papers that are drafted from now
+    on state it; a place that is recorded stays. Refuses: NotForYou, NotYourCluster, and what
+    `read_detail` raises.
     """
-    lock_dossier(session, me, cluster_id, year)
-    cluster = session.get_one(Cluster, cluster_id)
+    require(me, cluster_id, Right.RUN, year)
+    cluster = session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     if cluster.place:
         return
     detail = PaperDetail.PLACE

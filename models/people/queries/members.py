@@ -1,6 +1,6 @@
 """A cluster's units and their names on a day, their representatives, and who is reachable."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Integer, Row, bindparam, func
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, list_acting_units, map_outgoing_heads
+from models.people.access import Actor, ChairedMeeting, map_acting_units, map_outgoing_heads
 from models.people.tables import (
     Account,
     Cluster,
@@ -116,9 +116,20 @@ def load_units(session: Session, unit_ids: Sequence[int], today: date) -> list[M
 
 def list_members_and_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
     """List the cluster's units, and then those that have left but are still scored."""
-    members = member_units(session, cluster_id, today)
+    return [*member_units(session, cluster_id, today), *list_leavers(session, cluster_id, today)]
+
+
+def list_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
+    """List the units that have left the cluster, but are still scored."""
     leavers = {place.unit_id for place in list_kept_places(session, [cluster_id], today)}
-    return [*members, *load_units(session, sorted(leavers), today)] if leavers else [*members]
+    return load_units(session, sorted(leavers), today) if leavers else []
+
+
+def list_former_speakers(session: Session, cluster_id: int, today: date) -> list[Speaker]:
+    """List the people who have joined for a unit that has left, and still speak in its review."""
+    leavers = {place.unit_id for place in list_kept_places(session, [cluster_id], today)}
+    people = list_review_speakers(session, cluster_id, today) if leavers else ()
+    return [speaker for speaker in people if speaker.joined and speaker.unit_id in leavers]
 
 
 def unit_names(
@@ -240,9 +251,14 @@ def office_people(
     today: date,
     office: Office = Office.HEAD,
     year: int | None = None,
+    concerns: Callable[[ChairedMeeting], bool] | None = None,
 ) -> list[int]:
-    """List the reachable people of the unit that holds the office, and of whoever runs `year`."""
-    acting = list_acting_units(session, cluster_id, year, today) if year else []
+    """List the reachable people of the unit that holds the office, and of whoever runs `year`.
+
+    A deputy in the chair is among them if the matter `concerns` her meeting.
+    """
+    chaired = map_acting_units(session, cluster_id, today) if concerns else {}
+    acting = [unit_id for meeting, unit_id in chaired.items() if concerns and concerns(meeting)]
     outgoing = year and map_outgoing_heads(session, [cluster_id], today).get((cluster_id, year))
     return [
         person_id

@@ -73,8 +73,14 @@ def log_change(
 
 
 def list_period_heads(session: Session, period: Period, now: datetime) -> list[int]:
-    """List the ids of the head's people, and of an outgoing head who still finishes that year."""
-    return office_people(session, period.cluster_id, local_date(now), year=period.year)
+    """List the ids of the head's people, and of whoever finishes or chairs that review for her."""
+    return office_people(
+        session,
+        period.cluster_id,
+        local_date(now),
+        year=period.year,
+        concerns=lambda meeting: meeting.reviews(period.year, period.code),
+    )
 
 
 def list_period_topics(period: Period) -> list[str]:

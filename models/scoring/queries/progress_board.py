@@ -93,6 +93,8 @@ class Board:
     may_invite: bool = False
     has_uninvited: bool = False
     """The reader may invite, and some unit has not joined and has no valid code."""
+    is_chair_only: bool = False
+    """The reader runs the period only as the deputy who chairs its meeting."""
 
     @property
     def submitted(self) -> int:
@@ -149,16 +151,18 @@ def load_board(
             for unit in list_unrepresented_units(session, period.cluster_id, now, today)
         )
     )
+    may_run = any(has_right(seat, Right.RUN, period.year) for seat in seats)
     return Board(
         state,
         _add_proxies(session, state, rows, seats),
-        may_run=any(has_right(seat, Right.RUN, period.year) for seat in seats),
+        may_run=may_run,
         may_remind=any(has_right(seat, Right.REMIND, period.year) for seat in seats),
         may_invite=may_invite,
         has_uninvited=has_uninvited,
         may_read=any(has_right(seat, Right.SEE_POINTS, period.year) for seat in seats),
         may_appraise=period.stage is Stage.APPRAISAL
         and any(reader.may_appraise(sheet) for sheet in sheets),
+        is_chair_only=may_run and not any(has_right(x, Right.MANAGE, period.year) for x in seats),
     )
 
 

@@ -16,7 +16,7 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
-from models.people.queries.members import list_reachable_people, map_unit_codes, office_people
+from models.people.queries.members import list_reachable_people, map_unit_codes
 from models.people.tables import Account
 from models.record.actions import append_entry
 from models.shared import audit_verbs
@@ -56,7 +56,7 @@ from models.voting.queries.open_votes import (
     list_reachable_pending_voters,
     opened_together,
 )
-from models.voting.queries.session_heads import find_session_rights_year
+from models.voting.queries.session_heads import list_session_heads
 from models.voting.refusals import (
     ClosingTooLate,
     EverybodyVoted,
@@ -194,8 +194,7 @@ def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime)
     meeting the chair watches her screen, so only those in Zalo are told, where none is redrawn.
     """
     agenda = session.get_one(ReviewSession, turnout.session_id)
-    year = find_session_rights_year(session, agenda)
-    people = office_people(session, agenda.cluster_id, local_date(now), year=year)
+    people = list_session_heads(session, agenda.id, local_date(now))
     if list_units_present_now(session, agenda, now):
         in_zalo = select(Account.person_id).filter_by(channel="zalo")
         people = list(session.exec(in_zalo.where(col(Account.person_id).in_(people))))

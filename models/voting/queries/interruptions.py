@@ -7,7 +7,6 @@ from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from models.people.queries.chat_channels import list_chat_accounts
-from models.people.queries.members import office_people
 from models.shared.audit import Audit
 from models.shared.audit_verbs import ABSENCE
 from models.shared.dates import local_date
@@ -19,9 +18,9 @@ from models.voting.queries.open_votes import (
     list_pending_voters,
     load_vote_progress,
 )
-from models.voting.queries.session_heads import find_session_rights_year
+from models.voting.queries.session_heads import list_session_heads
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import RESTORED, Motion, MotionState, ReviewSession
+from models.voting.tables import RESTORED, Motion, MotionState
 
 ENDS_BY_CLOCK = (
     (col(Motion.state) == MotionState.OPEN)
@@ -52,8 +51,7 @@ def list_voters(units: Sequence[OnRoll]) -> list[int]:
 
 def list_vote_heads(session: Session, motion: Motion, now: datetime) -> list[int]:
     """List the ids of the people who run a vote."""
-    year = find_session_rights_year(session, session.get_one(ReviewSession, motion.session_id))
-    return office_people(session, motion.cluster_id, local_date(now), year=year)
+    return list_session_heads(session, motion.session_id, local_date(now))
 
 
 def find_dependent_units(

@@ -9,6 +9,7 @@ from handlers.i18n import translator
 from handlers.voting.papers.meeting_minutes_paper import render_minutes_docx
 from models.criteria.rules.answers import Answer
 from models.dossier.actions.dossier import record_sent
+from models.dossier.actions.paper_details import set_missing_place
 from models.honours.tables import HonourProposal
 from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall
@@ -18,7 +19,7 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.people.access import Right
 from models.people.queries.consent import find_approvers
 from models.people.refusals import NotForYou
-from models.people.tables import ConsentRequest, OfficeTerm
+from models.people.tables import Cluster, ConsentRequest, OfficeTerm
 from models.scoring.actions import stage_changes
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.rules.stages import Stage
@@ -165,6 +166,11 @@ async def test_the_deputy_who_chairs_a_signing_puts_up_the_years_agreement(stage
     await deputy.tap_data(f"agreement.new:{meeting.cluster_id}:2026")
 
     assert stage.rows(Card, chat_id=deputy.user_id)[0].route.startswith("agreement.")
+    stage.do(lambda s: s.get_one(Cluster, meeting.cluster_id).sqlmodel_update({"place": ""}).id)
+    meeting.by(set_missing_place, meeting.cluster_id, 2026, "Sông Xanh", who=DEPUTY)
+    assert stage.rows(Cluster, id=meeting.cluster_id)[0].place == "Sông Xanh"
+    with pytest.raises(NotForYou):
+        meeting.by(set_missing_place, meeting.cluster_id, 2026, "Sông Xanh", who="Kho bạc")
     with pytest.raises(NotForYou):
         meeting.by(stage_changes.lock_agreed_table, way.period_id, who=DEPUTY)
 

@@ -8,11 +8,19 @@ from models.honours.actions.honours import withdraw_proposal
 from models.honours.tables import HonourProposal, HonourState
 from models.meetings.tables import Meeting
 from models.people.refusals import NotForYou
+from models.scoring.actions.period_helpers import list_period_heads
+from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.voting.actions.conferences.acting_chair import take_chair
+from models.voting.actions.witnessing import dispute_hand
+from models.voting.queries.session_heads import list_session_heads
+from models.voting.tables import Motion, MotionState
 from tests.meetings.meetings import Gathering
 from tests.scoring.score_table.correcting_helpers import DEPUTY
+from tests.voting.conference.chairing import Hall
+from tests.voting.conference.sitting_helpers import score_units
 from tests.voting.corrections.repair_helpers import close, pass_honours
+from tests.voting.sessions import SessionDriver
 
 WHY = "Đơn vị xin rút đề nghị"
 
@@ -51,3 +59,37 @@ async def test_the_calendar_asks_only_the_head_for_a_new_date(stage):
         await phone.tap_data("calendar.move:1:2026:dossier")
 
     assert (is_asked(head), is_asked(deputy)) == (True, False)
+
+
+@pytest.mark.parametrize(("kind", "is_told"), [("year_end", True), ("mid_year", False)])
+async def test_the_deputy_gets_the_heads_letters_only_about_her_meeting(stage, kind, is_told):
+    await stage.joins(DEPUTY)
+    score_units(stage)
+    later = SessionDriver(stage, meeting_id=Gathering(stage).id)
+    meeting = seat_deputy(stage, kind)
+    own = SessionDriver(stage, meeting_id=meeting.id)
+    deputy = stage.do(lambda session: meeting.actor(session, DEPUTY)).person_id
+    period = stage.period()
+    today = local_date(stage.clock())
+
+    assert (deputy in stage.do(lambda s: list_period_heads(s, period, stage.clock()))) is is_told
+    assert deputy in stage.do(lambda session: list_session_heads(session, own.id, today))
+    assert deputy not in stage.do(lambda session: list_session_heads(session, later.id, today))
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(("denier", "may_deny"), [("Cục Thuế", True), (DEPUTY, False)])
+async def test_the_heads_unit_can_deny_the_hand_that_the_deputy_has_entered(
+    stage, denier, may_deny
+):
+    score_units(stage)
+    hall = Hall(stage, await stage.joins(DEPUTY))
+    await hall.arrive()
+    await hall.follow("Bắt đầu họp, chủ trì thay", "Có mặt đủ", "Trình bảng điểm")
+    await hall.tap("Giơ tay")
+    await hall.follow("Mở biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu")
+    [table_vote] = stage.rows(Motion, state=MotionState.CLOSED)
+    await hall.follow("Mở bình xét")
+    hall.meeting.by(dispute_hand, table_vote.id, hall.meeting.unit(denier), who=denier)
+
+    assert (stage.rows(Motion, id=table_vote.id)[0].state is MotionState.VOID) is may_deny
