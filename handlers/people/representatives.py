@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from markupsafe import Markup
@@ -32,6 +33,8 @@ from models.people.queries.members import (
     Speaker,
     find_mandate_cluster_and_unit,
     find_namesake,
+    list_former_speakers,
+    list_leavers,
     list_representatives,
     member_units,
     unit_names,
@@ -77,6 +80,7 @@ def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
         alone=alone,
         approve=approve,
         has_changes=has_changes,
+        leavers=list_leavers(turn.session, cluster_id, turn.today),
     )
     if not turn.by_page:
         return screen
@@ -99,7 +103,7 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
         return show_seats(turn, cluster_id, unit_id)
     access.require(turn.me, cluster_id, Right.RESPELL)
     if former := find_former_unit(turn.session, cluster_id, unit_id, turn.today):
-        return view.render_former_unit(cluster_id, *former, turn.t)
+        return _render_former_unit(turn, cluster_id, *former)
     member = find_member_unit(turn, cluster_id, unit_id)
     kind = turn.session.get_one(Cluster, cluster_id).kind
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
@@ -111,6 +115,14 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
         if is_turned_away(turn.session, cluster_id, speaker)
     }
     return view.render_unit(cluster_id, kind, member, people, turn.t, declined)
+
+
+def _render_former_unit(turn: Turn, cluster_id: int, unit: MemberUnit, left_on: date) -> Screen:
+    people = []
+    if access.may(turn.me, cluster_id, Right.INVITE):
+        people = list_former_speakers(turn.session, cluster_id, turn.today)
+    own = [speaker for speaker in people if speaker.unit_id == unit.unit_id]
+    return view.render_former_unit(cluster_id, unit, left_on, turn.t, own)
 
 
 def load_managed_seat(
@@ -130,6 +142,17 @@ def load_seat_to_hand_on(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str
 def _load_seat_to_change(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
     require_right_to_manage(turn.me, access.row_for(turn.session, turn.me, Mandate, mandate_id))
     return _load_seat(turn, mandate_id)
+
+
+def _load_seat_to_end(turn: Turn, mandate_id: int) -> tuple[int, Speaker, bool]:
+    """Return a seat's cluster and holder, and whether its unit has left and is only scored."""
+    mandate = access.row_for(turn.session, turn.me, Mandate, mandate_id)
+    require_right_to_manage(turn.me, mandate)
+    for speaker in list_former_speakers(turn.session, mandate.cluster_id, turn.today):
+        if speaker.mandate_id == mandate_id:
+            return mandate.cluster_id, speaker, True
+    cluster_id, speaker, _ = _load_seat(turn, mandate_id)
+    return cluster_id, speaker, False
 
 
 def _load_seat(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
@@ -233,19 +256,20 @@ def invite_missing_units(turn: Turn, cluster_id: int, expected_count: int) -> Sc
 @on.show("people.ending")
 def confirm_seat_end(turn: Turn, mandate_id: int) -> Screen:
     """Ask before ending a person's seat."""
-    cluster_id, speaker, _ = _load_seat_to_change(turn, mandate_id)
+    cluster_id, speaker, has_left = _load_seat_to_end(turn, mandate_id)
     me = turn.me.person_id
     change = SeatChange(ConsentKind.END, cluster_id, me, [speaker.unit_id or 0], speaker.mandate_id)
     guarded = bool(list_guarded_units(turn.session, change, turn.today))
-    return view.confirm_seat_end(
-        speaker, turn.t, waits=guarded and speaker.joined and speaker.person_id != me
-    )
+    waits = guarded and speaker.joined and speaker.person_id != me
+    if has_left:
+        return view.confirm_former_seat_end(cluster_id, speaker, turn.t, waits=waits)
+    return view.confirm_seat_end(speaker, turn.t, waits=waits)
 
 
 @on.act("people.end")
 def end_seat(turn: Turn, mandate_id: int) -> Screen:
     """End a person's seat, or ask for the consent that this needs."""
-    cluster_id, speaker, _ = _load_seat_to_change(turn, mandate_id)
+    cluster_id, speaker, _ = _load_seat_to_end(turn, mandate_id)
     act.end_mandate(turn.session, turn.me, speaker.mandate_id, turn.now, turn.today)
     notice = turn.t("The person no longer represents the unit.")
     if speaker.unit_id is None or speaker.role == Role.APPRAISER:

@@ -45,11 +45,13 @@ def render_units(
     alone: Sequence[Unrepresented],
     approve: bool,
     has_changes: bool = False,
+    leavers: Sequence[MemberUnit] = (),
 ) -> Screen:
     """List the units, each with the number of its people who have joined.
 
     `alone`: the units of which nobody has joined. `approve`: the units' leaders approve the sheets
     before these are handed in. `has_changes`: units have been added, renamed, merged or ended.
+    `leavers`: the units that have left, but are still scored.
     """
     current = select_page(units, page, PER_PAGE, "people.show", cluster_id)
     uninvited = sum(not entry.invited for entry in alone)
@@ -73,6 +75,7 @@ def render_units(
     rows = (
         *((_make_invite_all_row(cluster_id, uninvited, t),) if uninvited else ()),
         *current.turning,
+        *(_make_leaver_row(cluster_id, unit, t) for unit in leavers),
         (button(t("Add a unit"), "units.ask", cluster_id, ChangeKind.ADD.value, role="menu"),),
         (button(t("Add a secretary"), "secretary.ask", cluster_id, role="menu"),),
         *(((changes,),) if has_changes else ()),
@@ -81,6 +84,11 @@ def render_units(
         make_home_row(t),
     )
     return compose(layout, rows, route=current.route)
+
+
+def _make_leaver_row(cluster_id: int, unit: MemberUnit, t: Translator) -> tuple[Button]:
+    label = t("%(unit)s (has left)", unit=unit.short_name)
+    return (button(label, "people.unit", cluster_id, unit.unit_id, role="menu"),)
 
 
 def _describe_joining(
@@ -252,10 +260,29 @@ def render_unit(
     )
 
 
-def render_former_unit(cluster_id: int, unit: MemberUnit, left_on: date, t: Translator) -> Screen:
-    """Show a unit that has left; its name is still on papers, and can be corrected."""
+def render_former_unit(
+    cluster_id: int, unit: MemberUnit, left_on: date, t: Translator, people: Sequence[Speaker] = ()
+) -> Screen:
+    """Show a unit that has left, with the `people` who still speak in its last review.
+
+    Its name is still on papers, and can be corrected.
+    """
+    entries = tuple(
+        Entry(
+            speaker.name,
+            note=role_name(speaker.role, t),
+            to=pack("people.ending", speaker.mandate_id),
+            action=t("Remove"),
+        )
+        for speaker in people
+    )
+    access = t("These people still have access to the unit's last review.")
     layout = Layout(
-        unit.name, status=Status(describe_departure(left_on, t)), section=t("Units and people")
+        unit.name,
+        status=Status(describe_departure(left_on, t)),
+        body=access if people else "",
+        entries=entries,
+        section=t("Units and people"),
     )
     rows = (
         (
@@ -376,11 +403,30 @@ def confirm_seat_end(representative: Speaker, t: Translator, *, waits: bool = Fa
             who=address_as_comrade(representative.name, t),
         )
     )
-    label = t("Remove once confirmed") if waits else t("End")
-    rows = (
-        (button(t("◀️ No"), "people.person", representative.mandate_id),),
-        (button(label, "people.end", representative.mandate_id, style="danger"),),
+    back = button(t("◀️ No"), "people.person", representative.mandate_id)
+    return _ask_to_end_seat(representative, body, back, t, waits=waits)
+
+
+def confirm_former_seat_end(
+    cluster_id: int, representative: Speaker, t: Translator, *, waits: bool
+) -> Screen:
+    """Ask before ending a seat in the last review of a unit that has left."""
+    body = join_lines(
+        t(
+            "%(who)s will lose access to the unit's last review, and nobody else can be invited.",
+            who=address_as_comrade(representative.name, t),
+        ),
+        waits and t("Another office of the cluster must confirm this."),
     )
+    back = button(t("◀️ No"), "people.unit", cluster_id, representative.unit_id or 0)
+    return _ask_to_end_seat(representative, body, back, t, waits=waits)
+
+
+def _ask_to_end_seat(
+    representative: Speaker, body: Markup, back: Button, t: Translator, *, waits: bool
+) -> Screen:
+    label = t("Remove once confirmed") if waits else t("End")
+    rows = ((back,), (button(label, "people.end", representative.mandate_id, style="danger"),))
     layout = Layout(t("Remove from the unit"), body=body)
     return compose(
         layout, rows, route=pack("people.ending", representative.mandate_id), is_dialog=True

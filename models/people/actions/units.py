@@ -24,6 +24,8 @@ from models.people.tables import (
     Unit,
     UnitName,
 )
+from models.shared import audit_verbs
+from models.shared.audit import Audit
 from models.shared.tables import Table
 
 _DAY = timedelta(days=1)
@@ -104,17 +106,24 @@ def _end_unit(
 
 
 def _end_past_mandates(session: Session, membership: Membership, day: date, today: date) -> None:
-    """End the mandates that have run out since `day` before their unit's last day.
+    """End before their unit's last day the mandates that were removed on `day`, or ran out later.
 
     One that lasts until that day keeps its seat in the unit's last review.
     """
     query = select(Mandate).where(
         Mandate.cluster_id == membership.cluster_id,
         Mandate.unit_id == membership.unit_id,
-        col(Mandate.to_on).between(day, today - _DAY),
+        col(Mandate.to_on).between(day - _DAY, today - _DAY),
     )
     for mandate in session.exec(query).all():
-        set_last_day(session, mandate, max(day - 2 * _DAY, membership.from_on))
+        if mandate.to_on != day - _DAY or _was_removed(session, mandate):
+            set_last_day(session, mandate, max(day - 2 * _DAY, membership.from_on))
+
+
+def _was_removed(session: Session, mandate: Mandate) -> bool:
+    """Say whether somebody has ended a mandate, as opposed to a roster or a move."""
+    query = select(Audit.id).filter_by(thing=f"mandate:{mandate.id}", verb=audit_verbs.SEAT_ENDED)
+    return session.exec(query).first() is not None
 
 
 def _end_mandates(session: Session, cluster_id: int, unit_id: int, day: date) -> None:

@@ -17,7 +17,7 @@ from models.people.queries.members import (
     member_units,
 )
 from models.people.queries.seat_rights import manages_within_unit
-from models.people.queries.unit_changes import list_changes
+from models.people.queries.unit_changes import find_last_day_with_unit, list_changes
 from models.people.rules.consent import (
     ANSWER_DAYS,
     BY_HALL,
@@ -469,8 +469,15 @@ def _is_time_up(request: ConsentRequest, now: datetime) -> bool:
 def _is_unsettled(session: Session, request: ConsentRequest, now: datetime) -> bool:
     if request.state is not ConsentState.WAITING:
         return False
-    last_day = session.get_one(Mandate, request.mandate_id).to_on if request.mandate_id else None
-    return last_day is None or last_day >= local_date(now)
+    if not request.mandate_id:
+        return True
+
+    today = local_date(now)
+    last_day = session.get_one(Mandate, request.mandate_id).to_on
+    if last_day is None or last_day >= today:
+        return True
+    is_removal = request.kind is ConsentKind.END
+    return is_removal and find_last_day_with_unit(session, request.mandate_id, today) is not None
 
 
 def list_waiting(session: Session, cluster_id: int | None, now: datetime) -> list[ConsentRequest]:

@@ -6,7 +6,17 @@ from sqlalchemy import or_
 from sqlmodel import Session, col, select
 
 from models.people.queries.members import MemberUnit, unit_names
-from models.people.tables import Cluster, Membership, OfficeTerm, UnitChange, holds_office_on
+from models.people.tables import (
+    Cluster,
+    Mandate,
+    Membership,
+    OfficeTerm,
+    UnitChange,
+    holds_office_on,
+    left_lately,
+    valid_on,
+)
+from models.shared.tables import TODAY, select_columns
 
 
 def list_changes(session: Session, cluster_id: int) -> list[UnitChange]:
@@ -42,6 +52,19 @@ def list_terms(session: Session, cluster_id: int, since: date) -> list[OfficeTer
         or_(holds_office_on(since), col(OfficeTerm.from_on) > since),
     )
     return list(session.exec(query.order_by(col(OfficeTerm.id))))
+
+
+def find_last_day_with_unit(session: Session, mandate_id: int, today: date) -> date | None:
+    """Return the last day of a unit that has left, if this mandate still speaks in its reviews."""
+    query = select_columns(Membership.to_on).where(
+        col(Mandate.id) == mandate_id,
+        col(Membership.cluster_id) == Mandate.cluster_id,
+        col(Membership.unit_id) == Mandate.unit_id,
+        left_lately(TODAY),
+        valid_on(Mandate, Membership.to_on),
+    )
+    last_day: date | None = session.scalar(query, {"today": today})
+    return last_day
 
 
 def find_former_unit(
