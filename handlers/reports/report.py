@@ -14,7 +14,6 @@ from handlers.reports.report_form import REPORT
 from handlers.reports.report_paper import render_unit_report
 from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
-from models.people import access
 from models.people.access import Right, may
 from models.people.refusals import NotForYou
 from models.pledges.queries.goal import count_unreported_targets, load_goals
@@ -33,7 +32,6 @@ from models.year.queries.half_years import Half
 
 def _check_half(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Half:
     """Return a review of the person's cluster; refuse one beyond last year and next year."""
-    access.seat_in(turn.me, cluster_id)
     if abs(year - turn.this_year(cluster_id)) > 1 or code not in REVIEWS:
         raise UnknownButton
     return Half(cluster_id, year, code)
@@ -56,7 +54,8 @@ def open_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
     overview = _load_reports(turn, cluster_id, year, code)
     if overview.may_see:
         return list_reports(turn, cluster_id, year, code)
-    own = next((report for report in overview.units if report.unit_id in overview.mine), None)
+    own_ids = overview.mine | overview.former
+    own = next((report for report in overview.units if report.unit_id in own_ids), None)
     if own is None:
         raise NotForYou
     return _render_report(turn, overview, own)

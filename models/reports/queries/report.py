@@ -81,6 +81,8 @@ class Reports:
     """When the dossier was sent; no report changes after it."""
     mine: frozenset[int]
     may_see: bool
+    former: frozenset[int] = frozenset()
+    """The reader's units that have left the cluster; they read their report, but cannot edit it."""
 
     @property
     def handed_in(self) -> int:
@@ -97,14 +99,17 @@ class Reports:
         unit = next((unit for unit in self.units if unit.unit_id == unit_id), None)
         if unit is None:
             raise NotYourCluster
-        if not (self.may_see or unit_id in self.mine):
+        if not (self.may_see or unit_id in self.mine | self.former):
             raise NotForYou
         return unit
 
 
 def load_reports(session: Session, me: Actor, half: Half, today: date) -> Reports:
-    """Load all units' reports; raise NotYourCluster unless the actor has a seat in the cluster."""
-    access.seat_in(me, half.cluster_id)
+    """Load all units' reports; raise NotYourCluster unless the actor has a seat in that review."""
+    places = (place for seat in me.former for place in seat.places)
+    former = frozenset(x.unit_id for x in places if (x.cluster_id, x.year, x.code) == half)
+    if not former:
+        access.seat_in(me, half.cluster_id)
     seats = [seat for seat in me.seats if seat.cluster_id == half.cluster_id]
     mine = list_own_unit_ids(me, half.cluster_id)
     return Reports(
@@ -116,6 +121,7 @@ def load_reports(session: Session, me: Actor, half: Half, today: date) -> Report
         may_see=any(
             has_right(seat, Right.SEE_BOARD) or half.year in seat.was_head for seat in seats
         ),
+        former=former,
     )
 
 

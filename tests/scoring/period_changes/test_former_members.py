@@ -6,12 +6,13 @@ import pytest
 
 from models.honours.actions.honours import propose_units
 from models.people.access import load_actor
-from models.people.actions.mandates import set_last_day
+from models.people.actions.mandates import end_mandate, set_last_day
 from models.people.queries.members import list_representatives
 from models.people.refusals import NotYourCluster
-from models.people.tables import Mandate
+from models.people.tables import Mandate, Person
+from models.record.tables import RecordEntry
 from models.reminders.queries import load_snapshot
-from models.reports.actions.report import set_report_part
+from models.reports.actions.report import hand_in, set_report_part
 from models.scoring import access
 from models.scoring.actions import cross_round
 from models.scoring.refusals import OwnUnit
@@ -26,6 +27,7 @@ from tests.scoring.period_changes.january_helpers import (
     ChangingCluster,
     move_clock,
 )
+from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.scoring.short_table_helpers import adopt_short_table, lock_table
 from tests.voting.sessions import SessionDriver
 
@@ -330,3 +332,76 @@ async def test_a_leaver_is_told_of_its_own_honour(stage):
     await stage.later(minutes=1)
 
     assert "Cờ thi đua" in leaver.texts[-1]
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("is_removed", [False, True])
+def test_somebody_who_is_removed_on_the_day_of_her_units_departure_keeps_no_seat(flat, is_removed):
+    cluster = ChangingCluster(flat)
+    person_id = find_person(cluster, LEAVER)
+    way = cluster.open_scoring(NEW_YEAR)
+    [mandate] = flat.rows(Mandate, person_id=person_id)
+    if is_removed:
+        flat.do(lambda s: end_mandate(s, way.head(s), mandate.id, flat.clock(), NEW_YEAR))
+    else:  # a roster has ended it with the year
+        flat.do(lambda s: set_last_day(s, s.get(Mandate, mandate.id), date(2026, 12, 31)))
+
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+
+    assert list_periods(cluster, person_id) == ([] if is_removed else [way.period_id])
+
+
+@pytest.mark.in_ci
+async def test_the_head_and_a_second_office_end_a_leavers_remaining_seat(either_stage):
+    stage = either_stage
+    head, leaver = await stage.head(), await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    person_id = find_person(cluster, LEAVER)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    way = cluster.open_scoring()
+    deputy = await stage.joins(DEPUTY)
+    entries = len(stage.rows(RecordEntry))
+    await head.send("/start")
+    await head.tap_data(f"people.show:{cluster.cluster_id}")
+
+    await head.tap(LEAVER)
+    await head.tap(stage.rows(Person, id=person_id)[0].name)
+    await head.tap("Kết thúc khi được xác nhận")
+    assert list_periods(cluster, person_id) == [way.period_id]
+
+    await stage.later(minutes=1)
+    await deputy.tap("Tôi xác nhận")
+    await stage.later(minutes=1)
+
+    assert list_periods(cluster, person_id) == []
+    assert "Từ ngày 05/01/2027" in leaver.texts[-1]
+    assert len(stage.rows(RecordEntry)) == entries
+
+
+async def test_a_leaver_reads_the_report_that_it_has_handed_in_and_no_other(stage):
+    await stage.head()
+    leaver = await stage.joins(LEAVER)
+    cluster = ChangingCluster(stage)
+    person_id = find_person(cluster, LEAVER)
+    report = (Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END), cluster.find(LEAVER))
+
+    def write_report(session):
+        me = load_actor(session, person_id, cluster.today)
+        set_report_part(session, me, *report, "results", "Đạt kế hoạch", stage.clock())
+        hand_in(session, me, *report, stage.clock())
+
+    stage.do(write_report)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    cluster.open_scoring()
+    await leaver.send("/start")
+
+    await leaver.tap_data(f"report.show:{cluster.cluster_id}:2026:TK:{cluster.find(LEAVER)}")
+    assert "Đã nộp" in leaver.card
+    await leaver.tap("Tải bản Word")
+    assert leaver.files[-1][0].endswith(".docx")
+
+    with pytest.raises(NotYourCluster):
+        stage.do(write_report)
+    for other in (f"TK:{cluster.find(DEPUTY)}", f"SK6:{cluster.find(LEAVER)}"):
+        await leaver.tap_data(f"report.show:{cluster.cluster_id}:2026:{other}")
+        assert "⚠️" in leaver.card
