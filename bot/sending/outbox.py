@@ -132,6 +132,21 @@ def release_held_letters(session: Session) -> None:
     session.execute(update(Letter).where(IS_WAITING).values(held_until=None))
 
 
+def _make_blank_turn(
+    session: Session, now: datetime, rng: Random, bot_name: str, page: str
+) -> Turn:
+    """Make a turn without a reader, from which each letter's own is derived."""
+    return Turn(
+        session=session,
+        now=now,
+        t=choose_translator(),
+        rng=rng,
+        bot_name=bot_name,
+        chat_id=0,
+        page=page,
+    )
+
+
 def claim_due_letters(
     session: Session,
     now: datetime,
@@ -148,15 +163,7 @@ def claim_due_letters(
         col(Letter.id).not_in(but),
     )
     rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
-    blank = Turn(
-        session=session,
-        now=now,
-        t=choose_translator(),
-        rng=rng,
-        bot_name=bot_name,
-        chat_id=0,
-        page=page,
-    )
+    blank = _make_blank_turn(session, now, rng, bot_name, page)
     letters = []
     for row in rows:
         due = _carry_out(blank, row)
@@ -285,15 +292,7 @@ def claim_outdated_letters(
     Those that quiet hours hold back are written on their readers' pages here, and need no sending.
     """
     rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, most)
-    blank = Turn(
-        session=session,
-        now=now,
-        t=choose_translator(),
-        rng=rng,
-        bot_name=bot_name,
-        chat_id=0,
-        page=page,
-    )
+    blank = _make_blank_turn(session, now, rng, bot_name, page)
     unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
     pages = [_show_on_page(blank, letter) for letter in unsent]
     add_changes(session, [chat_topic(chat) for chat in pages if chat])
