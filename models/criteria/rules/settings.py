@@ -212,6 +212,8 @@ class BallotRules:
     """Whether the cluster's own table states this majority, so that a paper may cite it."""
     is_form_binding: bool = False
     """Whether the cluster's own table states `secret`, so that no chair may choose otherwise."""
+    is_majority_set: bool = False
+    """Whether the cluster has set the majority, also if in an earlier table or in the workbook."""
 
 
 def read_scale(data: Data) -> Scale:
@@ -338,4 +340,5 @@ def read_ballot(data: Data, *, from_file: bool = True) -> BallotRules:
         reopen_on_tie=read_setting(data, "reopen_on_tie", True),
         citable=from_file and bool(rule),
         is_form_binding=from_file and data.get("secret") is not None,
+        is_majority_set=bool(rule),
     )

@@ -441,6 +441,11 @@ def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> Moti
         ),
         "",
     )
+    if not ballot.citable:
+        source = ""
+    # Without a source to show it, the cluster's own half would pass for the default.
+    if preset == DEFAULT_PRESET and ballot.is_majority_set and not source:
+        preset = ""
     if kind in (MotionKind.RANKING, MotionKind.QUESTION):
         threshold = None
         preset = ""
@@ -451,7 +456,7 @@ def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> Moti
         own_unit=own if kind is MotionKind.HONOUR else OwnUnitRule.ALLOWED,
         ties=_ties(kind, ballot),
         preset=preset,
-        source=source if ballot.citable else "",
+        source=source,
     )
 
 

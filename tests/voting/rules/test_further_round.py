@@ -29,6 +29,11 @@ DEFAULT = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "Bảng tiêu chí thi đua
 STATED_HALF = usual_terms(
     MotionKind.HEAD, read_ballot({"pass": {"min_share": "0.5"}}), "Bảng tiêu chí thi đua năm 2026"
 )
+INHERITED_HALF = usual_terms(
+    MotionKind.HEAD,
+    read_ballot({"pass": {"min_share": "0.5"}}, from_file=False),
+    "Bảng tiêu chí thi đua năm 2026",
+)
 
 
 def count(terms, votes):
@@ -72,6 +77,7 @@ def test_by_default_the_most_votes_win_and_then_the_declared_steps(
     "terms",
     [
         STATED_HALF,
+        INHERITED_HALF,
         edit((MotionPart.SHARE, "quá bán")),
         edit((MotionPart.PRESET, "70"), (MotionPart.PRESET, "more_than_half")),
         edit((MotionPart.LEAST, "5")),
