@@ -2,7 +2,10 @@
 
 import pytest
 
+from models.elections.actions.election import record_elected_term
+from models.elections.rules.terms_of_office import usual_term
 from models.people.tables import ConsentRequest
+from models.shared.dates import local_date
 from models.voting.tables import Motion
 from tests.honours.honour_years import edit_honours, list_proposed, reach_honours
 from tests.record.record_helpers import checked
@@ -102,21 +105,23 @@ async def test_closing_names_a_flag_that_nobody_has_won(stage):
     assert "chưa có kết quả: Cờ thi đua của UBND tỉnh" in hall.text
 
 
-@pytest.mark.parametrize(("choices", "keeps_term"), [(SPLIT, False), ([0, 1, *[()] * 6], True)])
-async def test_a_winner_loses_the_term_once_most_units_have_voted_for_others(
-    stage, choices, keeps_term
-):
+async def test_an_elected_head_keeps_the_term_until_a_new_election_has_its_winner(stage):
     await join_deputy(stage)
     hall = await begin_election(stage)
     winner = hall.votes.unit("Kho bạc")
     await hall.open_free_election()
     await hall.vote(*[f"u{winner}"] * 8)
+    hall.meeting.by(record_elected_term, 1, usual_term(2026, local_date(stage.clock())))
     await hall.phone.tap_data(f"revote.preview:1:gone:{winner}")
     await hall.tap("Mở bầu lại")
-    await hall.vote(*choices)
-    await close(hall)
+    await hall.vote(*SPLIT)
+    assert list_elected_heads(stage) == [winner]
 
-    assert list_elected_heads(stage) == ([winner] if keeps_term else [])
+    await hall.follow("Mở vòng")
+    successor = hall.open_motions[0].options[0]["unit_id"]
+    await hall.vote(*[0] * 6, 1, 1)
+
+    assert list_elected_heads(stage) == [successor]
 
 
 async def test_honours_that_a_meeting_has_skipped_go_on_after_their_tie_is_broken(stage):

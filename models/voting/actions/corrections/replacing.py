@@ -37,8 +37,8 @@ from models.voting.queries.score_table_votes import find_voted_version
 from models.voting.queries.voted_criteria import is_vote_about
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
-from models.voting.rules.motion import MotionKind, read_terms
-from models.voting.rules.tally import count_votes_needed, read_count
+from models.voting.rules.motion import MotionKind
+from models.voting.rules.tally import read_count
 from models.voting.tables import HandCheck, Motion
 
 
@@ -98,7 +98,8 @@ def _get_honour(motion: Motion) -> str:
 def _overrules(session: Session, motion: Motion, earlier: Motion) -> bool:
     """Tell whether a vote has chosen somebody, or has answered the very same question."""
     if motion.kind in OFFICE_OF:
-        return _overrules_election(motion, earlier)
+        is_on_winner_alone = list_unit_ids_on_ballot(motion) == set(list_winners(earlier))
+        return bool(list_winners(motion)) or is_on_winner_alone
     if not (
         is_about_honour(earlier)
         or read_count(motion.result).passed
@@ -112,23 +113,6 @@ def _overrules(session: Session, motion: Motion, earlier: Motion) -> bool:
     if is_about_honour(earlier) and earlier.kind is MotionKind.CHOICE:
         return is_same  # a vote on one of its units leaves the others their result
     return is_same or motion.round > 1 or bool(list_winners(motion))
-
-
-def _overrules_election(motion: Motion, earlier: Motion) -> bool:
-    """Tell whether a new election has a winner, or has turned away from the earlier one.
-
-    It has also done so if a majority voted for others, but split its votes among them.
-    """
-    elected_before = set(list_winners(earlier))
-    candidates = list_unit_ids_on_ballot(motion)
-    if list_winners(motion) or candidates == elected_before:
-        return True
-    if len(candidates) == 1 or not candidates.isdisjoint(elected_before):
-        return False
-
-    count = read_count(motion.result)
-    needed = count_votes_needed(read_terms(motion.terms), count)
-    return motion.round == 1 and sum(count.votes.values()) >= needed
 
 
 def _is_about_same_table(session: Session, motion: Motion, earlier: Motion) -> bool:
