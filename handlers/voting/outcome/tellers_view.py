@@ -86,6 +86,10 @@ def describe_surplus(ballots: int, roll: PaperRoll, t: Translator) -> Markup:
             present=roll.present,
         ),
         roll.absent and t("Not here: %(units)s", units=join_unit_names(roll.absent, t)),
+        roll.is_final
+        and t(
+            "The meeting has ended: count again, or ask the chair to reopen it or cancel the vote."
+        ),
     )
 
 
@@ -98,7 +102,7 @@ def warn_of_surplus(state: PaperCounts, numbers: Mapping[str, int] | None, t: Tr
 
 def offer_roll(state: PaperCounts, t: Translator) -> Button | None:
     """Return the button that records a late arrival, if the reader keeps the roll."""
-    if not (state.may_print and state.roll and state.roll.absent):
+    if not (state.may_print and state.roll and state.roll.absent) or state.roll.is_final:
         return None
     return button(t("Record a late arrival"), "tellers.roll", state.motion_id, style="primary")
 
@@ -133,7 +137,7 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
             and tellers
             and t("Tellers: %(names)s", names=tellers),
             _describe_counts(state, t),
-            state.agreed and warn_of_surplus(state, state.counts[0].numbers, t),
+            state.awaits_roll and warn_of_surplus(state, state.counts[0].numbers, t),
             is_open
             and not state.may_count
             and t("Your unit may not count this motion: ask two units that are not on the ballot."),
@@ -230,7 +234,7 @@ def _describe_next_step(state: PaperCounts, t: Translator) -> Markup:
 
 def _list_actions(state: PaperCounts, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
-    if state.agreed and state.outnumbers_roll(state.counts[0].numbers):
+    if state.awaits_roll:
         rows += make_rows(offer_roll(state, t))
     elif state.may_run and state.agreed:
         close = t("⏹ End the vote with this count")

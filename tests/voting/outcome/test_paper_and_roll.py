@@ -189,3 +189,22 @@ async def test_a_slip_of_honours_waits_for_the_roll_with_its_numbers(stage):
     await teller.tap("Xác nhận")
 
     assert [count.numbers["option:yes"] for count in stage.rows(PaperCount)] == [8, 7]
+
+
+async def test_an_agreed_count_ends_its_vote_once_the_roll_is_final(stage):
+    head = await stage.head()
+    room = Room(stage)
+    SessionDriver.everybody_joins(room)
+    agreed, uncounted = (open_on_paper(room) for _ in range(2))
+    for teller in ("Kho bạc", "Hải quan"):
+        put(room, agreed, teller, all_agree(8))
+    room.meeting.by(rollcall.delete_stay, room.meeting.id, find_stay(room, LATE))
+    room.meeting.by(rollcall.end_meeting, room.meeting.id)
+
+    with pytest.raises(MoreBallotsThanUnits):
+        put(room, uncounted, "Kho bạc", all_agree(8))
+    await head.send("/start")
+    await head.tap_data(f"tellers.show:{agreed}")
+    await head.tap("Chốt kết quả")
+
+    assert room.motion(agreed).result["votes"]["yes"] == 8
