@@ -70,18 +70,17 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
 
 
 def _list_next_steps(turn: Turn, board: VoteBoard) -> list[Button]:
-    """List the reader's own ballot if that is missing, and the last call; or else a reminder."""
+    """List the reader's own ballot if that is missing, the last call, and a reminder."""
     vote = board.progress
     steps = []
-    if any(unit.person_id == turn.me.person_id for unit in board.missing):
+    lacks_own_ballot = any(unit.person_id == turn.me.person_id for unit in board.missing)
+    if lacks_own_ballot:
         steps.append(button(turn.t("Cast my unit's vote"), "ballot.show", vote.motion_id))
     if board.offers_last_call:
         steps.append(offer_last_call(vote.motion_id, turn.t))
-    if steps:
-        return [replace(steps[0], style="primary"), *steps[1:]]
 
     is_reminded = is_reminded_lately(turn.session, vote.session_id, vote.opening, turn.now)
-    if is_reminded or not (board.may_remind and board.missing):
-        return []
-    label = turn.t("🔔 Remind those yet to vote")
-    return [button(label, "voting.remind", vote.motion_id, style="primary")]
+    if board.may_remind and board.missing and not (lacks_own_ballot or is_reminded):
+        label = turn.t("🔔 Remind those yet to vote")
+        steps.append(button(label, "voting.remind", vote.motion_id))
+    return [replace(steps[0], style="primary"), *steps[1:]] if steps else []

@@ -357,7 +357,7 @@ def _describe_failure(result: Result, t: Translator) -> Markup:
     if result.method is Method.CHOOSE:
         if result.count is not None and result.count.tied:
             return Markup()
-        if result.terms.is_plurality:
+        if result.terms.is_plurality and not result.terms.min_yes:
             return t("All ballots were blank or invalid.")
         if _is_among_units(result):
             return t("No candidate reached the required majority.")

@@ -374,7 +374,7 @@ async def test_the_head_and_a_second_office_end_a_leavers_remaining_seat(either_
     await stage.later(minutes=1)
 
     assert list_periods(cluster, person_id) == []
-    assert "Từ ngày 05/01/2027" in leaver.texts[-1]
+    assert "Từ 05/01/2027, đồng chí thôi đại diện" in leaver.texts[-1]
     assert len(stage.rows(RecordEntry)) == entries
 
 
