@@ -28,6 +28,7 @@ from telegram.error import (
 from bot.channel import (
     LARGEST_FILE,
     ChannelError,
+    ChannelUnavailable,
     ChatMoved,
     ChatUnreachable,
     MessageNotFound,
@@ -288,6 +289,8 @@ class Telegram:
             endless = isinstance(cause and cause.__cause__, AnswerTooLargeError)
             if endless or "too big" in str(cause).lower():
                 raise FileTooLarge(LARGEST_FILE >> 20) from None
+            if "temporarily unavailable" in str(cause).lower():  # although its status is 400
+                raise ChannelUnavailable(code="file temporarily unavailable") from cause
             raise
         if len(content) > LARGEST_FILE:
             raise FileTooLarge(LARGEST_FILE >> 20)

@@ -12,6 +12,7 @@ from bot.files.worker_process import Job
 from bot.logs import log_error
 from bot.turns.events import FileRef
 from handlers.turn import Upload
+from models.people.tables import identify_channel
 from models.shared.refusals import FileUnavailable, Refusal
 
 AT_ONCE = 4
@@ -90,10 +91,14 @@ class Uploads:
         for pause in (*PAUSES, None):
             try:
                 async with asyncio.timeout(TRY_SECONDS):
-                    return await self._channel.download_file(chat_id, file.id)
+                    content = await self._channel.download_file(chat_id, file.id)
             except (ChannelError, TimeoutError) as error:
-                wait = _choose_retry_delay(error, pause)
-            await self.sleep(wait)
+                await self.sleep(_choose_retry_delay(error, pause))
+                continue
+            # A chat's servers may announce a file before they have its content.
+            if content or pause is None or identify_channel(chat_id) == "page":
+                return content
+            await self.sleep(pause)
         raise FileUnavailable
 
 

@@ -25,7 +25,7 @@ from handlers.turn import Turn
 from models.people.tables import Mandate, Role
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Inbox
-from models.shared.refusals import FileNotExpected
+from models.shared.refusals import FileEmpty, FileNotExpected
 from tests.documents import sample_files as sample
 
 
@@ -411,6 +411,34 @@ async def test_a_break_in_the_middle_of_the_bytes_is_tried_again(stage, desk, mo
     await phone.send_file("a.pdf", sample.pdf())
 
     assert desk.names == ["a.pdf"]
+
+
+@pytest.mark.parametrize(("empty_tries", "is_taken"), [(3, True), (4, False)])
+async def test_an_empty_download_is_tried_again_before_the_sender_is_blamed(
+    stage, desk, monkeypatch, empty_tries, is_taken
+):
+    phone = await at_desk(stage)
+    stage.app.uploads.sleep = instantly
+    answers = iter([*[(200, b"")] * empty_tries, (200, sample.pdf())])
+    monkeypatch.setattr("tests.inprocess.InProcess._download", lambda *_: next(answers))
+
+    await phone.send_file("a.pdf", sample.pdf())
+
+    assert bool(desk.taken) is is_taken
+    assert (FileEmpty().said(translator("vi")) in phone.text) is not is_taken
+
+
+async def test_a_file_that_is_temporarily_unavailable_is_tried_again(stage, desk):
+    phone = await at_desk(stage)
+    stage.app.uploads.sleep = instantly
+    description = "Bad Request: wrong file_id or the file is temporarily unavailable"
+    fault = {"method": "getFile", "error_code": 400, "description": description, "times": 2}
+    stage.world.faults.order(fault)
+
+    await phone.send_file("a.pdf", sample.pdf())
+
+    assert desk.names == ["a.pdf"]
+    assert len(calls(stage, "getFile")) == 3
 
 
 async def test_a_full_disk_is_said_and_nothing_is_taken(stage, desk, monkeypatch):
