@@ -18,7 +18,8 @@ from sqlmodel import Session, create_engine
 
 from bot.database_session import WorkSession
 from bot.group_commit import GroupCommitter, SavepointConnection
-from bot.refusals import BusyDatabase, NewerDatabase, OldSqlite
+from bot.postgresql_checks import is_any_running, require_right_to_create, require_utf8
+from bot.refusals import BusyDatabase, NewerDatabase, OlderVersionRunning, OldSqlite
 from bot.sqlite_dialect import SQLITE_DRIVER
 from bot.topic_relay import Relay
 from models.shared.topic_versions import get_changed
@@ -53,13 +54,16 @@ def make_engine(url: str, *, durable: bool = True) -> Engine:
     Without `durable`, SQLite does not wait for commits to reach the disk; that is for tests.
     """
     if make_url(url).get_backend_name() != "sqlite":
-        return create_engine(
+        engine = create_engine(
             url,
             pool_size=POSTGRES_POOL,
             max_overflow=2,
             hide_parameters=True,
             pool_pre_ping=True,  # or the first request after the server's restart would fail
         )
+        # First, because SQLAlchemy's own listener crashes on a database in SQL_ASCII.
+        event.listen(engine, "connect", require_utf8, insert=True)
+        return engine
     if sqlite3.sqlite_version_info < OLDEST_SQLITE:
         raise OldSqlite(sqlite3.sqlite_version, ".".join(map(str, OLDEST_SQLITE)))
     # Parameters hold what people typed: no error message may show them.
@@ -143,7 +147,7 @@ class Database:
     def upgrade(self) -> None:
         """Migrate the schema to the newest revision, completely or not at all.
 
-        Raises NewerDatabase, BusyDatabase; nothing has changed then.
+        Raises NewerDatabase, BusyDatabase, and what `check_migration` does; nothing changes then.
         """
         try:
             revision = self.revision()
@@ -151,6 +155,7 @@ class Database:
                 return
             if revision > NEWEST:
                 raise NewerDatabase(revision, NEWEST)
+            self.check_migration()
             from alembic import command  # most starts have nothing to migrate
 
             command.upgrade(alembic_config(self.url), "head")
@@ -158,6 +163,19 @@ class Database:
             if "locked" in str(error.orig):
                 raise BusyDatabase from error
             raise
+
+    def check_migration(self) -> None:
+        """Check that PostgreSQL can be migrated now; a SQLite file has a lock of its own.
+
+        Raises CannotCreateTables, OlderVersionRunning.
+        """
+        if self.is_sqlite:
+            return
+        with self.engine.connect() as connection:
+            require_right_to_create(connection)
+        # A process that started together with this one may have migrated meanwhile.
+        if self.do(is_any_running) and not self.is_current():
+            raise OlderVersionRunning
 
     def revision(self) -> str:
         """Return the schema's revision; empty if the database has never been migrated."""

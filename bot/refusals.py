@@ -67,6 +67,27 @@ class OlderVersionRunning(Refusal):
     )
 
 
+@dataclass
+class DatabaseNotUtf8(Refusal):
+    encoding: str
+
+    words = (
+        "This PostgreSQL database has the encoding %(encoding)s, which cannot hold Vietnamese, so "
+        "name a new one in DATABASE_URL: createdb --encoding=UTF8 --template=template0 NAME"
+    )
+
+
+@dataclass
+class CannotCreateTables(Refusal):
+    user: str
+    schema: str
+
+    words = (
+        "The user %(user)s may not create tables in this PostgreSQL database, so have its "
+        'administrator run there: GRANT USAGE, CREATE ON SCHEMA "%(schema)s" TO "%(user)s"'
+    )
+
+
 class BusyDatabase(Refusal):
     words = (
         "Another program keeps the database locked. Wait until it has finished (a backup, a second "

@@ -26,7 +26,7 @@ from bot.config import STORAGE, Config, read_config
 from bot.database import Database
 from bot.files.store import sync_folder, write_durably
 from bot.installation_folder import DATABASE, RELOCATION_JOURNAL, is_lived_in
-from bot.jobs.dead_processes import is_any_running
+from bot.postgresql_checks import is_any_running
 from bot.refusals import (
     AlreadyServed,
     FolderOccupied,

@@ -16,7 +16,8 @@ from sqlmodel import Session, select
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store, write_durably
-from bot.jobs.dead_processes import ProcessLiveness, is_any_running
+from bot.jobs.dead_processes import ProcessLiveness
+from bot.postgresql_checks import is_any_running
 from bot.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
 from models.schema import list_required_files
 from models.shared.messaging_tables import SharedFolder

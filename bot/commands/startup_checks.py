@@ -66,10 +66,6 @@ def lock_sqlite_file(path: Path | None) -> Iterator[None]:
 
 def migrate_unless_served(database: "Database", path: Path | None) -> None:
     """Migrate a database whose SQLite file, if any, is `path`. Raises OlderVersionRunning."""
-    from bot.jobs.dead_processes import is_any_running  # loads the whole schema
-
-    if path is None and database.do(is_any_running):
-        raise OlderVersionRunning
     try:
         with lock_sqlite_file(path):
             database.upgrade()

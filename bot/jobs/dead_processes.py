@@ -12,13 +12,13 @@ from sqlalchemy import (
     func,
     literal,
     select,
-    text,
     union_all,
     update,
 )
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
+from bot.postgresql_checks import LIVENESS_LOCK
 from bot.sending import outbox
 from models.people.tables import NotificationAddress, PushSubscription
 from models.reminders.rules.plan import AT_LEAST
@@ -46,9 +46,6 @@ from models.shared.tables import fetch_prepared, select_columns
 if TYPE_CHECKING:
     import psycopg
 
-_LIVENESS_LOCK = 7_001
-"""The first key of these advisory locks. Lanes use single-key locks, which cannot collide."""
-
 
 class ProcessLiveness:
     """Shows other processes on the same database that this one is alive."""
@@ -69,7 +66,7 @@ class ProcessLiveness:
         self._connection = pooled.driver_connection
         pooled.detach()  # no longer the pool's: the lock goes when this connection is closed
         self._execute(
-            "SELECT pg_advisory_lock(%s, %s)", _LIVENESS_LOCK, _make_lock_key(self._holder)
+            "SELECT pg_advisory_lock(%s, %s)", LIVENESS_LOCK, _make_lock_key(self._holder)
         )
 
     def _is_held(self) -> bool:
@@ -111,16 +108,6 @@ class ProcessLiveness:
         return {name for name in names if name is not None} - {self._holder}
 
 
-def is_any_running(session: Session) -> bool:
-    """Tell whether any process serves this PostgreSQL database."""
-    held = text(
-        "SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database "
-        "WHERE datname = current_database() AND locktype = 'advisory' AND classid = :lives "
-        "AND objsubid = 2"
-    )
-    return bool(session.execute(held, {"lives": _LIVENESS_LOCK}).scalar_one())
-
-
 def _make_lock_key(holder: str) -> int:
     """Return the lock's second key: 31 bits of the holder's random name."""
     return int(holder[:8], 16) >> 1
@@ -129,7 +116,7 @@ def _make_lock_key(holder: str) -> int:
 def _is_alive(session: Session, holder: str) -> bool:
     if session.get_bind().dialect.name == "sqlite":
         return False
-    lock = func.pg_try_advisory_xact_lock(_LIVENESS_LOCK, _make_lock_key(holder))
+    lock = func.pg_try_advisory_xact_lock(LIVENESS_LOCK, _make_lock_key(holder))
     return not session.execute(select(lock)).scalar_one()
 
 

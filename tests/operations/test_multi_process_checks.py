@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 from bot.commands.cli import app
 from bot.commands.multi_process_checks import join_installation
 from bot.database import Database
-from bot.jobs.dead_processes import is_any_running
+from bot.postgresql_checks import is_any_running
 from bot.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
 from tests.bench.programs import free_port
 from tests.bot.backups.backup_damage_helpers import attach_papers
