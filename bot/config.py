@@ -212,6 +212,15 @@ class Config(BaseSettings):
         default="",
         description="A file with your office's root certificate, trusted beside the usual ones.",
     )
+    https_proxy: SecretStr | None = Field(
+        default=None,
+        description="An HTTP proxy through which Telegram, Zalo and push services are reached: "
+        "http://user:password@host:port. SOCKS is not supported.",
+    )
+    no_proxy: str = Field(
+        default="",
+        description="Domains that are reached without that proxy, separated by commas.",
+    )
 
     _environment: "Config | None" = PrivateAttr(default=None)
 

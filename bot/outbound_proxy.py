@@ -4,11 +4,12 @@ import os
 import ssl
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import dataclass, field
 from datetime import timedelta
 from email.utils import parsedate_to_datetime
 from pathlib import Path
 from urllib.parse import urlsplit
-from urllib.request import getproxies, proxy_bypass
+from urllib.request import getproxies, getproxies_environment, proxy_bypass
 
 import httpx
 
@@ -20,22 +21,59 @@ from bot.logs import LOG
 HERE = {"127.0.0.1", "localhost", "::1"}
 
 
-def find_proxy(url: str) -> str | None:
-    """Return the proxy that the environment names for a URL, or None.
+@dataclass(frozen=True, slots=True)
+class ProxySettings:
+    """The proxies that the environment, `.env` or the operating system names."""
 
-    That is `HTTPS_PROXY` or `HTTP_PROXY`, else `ALL_PROXY`. This machine and the hosts in
-    `NO_PROXY` get none, and a SOCKS proxy is not used.
-    """
-    parts = urlsplit(url)
-    known = getproxies()
-    host = parts.hostname or ""
-    proxy = known.get(parts.scheme) or known.get("all")
-    if not proxy or host in HERE or proxy_bypass(host):
-        return None
-    if proxy.startswith("socks"):
-        LOG.error("A SOCKS proxy is not used: HTTPS_PROXY may name one that speaks HTTP.")
-        return None
-    return proxy if "://" in proxy else f"http://{proxy}"
+    by_scheme: Mapping[str, str] = field(repr=False)
+    no_proxy: str
+
+    def get_address(self, scheme: str) -> str:
+        """Return the address of the proxy for a scheme, else `ALL_PROXY`; empty for none."""
+        proxy = self.by_scheme.get(scheme) or self.by_scheme.get("all", "")
+        return f"http://{proxy}" if proxy and "://" not in proxy else proxy
+
+    def find_proxy(self, url: str) -> str | None:
+        """Return the proxy for a URL, or None.
+
+        This machine and the hosts in `NO_PROXY` get none, and a SOCKS proxy is not used.
+        """
+        parts = urlsplit(url)
+        host = parts.hostname or ""
+        proxy = self.get_address(parts.scheme)
+        if not proxy or host in HERE or self._is_exempt(host):
+            return None
+        if is_socks(proxy):
+            LOG.error("A SOCKS proxy is not used: HTTPS_PROXY may name one that speaks HTTP.")
+            return None
+        return proxy
+
+    def _is_exempt(self, host: str) -> bool:
+        domains = (name.strip().lstrip("*.").lower() for name in self.no_proxy.split(","))
+        is_listed = any(f".{host}".endswith(f".{domain}") for domain in domains if domain)
+        return is_listed or self.no_proxy == "*" or bool(proxy_bypass(host))
+
+
+def is_socks(proxy: str) -> bool:
+    """Say whether a proxy's address is that of a SOCKS server."""
+    return proxy.lower().startswith("socks")
+
+
+def load_proxy_settings() -> ProxySettings:
+    """Read the proxies. The environment overrides `.env`, which overrides the system's settings."""
+    by_scheme = getproxies()
+    try:
+        config = read_config(find_installation_folder(), needed={"https_proxy", "no_proxy"})
+    except (ConfigError, OSError):  # reported by whoever loads the settings
+        return ProxySettings(by_scheme, no_proxy="")
+    if config.https_proxy and "https" not in getproxies_environment():
+        by_scheme["https"] = config.https_proxy.get_secret_value()
+    return ProxySettings(by_scheme, config.no_proxy)
+
+
+def find_proxy(url: str) -> str | None:
+    """Return the proxy that the settings name for a URL, or None."""
+    return load_proxy_settings().find_proxy(url)
 
 
 def make_ssl_context() -> ssl.SSLContext:
@@ -80,14 +118,15 @@ def _read_authority_from_env_file() -> str:
 
 
 class _Network(httpx.AsyncBaseTransport):
-    """Sends each request through the proxy that the environment names for its host."""
+    """Sends each request through the proxy that the settings name for its host."""
 
     def __init__(self) -> None:
         self._context = make_ssl_context()
+        self._proxies = load_proxy_settings()
         self._pools = dict[str | None, httpx.AsyncHTTPTransport]()
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
-        proxy = find_proxy(f"{request.url.scheme}://{request.url.netloc.decode()}")
+        proxy = self._proxies.find_proxy(f"{request.url.scheme}://{request.url.netloc.decode()}")
         if proxy not in self._pools:
             self._pools[proxy] = httpx.AsyncHTTPTransport(verify=self._context, proxy=proxy)
         return await self._pools[proxy].handle_async_request(request)

@@ -31,7 +31,7 @@ from bot.database import NEWEST, Database
 from bot.disk_space import LOW_BELOW, measure_database_and_disk
 from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
 from bot.notifiers import create_notifiers
-from bot.outbound_proxy import make_client, measure_clock_skew
+from bot.outbound_proxy import is_socks, load_proxy_settings, make_client, measure_clock_skew
 from bot.page.public_address import describe_untrusted_certificate, find_proxy_fault
 from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
@@ -100,6 +100,7 @@ async def run_checks() -> list[Finding]:
         *_backups(config),
         *await _page(config),
         *_push_contact(config),
+        *_describe_outbound_proxy(),
         *await _telegram(config),
         *await _check_notifiers(config),
         *(_proofs(config) if database.good else ()),
@@ -159,8 +160,10 @@ def _database(config: Config) -> Finding:
             if revision == NEWEST and not database.is_sqlite:
                 check_pooling(database.engine)
                 database.do(partial(check_folders, config=config))
+            elif revision < NEWEST:
+                database.check_migration()
     except Refusal as refusal:
-        return Finding(t("database"), good=False, said=str(refusal.said(get_translator())))
+        return Finding(t("database"), good=False, said=refusal.said(get_translator()).unescape())
     except (SQLAlchemyError, OSError) as error:
         return Finding(
             t("database"),
@@ -270,6 +273,23 @@ async def _telegram(config: Config) -> list[Finding]:
         await bot.shutdown()
     token = Finding(t("token"), good=True, said=f"@{bot.username}")
     return [token, *_describe_telegram_webhook(webhook), await _clock(config)]
+
+
+def _describe_outbound_proxy() -> list[Finding]:
+    """Name the proxy through which the channels are reached, without its login."""
+    settings = load_proxy_settings()
+    proxy = settings.get_address("https")
+    if not proxy:
+        return []
+
+    place = proxy.partition("://")[2].rpartition("@")[2].rstrip("/")
+    if is_socks(proxy):
+        said = t("%(place)s is a SOCKS proxy, which is not supported and not used", place=place)
+        mend = t("if a proxy is needed, put one that speaks HTTP into HTTPS_PROXY")
+        return [Finding(t("outbound proxy"), good=True, said=said, mend=mend, is_open=True)]
+    if settings.no_proxy:
+        place = t("%(place)s, except for %(hosts)s", place=place, hosts=settings.no_proxy)
+    return [Finding(t("outbound proxy"), good=True, said=place)]
 
 
 def _describe_certificate(what: str, error: CertificateUntrusted) -> Finding:

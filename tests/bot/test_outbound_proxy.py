@@ -1,6 +1,8 @@
 """The environment's proxy and private authority are honoured, and break no channel."""
 
 import asyncio
+from base64 import b64encode
+from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 
 import pytest
@@ -9,6 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from bot.channel import ChannelUnavailable
+from bot.commands.doctor import run_checks
 from bot.notifications.push import WebPusher
 from bot.outbound_proxy import find_proxy, make_ssl_context
 from bot.zalo.access_tokens import OaApp
@@ -71,18 +74,77 @@ async def test_a_socks_proxy_is_passed_by_and_stops_no_client(monkeypatch, caplo
     assert "A SOCKS proxy is not used" in caplog.text
 
 
-async def test_zalo_is_called_through_an_http_proxy(monkeypatch):
+@asynccontextmanager
+async def refusing_proxy():
+    """Yield the host and port of a proxy on loopback, and the requests that it has refused."""
     asked = []
 
     async def refuse(reader, writer):
-        asked.append(await reader.readline())
+        asked.append((await reader.readuntil(b"\r\n\r\n")).decode())
+        writer.write(b"HTTP/1.1 403 No\r\nContent-Length: 0\r\n\r\n")
         writer.close()
 
     async with await asyncio.start_server(refuse, "127.0.0.1", 0) as server:
-        monkeypatch.setenv("HTTPS_PROXY", f"127.0.0.1:{server.sockets[0].getsockname()[1]}")
-        bot = ZaloBot("1:a", "https://zalo.invalid")
-        with pytest.raises(ChannelUnavailable):
-            await bot.check_connection()
-        await bot.stop()
+        yield f"127.0.0.1:{server.sockets[0].getsockname()[1]}", asked
 
-    assert asked == [b"CONNECT zalo.invalid:443 HTTP/1.1\r\n"]
+
+@pytest.fixture
+def env_file(monkeypatch, tmp_path):
+    monkeypatch.setenv("THIDUA_HOME", str(tmp_path))
+    return tmp_path / ".env"
+
+
+async def call_zalo():
+    bot = ZaloBot("1:a", "https://zalo.invalid")
+    with pytest.raises(ChannelUnavailable):
+        await bot.check_connection()
+    await bot.stop()
+
+
+async def test_zalo_is_called_through_an_http_proxy(monkeypatch):
+    async with refusing_proxy() as (place, asked):
+        monkeypatch.setenv("HTTPS_PROXY", place)
+        await call_zalo()
+
+    assert [request.splitlines()[0] for request in asked] == ["CONNECT zalo.invalid:443 HTTP/1.1"]
+
+
+async def test_both_chats_and_the_doctor_use_the_proxy_of_the_env_file(env_file):
+    async with refusing_proxy() as (place, asked):
+        env_file.write_text(
+            f"HTTPS_PROXY=http://lan:secret@{place}\nNO_PROXY=mail.invalid\nWEB_LISTEN=\n"
+            "TELEGRAM_TOKEN=1:a\nTELEGRAM_API_URL=https://telegram.invalid\nLANGUAGE=en\n"
+        )
+        findings = {finding.what: finding.said for finding in await run_checks()}
+        await call_zalo()
+
+    assert findings["outbound proxy"] == f"{place}, except for mail.invalid"
+    assert findings["token"] == "the connection failed (proxy: HTTP 403)"
+    assert [request.split()[1] for request in asked] == ["telegram.invalid:443", "zalo.invalid:443"]
+    assert all(b64encode(b"lan:secret").decode() in request for request in asked)
+
+
+@pytest.mark.parametrize(
+    ("host", "is_direct"),
+    [("zalo.invalid", True), ("bot.zalo.invalid", True), ("notzalo.invalid", False)],
+)
+def test_no_proxy_of_the_env_file_exempts_whole_domains(env_file, host, is_direct):
+    env_file.write_text("HTTPS_PROXY=127.0.0.1:3128\nNO_PROXY=mail.invalid, .Zalo.invalid\n")
+
+    assert find_proxy(f"https://{host}") == (None if is_direct else "http://127.0.0.1:3128")
+
+
+def test_the_environment_overrides_the_env_file(env_file, monkeypatch):
+    env_file.write_text("HTTPS_PROXY=127.0.0.1:3128\n")
+    monkeypatch.setenv("https_proxy", "127.0.0.1:8888")
+
+    assert find_proxy("https://zalo.invalid") == "http://127.0.0.1:8888"
+
+
+async def test_the_doctor_says_that_socks_is_not_supported(env_file):
+    env_file.write_text("HTTPS_PROXY=socks5://lan:secret@127.0.0.1:1080\nLANGUAGE=en\n")
+
+    [finding] = (finding for finding in await run_checks() if finding.what == "outbound proxy")
+
+    assert finding.said == "127.0.0.1:1080 is a SOCKS proxy, which is not supported and not used"
+    assert finding.is_open
