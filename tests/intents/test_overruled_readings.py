@@ -4,6 +4,7 @@ import pytest
 
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.table import read_table
+from tests.criteria.rules.criteria_tables import document_of
 from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.intents.commands_helpers import route_of, running
 
@@ -35,6 +36,27 @@ def items():
 )
 def test_an_ordinary_english_word_abbreviates_no_item(items, text, codes):
     assert [item.code for name in find_item_names(text, items) for item in name.items] == codes
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "is_named"),
+    [
+        ("Environmental protection", "environment 6", True),
+        ("Administrative reform", "admin 8", True),
+        ("Reporting on time", "report 7", True),
+        ("CÔNG TÁC VSATTP", "attp 8 điểm", True),
+        ("VSATTP", "attp 8", True),
+        ("BẢO ĐẢM ANTT, TTATGT", "atgt 9", True),
+        ("New members", "new 2", True),
+        ("Newsletter", "new 2", False),
+        ("Marketing plan", "full mark", False),
+        ("ANNUAL REPORTS", "port 2", False),
+    ],
+)
+def test_a_shortened_word_names_its_item_unless_it_is_everyday_english(name, text, is_named):
+    document = document_of(("I.1", "points", 100, {"name_vi": name}))
+
+    assert bool(find_item_names(text, read_table(document).items)) == is_named
 
 
 async def test_a_screen_that_cannot_use_the_named_day_is_only_offered(stage):

@@ -43,10 +43,11 @@ _EVERYDAY_ENGLISH = frozenset(
         r"\w+",
         "was were has had have did does done got get gets its his her him she you but yes any few "
         "two six one nine add put set say says see try use let now new old off too yet due met "
-        "low top bad just that this they them then than only",
+        "low top bad just that this they them then than only meet miss mark part over under "
+        "less full well",
     )
 )
-"""Any answer may have these, whichever name's initials happen to spell them."""
+"""Any answer may have these, whichever name's initials or words happen to begin with them."""
 _GENERIC = frozenset(fold_text(_GENERIC_AS_SPELT).split()) | _ENGLISH_LINKS
 _GAP = re.compile(r",?(?: [^\W\d]+){0,2} ")
 """What may stand between two pieces of one name."""
@@ -111,10 +112,13 @@ def _write_initials(name: str) -> str:
 def _abbreviates(word: str, name: str) -> bool:
     """Say whether a word is short for a name: “attp” for “VSATTP”, but not “was” for “Waste”."""
     initials, _, own = _write_initials(name).partition(" ")
-    if word in initials and word not in _EVERYDAY_ENGLISH:
+    if word in _EVERYDAY_ENGLISH:
+        return not {word, f"{word}s", f"{word}es"}.isdisjoint(own.split())
+    if word in initials or f" {word}" in f" {own}":
         return True
-    is_whole = not {word, f"{word}s", f"{word}es"}.isdisjoint(own.split())
-    return is_whole or (word in own and word.upper() in name and not name.isupper())
+    # In an English phrase in capitals, every word looks like an abbreviation.
+    is_english_in_capitals = name.isascii() and name.isupper() and " " in name
+    return word in own and word.upper() in name and not is_english_in_capitals
 
 
 def _may_be_initials(word: str) -> bool:
