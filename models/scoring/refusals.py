@@ -426,6 +426,15 @@ class NotAppraised(Refusal):
     )
 
 
+class SheetsAwaited(NotAppraised):
+    """Scripts of earlier releases catch this as NotAppraised."""
+
+    words = (
+        "%(count)s unit still has time to submit its sheet. The head can end it sooner.",
+        "%(count)s units still have time to submit their sheets. The head can end it sooner.",
+    )
+
+
 @dataclass(eq=False)
 class PointsMissing(Refusal):
     units: int

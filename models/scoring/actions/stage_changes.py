@@ -56,6 +56,7 @@ from models.scoring.refusals import (
     OtherOfficeNeeded,
     PointsMissing,
     ReopeningWaits,
+    SheetsAwaited,
     StillScoring,
     WrongStage,
 )
@@ -196,17 +197,19 @@ def settle_sheets(session: Session, me: Actor, period: Period, now: datetime) ->
 def open_table(session: Session, me: Actor, period_id: int, until: datetime, now: datetime) -> None:
     """Open the score table to the members; objections are taken until `until`.
 
-    Who: the cluster's head. When: cross-scoring is closed, no sheet is half appraised, every
-    explanation is answered. Does: lets every member see every layer, tells everybody. Refuses:
-    NotForYou, NotYourCluster, WrongStage, DateInPast, CrossOpen, NotAppraised, ExplanationsWaiting.
+    Who: the cluster's head. When: cross-scoring is closed, no sheet is awaited or half appraised,
+    every explanation is answered. Does: lets every member see every layer, tells everybody.
+    Refuses: NotForYou, NotYourCluster, WrongStage, DateInPast, CrossOpen, SheetsAwaited,
+    NotAppraised, ExplanationsWaiting.
     """
     period = _period(session, me, period_id, Stage.APPRAISAL)
     if until <= now:
         raise DateInPast(until)
     if is_cross_scoring_open(session, period_id):
         raise CrossOpen
-    awaited = list_limits(session, period, Timer.SHEETS, now)
-    if untold := count_unsent_appraisals(session, period_id) + len(awaited):
+    if awaited := list_limits(session, period, Timer.SHEETS, now):
+        raise SheetsAwaited(len(awaited))
+    if untold := count_unsent_appraisals(session, period_id):
         raise NotAppraised(untold)
     if waiting := count_unanswered(session, period_id, ExchangeKind.EXPLANATION):
         raise ExplanationsWaiting(waiting)

@@ -7,8 +7,11 @@ from sqlmodel import col, delete, update
 
 from models.people.tables import Membership, OfficeTerm
 from models.reports.queries.report import list_unit_reports
+from models.scoring.actions.deadline_extension import grant_time
 from models.scoring.actions.membership import align_sheets
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
+from models.scoring.refusals import SheetsAwaited
+from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, Sheet, SheetState
 from models.shared.dates import end_of_day
 from models.voting.rules.motion import MotionKind
@@ -21,6 +24,7 @@ from tests.scoring.period_changes.january_helpers import (
     ChangingCluster,
     move_clock,
 )
+from tests.scoring.period_changes.steps import as_head
 from tests.voting.sessions import SessionDriver
 
 JULY = date(2026, 7, 1)
@@ -118,6 +122,33 @@ def test_a_period_of_an_earlier_release_loses_no_sheet_and_gains_the_leavers(fla
     align(cluster)
 
     assert cluster.list_scored(way) == set(cluster.ids.values())
+
+
+def close_without_leavers_sheet(stage):
+    """Return a period that an earlier release opened without the leaver, after it was aligned."""
+    cluster = ChangingCluster(stage)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    way = cluster.open_scoring()
+    stage.do(lambda s: s.execute(delete(Sheet).filter_by(unit_id=cluster.find(LEAVER))))
+    way.submit_all()
+    way.close()
+    align(cluster)
+    return way, cluster.find_sheet(way, LEAVER)
+
+
+def test_a_closed_period_of_an_earlier_release_does_not_wait_for_a_leaver(flat):
+    way, sheet = close_without_leavers_sheet(flat)
+    way.open()
+
+    assert (sheet.due_at, flat.period().stage) == (None, Stage.REVIEW)
+
+
+def test_a_closed_period_waits_for_a_leaver_to_which_the_head_gives_time(flat):
+    way, sheet = close_without_leavers_sheet(flat)
+    as_head(way, grant_time, sheet.id, end_of_day(date(2027, 1, 20)), "Đơn vị nộp bổ sung")
+
+    with pytest.raises(SheetsAwaited):
+        way.open()
 
 
 def test_the_years_reports_are_those_of_its_units(flat):
