@@ -11,7 +11,7 @@ from models.criteria.rules.derived_periods import is_averaged, parts_by_period
 from models.criteria.rules.settings import AVERAGE, SUM
 from models.scoring.queries.period import find_period, is_of_periods, load_agreed_units
 from models.scoring.queries.period_units import list_period_units
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import sheets_in, table_for
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import local_date
 from models.shared.points import ZERO
@@ -106,9 +106,13 @@ def _load_parts(session: Session, how: str, periods: Sequence[Period]) -> Period
 
 
 def _load_owing_units(session: Session, period: Period) -> frozenset[int]:
-    """Return a period's units, without any that joined only after its self-scoring was closed."""
+    """Return those of a period's units that have a sheet, and joined before it was closed.
+
+    A membership may be entered later with an earlier date, and such a unit was never asked.
+    """
     closed_on = local_date(period.closed_at or period.due_at)
-    return frozenset(list_period_units(session, period, closed_on))
+    with_sheet = frozenset(sheet.unit_id for sheet in sheets_in(session, period))
+    return with_sheet.intersection(list_period_units(session, period, closed_on))
 
 
 def find_derived_periods(session: Session, part: Period) -> list[Period]:

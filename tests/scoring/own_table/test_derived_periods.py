@@ -7,7 +7,7 @@ from io import BytesIO
 
 import pytest
 from openpyxl import load_workbook
-from sqlalchemy import update
+from sqlalchemy import delete, update
 
 from bot.files.import_export import import_criteria
 from models.criteria.rules.answers import Answer, to_json
@@ -17,7 +17,7 @@ from models.scoring.actions.appraisal import agree_rest
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table import correcting
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table
-from models.scoring.tables import Entry, Period, PeriodCode, Reopening
+from models.scoring.tables import Entry, Period, PeriodCode, Reopening, Sheet
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER
 from tests.scoring.own_table.own_table_helpers import (
@@ -171,6 +171,18 @@ def test_only_a_quarter_from_before_a_unit_joined_is_left_out(flat, how, joined_
     year = follow_year(third)
 
     assert read_total(year, place=[x.unit_id for x in flat.do(year.sheets)].index(unit_id)) == total
+
+
+@pytest.mark.in_ci
+def test_a_quarter_in_which_a_member_had_no_sheet_is_left_out(flat):
+    adopt_quarters(flat, "average")
+    second = lock_quarter(flat, PeriodCode.Q2, but=(CUSTOMS,))
+    sheet_id = second.sheet_of("Hải quan")
+    flat.do(lambda session: session.execute(delete(Sheet).filter_by(id=sheet_id)))
+    third = lock_quarter(flat, PeriodCode.Q3)
+    derive_period(third)
+
+    assert read_total(follow_year(third)) == 100
 
 
 @pytest.mark.in_ci
