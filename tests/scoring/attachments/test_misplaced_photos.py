@@ -4,7 +4,7 @@ import pytest
 
 from models.people.tables import Role
 from models.scoring.tables import Evidence
-from tests.documents.sample_files import picture
+from tests.documents.sample_files import pdf, picture
 from tests.scoring.attachments.evidence_helpers import B4, at_evidence
 from tests.scoring.sheets.parts_helpers import adopt_free_table, at_first_part
 from tests.scoring.sheets.sheet_helpers import at_item, by_parts, go_to, sheet_of
@@ -102,6 +102,16 @@ async def test_a_list_that_follows_an_answer_gives_the_photo_to_that_item(stage)
     await phone.send_photo(PAGES[0])
 
     assert list_codes(stage) == ["I.2.1"]
+
+
+async def test_a_list_that_follows_an_answer_asks_what_a_document_is(stage):
+    phone = await at_first_part(stage)
+    await go_to(phone, GRADE)
+    await phone.tap(phone.buttons[0])
+    await phone.send_file("bang-da-ky.pdf", pdf())
+
+    assert phone.buttons[0].startswith("I.2.1")
+    assert list_codes(stage) == []
 
 
 async def test_an_answer_that_counts_nothing_without_evidence_takes_the_photo_unasked(stage):

@@ -122,8 +122,8 @@ def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: 
         return unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
     if preview := _preview_table(turn, sheet_id):
         return preview
-    # Below a part's list it proves the item just answered, as it does below the next item.
-    if part and answered and not held and turn.require_upload().kind != "xlsx":
+    # Below a part's list, a photo proves the item just answered, as it does below the next item.
+    if part and answered and not held and turn.require_upload().kind == "image":
         return evidence.attach_file(turn, sheet_id, answered)
     return _ask_what_it_proves(turn, sheet_id, origin)
 
