@@ -56,6 +56,8 @@ _OFFERED_ROLES = (
     ColumnRole.IGNORE,
 )
 _ASIDE_WORD = re.compile(rf"\b(?<!khen )(?:{BONUS.pattern}|{DEDUCTION.pattern})\b", re.IGNORECASE)
+_ENGLISH_ASIDE_WORD = re.compile(rf"\b(?:{BONUS.en}|{DEDUCTION.en})\b", re.IGNORECASE)
+_RULE_START = re.compile(r"[,;:.]|\s[-–]\s|\b(?:không|nếu)\b", re.IGNORECASE)
 _FULL_SCALES = (FULL_SCALE, 10 * FULL_SCALE)
 _EACH_OCCASION = re.compile(r"(?:mỗi|từng|/) ?(?!tiêu|nội dung|mục|phần|đơn vị)\w", re.IGNORECASE)
 
@@ -186,6 +188,17 @@ def note_open_rows(data: dict[str, Any], review: Review) -> dict[str, Any]:
         if issue.cause is IssueCause.POSSIBLE_SUM
     ]
     return {**data, "source": {**data["source"], "unused": [*entries, *data["source"]["unused"]]}}
+
+
+def _is_named_like_aside(name: str, *, is_part: bool) -> bool:
+    """Tell whether a row is named like bonuses or deductions, and does not just state its rule.
+
+    A rule stands in brackets. A Vietnamese item may also have it in a later clause, or deny a loss:
+    “Báo cáo đầy đủ; thiếu báo cáo trừ điểm”, “Không bị trừ điểm”.
+    """
+    words = name.partition("(")[0]
+    subject = words if is_part else _RULE_START.split(words)[0]
+    return bool(_ASIDE_WORD.search(subject) or _ENGLISH_ASIDE_WORD.search(words))
 
 
 def _share_remedies(issues: Sequence[Issue]) -> list[Issue]:
@@ -330,10 +343,11 @@ class _Finder:
         if issue.cause is not IssueCause.WORDS or draft.stated == draft.total:
             return False
         places = (at for at in self.row_lines.get(issue.row, ()) if at in self.nodes)
-        lines = (self.lines[at] for at in places if self.nodes[at].worth)
-        # Words in brackets give an item's rule: “Báo cáo (nộp chậm bị trừ điểm)”.
-        names = (line.name.partition("(")[0] for line in lines if not line.marked)
-        return any(map(_ASIDE_WORD.search, names))
+        return any(
+            _is_named_like_aside(self.lines[at].name, is_part=bool(self.nodes[at].children))
+            for at in places
+            if self.nodes[at].worth and not self.lines[at].marked
+        )
 
     def _may_head_block(self, issue: Issue) -> bool:
         """Tell whether an open row has no standard points, but rows with prices below it."""

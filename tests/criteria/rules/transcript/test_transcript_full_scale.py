@@ -87,3 +87,20 @@ def test_a_first_part_of_100_means_nothing_on_a_scale_of_1000():
 
     assert Owner(write_parts(*parts)).causes == []
     assert (issue.cause, issue.given) == (IssueCause.EXCESS, 1000)
+
+
+@pytest.mark.parametrize(
+    ("name", "causes"),
+    [
+        ("Báo cáo đầy đủ; thiếu báo cáo trừ điểm", []),
+        ("Nộp báo cáo đúng hạn, nộp trễ bị trừ điểm", []),
+        ("Báo cáo: nộp trễ bị trừ điểm", []),
+        ("Không bị trừ điểm cải cách hành chính", []),
+        ("Thực hiện chế độ tiền lương, tiền thưởng", []),
+        ("Các khoản trừ điểm", [IssueCause.WORDS]),
+    ],
+)
+def test_an_item_is_asked_about_only_if_deductions_are_its_subject(name, causes):
+    owner = Owner(f"TT | Nội dung | Điểm\n1 | Kế hoạch | 60\n2 | {name} | 40")
+
+    assert owner.causes == causes
