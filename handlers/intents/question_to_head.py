@@ -28,7 +28,7 @@ from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text
 from models.people.access import Right, may, seat_in
 from models.people.actions.questions_to_head import ask_head, reply_to
-from models.people.queries.lost_people import is_head_lost
+from models.people.queries.lost_people import list_deputies_for_lost_head
 from models.people.queries.questions_to_head import (
     InquiryState,
     list_inquiries,
@@ -48,7 +48,7 @@ def _name_head(turn: Turn, cluster_id: int) -> Markup:
 
 def say_if_deputy_reads(turn: Turn, cluster_id: int) -> str:
     """Warn that what is written to the head goes to the deputy, if nothing reaches the head."""
-    if not is_head_lost(turn.session, cluster_id, turn.today):
+    if not list_deputies_for_lost_head(turn.session, cluster_id, turn.today, but=turn.me.person_id):
         return ""
     kind = seat_in(turn.me, cluster_id).cluster_kind
     return turn.t(

@@ -3,9 +3,10 @@
 from datetime import timedelta
 
 import pytest
+from sqlmodel import delete
 
 from bot.playground.telegram.user_actions import set_blocked
-from models.people.queries.lost_people import list_lost_people
+from models.people.queries.lost_people import is_head_lost, list_lost_people
 from models.people.tables import (
     PAGE_NUMBERS,
     Account,
@@ -113,6 +114,23 @@ async def test_the_deputy_answers_a_question_in_the_heads_place_and_reads_no_oth
 
     assert [row.reply for row in stage.rows(Inquiry)] == ["", "Ở hội trường tỉnh"]
     assert sees(people.other, "Cụm phó đã trả lời")
+
+
+@pytest.mark.parametrize("unit", ["Kho bạc", DEPUTY])
+async def test_a_question_waits_for_the_head_if_the_deputy_has_nobody_else(stage, unit):
+    stage.by_page = "Cục Thuế"
+    head, asker = await stage.head(), await stage.joins(unit)
+    await head.wire.aclose()  # she signs out of her only browser
+    stage.page_phones.remove(head)
+    stage.do(lambda session: session.execute(delete(Device)))
+    assert stage.do(lambda session: is_head_lost(session, 1, local_date(stage.clock())))
+
+    await press(asker, "ask.head:1")
+    await asker.send("Hội nghị họp ở đâu vậy?")
+    assert "Cụm phó sẽ nhận" not in asker.card
+    await asker.tap("Gửi câu hỏi")
+
+    assert [row.text for row in stage.rows(Inquiry)] == ["Hội nghị họp ở đâu vậy?"]
 
 
 WAYS = [

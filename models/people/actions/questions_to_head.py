@@ -20,12 +20,12 @@ WAITING_AT_MOST = 5
 def ask_head(session: Session, me: Actor, cluster_id: int, text: str, now: datetime) -> int:
     """Send a question to the head's people, and return its id; the same one is sent once.
 
-    If nothing reaches them, the deputy gets it. Raises NobodyToAsk, TooManyInquiries, and what
-    `many_lines` raises.
+    If nothing reaches them, the deputy's other people get it, if there are any. Raises
+    NobodyToAsk, TooManyInquiries, and what `many_lines` raises.
     """
     seat = seat_in(me, cluster_id)
     text = many_lines(text)
-    heads = set(list_head_or_deputy_people(session, cluster_id, local_date(now))) - {me.person_id}
+    heads = list_head_or_deputy_people(session, cluster_id, local_date(now), but=me.person_id)
     if not heads:
         raise NobodyToAsk
     mine = select(Inquiry).where(

@@ -101,10 +101,27 @@ def is_head_lost(session: Session, cluster_id: int, today: date) -> bool:
     return bool(fetch_prepared(session, LOST_HEADS, **_make_arguments(cluster_id, today)))
 
 
-def list_head_or_deputy_people(session: Session, cluster_id: int, today: date) -> list[int]:
-    """List who is told what the head should know: her people, or the deputy's if they are lost."""
-    office = Office.DEPUTY if is_head_lost(session, cluster_id, today) else Office.HEAD
-    return office_people(session, cluster_id, today, office)
+def list_deputies_for_lost_head(
+    session: Session, cluster_id: int, today: date, but: int | None = None
+) -> list[int]:
+    """List the deputy's people, `but` one, if the head's are lost; else nobody."""
+    if not is_head_lost(session, cluster_id, today):
+        return []
+    deputies = office_people(session, cluster_id, today, Office.DEPUTY)
+    return [person_id for person_id in deputies if person_id != but]
+
+
+def list_head_or_deputy_people(
+    session: Session, cluster_id: int, today: date, but: int | None = None
+) -> list[int]:
+    """List who, `but` one person, is told what the head should know.
+
+    If her people are lost, the deputy's take their place. Without any, it waits for her return.
+    """
+    if deputies := list_deputies_for_lost_head(session, cluster_id, today, but):
+        return deputies
+    heads = office_people(session, cluster_id, today, Office.HEAD)
+    return [person_id for person_id in heads if person_id != but]
 
 
 def list_stand_ins(session: Session, cluster_id: int, today: date) -> list[int]:
