@@ -98,6 +98,13 @@ def test_equal_names_are_told_apart_by_their_part():
     assert "II.2" not in filled_table.answers
 
 
+@pytest.mark.parametrize("number", ["1.", "☐ 1.", "#1.", "[1.", "«a)", "☑ 1.1", "iii)", "2024."])
+def test_a_row_is_found_behind_any_number_or_mark(number):
+    rows = [FileRow(("Nội dung", "Tự chấm")), FileRow((f"{number} {ROWS[9][1]}", "9"))]
+
+    assert read_self_scores(rows, TABLE).answers == {"II.1": Answer(Decimal(9))}
+
+
 def test_a_table_that_is_not_filled_in_is_refused():
     with pytest.raises(NoSelfScores):
         read(ROWS)
