@@ -1,5 +1,7 @@
 """Read criteria tables from somebody's own file. These functions run in the worker process."""
 
+from collections.abc import Sequence
+
 from handlers.documents.readers.limits import check_workbook_size
 from handlers.documents.readers.rows import read_rows
 from handlers.documents.unsupported_formats import is_legacy_office_file
@@ -36,10 +38,21 @@ def read_file(
     If it was sent as a criteria table, any grid of numbers counts as one: its owner can correct it.
     """
     rows = read_rows(content, kind)
-    tables = list(find_criteria_tables(rows))
+    tables = list_tables(rows)
     if not tables and not is_announced:
         raise explain_missing_table(rows)
     return rows, tables or [read_corrected(rows).transcript]
+
+
+def list_tables(rows: Sequence[FileRow]) -> list[Transcript]:
+    """List the criteria tables in the rows of a file."""
+    return list(find_criteria_tables(rows))
+
+
+def read_criteria_rows(content: bytes, kind: str) -> list[FileRow]:
+    """Return the rows of a file that has a criteria table. Raises what `read_file` raises."""
+    rows, _ = read_file(content, kind, is_announced=False)
+    return rows
 
 
 def read_tables(content: bytes, kind: str) -> tuple[Transcript, ...]:

@@ -57,18 +57,18 @@ async def test_a_chat_shows_the_rules_with_the_reading(stage, head, label, kinds
     assert list_kinds(stage) == kinds
 
 
-async def test_a_csv_file_is_read_as_criteria_only_where_they_are_asked_for(stage, head):
+async def test_a_csv_file_is_read_as_criteria_also_beside_an_open_sheet(stage, head):
     content = "TT,Nội dung,Điểm\n1,Thu thuế,60\n2,Quyết toán,40\n,Tổng,100".encode("utf-8-sig")
     await head.send_file("bang.csv", content, mime="text/csv")
     await head.tap(CONFIRM)
 
     assert [item.max for item in read_table(draft(stage)).items] == [60, 40]
 
-    PeriodDriver(stage)  # a page passes no MIME type on, and offers the file to the open sheet
+    PeriodDriver(stage)
     await head.send("/start")
     await head.send_file("bang.csv", content, mime="application/vnd.oasis.opendocument.spreadsheet")
 
-    assert "cột “Tự chấm”" in head.card
+    assert "2 mục · 100 điểm" in head.card
 
 
 @pytest.mark.telegram  # the page shows a grid instead

@@ -3,11 +3,14 @@
 import pytest
 
 from models.criteria.tables import Transcription
+from models.scoring.tables import Evidence
 from tests.criteria.own_tables import ROWS, word_file
+from tests.documents.sample_files import picture
 from tests.scoring.sheets.filled_tables import excel_file, fill, open_own_table
 
 CSV = "TT,Nội dung,Điểm\n1,Thu ngân sách,70\n2,Tiếp công dân,30\n,Tổng cộng,100\n".encode()
 FILES = {"bang.docx": word_file(), "bang.xlsx": excel_file(ROWS), "bang.csv": CSV}
+AS_CRITERIA = "Bảng tiêu chí của cụm"
 
 
 def list_imports(stage):
@@ -29,8 +32,42 @@ async def test_a_heads_table_is_read_as_criteria_and_a_members_is_not(stage, nam
 
     await head.send("/start")
     await head.send_file(name, FILES[name])
+    if sheet == "open" and name != "bang.csv":
+        assert list_imports(stage) == []
+        await head.tap(AS_CRITERIA)
     assert list_imports(stage) == [name]
     assert "100" in head.card
+    assert "chưa lưu" not in head.card.lower()
+
+
+@pytest.mark.parametrize("name", ["bang.docx", "bang.xlsx"])
+async def test_a_table_that_she_files_as_evidence_leaves_the_waiting_criteria(stage, name):
+    open_own_table(stage)
+    head = await stage.head()
+    await head.send("/start")
+    await head.send_file("bang.csv", CSV)
+
+    await head.send("/start")
+    await head.send_file(name, FILES[name])
+    assert "Tệp này là giấy tờ gì?" in head.card
+    await head.tap("II.2")
+
+    assert [row.code for row in stage.rows(Evidence)] == ["II.2"]
+    assert list_imports(stage) == ["bang.csv"]
+
+
+async def test_several_files_are_no_criteria_table(stage):
+    open_own_table(stage)
+    head = await stage.head()
+    await head.send("/start")
+    await head.send_file("bang.docx", FILES["bang.docx"])
+    as_criteria = head.data(AS_CRITERIA)
+
+    await head.send_photo(picture())
+    assert AS_CRITERIA not in head.buttons
+    await head.tap_data(as_criteria)
+
+    assert list_imports(stage) == []
 
 
 async def test_an_open_review_claims_a_filled_copy(stage):
@@ -52,4 +89,5 @@ async def test_a_file_without_a_table_is_still_evidence(stage):
     await head.send_file("ke-hoach.docx", word_file(rows=()))
 
     assert "minh chứng cho nội dung nào" in head.card
+    assert AS_CRITERIA not in head.buttons
     assert list_imports(stage) == []

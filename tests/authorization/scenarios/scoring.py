@@ -7,6 +7,7 @@ from models.people.tables import Cluster, Mandate, Membership, PointsVisible, Ro
 from models.scoring.queries.sheets.sheet import my_sheet
 from tests.authorization.cast import NEW_YEAR, make_criteria
 from tests.authorization.play import WORDS
+from tests.criteria.own_tables import word_file
 from tests.databases import CLUSTER
 from tests.documents.office_files import make_xlsx
 from tests.documents.sample_files import picture
@@ -130,6 +131,9 @@ def play_sheet(play):
     leader.fill("workbook.correct:2", {"points.1": "1"})
     leader.press("workbook.apply:*")
 
+    with play.preparing():
+        play.head.upload("workbook.take", word_file(), "docx")
+    play.head.press("filing.criteria:1", keep=False)
     leader.upload("filing.take:2")
     leader.press("filing.put:2:2", "filing.signed:2", "filing.report:2", keep=False)
     leader.type("filing.typed:2", "2", keep=False)

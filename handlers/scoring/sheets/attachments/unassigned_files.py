@@ -1,6 +1,7 @@
 """Ask which item or paper a file belongs to, when it was sent to a screen that expects none."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from typing import Any
 
 from handlers import on
@@ -13,7 +14,11 @@ from handlers.scoring.sheets.attachments.file_targets import (
     find_questioned_items,
     list_wanted_papers,
 )
-from handlers.scoring.sheets.attachments.unassigned_files_view import NOWHERE, FileOrigin
+from handlers.scoring.sheets.attachments.unassigned_files_view import (
+    CRITERIA_ROWS,
+    NOWHERE,
+    FileOrigin,
+)
 from handlers.scoring.sheets.loading import find_named_item, load_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
@@ -22,6 +27,7 @@ from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names
+from models.criteria.rules.transcript.model import FileRow
 from models.reports.actions import report
 from models.reports.queries.papers import PaperPlace
 from models.scoring.actions import explanations as explain
@@ -79,16 +85,23 @@ def _find_requested_items(sheet: SheetView) -> set[str]:
     return {item.code for item in (*coded, *named) if item}
 
 
-def keep_upload_and_ask_item(turn: Turn, sheet_id: int, origin: FileOrigin = NOWHERE) -> Screen:
-    """Keep the file with the card and ask for its item. Several files may come in a row."""
+def keep_upload_and_ask_item(
+    turn: Turn, sheet_id: int, origin: FileOrigin = NOWHERE, criteria_rows: Sequence[FileRow] = ()
+) -> Screen:
+    """Keep the file with the card and ask for its item. Several files may come in a row.
+
+    `criteria_rows` are the file's rows, if it may also be the cluster's criteria table.
+    """
     upload = turn.require_upload()
-    file = {
+    file: dict[str, Any] = {
         "kind": upload.kind,
         "sha256": upload.sha256,
         "name": upload.name,
         "size": upload.size,
         "caption": upload.caption,
     }
+    if criteria_rows:
+        file[CRITERIA_ROWS] = [asdict(row) for row in criteria_rows]
     return _render_question(turn, sheet_id, (*get_held_files(turn.kept, sheet_id), file), origin)
 
 
@@ -128,15 +141,18 @@ def _render_question(
     )
 
 
+def _name_part(file: Mapping[str, Any], sheet_id: int) -> str:
+    # A workbook may be the filled table, which its corrected copy replaces.
+    if file["kind"] == "xlsx" and CRITERIA_ROWS not in file:
+        return name_table_part(sheet_id)
+    return name_file_part(file["sha256"])
+
+
 def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     files = get_held_files(turn.kept, sheet_id)
     if not files:
         return None
-    # A workbook may be the filled table, which its corrected copy replaces.
-    parts = (
-        name_table_part(sheet_id) if file["kind"] == "xlsx" else name_file_part(file["sha256"])
-        for file in files
-    )
+    parts = (_name_part(file, sheet_id) for file in files)
     return UnsavedInput(
         name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
         parts=dict.fromkeys(parts, 0),

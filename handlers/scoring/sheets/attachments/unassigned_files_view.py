@@ -23,6 +23,8 @@ PART_ITEMS_OFFERED = 15
 NAME_LENGTH = 70
 FILES_SHOWN = 5
 """How many files are listed by name."""
+CRITERIA_ROWS = "criteria_rows"
+"""The key under which a waiting file keeps its rows, if they read as a criteria table."""
 
 
 class FileOrigin(NamedTuple):
@@ -36,6 +38,11 @@ class FileOrigin(NamedTuple):
 
 
 NOWHERE = FileOrigin()
+
+
+def may_be_criteria(files: Sequence[Mapping[str, Any]]) -> bool:
+    """Say whether the waiting files are a single one that reads as a criteria table."""
+    return len(files) == 1 and CRITERIA_ROWS in files[0]
 
 
 def pack_file_route(view: SheetView, part_index: int | None, answered: ItemState | None) -> str:
@@ -65,7 +72,7 @@ def ask_item(
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 
-    They may also be one of the missing `papers`.
+    They may also be one of the missing `papers`, or the cluster's criteria table.
     """
     sheet_id = view.status.sheet_id
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
@@ -92,9 +99,16 @@ def ask_item(
         Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id))
         for paper in papers[:ITEMS_OFFERED]
     ]
+    entries = [*owed, *items] if papers_lead else [*items, *owed]
+    title = t("Which item is it evidence for?")
+    if may_be_criteria(files):
+        criteria = Entry(t("The cluster's criteria table"), to=pack("filing.criteria", sheet_id))
+        entries.insert(0, criteria)
+    if papers_lead or may_be_criteria(files):
+        title = t("What is this file?")
     advice = t("For any other item, type “withdraw my submission”, then send the file again.")
     layout = Layout(
-        t("What is this file?") if papers_lead else t("Which item is it evidence for?"),
+        title,
         status=Status(t("Not saved yet"), "waiting"),
         body=t.n(
             "%(count)s file received: %(names)s",
@@ -102,7 +116,7 @@ def ask_item(
             len(files),
             names=", ".join(names) + (", …" if len(files) > FILES_SHOWN else ""),
         ),
-        entries=(*owed, *items) if papers_lead else (*items, *owed),
+        entries=tuple(entries),
         question=t("Choose the item, or type its code.") if items else "",
         footnote=advice if view.status.withdrawable else "",
         section=t("Self-assessment"),

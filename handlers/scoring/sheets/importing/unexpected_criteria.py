@@ -1,14 +1,24 @@
 """Read a head's file as a criteria table, although her screen has not asked for one."""
 
+from contextlib import suppress
+
+from handlers import on
 from handlers.criteria import transcript
+from handlers.criteria.table_file_reader import is_in_senders_layout, read_criteria_rows
+from handlers.scoring.sheets.attachments.unassigned_files import (
+    get_held_files,
+    keep_upload_and_ask_item,
+)
+from handlers.scoring.sheets.attachments.unassigned_files_view import CRITERIA_ROWS, may_be_criteria
 from handlers.scoring.sheets.importing.filled_table import read_filled_table
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.refusals import NoTableFound
+from models.criteria.rules.transcript.model import restore_rows
 from models.people.access import Right, has_right
 from models.scoring.rules.score_column import has_self_scores
-from models.shared.refusals import PictureNotRead, Refusal
+from models.shared.refusals import FileNotExpected, PictureNotRead, Refusal
 
 
 def may_send_criteria(turn: Turn) -> bool:
@@ -17,24 +27,43 @@ def may_send_criteria(turn: Turn) -> bool:
 
 
 def try_as_criteria(turn: Turn, sheet_id: int | None) -> Screen | None:
-    """Import the upload as criteria; None if it holds none, or her unit's sheet claims it.
+    """Import or offer the upload as criteria; None if it holds none, or her sheet claims it.
 
     `sheet_id` is the sheet that still takes files. Without one, a file that cannot be read is
     refused with the reason.
     """
     if not may_send_criteria(turn) or turn.require_upload().kind == "image":
         return None
-    if sheet_id is not None and _is_filled_copy(turn, sheet_id):
-        return None
+    if sheet_id is None:
+        with suppress(NoTableFound, PictureNotRead):
+            return transcript.import_file(turn, turn.seat.cluster_id)
+    elif not _is_filled_copy(turn, sheet_id):
+        with suppress(Refusal):
+            return _offer_as_criteria(turn, sheet_id)
+    return None
 
-    try:
+
+def _offer_as_criteria(turn: Turn, sheet_id: int) -> Screen:
+    """Ask what a file with a table of points is, since evidence and reports have such tables too.
+
+    A text file and our own criteria workbook can be nothing else, and are imported at once.
+    """
+    upload = turn.require_upload()
+    if upload.kind == "txt" or not turn.parse(is_in_senders_layout, upload.content, upload.kind):
         return transcript.import_file(turn, turn.seat.cluster_id)
-    except (NoTableFound, PictureNotRead):
-        return None
-    except Refusal:
-        if sheet_id is None:
-            raise
-        return None
+    rows = turn.parse(read_criteria_rows, upload.content, upload.kind)
+    return keep_upload_and_ask_item(turn, sheet_id, criteria_rows=rows)
+
+
+@on.act("filing.criteria", light=True)
+def import_held_file(turn: Turn, sheet_id: int) -> Screen:
+    """Import the one waiting file as the cluster's criteria table."""
+    files = get_held_files(turn.kept, sheet_id)
+    if not may_be_criteria(files):
+        raise FileNotExpected
+    cluster_id = load_sheet(turn, sheet_id).status.period.cluster_id
+    rows = restore_rows(files[0][CRITERIA_ROWS])
+    return transcript.import_rows(turn, cluster_id, files[0]["name"], rows)
 
 
 def _is_filled_copy(turn: Turn, sheet_id: int) -> bool:
