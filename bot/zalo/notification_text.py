@@ -67,6 +67,8 @@ _CALLS = (
     "consultation",
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
+_PROPOSALS = ("ask.command", "sheet.propose")
+"""These read back what she has typed, which is lost with them unless it waits beside the card."""
 _RESTING = (allowed_routes.HOME, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
 
@@ -308,27 +310,47 @@ def _is_recent(card: Card, now: datetime, within: timedelta = AT_WORK) -> bool:
 
 
 def _keeps_screen(turn: Turn, card: Card, before: Prompt, news: Sequence[News]) -> bool:
-    """Say whether news come as an aside, because she is at work on the chat's screen."""
-    now = turn.now
+    """Say whether news come as an aside, and leave the chat's screen its choices."""
     if is_at_chair_screen(card) and _holds_up_count(news[-1]):
         return False
-    is_resting = card.route.startswith(_RESTING) and not card.screen.get("dialog")
-    is_confirming = before.find_act() and not is_resting
-    asks_nothing = all(map(_asks_nothing, news))
-    if not asks_nothing and _is_at_ended_count(turn, card):
+    if not all(map(_asks_nothing, news)) and _is_at_ended_count(turn, card):
         return False
-    reads_back = card.route.startswith("ask.command") or shows_waiting_input(turn, card)
-    if (is_confirming and card.asks) or reads_back:
+    if _reads_input_back(turn, card, before):
         return True
     if _asks_to_confirm_lot(news[-1]):  # the hall waits, and MENU would not lead to it
         return False
+    return _is_at_work(card, before, news, turn.now)
+
+
+def _is_resting(card: Card) -> bool:
+    return card.route.startswith(_RESTING) and not card.screen.get("dialog")
+
+
+def _is_confirming(card: Card, before: Prompt) -> bool:
+    return bool(before.find_act()) and not _is_resting(card)
+
+
+def _reads_input_back(turn: Turn, card: Card, before: Prompt) -> bool:
+    """Say whether the screen holds input that she is just confirming, or that would be lost."""
+    if _is_confirming(card, before) and card.asks:
+        return True
+    if shows_waiting_input(turn, card):  # later replies offer it again
+        return _is_recent(card, turn.now)
+    return card.route.startswith(_PROPOSALS)
+
+
+def _is_at_work(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:
+    """Say whether she is likely to answer the chat's screen, and the news can wait for that."""
+    asks_nothing = all(map(_asks_nothing, news))
     if card.takes and not _list_disputes(news):  # a sheet's items take a photo without asking
         is_fetching = not card.route.startswith("sheet.") and _is_recent(card, now, FETCHING_PAPER)
         if is_fetching or (asks_nothing and is_drawn_today(card, now)):
             return True
     # A letter's own choices matter more than a menu.
-    keeps_menu = (asks_nothing or not news[-1].letter) and not is_resting
-    is_open = card.asks or is_confirming or (keeps_menu and _find_main_option(before))
+    keeps_menu = (asks_nothing or not news[-1].letter) and not _is_resting(card)
+    is_open = (
+        card.asks or _is_confirming(card, before) or (keeps_menu and _find_main_option(before))
+    )
     return bool(is_open or is_at_chair_screen(card)) and _is_recent(card, now)
 
 

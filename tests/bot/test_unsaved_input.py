@@ -26,6 +26,7 @@ from tests.bot.unsaved_input_helpers import (
 )
 from tests.criteria.own_tables import word_file
 from tests.documents.sample_files import picture
+from tests.meetings.meetings import Gathering
 from tests.scoring.appraising.appraisal_helpers import UNIT
 from tests.scoring.sheets.filled_tables import fill, open_own_table
 from tests.scoring.sheets.parts_helpers import read_answers
@@ -33,6 +34,7 @@ from tests.scoring.sheets.sheet_helpers import at_item
 from tests.statements import record_statements
 from tests.voting.room import SparseSitting
 from tests.zalo.vote_helpers import call_vote, list_votes
+from tests.zalo.zalo_chat_helpers import notified
 
 UNSAVED = "Chưa lưu"
 RESUME = "Xem lại phần chưa lưu"
@@ -375,6 +377,26 @@ async def test_news_take_the_place_of_an_old_question_that_holds_no_input(stage)
     await call_vote(SparseSitting(stage))
 
     assert name_screen(person) != "quick.new"
+
+
+@pytest.mark.parametrize("route", ["filing.where", "sheet.propose"])
+@pytest.mark.parametrize(("hours", "is_postponed"), [(0, True), (24, False)])
+async def test_waiting_input_postpones_a_letter_only_while_she_is_at_it(
+    stage, route, hours, is_postponed
+):
+    person = await WAYS[route](stage, "zalo")
+    await stage.later(hours=hours)
+    await notified(stage)
+    Gathering(stage)
+    await notified(stage)
+
+    assert "GIẤY MỜI" in person.text
+    assert ("Xong việc đang làm" in person.text) == is_postponed
+    assert ("Dự họp" in person.text) != is_postponed
+
+    await person.send("menu")
+    await person.choose(RESUME)
+    assert name_screen(person) == route
 
 
 async def add_telegram(stage, person):
