@@ -18,6 +18,7 @@ from bot.turns.waiting_inputs import (
     MOST_OFFERS,
     InputWaits,
     WaitingInput,
+    describe_input,
     find_kept,
     find_waiting,
     load_waiting,
@@ -25,15 +26,13 @@ from bot.turns.waiting_inputs import (
 )
 from handlers.intents import unsaved_input_view as view
 from handlers.intents.conversation_keys import ORDER_KEYS, PROPOSAL, select_input
-from handlers.intents.fields.unconfirmed_text import TextProposal
 from handlers.intents.withdrawals import is_cancelling, is_taking_back
 from handlers.on import HOLDING, ROUTES
-from handlers.route import get_route_name, unpack
+from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.unsaved_input import ORDER_PART, UnsavedInput, describe_text
+from handlers.unsaved_input import ORDER_PART
 from models.shared.messaging_tables import Card
-from models.shared.refusals import Refusal
 from models.shared.topic_names import read_topic_id, sheet_topic
 
 
@@ -100,7 +99,7 @@ class _InputGuard:
         kept = select_input(route, kept)
         held = find_kept(self._inputs, route)
         if held is None or held.kept != kept:
-            if (unsaved := self._describe(route, kept)) is None:
+            if (unsaved := describe_input(self._turn, route, kept)) is None:
                 return None
             held = WaitingInput(
                 route=route,
@@ -119,25 +118,13 @@ class _InputGuard:
         self._inputs = [*others, held]
         return held
 
-    def _describe(self, route: str, kept: Mapping[str, Any]) -> UnsavedInput | None:
-        """Describe a screen's input as things stand now; None if it cannot be saved any more."""
-        describe = HOLDING.get(get_route_name(route))
-        at_screen = replace(self._turn, args=unpack(route)[1], kept=kept)
-        try:
-            unsaved = describe(at_screen) if describe else None
-        except Refusal:
-            return None
-        if unsaved is None and PROPOSAL in kept:
-            return describe_text(TextProposal(*kept[PROPOSAL]).text, self._turn.t)
-        return unsaved
-
     def _drop_outdated(self, inputs: list[WaitingInput], reply: Screen) -> None:
         """End the inputs that cannot be saved any more, or whose items were answered anew."""
         for waiting in inputs:
-            unsaved = self._describe(waiting.route, waiting.kept)
+            unsaved = describe_input(self._turn, waiting.route, waiting.kept)
             if unsaved is None:
                 self._lose(waiting)
-            elif _is_overtaken(waiting, unsaved):
+            elif waiting.is_overtaken(unsaved):
                 self._inputs.remove(waiting)
                 if not reply.notice_tone.confirms:  # so the newer answer is a colleague's
                     self._lost.append(waiting)
@@ -179,7 +166,7 @@ class _InputGuard:
     def _ask_to_settle(self, routes: list[str]) -> Screen | None:
         """Show the newest input that blocks one of these routes and can still be saved, if any."""
         for waiting in [x for x in reversed(self._inputs) if any(map(x.blocks, routes))]:
-            unsaved = self._describe(waiting.route, waiting.kept)
+            unsaved = describe_input(self._turn, waiting.route, waiting.kept)
             screen = unsaved and self._redraw(waiting)
             if unsaved and screen:
                 self._remember(screen.route, screen.kept, screen.asks)
@@ -223,12 +210,6 @@ class _InputGuard:
             say = view.say_order_not_kept if ORDER_PART in lost.parts else view.say_not_saved
             screen = say(self._turn, screen, _read_name(lost))
         return screen
-
-
-def _is_overtaken(waiting: WaitingInput, unsaved: UnsavedInput) -> bool:
-    """Say whether everything that an input would change has changed since it was entered."""
-    versions = waiting.parts.items()
-    return all(unsaved.parts.get(part, version) != version for part, version in versions)
 
 
 def _list_blocked_acts(reply: Screen, waiting: WaitingInput) -> list[str]:

@@ -13,11 +13,15 @@ from sqlmodel import col, select
 
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
-from handlers.on import CONCLUDING, NEEDS
+from handlers.intents.conversation_keys import PROPOSAL
+from handlers.intents.fields.unconfirmed_text import TextProposal
+from handlers.on import CONCLUDING, HOLDING, NEEDS
 from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.unsaved_input import UnsavedInput, describe_text
 from models.shared.messaging_tables import Card
+from models.shared.refusals import Refusal
 
 MOST_WAITING = 10
 MOST_OFFERS = 3
@@ -55,6 +59,11 @@ class WaitingInput:
             return False
         return not self.work_id or unpack(route)[1][:1] == (str(self.work_id),)
 
+    def is_overtaken(self, present: UnsavedInput) -> bool:
+        """Say whether everything that it would change has changed since it was entered."""
+        versions = self.parts.items()
+        return all(present.parts.get(part, version) != version for part, version in versions)
+
     def give_up(self) -> "WaitingInput":
         """Return what is needed to tell its writer that it was not saved."""
         if self.is_spent:
@@ -68,6 +77,19 @@ class InputWaits(Exception):  # noqa: N818 - a state of the turn, not an error
     def __init__(self, route: str) -> None:
         super().__init__(get_route_name(route))
         self.route = route
+
+
+def describe_input(turn: Turn, route: str, kept: Mapping[str, Any]) -> UnsavedInput | None:
+    """Describe a screen's input as things stand now; None if it cannot be saved any more."""
+    describe = HOLDING.get(get_route_name(route))
+    at_screen = replace(turn, args=unpack(route)[1], kept=kept)
+    try:
+        unsaved = describe(at_screen) if describe else None
+    except Refusal:
+        return None
+    if unsaved is None and PROPOSAL in kept:
+        return describe_text(TextProposal(*kept[PROPOSAL]).text, turn.t)
+    return unsaved
 
 
 def load_waiting(turn: Turn, card: Card) -> list[WaitingInput]:
@@ -139,9 +161,16 @@ def check_nothing_waits(turn: Turn, card: Card, pressed: str) -> None:
     if get_route_name(pressed) not in CONCLUDING:
         return
     inputs = [*_take_from_other_chats(turn, card, pressed), *load_waiting(turn, card)]
+    inputs = [_give_up_if_overtaken(turn, x) if x.blocks(pressed) else x for x in inputs]
+    store_waiting(card, inputs)
     if any(waiting.blocks(pressed) for waiting in inputs):
-        store_waiting(card, inputs)
         raise InputWaits(pressed)
+
+
+def _give_up_if_overtaken(turn: Turn, waiting: WaitingInput) -> WaitingInput:
+    """Give up input that would only overwrite newer values, so that it holds nothing up."""
+    present = describe_input(turn, waiting.route, waiting.kept)
+    return waiting.give_up() if present and waiting.is_overtaken(present) else waiting
 
 
 def _take_from_other_chats(turn: Turn, card: Card, pressed: str) -> list[WaitingInput]:

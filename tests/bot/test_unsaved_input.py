@@ -429,6 +429,34 @@ async def test_input_in_another_of_her_chats_is_settled_first(either_stage, repl
     assert DROPPED not in in_zalo.text
 
 
+@pytest.mark.in_ci
+async def test_input_that_a_saved_answer_has_overtaken_holds_nothing_up(stage):
+    in_zalo = await at_first_part(stage, "zalo")
+    await in_zalo.send("mục P1.2 chúng tôi chỉ được 2 điểm thôi")
+    elsewhere = await add_telegram(stage, in_zalo)
+    await elsewhere.open(in_zalo.first_part)
+    for text in ("P1.2=5", "đạt hết"):
+        await elsewhere.send(text)
+
+    assert read_points(stage) == {"P1.1": 10, "P1.2": 5, "P1.3": 10, "P1.4": 10}
+    assert "Bot không lưu câu trả lời cho mục P1.2." in elsewhere.text
+
+
+async def test_a_sheet_is_accepted_over_points_that_saved_ones_have_overtaken(stage):
+    in_zalo = await WAYS["appraisal.why"](stage, "zalo")
+    sheet_id = in_zalo.card.route.split(":")[1]
+    elsewhere = await add_telegram(stage, in_zalo)
+    await elsewhere.open(f"appraisal.item:{sheet_id}:1")
+    await elsewhere.send("93 vì theo số liệu mới")
+    await elsewhere.choose("ưu mục I.1.1")
+    await elsewhere.open(f"appraisal.whole:{sheet_id}")
+    await elsewhere.choose("ông nhận")
+
+    assert "Đã công nhận" in elsewhere.text
+    assert "Bot không lưu điểm mục I.1.1 của" in elsewhere.text
+    assert [row.reason for row in stage.rows(Appraisal, code="I.1.1")] == ["theo số liệu mới"]
+
+
 async def test_the_offer_stops_after_three_replies_and_returns_before_submitting(stage):
     person = await WAYS["sheet.propose"](stage, "telegram")
     offers = []
