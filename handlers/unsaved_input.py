@@ -35,8 +35,8 @@ class UnsavedInput:
     is_file: bool = False
     ends_at_field: bool = False
     """Whatever the screen's own field accepts has saved or replaced it."""
-    work_id: int = 0
-    """The sheet or task of that work, which routes take first; 0 if it may be any."""
+    work_ids: tuple[int, ...] = ()
+    """The sheets or tasks whose conclusion it holds up. Their routes take this id first."""
     is_kept: bool = True
     """False if it is only right at this moment. Once it has left the screen, it is dropped."""
 

@@ -110,7 +110,7 @@ class _InputGuard:
                 ending_field=asks if unsaved.ends_at_field else "",
                 person=self._card.person_id,
                 on=self._turn.today.isoformat(),
-                work_id=unsaved.work_id,
+                work_ids=list(unsaved.work_ids),
                 is_kept=unsaved.is_kept,
             )
         held = replace(held, offers=0)

@@ -5,7 +5,7 @@ reply, a notification or a redraw. `bot/turns/input_guard.py` decides what the r
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from typing import Any
 
@@ -44,7 +44,7 @@ class WaitingInput:
     """The day on which it was entered."""
     offers: int = 0
     """How often it has been offered since it left the screen."""
-    work_id: int = 0
+    work_ids: list[int] = field(default_factory=list)
     is_kept: bool = True
     """False if nothing is left of it but its name, for the sentence that it was not saved."""
 
@@ -57,7 +57,7 @@ class WaitingInput:
         """Say whether a route would conclude the work to which this input belongs."""
         if CONCLUDING.get(get_route_name(route)) != self.work:
             return False
-        return not self.work_id or unpack(route)[1][:1] == (str(self.work_id),)
+        return any(unpack(route)[1][:1] == (str(work_id),) for work_id in self.work_ids)
 
     def is_overtaken(self, present: UnsavedInput) -> bool:
         """Say whether everything that it would change has changed since it was entered."""

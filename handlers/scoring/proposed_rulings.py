@@ -101,7 +101,7 @@ def describe_rulings(
         name=turn.t("the points for %(codes)s of %(unit)s", codes=codes, unit=sheet.unit_name),
         parts={f"{work}:{sheet.key}:{number}": sheet.get_version(number) for number in numbers},
         work=work,
-        work_id=sheet.key,
+        work_ids=(sheet.key,),
     )
 
 

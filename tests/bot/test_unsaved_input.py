@@ -198,6 +198,18 @@ async def test_unsaved_points_do_not_hold_up_the_sheet_of_another_unit(stage):
     assert RESUME in person.phone.buttons
 
 
+@pytest.mark.parametrize(("unit", "route"), [("Kho bạc", "sheet.check"), (HEAD, "batch.show")])
+async def test_waiting_files_hold_up_only_the_sheets_that_they_are_for(stage, unit, route):
+    person = await WAYS["batch.whose"](stage, "telegram")
+    await person.choose(unit)
+    assert name_screen(person) == "batch.show"
+    for text in ("/start", "/nop"):
+        await person.send(text)
+
+    assert name_screen(person) == route
+    assert "Chưa lưu 2 tệp" in person.text
+
+
 @pytest.mark.in_ci
 @CHANNELS
 async def test_a_correction_outlives_the_photo_that_proves_it(stage, channel):

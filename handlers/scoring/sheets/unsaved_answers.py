@@ -29,7 +29,7 @@ def _describe_items(turn: Turn, sheet_id: int, keys: Iterable[str]) -> UnsavedIn
         name=turn.t("what you entered for %(codes)s", codes=to_plain_text(", ".join(states))),
         parts={f"answer:{sheet_id}:{code}": state.version for code, state in states.items()},
         work=Work.SHEET,
-        work_id=sheet_id,
+        work_ids=(sheet_id,),
     )
 
 

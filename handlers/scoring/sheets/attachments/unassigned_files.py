@@ -157,7 +157,7 @@ def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
         name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
         parts=dict.fromkeys(parts, 0),
         work=Work.SHEET,
-        work_id=sheet_id,
+        work_ids=(sheet_id,),
         is_file=True,
         ends_at_field=True,
     )

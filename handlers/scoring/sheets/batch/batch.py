@@ -134,12 +134,14 @@ def _describe_files(turn: Turn, period_id: int) -> UnsavedInput | None:
     files = _get_files(turn, _load_period(turn, period_id))
     if not files:
         return None
+    sheet_ids = tuple(sheet_id for file in files for sheet_id in file.sheets)
     parts = [name_file_part(file.sha256) for file in files]
-    parts += [name_table_part(sheet_id) for file in files for sheet_id in file.sheets]
+    parts += map(name_table_part, sheet_ids)
     return UnsavedInput(
         name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
         parts=dict.fromkeys(parts, 0),
         work=Work.SHEET,
+        work_ids=sheet_ids,
         is_file=True,
     )
 

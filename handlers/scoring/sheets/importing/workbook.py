@@ -248,7 +248,7 @@ def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
         name=turn.t("the points in the file that you sent"),
         parts={name_table_part(sheet_id): 0},
         work=Work.SHEET,
-        work_id=sheet_id,
+        work_ids=(sheet_id,),
         is_file=True,
     )
 
