@@ -17,6 +17,7 @@ from bot.zalo.keywords import read_answer
 from bot.zalo.meeting_questions import ask_next_question, name_question
 from bot.zalo.question_codes import find_codes, is_code, read_vote
 from bot.zalo.stored_prompt import Prompt
+from handlers.intents.replies import point_to_screen
 from handlers.route import is_ballot_route, pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
@@ -33,6 +34,7 @@ from models.voting.rules.motion import NO, Method, VotingForm
 
 _LONGEST = 120
 """A longer text is not about a vote merely because it has a code in it."""
+_WAYS_TO_BALLOT = ("ballot.show", "ballot.list")
 _GUESSES = ("ask.offer", "results.")
 """Where agreeing words lead if they are taken for a request."""
 
@@ -110,10 +112,23 @@ class BallotReply:
         """Add to another reply what stands; in doubt, repeat the question with its codes."""
         if not ballot.line.voted:
             if reply.route == self._card.route:
-                return reply.extend_notice(ballot.ask_again())
+                return self._drop_ways_to_ballot(reply).extend_notice(ballot.ask_again())
             if reply.route.startswith("ask.offer"):  # a guess at what she wants is no answer
                 return reply.with_notice(ballot.ask_again())
         return reply.with_notice(ballot.point_to_codes())
+
+    def _drop_ways_to_ballot(self, reply: Screen) -> Screen:
+        """Keep a reply from sending her to the ballot, whose codes will follow it."""
+        ways = [x for x in reply.buttons if x.role == "notice" and x.to.startswith(_WAYS_TO_BALLOT)]
+        if not ways:
+            return reply
+
+        notice = reply.notice
+        for way in ways:
+            notice = notice.replace(point_to_screen(self._turn, way), "").strip()
+        rows = tuple(row for row in reply.rows if row[0] not in ways)
+        screen = replace(reply.without_notice(), rows=rows)
+        return screen.with_notice(notice) if notice else screen
 
     def answer_group_message(self) -> Screen | None:
         """Put the ballot to somebody who has sent its code in the group; None without a code."""

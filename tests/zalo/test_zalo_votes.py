@@ -440,3 +440,19 @@ async def test_agreeing_words_away_from_an_owed_ballot_are_told_how_to_vote(stag
     await voter.send("menu")
     await voter.send(text)
     assert "Chưa tính là phiếu" not in voter.last
+
+
+@pytest.mark.parametrize(
+    ("text", "beginning"),
+    [("tôi muốn biểu quyết", NOT_COUNTED), ("khi nào hết hạn biểu quyết?", f"“{PLAN}” nhận phiếu")],
+)
+async def test_a_reply_below_a_ballot_names_its_codes_as_the_only_way(stage, text, beginning):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    await voter.send(text)
+
+    assert voter.last.startswith(beginning)
+    assert voter.last.endswith("Để biểu quyết, đồng chí chỉ nhắn mã mình chọn.")
+
+    await voter.send("P1")
+    assert list_votes(stage) == {motion: ["yes"]}
