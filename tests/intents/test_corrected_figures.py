@@ -4,7 +4,7 @@ import pytest
 
 from models.scoring.rules.appraiser_replies import LoneFigure, find_lone_figure
 from models.scoring.tables import Appraisal
-from tests.bot.unsaved_input_helpers import HEAD, at_first_part, join, read_points
+from tests.bot.unsaved_input_helpers import HEAD, at_first_part, join, name_screen, read_points
 from tests.scoring.appraising.appraisal_helpers import UNIT
 from tests.scoring.sheets.parts_helpers import adopt_free_table
 from tests.scoring.way import PeriodDriver
@@ -17,10 +17,10 @@ REASON = "thiếu minh chứng"
     ("text", "figure"),
     [
         ("sorry, I meant 3", LoneFigure("3", is_count=False)),
-        ("không, 8,5 điểm cơ", LoneFigure("8,5", is_count=False)),
+        ("không, 8,5 điểm cơ", LoneFigure("8,5", is_count=False, has_unit=True)),
         ("à quên, 95%", LoneFigure("95%", is_count=False)),
         ("à quên, 7 căn chứ", LoneFigure("7", is_count=True)),
-        ("bớt 1 điểm", LoneFigure("1", is_count=True)),
+        ("bớt 1 điểm", LoneFigure("1", is_count=True, has_unit=True)),
         ("không phải 3", None),
         ("thiếu phiếu số 3", None),
         ("3 hay 4", None),
@@ -41,8 +41,33 @@ async def test_a_representative_corrects_the_answer_just_saved(stage, channel):
             await person.send(step)
 
         assert read_points(stage) == {"P1.2": 8}, text
+        await person.choose("Sửa P1.2: 3")  # the list also has a row 3
         await person.choose("Đúng, lưu")
         assert read_points(stage) == {"P1.2": 3}, text
+
+
+@pytest.mark.parametrize("channel", ["zalo", "telegram"])
+async def test_a_figure_that_may_number_a_row_is_not_proposed_as_points(stage, channel):
+    person = await at_first_part(stage, channel)
+    await person.send("P1.2=7")
+    for text in ("chọn 3", "dòng 3", "mở 3", "cho tôi xem 3"):
+        await person.open(person.first_part)
+        await person.send(text)
+        assert name_screen(person) == "sheet.part", text
+
+        await person.choose("Mục P1.3")
+        assert name_screen(person) == "sheet.item", text
+        assert "P1.3" in person.text
+
+
+async def test_a_figure_that_can_only_be_points_is_proposed_at_once(stage):
+    person = await at_first_part(stage, "telegram")
+    await person.send("P1.2=7")
+    for text, points in (("actually 3 points", 3), ("à nhầm, 4", 4), ("sorry, I meant 9", 9)):
+        await person.send(text)
+        await person.choose("Đúng, lưu")
+
+        assert read_points(stage) == {"P1.2": points}, text
 
 
 async def test_a_representative_corrects_the_last_row_of_a_list(stage):
@@ -87,7 +112,6 @@ async def test_both_items_are_offered_at_the_next_one(stage, channel):
     ("start", "steps"),
     [
         ("appraisal.item:{}:2", [f"5 vì {REASON}"]),
-        ("appraisal.item:{}:2", [f"5 vì {REASON}", "lưu"]),
         ("appraisal.sheet:{}", [f"P1.2 cho 5 vì {REASON}", "lưu"]),
     ],
 )
@@ -110,7 +134,8 @@ async def test_an_appraiser_corrects_the_points_and_keeps_the_reason(stage, chan
 
 
 @pytest.mark.parametrize("channel", ["zalo", "telegram"])
-async def test_an_appraiser_is_offered_both_items_at_the_next_one(stage, channel):
+@pytest.mark.parametrize("text", ["thôi để 3", "tôi nghĩ 3", "sorry, I meant 3"])
+async def test_an_appraiser_is_offered_both_items_at_the_next_one(stage, channel, text):
     adopt_free_table(stage, (4, 3))
     person = await join(stage, channel, HEAD)
     way = PeriodDriver(stage)
@@ -118,7 +143,7 @@ async def test_an_appraiser_is_offered_both_items_at_the_next_one(stage, channel
     way.close()
     await stage.later(minutes=5)
     await person.open(f"appraisal.item:{way.sheet_of(UNIT)}:2")
-    for step in (f"5 vì {REASON}", "lưu", "thôi để 3"):
+    for step in (f"5 vì {REASON}", "lưu", text):
         await person.send(step)
 
     assert "P1.3" in person.text

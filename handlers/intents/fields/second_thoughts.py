@@ -1,7 +1,7 @@
 """Offer a short message with one figure as the correction of the figure that was just given.
 
 No wording marks such a message: “sorry, I meant 3” is one because it names nothing else, and asks
-for nothing else.
+for nothing else. Where its figure may as well be meant for another item, neither is preferred.
 """
 
 from dataclasses import replace
@@ -15,16 +15,18 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
+from handlers.intents.reply_view import add_reply
 from handlers.route import get_route_name, unpack
+from handlers.scoring.appraising.appraised_item_view import JUST_SAVED
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.scoring.typed_points import ANSWER_FIELD, SCORING_FIELD, load_ruling
-from handlers.screen import button
+from handlers.screen import Button, button
 from handlers.turn import Turn
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.partial_answers import is_answer
-from models.scoring.queries.sheets.sheet import ItemState
-from models.scoring.rules.appraiser_replies import LoneFigure, find_lone_figure
+from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.rules.appraiser_replies import LoneFigure, find_lone_figure, names_points
 from models.shared.leftovers import find_leftovers
 from models.shared.text import strip_courtesies
 
@@ -67,7 +69,16 @@ def _correct_points(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply
     correction = replace(turn, text=_AS_CORRECTION.format(figure.text))
     if _has_other_matter(turn, place) or not is_readable(correction, place.asks):
         return None
-    return submit_text(correction, place.route, place.asks)
+    proposal = submit_text(correction, place.route, place.asks)
+    alone = replace(turn, text=figure.text)
+    if load_ruling(turn).value or not is_readable(alone, place.asks):
+        return proposal
+
+    # By itself, the figure scores the item on screen or opens a row of the list.
+    rival = submit_text(alone, place.route, place.asks)
+    if JUST_SAVED in rival.kept:  # it offers both items
+        return rival
+    return proposal if rival.route == proposal.route else None
 
 
 def _correct_listed_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
@@ -96,7 +107,30 @@ def _correct_saved_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) ->
     state = sheet.items[sheet.undo.code]
     if not (answer := _read_answer(turn, state, figure)):
         return None
-    return ScreenOpening(button("", PROPOSING, sheet_id, state.number, answer), is_explicit=True)
+    label = turn.t("Change answer") + f" {state.item.code}: {figure.text}"
+    correction = button(label, PROPOSING, sheet_id, state.number, answer)
+    if rows := _link_numbered_rows(turn, place, sheet, figure):
+        return add_reply(place.redraw(), turn.t("Did you mean one of these?"), [*rows, correction])
+    return ScreenOpening(correction, is_explicit=True)
+
+
+def _link_numbered_rows(
+    turn: Turn, place: TypingPlace, sheet: SheetView, figure: LoneFigure
+) -> list[Button]:
+    """Return buttons to the items that a figure may number, unless the text gives it as points."""
+    if figure.is_count or figure.has_unit or names_points(turn.text):
+        return []
+
+    listed = place.exchange.beside
+    rows = [sheet.items[item.code] for item in sheet.loaded.list_meant(figure.text, listed)]
+    if listed:  # she sees only this part's numbers
+        part = sheet.items[get_item_code(sheet, listed)].part
+        rows = [row for row in rows if row.part == part]
+    sheet_id = sheet.status.sheet_id
+    return [
+        button(turn.t("Item %(code)s", code=row.item.code), "sheet.item", sheet_id, row.number)
+        for row in rows
+    ]
 
 
 def _read_answer(turn: Turn, state: ItemState, figure: LoneFigure) -> str:

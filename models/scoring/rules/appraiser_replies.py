@@ -69,6 +69,8 @@ class LoneFigure(NamedTuple):
     text: str
     is_count: bool
     """It counts something or changes the points, and so is not the points themselves."""
+    has_unit: bool = False
+    """The word for points follows it."""
 
 
 class Order(Enum):
@@ -413,7 +415,8 @@ def find_lone_figure(text: str) -> LoneFigure | None:
         return None
     stands_alone = figure["unit"] or _COUNTS_NOTHING.match(after)
     is_difference = _DIFFERENCE.search(reply) is not None
-    return LoneFigure(_format_amount(figure), is_count=is_difference or not stands_alone)
+    is_count = is_difference or not stands_alone
+    return LoneFigure(_format_amount(figure), is_count=is_count, has_unit=bool(figure["unit"]))
 
 
 def split_off_difference(text: str) -> tuple[PointsDelta | None, str]:
