@@ -48,7 +48,7 @@ from handlers.intents.open_command import (
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.normalization import Words
 from handlers.intents.parsing.sentence import Sentence
-from handlers.intents.parsing.slots import mark_slots
+from handlers.intents.parsing.slots import exclude_leavers, mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.plain_yes import serve_plain_yes
 from handlers.intents.reminder_requests import serve_reminder_request
@@ -199,7 +199,7 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
         raise NotUnderstood  # only a press does what a button says
     if place.is_receipt and (reply := _serve_request_at_receipt(turn, place)):
         return reply
-    if place.is_ballot and mark_slots(Facts(turn), turn.text[:LONGEST]).find(UNIT):
+    if place.is_ballot and _names_member(turn):
         raise NotUnderstood
     requests = read_message(turn, turn.text, place.exchange)
     if place.is_ballot and (offer := lead_to_objection(turn, requests[0])):
@@ -213,6 +213,12 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
         return reply
     may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
+
+
+def _names_member(turn: Turn) -> bool:
+    facts = Facts(turn)
+    sentence = mark_slots(facts, turn.text[:LONGEST])
+    return bool(exclude_leavers(facts, sentence).find(UNIT))
 
 
 def _serve_request_at_receipt(turn: Turn, place: TypingPlace) -> Reply | None:

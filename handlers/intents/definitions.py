@@ -31,6 +31,8 @@ class Intent:
     phrases: tuple[str, ...]
     guide: str = ""
     """Some words of the passage in the guides that says how it is done."""
+    is_about_scores: bool = False
+    """It concerns a period's sheets or scores, and so also the units that have left since."""
 
 
 @cache
@@ -38,9 +40,10 @@ def load_intents() -> dict[str, Intent]:
     """Return all intents by name."""
     return {
         name: Intent(
-            tuple(map(_read_target, entry["opens"])),
-            _read_phrases(entry["phrases"]),
-            entry.get("guide", ""),
+            targets=tuple(map(_read_target, entry["opens"])),
+            phrases=_read_phrases(entry["phrases"]),
+            guide=entry.get("guide", ""),
+            is_about_scores=path.parent.name in ("criteria", "scoring"),
         )
         for path in sorted(Path(__file__).parent.parent.glob("*/requests.toml"))
         for name, entry in tomllib.loads(path.read_text("utf-8")).items()

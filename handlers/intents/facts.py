@@ -18,7 +18,7 @@ from models.meetings.queries.meeting import (
 from models.meetings.tables import MeetingKind
 from models.people.access import Right, get_led_year, has_right
 from models.people.queries.features import load_features
-from models.people.queries.members import MemberUnit, list_members_and_leavers, member_units
+from models.people.queries.members import MemberUnit, list_leavers, member_units
 from models.people.rules.features import Feature
 from models.scoring import access
 from models.scoring.queries.progress_board import (
@@ -69,6 +69,8 @@ class Facts:
         if self.places:
             self.unit = self.places[0].unit_id
         self.offers_notifications = turn.by_page and bool(turn.notifier_contacts)
+        self.may_name_leavers = True
+        """False once the request is known to be about something else than sheets and scores."""
         self.named_unit = self.named_item = 0
         """The id of the unit and the number of the item that the request names."""
         self.named_units: tuple[int, ...] = ()
@@ -81,7 +83,7 @@ class Facts:
     def renew(self) -> "Facts":
         """Return the facts for another request of the same turn."""
         fresh = Facts(self.turn)
-        shared = ["units", "_features", "_periods", "_meetings", "_review", "votes"]
+        shared = ["members", "leavers", "_features", "_periods", "_meetings", "_review", "votes"]
         if not self.named_period and self.criteria:  # read once here, and not for each guess
             shared += ["latest", "criteria", "waiting"]
         vars(fresh).update({name: vars(self)[name] for name in shared if name in vars(self)})
@@ -166,16 +168,17 @@ class Facts:
     def _features(self) -> frozenset[Feature]:
         return load_features(self.session, self.cluster) if self.cluster else frozenset()
 
-    @cached_property
+    @property
     def units(self) -> tuple[MemberUnit, ...]:
-        """The units that a text can name: the members, and those that left but are still scored.
+        """The units that the request can name."""
+        return (*self.members, *self.leavers) if self.may_name_leavers else self.members
 
-        A name that a new unit has taken over means the new one.
-        """
-        by_name: dict[str, MemberUnit] = {}
-        for unit in list_members_and_leavers(self.session, self.cluster, self.turn.today):
-            by_name.setdefault(unit.name, unit)
-        return tuple(by_name.values())
+    @cached_property
+    def leavers(self) -> tuple[MemberUnit, ...]:
+        """The units that have left but are still scored, unless a member has taken their name."""
+        taken = {unit.name for unit in self.members}
+        leavers = list_leavers(self.session, self.cluster, self.turn.today)
+        return tuple(unit for unit in leavers if unit.name not in taken)
 
     @cached_property
     def members(self) -> tuple[MemberUnit, ...]:

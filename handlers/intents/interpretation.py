@@ -25,7 +25,7 @@ from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.english_points import find_stated_points
 from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
 from handlers.intents.parsing.sentence import Sentence
-from handlers.intents.parsing.slots import THEM, mark_slots
+from handlers.intents.parsing.slots import THEM, exclude_leavers, mark_slots
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.period_requests import link_named_period
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, link_rules
@@ -155,6 +155,8 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
             plain, remark=remark, is_refusal=intent == "refusal", is_skip=intent == "skip"
         )
     plain = replace(plain, intents=(intent,), is_question=is_question)
+    if not load_intents()[intent].is_about_scores:
+        sentence = exclude_leavers(facts, sentence)
     if intent in _OF_MEMBERS | _TO_UNITS and not sentence.find(EVERYBODY):
         sentence = mark_unknown_name(sentence)
     command, leftovers = read_command(facts, sentence, last, intent)

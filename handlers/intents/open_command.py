@@ -117,6 +117,7 @@ def change_command(turn: Turn, asked: str = "") -> Screen | None:
     slots = tuple(
         slot for slot in slots if slot in confirmation.list_slots(command) and slot != asked
     )
+    facts.may_name_leavers = confirmation.KINDS[command.verb].may_name_leavers
     sentence = mark_slots(facts, turn.text)
     if asked == CommandSlot.UNITS and sentence.find(UNIT):
         return None  # the field takes the units, and any time beside them

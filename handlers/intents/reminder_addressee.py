@@ -35,8 +35,8 @@ def ask_for_addressee(turn: Turn, words: str, when: str) -> tuple[Layout, Rows]:
 
 def _list_likely_units(facts: Facts, words: str) -> list[int]:
     """List the units that share a name in the words, or else hold an office named there."""
-    names = mark_units(Sentence.read(words), facts.units).list_values(STRANGER)
-    namesakes = list(list_namesakes(names[0], facts.units)) if names else []
+    names = mark_units(Sentence.read(words), facts.members).list_values(STRANGER)
+    namesakes = list(list_namesakes(names[0], facts.members)) if names else []
     return namesakes or list_office_holders(facts, words)
 
 
@@ -45,7 +45,7 @@ def list_office_holders(facts: Facts, words: str) -> list[int]:
     turn = facts.turn
     return [
         unit.unit_id
-        for unit in facts.units
+        for unit in facts.members
         for office in unit.offices
         if fold_text(office_name(office, turn.seat.cluster_kind, turn.t)) in fold_text(words)
     ]

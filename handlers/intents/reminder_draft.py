@@ -316,7 +316,7 @@ def choose_addressee(turn: Turn, is_for_units: bool, unit_id: int = 0) -> Screen
     if not is_for_units:
         return advance_draft(turn, replace(draft, lacks_addressee=False))
 
-    if unit_id and all(unit.unit_id != unit_id for unit in Facts(turn).units):
+    if unit_id and all(unit.unit_id != unit_id for unit in Facts(turn).members):
         raise StaleCard
     return advance_draft(turn, draft.for_units(turn, [unit_id] if unit_id else []))
 

@@ -81,12 +81,21 @@ def serve_reminder_request(
         return addressed
     if _speaks_of_set_reminders(turn, sentence):
         return None if _may_be_answer(turn, place) else _manage_reminders(turn, place, sentence)
-    if request := parsing.read_reminder_request(turn.text, lambda: Facts(turn).units):
+    if request := _read_request(turn):
         if is_command or not _is_for_screen(turn, place, request):
             return _begin_reminder(turn, place, request)
     elif not is_command:
         return _amend_draft(turn, place, sentence) or _offer_snooze(turn, place, sentence)
     return None
+
+
+def _read_request(turn: Turn) -> ReminderRequest | None:
+    """Read a request for a reminder. Words of its writer go to today's members alone."""
+    facts = Facts(turn)
+    request = parsing.read_reminder_request(turn.text, lambda: facts.units)
+    if request and request.text and facts.leavers:
+        return parsing.read_reminder_request(turn.text, lambda: facts.members)
+    return request
 
 
 def _take_addressee(turn: Turn, place: TypingPlace, sentence: Sentence) -> Screen | None:
@@ -95,7 +104,7 @@ def _take_addressee(turn: Turn, place: TypingPlace, sentence: Sentence) -> Scree
         return None
 
     draft = load_draft(turn)
-    named = mark_units(sentence, Facts(turn).units).drop("nhắc|cho|chỉ|thôi|và|nhé|ạ|[,;]")
+    named = mark_units(sentence, Facts(turn).members).drop("nhắc|cho|chỉ|thôi|và|nhé|ạ|[,;]")
     if named.find("^(?:tôi|mình|me)$"):
         return advance_draft(turn, replace(draft, lacks_addressee=False))
     if named.find(f"^(?:{EVERYBODY}|{UNIT}(?: {UNIT})*)$"):

@@ -152,7 +152,7 @@ def _find_mentioned_choice(turn: Turn, state: BallotState) -> str | None:
 
 def _reports_other_unit(turn: Turn, state: BallotState) -> bool:
     """Say whether another unit is named before the opinion, and so may be who holds it."""
-    sentence = mark_units(Sentence.read(turn.text), Facts(turn).units)
+    sentence = mark_units(Sentence.read(turn.text), Facts(turn).members)
     return any(
         token.word in (UNIT, STRANGER)
         and token.value != state.mine[0].unit_id

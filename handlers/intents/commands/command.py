@@ -125,6 +125,8 @@ class CommandKind(ABC):
     needs: tuple[str, ...] = ()
     required: tuple[CommandSlot, ...] = ()
     optional: tuple[CommandSlot, ...] = ()
+    may_name_leavers = False
+    """Whether it can be about a unit that has left the cluster but is still scored."""
 
     @abstractmethod
     def name(self, facts: Facts) -> Markup:

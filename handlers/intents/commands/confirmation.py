@@ -76,6 +76,7 @@ def load_command(turn: Turn) -> tuple[Facts, Command]:
         raise StaleCard
     if find_unmet_precondition(facts, command):
         raise NotForYou
+    facts.may_name_leavers = KINDS[command.verb].may_name_leavers
     return facts, command
 
 

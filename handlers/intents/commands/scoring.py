@@ -38,6 +38,8 @@ DAYS_TO_CORRECT = 3
 class _OfPeriod(CommandKind):
     """A command about the latest period, which must still be the latest when it is run."""
 
+    may_name_leavers = True
+
     def complete(self, facts: Facts, command: Command) -> Command:
         return replace(command, subject=command.subject or _get_period(facts, command).id)
 

@@ -191,6 +191,9 @@ def fill_units(facts: Facts, command: Command, sentence: Sentence, last: LastQue
     units = _list_wanted_units(wanted)
     if not units and wanted.list_values(THEM):
         units = last.list_units(facts)
+        if units and not facts.may_name_leavers:
+            units = [unit.unit_id for unit in facts.members if unit.unit_id in units]
+            command = replace(command, names_stranger=not units)
     if wanted.find(f"{STRANGER}|{EVERYBODY}"):
         command = replace(command, names_stranger=not wanted.find(EVERYBODY))
     is_for_late = excepted or wanted.find("(?:chưa|chậm|trễ) nộp|còn (?:nợ|thiếu)")

@@ -1,9 +1,10 @@
 """Mark all that a sentence names: units, an item, a period, and times."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
-from handlers.intents.definitions import ITEM
+from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.parsing import names
 from handlers.intents.parsing.dates_and_times import mark_times
@@ -28,6 +29,32 @@ def mark_slots(facts: Facts, text: str) -> Sentence:
     """Read a text, with a slot in place of everything that it names."""
     year_kind = facts.seat.year_kind if facts.seat else YearKind.CALENDAR
     return mark_names_and_times(text, facts.units, facts.turn.today, year_kind)
+
+
+def exclude_leavers(facts: Facts, sentence: Sentence) -> Sentence:
+    """Let a request name only today's members, and mark its sentence again accordingly.
+
+    A name that fitted only a unit which has left becomes a stranger's.
+    """
+    facts.may_name_leavers = False
+    if not (facts.leavers and sentence.tokens):
+        return sentence
+
+    start, end = sentence.tokens[0].start, sentence.tokens[-1].end
+    tokens = mark_slots(facts, sentence.text[:end]).tokens
+    marked = replace(sentence, tokens=tuple(token for token in tokens if token.start >= start))
+    for name in sentence.tokens:
+        if name.word in (UNIT, names.STRANGER):
+            marked = _mark_as_stranger(marked, name.start, name.end)
+    return marked
+
+
+def _mark_as_stranger(sentence: Sentence, start: int, end: int) -> Sentence:
+    """Make a stranger's name of the words between two places of the text, unless one is a slot."""
+    inside = [index for index, token in enumerate(sentence.tokens) if start <= token.start < end]
+    if not inside or any(sentence.tokens[index].value is not None for index in inside):
+        return sentence
+    return sentence.merge(inside[0], inside[-1] + 1, names.STRANGER, sentence.text[start:end])
 
 
 def mark_names_and_times(

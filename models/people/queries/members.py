@@ -114,15 +114,15 @@ def load_units(session: Session, unit_ids: Sequence[int], today: date) -> list[M
     return [MemberUnit(unit_id, *names[unit_id], frozenset()) for unit_id in unit_ids]
 
 
+def list_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
+    """List the units that have left the cluster but are still scored."""
+    leavers = {place.unit_id for place in list_kept_places(session, [cluster_id], today)}
+    return [*load_units(session, sorted(leavers), today)] if leavers else []
+
+
 def list_members_and_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
     """List the cluster's units, and then those that have left but are still scored."""
     return [*member_units(session, cluster_id, today), *list_leavers(session, cluster_id, today)]
-
-
-def list_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
-    """List the units that have left the cluster, but are still scored."""
-    leavers = {place.unit_id for place in list_kept_places(session, [cluster_id], today)}
-    return load_units(session, sorted(leavers), today) if leavers else []
 
 
 def list_former_speakers(session: Session, cluster_id: int, today: date) -> list[Speaker]:

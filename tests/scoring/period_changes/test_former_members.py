@@ -208,6 +208,39 @@ async def test_the_head_names_a_leaver_to_remind_it(stage):
     assert "chưa nộp bảng" in leaver.texts[-1]
 
 
+async def test_a_name_means_the_leaver_only_in_requests_about_scores(stage):
+    old, new = "Xã Tân Lộc", "Phường Tân Lộc"
+    head = await stage.head()
+    cluster = ChangingCluster(stage)
+    cluster.change_from(cluster.today, ADD, name=old)
+    cluster.change_from(NEW_YEAR, ADD, name=new)
+    move_clock(stage, NEW_YEAR)
+    cluster.change_from(NEW_YEAR, MERGE, old, new)
+    cluster.change_from(NEW_YEAR, END, LEAVER)
+    cluster.open_scoring()
+    await stage.later(minutes=1)
+
+    for texts, expected in (
+        (["thông báo cho Tân Lộc: gửi danh sách cán bộ"], f"Gửi đến: {new}"),
+        ([f"thông báo cho {old}: gửi danh sách cán bộ"], f"Gửi đến: {new}"),
+        (["thông báo cho Kho bạc: gửi danh sách cán bộ", "thêm Tân Lộc"], new),
+        ([f"thông báo cho {LEAVER}: gửi danh sách cán bộ"], f"tìm thấy đơn vị “{LEAVER}”"),
+        ([f"thông báo cho {LEAVER}: gửi danh sách cán bộ", "Tân Lộc"], f"Gửi đến: {new}"),
+        (["ai là đại diện của Tân Lộc?"], new),
+        (["9h sáng mai nhắc Tân Lộc gửi danh sách cán bộ"], new),
+    ):
+        for text in ("/start", *texts):
+            await head.send(text)
+        assert expected in head.card, texts
+        assert old not in head.card, texts
+
+    for text in (f"nhắc {old} nộp bảng", f"gia hạn cho {old} 3 ngày", f"{old} nộp chưa?"):
+        await head.send("/start")
+        await head.send(text)
+        assert old in head.card, text
+        assert new not in head.card, text
+
+
 @pytest.mark.in_ci
 def test_a_leaver_that_is_not_scored_is_not_reminded_to_object(flat):
     cluster = ChangingCluster(flat)
