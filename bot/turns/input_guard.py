@@ -8,6 +8,7 @@ A step that concludes its work brings it back first.
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from markupsafe import Markup
@@ -89,7 +90,14 @@ class _InputGuard:
 
         if held is None and (screen := self._bring_back(reply)):
             return self._finish(screen)
+        if held and reply.route != self._shown_route:
+            reply = self._name_earlier_day(reply, held)
         return self._finish(self._offer(reply, held))
+
+    def _name_earlier_day(self, reply: Screen, held: WaitingInput) -> Screen:
+        """Say when the input that comes back was entered, since she may have forgotten it."""
+        day = date.fromisoformat(held.on)
+        return view.say_entered_on(self._turn, reply, day) if day < self._turn.today else reply
 
     def _remember(self, route: str, kept: Mapping[str, Any], asks: str) -> WaitingInput | None:
         """Store the input that a screen holds, in place of older input for the same things."""

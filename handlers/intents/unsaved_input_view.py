@@ -1,6 +1,7 @@
 """What a reply says of input that still awaits confirmation, or that has been dropped."""
 
 from dataclasses import replace
+from datetime import date
 
 from markupsafe import Markup
 
@@ -22,6 +23,12 @@ def offer_input(turn: Turn, screen: Screen, name: Markup, route: str) -> Screen:
     resume = Button(to_plain_text(turn.t("Return to what is unsaved")), route, role="notice")
     screen = replace(screen, rows=(*screen.rows[:-1], (resume,), *screen.rows[-1:]))
     return _add_sentence(turn, screen, turn.t("Not saved yet: %(input)s.", input=name))
+
+
+def say_entered_on(turn: Turn, screen: Screen, day: date) -> Screen:
+    """Add to a screen that its input is left over from an earlier day."""
+    sentence = turn.t("📝 You entered this on %(day)s and have not saved it.", day=turn.t.date(day))
+    return _add_sentence(turn, screen, sentence)
 
 
 def say_not_saved(turn: Turn, screen: Screen, name: Markup) -> Screen:

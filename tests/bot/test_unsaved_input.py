@@ -177,6 +177,22 @@ async def test_input_that_has_grown_too_old_is_said_to_be_lost_once(stage):
     assert not person.card.drafts
 
 
+@CHANNELS
+async def test_input_of_an_earlier_day_comes_back_with_its_date(stage, channel):
+    person = await WAYS["meeting.more"](stage, channel)
+    await person.send("menu")
+    await person.choose(RESUME)
+    assert "📝" not in person.text
+
+    await person.send("menu")
+    await stage.later(days=10)
+    await notified(stage)
+    await person.open("meeting.more:1")
+
+    assert "Đồng chí nhập nội dung này ngày 09/11/2026 nhưng chưa lưu." in person.text
+    assert "Hội trường B" in person.text
+
+
 async def test_input_beyond_the_newest_is_said_to_be_lost(stage, monkeypatch):
     monkeypatch.setattr(waiting_inputs, "MOST_WAITING", 1)
     person = await WAYS["sheet.propose"](stage, "telegram")
