@@ -9,10 +9,7 @@ from markupsafe import Markup
 from telegram import (
     Bot,
     File,
-    InlineKeyboardButton,
-    InlineKeyboardMarkup,
     InputMediaPhoto,
-    LinkPreviewOptions,
 )
 from telegram.constants import ChatAction, ParseMode
 from telegram.error import (
@@ -52,7 +49,8 @@ NO_FILES = (
 )
 SEND_SECONDS = 60.0
 """How long to wait for the answer to an upload; the caller limits the total time."""
-_NO_PREVIEW = LinkPreviewOptions(is_disabled=True)
+_BUTTON_FIELDS = {"to": "callback_data", "url": "url", "style": "style"}
+"""The Bot API's names for the optional fields of a stored button."""
 
 
 def make_bot(token: str, api_url: str, calls: CallLog | None = None) -> Bot:
@@ -66,19 +64,21 @@ def make_bot(token: str, api_url: str, calls: CallLog | None = None) -> Bot:
     )
 
 
-def _build_keyboard(shown: StoredScreen) -> InlineKeyboardMarkup | None:
-    """Return a screen's buttons as a keyboard; None if it has no buttons."""
+def _build_options(shown: StoredScreen) -> dict[str, Any]:
+    """Return the parameters for a screen's buttons, and against a preview of its links.
+
+    They are plain JSON: the library's objects for them take a twentieth of a vote's time.
+    """
     rows = [[_build_button(button) for button in row] for row in shown["rows"]]
-    return InlineKeyboardMarkup(rows) if rows else None
+    return {
+        "reply_markup": {"inline_keyboard": rows} if rows else None,
+        "link_preview_options": {"is_disabled": True},
+    }
 
 
-def _build_button(button: Mapping[str, Any]) -> InlineKeyboardButton:
-    return InlineKeyboardButton(
-        button.get("label", ""),
-        callback_data=button.get("to"),
-        url=button.get("url"),
-        style=button.get("style"),
-    )
+def _build_button(button: Mapping[str, Any]) -> dict[str, Any]:
+    given = (name for name in _BUTTON_FIELDS if button.get(name) is not None)
+    return {"text": button.get("label", "")} | {_BUTTON_FIELDS[x]: button[x] for x in given}
 
 
 @contextmanager
@@ -189,8 +189,7 @@ class Telegram:
                 parse_mode=ParseMode.HTML,
                 disable_notification=silent,
                 message_thread_id=topic,
-                reply_markup=_build_keyboard(shown),
-                link_preview_options=_NO_PREVIEW,
+                api_kwargs=_build_options(shown),
             )
         return message.message_id
 
@@ -202,8 +201,7 @@ class Telegram:
                 chat,
                 message,
                 parse_mode=ParseMode.HTML,
-                reply_markup=_build_keyboard(shown),
-                link_preview_options=_NO_PREVIEW,
+                api_kwargs=_build_options(shown),
             )
 
     async def remove_buttons(self, chat: int, message: int) -> None:
