@@ -275,10 +275,16 @@ _UNIT_NAME = (
 _PAST_MANDATE = aliased(Mandate)
 _HAS_LEFT = (
     select_columns(_PAST_MANDATE.id)
-    .where(col(_PAST_MANDATE.person_id) == Person.id, left_with_unit(_PAST_MANDATE, TODAY))
+    .where(
+        col(_PAST_MANDATE.person_id) == Person.id,
+        col(Membership.cluster_id) == _PAST_MANDATE.cluster_id,
+        col(Membership.unit_id) == _PAST_MANDATE.unit_id,
+        col(Membership.to_on) < TODAY,
+    )
     .correlate(Person)
     .exists()
 )
+"""Whether one of the person's units has ever left. Every turn asks this, so it is kept simple."""
 _FORMER_SEATS = (
     select_columns(
         col(Mandate.id).label("mandate_id"),

@@ -8,6 +8,7 @@ compares the two.
 Statements are cached by identity: build them once. Python-side column defaults are not applied.
 """
 
+import re
 from collections import namedtuple
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
@@ -28,6 +29,7 @@ KEPT_CURSORS = 200
 _SCALARS = (str, bytes, dict)
 """Values that have a length, but are not IN lists."""
 _NOT_A_LIST = -1
+_NAMED_PARAMETER = re.compile(r"%(?:\(([^)]+)\)s|%)")
 _fetch_all = methodcaller("fetchall")
 _count_rows = attrgetter("rowcount")
 
@@ -103,7 +105,9 @@ class _Prepared:
         expanded = compiled.compiler.construct_expanded_state(blanks)
         self.compiled = compiled
         self.sql: str = expanded.statement
-        self._positions: Sequence[str] | None = expanded.positiontup
+        self._positions: Sequence[str] = expanded.positiontup
+        if expanded.positiontup is None:
+            self.sql, self._positions = _number_parameters(self.sql)
         lists: Mapping[str, Sequence[str]] = expanded.parameter_expansion
         processors = dict(compiled.bind_processors)
         processors |= {slot: processors[name] for name, slots in lists.items() for slot in slots}
@@ -118,8 +122,8 @@ class _Prepared:
             if name not in given
         }
 
-    def bind(self, values: Mapping[str, Any]) -> Any:
-        """Convert the values to the driver's parameters: a tuple or a dictionary."""
+    def bind(self, values: Mapping[str, Any]) -> tuple[Any, ...]:
+        """Convert the values to the driver's parameters."""
         bound = self._constants.copy()
         try:
             for name, process in self._scalars:
@@ -129,7 +133,22 @@ class _Prepared:
                 bound.update(zip(slots, items, strict=True))
         except (TypeError, ValueError) as error:  # as SQLAlchemy reports a value of the wrong type
             raise StatementError(str(error), self.sql, None, error) from error
-        return bound if self._positions is None else tuple(map(bound.__getitem__, self._positions))
+        return tuple(map(bound.__getitem__, self._positions))
+
+
+def _number_parameters(sql: str) -> tuple[str, list[str]]:
+    """Rewrite `%(name)s` as PostgreSQL's own `$1`; return the SQL and the names in that order.
+
+    psycopg would do this too, but anew at every run of a statement that is longer than 4 KB.
+    """
+    numbers: dict[str, int] = {}
+
+    def rewrite(match: re.Match[str]) -> str:
+        if match[1] is None:  # an escaped per cent sign
+            return "%"
+        return f"${numbers.setdefault(match[1], len(numbers) + 1)}"
+
+    return _NAMED_PARAMETER.sub(rewrite, sql), list(numbers)
 
 
 _compile = lru_cache(maxsize=1000)(_Compiled)
@@ -151,7 +170,7 @@ def _execute(connection: Connection, sql: str, parameters: Any, read: Callable[[
     driver = connection.connection
     dialect = connection.dialect
     events = connection.dispatch
-    cursor = _get_cursor(driver, sql)
+    cursor = _get_cursor(driver, dialect, sql)
     has_listeners = connection._has_events or connection.engine._has_events  # noqa: SLF001
     try:
         if has_listeners:
@@ -176,11 +195,14 @@ def _execute(connection: Connection, sql: str, parameters: Any, read: Callable[[
         raise wrapped from error
 
 
-def _get_cursor(driver: PoolProxiedConnection, sql: str) -> Any:
+def _get_cursor(driver: PoolProxiedConnection, dialect: Dialect, sql: str) -> Any:
     """Return the connection's cursor for a statement: psycopg keeps its type adapters there."""
     cursors = driver.info.setdefault("cursors", {})
     if sql not in cursors:
         if len(cursors) >= KEPT_CURSORS:
             cursors.clear()
-        cursors[sql] = driver.cursor()
+        if dialect.name == "postgresql":
+            cursors[sql] = dialect.loaded_dbapi.RawCursor(driver.driver_connection)
+        else:
+            cursors[sql] = driver.cursor()
     return cursors[sql]
