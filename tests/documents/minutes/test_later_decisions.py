@@ -142,5 +142,5 @@ async def test_a_table_that_passed_in_the_hall_counts_as_agreed_although_it_is_l
     await show(head, f"rollcall.minutes:{meeting.id}")
 
     minutes = split_annex(head.files[-2][1])[0]
-    assert "Xếp hạng" in minutes
+    assert "ĐIỂM THỐNG NHẤT" in minutes
     assert "chưa thống nhất bảng điểm" not in minutes

@@ -4,12 +4,15 @@ from decimal import Decimal
 
 import pytest
 
+from models.people.access import find_actor
 from models.people.tables import Role
+from models.scoring.actions.appraisal import appoint_appraiser, change_item, dismiss_appraiser
 from models.scoring.actions.explanations import reject_explanation
 from models.scoring.queries.appraisal_overview import count_open_explanations
 from models.scoring.refusals import AnsweredAlready
 from models.scoring.tables import Evidence, Exchange, Sheet
 from models.shared.audit import Audit
+from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 from tests.documents.sample_files import pdf
 from tests.scoring.appraising.appraisal_helpers import (
@@ -435,3 +438,25 @@ async def test_the_result_without_differences_is_told_shortly(stage):
 
     assert "Không giải trình" not in " ".join(unit.buttons)
     assert stage.rows(Sheet, id=way.sheet_of(UNIT))[0].explain_until is not None
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("is_still_named", [True, False])
+async def test_an_explanation_goes_to_its_appraiser_or_else_to_the_offices(stage, is_still_named):
+    named = await stage.joins("Thống kê")
+    head, way = await closed(stage)
+    sheet_id = way.sheet_of(UNIT)
+    appraiser = stage.do(lambda s: find_actor(s, named.user_id, local_date(stage.clock())))
+    key = (way.period_id, appraiser.seat.unit_id)
+    as_head(way, appoint_appraiser, *key)
+    now = stage.clock()
+    stage.do(lambda s: change_item(s, appraiser, sheet_id, "I.1.1", "90", "thiếu hồ sơ", None, now))
+    way.appraise_all()
+    if not is_still_named:
+        as_head(way, dismiss_appraiser, *key)
+
+    await explains(await stage.joins(UNIT))
+
+    told_ids = {letter.person_id for letter in stage.rows(Letter, kind="explained")}
+    head_id = stage.do(lambda s: find_actor(s, head.user_id, local_date(now))).person_id
+    assert told_ids == {appraiser.person_id if is_still_named else head_id}

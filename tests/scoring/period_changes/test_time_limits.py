@@ -210,3 +210,14 @@ def test_the_same_limit_set_twice_is_set_once(flat):
         as_head(way, set_timer, way.period_id, Timer.SHEETS, november(25, 10))
         assert len(flat.rows(Audit, verb="set-timer")) == 1
     assert flat.period().late_until == november(25, 10)
+
+
+@pytest.mark.in_ci
+def test_a_limit_that_affects_no_unit_is_logged_once(flat):
+    way = start_scoring(flat)
+    way.submit_all()
+
+    for _ in range(2):
+        as_head(way, set_timer, way.period_id, Timer.SHEETS, november(20, 17, 0))
+
+    assert [entry.new["units"] for entry in flat.rows(Audit, verb="set-timer")] == [[]]

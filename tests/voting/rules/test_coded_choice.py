@@ -60,6 +60,11 @@ def test_a_plain_vote_is_cast_and_its_doubtful_neighbour_is_not(labels, plain, d
     assert not is_cast(doubtful, labels)
 
 
+def test_a_word_of_assent_may_follow_a_code_only_in_a_vote_of_approval():
+    assert is_cast("P1 tán thành", YES_NO)
+    assert not is_cast("P1 tán thành", PLACES)
+
+
 def test_courtesies_never_hinder_a_code_and_never_hide_an_objection():
     rng = Random(7)  # noqa: S311 - seeded
     for _ in range(300):
