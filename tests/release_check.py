@@ -12,6 +12,7 @@ import subprocess
 import sys
 import time
 
+from bot import __version__
 from tests.guards import RESULTS_VARIABLE, ROOT
 
 IN_PARALLEL = ("-n", "auto", "--dist", "loadfile", "--no-loadscope-reorder")
@@ -22,6 +23,9 @@ EXPLORERS = ("tests/one_person/test_explorer.py", "tests/one_person/test_one_per
 SLIPS = "tests/journeys/test_slips.py"
 OTHER_TESTS = (*PYTEST, *(f"--ignore={path}" for path in (STYLE, NEWCOMERS, *EXPLORERS, SLIPS)))
 """Runs the files that have no part of their own."""
+IS_PATCH_RELEASE = not __version__.endswith(".0")
+PLAIN_STEPS = 1000 if IS_PATCH_RELEASE else 5000
+"""The explorer's steps in the states that have neither a meeting nor honours."""
 
 
 def split_part(name, command, option, count):
@@ -36,7 +40,7 @@ PARTS = {
     "lint": ("make", "lint"),
     **split_part("tests", OTHER_TESTS, "--shard", 6),
     "newcomers": (*PYTEST, NEWCOMERS, "--seeds=all"),
-    "explorer": (*PYTEST, *EXPLORERS, "--steps=5000"),
+    "explorer": (*PYTEST, *EXPLORERS, "--steps=5000", f"--plain-steps={PLAIN_STEPS}"),
     "slips": (*PYTEST, SLIPS, "--slips=1"),
     "guards": (sys.executable, "-m", "tests.guards", "check"),  # reads what the parts above left
     **split_part("pages", ("make", "pages"), "SHARD", 3),

@@ -9,10 +9,14 @@ from sqlalchemy import text
 
 from handlers.home import home
 from handlers.routing_tables import COMMANDS
+from models.honours.queries.honour_list import is_about_honour
+from models.honours.tables import HonourProposal
+from models.meetings.tables import Meeting
 from models.people.tables import ConsentRequest, Office, OfficeTerm
 from models.scoring.actions import stage_changes
 from models.voting.actions.corrections import comparison
 from models.voting.queries import score_table_votes
+from models.voting.tables import Motion
 from tests.architecture_helpers import ROOT
 from tests.one_person.decided_states import (
     DECIDED_STATES,
@@ -51,9 +55,16 @@ def run_sweep(explorer, sweep, steps):
     assert sweep.routes - explorer.writing_routes == set(), "the sweep does not get there"
 
 
-async def explore(stage, decide, steps):
+def has_meeting_or_honours(stage):
+    honour_votes = filter(is_about_honour, stage.rows(Motion))
+    return bool(stage.rows(Meeting) or stage.rows(HonourProposal) or list(honour_votes))
+
+
+async def explore(stage, decide, steps, plain_steps=None):
     phone = await stage.head()
     await decide(stage)
+    if plain_steps and not has_meeting_or_honours(stage):
+        steps = plain_steps
     with closing(LoneHead(stage, phone.user_id)) as head:
         explorer = Explorer(head, Random(decide.__name__))  # noqa: S311 - the same path each time
         for sweep in DECIDED_STATES.get(decide, ()):
@@ -64,7 +75,8 @@ async def explore(stage, decide, steps):
 
 @pytest.mark.parametrize("decide", DECIDED_STATES)
 async def test_the_head_alone_changes_nothing_that_the_units_decided(stage, decide, pytestconfig):
-    explorer = await explore(stage, decide, pytestconfig.getoption("steps"))
+    steps = pytestconfig.getoption("steps")
+    explorer = await explore(stage, decide, steps, pytestconfig.getoption("plain_steps"))
 
     assert len(explorer.tries) > 40, "the search is stuck on a few screens"
 
