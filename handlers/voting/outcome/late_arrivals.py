@@ -71,7 +71,9 @@ def write_surplus_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     """Ask the chair to complete the roll, while a teller has more ballots than it has units."""
     state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
     roll = state.roll
-    if state.state is not MotionState.OPEN or roll is None or params["ballots"] <= roll.present:
+    if state.state is not MotionState.OPEN or roll is None or roll.is_final:
+        return None
+    if params["ballots"] <= roll.present:
         return None
 
     body = describe_surplus(params["ballots"], roll, turn.t)

@@ -127,7 +127,7 @@ def _store_counts(
 ) -> Screen:
     if not counts or len(lines) <= len(counts):  # a second press, or the slip has changed
         return _render_progress(turn, motion_id, counts, lines)
-    if counts[0].outnumbers_roll(lines[0]):
+    if counts[0].needs_longer_roll(lines[0]):
         return refer_to_chair(turn, counts[0], lines[0], render_slip_count(counts, lines, turn.t))
     for count, votes in zip(counts, lines[1:], strict=True):
         put_count(turn.session, turn.me, count.motion_id, {**lines[0], **votes}, turn.now)

@@ -87,9 +87,7 @@ def describe_surplus(ballots: int, roll: PaperRoll, t: Translator) -> Markup:
         ),
         roll.absent and t("Not here: %(units)s", units=join_unit_names(roll.absent, t)),
         roll.is_final
-        and t(
-            "The meeting has ended: count again, or ask the chair to reopen it or cancel the vote."
-        ),
+        and t("The meeting has ended, so its attendance list stays. Check the figures."),
     )
 
 
@@ -137,7 +135,7 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
             and tellers
             and t("Tellers: %(names)s", names=tellers),
             _describe_counts(state, t),
-            state.awaits_roll and warn_of_surplus(state, state.counts[0].numbers, t),
+            state.agreed and warn_of_surplus(state, state.counts[0].numbers, t),
             is_open
             and not state.may_count
             and t("Your unit may not count this motion: ask two units that are not on the ballot."),

@@ -191,20 +191,24 @@ async def test_a_slip_of_honours_waits_for_the_roll_with_its_numbers(stage):
     assert [count.numbers["option:yes"] for count in stage.rows(PaperCount)] == [8, 7]
 
 
-async def test_an_agreed_count_ends_its_vote_once_the_roll_is_final(stage):
-    head = await stage.head()
-    room = Room(stage)
+async def test_a_roll_that_is_final_warns_the_tellers_but_loses_no_ballots(stage):
+    head, teller = await stage.head(), await stage.joins("Kho bạc")
+    room = Room(stage, LATE)
     SessionDriver.everybody_joins(room)
-    agreed, uncounted = (open_on_paper(room) for _ in range(2))
-    for teller in ("Kho bạc", "Hải quan"):
-        put(room, agreed, teller, all_agree(8))
-    room.meeting.by(rollcall.delete_stay, room.meeting.id, find_stay(room, LATE))
+    motion_id = open_on_paper(room)
+    with pytest.raises(MoreBallotsThanUnits):
+        put(room, motion_id, "Hải quan", all_agree(8))
     room.meeting.by(rollcall.end_meeting, room.meeting.id)
 
-    with pytest.raises(MoreBallotsThanUnits):
-        put(room, uncounted, "Kho bạc", all_agree(8))
+    put(room, motion_id, "Hải quan", all_agree(8))
+    await teller.send("/start")
+    await teller.tap_data(f"tellers.show:{motion_id}")
+    await teller.send("8 8 0 8 0 0")
+    assert "Cuộc họp đã kết thúc" in teller.card
+
+    await teller.tap(teller.buttons[0])
     await head.send("/start")
-    await head.tap_data(f"tellers.show:{agreed}")
+    await head.tap_data(f"tellers.show:{motion_id}")
     await head.tap("Chốt kết quả")
 
-    assert room.motion(agreed).result["votes"]["yes"] == 8
+    assert room.motion(motion_id).result["votes"]["yes"] == 8
