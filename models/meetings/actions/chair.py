@@ -12,7 +12,12 @@ from models.meetings.actions.rollcall import (
     note_stay,
     strike_stay,
 )
-from models.meetings.queries.chair import CHAIR_NAMED, ChairNaming, find_last_naming
+from models.meetings.queries.chair import (
+    CHAIR_NAMED,
+    ChairNaming,
+    can_add_unit_of_chair,
+    find_last_naming,
+)
 from models.meetings.refusals import MeetingEnded, NotInvited
 from models.meetings.rules import NAME_LIMIT, is_among_guests, split_guest_names
 from models.meetings.tables import Invitee, Meeting, Presence
@@ -75,7 +80,7 @@ def _ensure_stay(
     stays = [stay for stay in list_stays(session, meeting.id) if stay.unit_id == unit_id]
     if stays:
         return next((stay for stay in stays if is_among_guests(name, stay.name)), stays[-1])
-    if meeting.closed_at is not None:
+    if meeting.closed_at and not can_add_unit_of_chair(session, meeting, unit_id):
         raise MeetingEnded(meeting.closed_at)
 
     noted = begin_stay(session, me, meeting, unit_id, 0, name, now, own=False)

@@ -124,6 +124,17 @@ def find_last_naming(session: Session, meeting_id: int) -> ChairNaming | None:
     )
 
 
+def can_add_unit_of_chair(session: Session, meeting: Meeting, unit_id: int) -> bool:
+    """Say whether naming the chair may put her unit on the attendance list.
+
+    After the closing it may only undo a correction that has taken the unit off.
+    """
+    if meeting.closed_at is None:
+        return True
+    namings = select(Audit.id).filter_by(thing=f"meeting:{meeting.id}", verb=CHAIR_NAMED)
+    return session.exec(namings.filter_by(unit_id=unit_id)).first() is not None
+
+
 def find_takeover_time(session: Session, meeting_id: int) -> datetime | None:
     """Return when the head took the chair over from the deputy, if she did."""
     query = select(Audit.at).filter_by(thing=f"meeting:{meeting_id}", verb=CHAIR_TAKEN_BACK)

@@ -9,6 +9,7 @@ from sqlmodel import Session, col, select
 from models.dossier.queries.paper_details import find_typed_secretary
 from models.meetings.queries.chair import (
     Attendee,
+    can_add_unit_of_chair,
     find_chair,
     list_leaders,
     list_named_attendees,
@@ -196,7 +197,7 @@ def list_possible_chairs(session: Session, meeting: Meeting) -> list[Attendee]:
     candidates: dict[str, Attendee] = {}
     for office, unit_id in _map_holders(session, meeting).items():
         unit = units.get(unit_id)
-        may_be_added = office is Office.HEAD and meeting.closed_at is None
+        may_be_added = office is Office.HEAD and can_add_unit_of_chair(session, meeting, unit_id)
         if unit is None or not (unit.stays or may_be_added):
             continue
         for attendee in (*list_leaders(unit, people), *list_named_attendees(unit)):

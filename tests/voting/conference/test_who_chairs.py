@@ -147,8 +147,13 @@ async def test_a_corrected_chair_stays_listed_only_if_she_was_listed_before(stag
     meeting.by(name_chair, meeting.id, meeting.unit(HEAD), "Lê Thị Cúc")
     assert list_attendance(stage) == [(deputy, False), ("Lê Thị Cúc", True)]
 
+    meeting.by(rollcall.end_meeting, meeting.id)
     meeting.by(name_chair, meeting.id, meeting.unit(DEPUTY), deputy)
     assert list_attendance(stage) == [(deputy, True)]
+
+    await hall.phone.tap_data(f"chair.who:{meeting.id}", hall.card.message_id)
+    await hall.tap(head)
+    assert list_attendance(stage) == [(deputy, False), (head, True)]
 
 
 async def test_ending_at_the_attendance_list_asks_for_a_chair_who_is_not_on_it(stage):
