@@ -56,6 +56,7 @@ from models.voting.queries.open_votes import (
     list_reachable_pending_voters,
     opened_together,
 )
+from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.session_heads import list_session_heads
 from models.voting.refusals import (
     ClosingTooLate,
@@ -341,7 +342,7 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
     """
     motion = motion_for(session, me, motion_id, Right.RUN)
     # The round takes the agenda's next place, which an item added meanwhile would take too.
-    session_for(session, me, motion.session_id, Right.RUN, lock=True)
+    agenda = session_for(session, me, motion.session_id, Right.RUN, lock=True)
     session.refresh(motion)
     stands = (Motion.follows_id == motion_id, Motion.state != MotionState.VOID)
     made = session.exec(select(Motion).where(*stands).order_by(col(Motion.id))).first()
@@ -352,6 +353,7 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
     count = read_count(motion.result)
     if not calls_for_round(count):
         raise NoFurtherRound
+    ballot = load_voting_rules(session, motion.cluster_id, agenda.year)
     among = set(count.candidates)
     options = [option for option in motion.options if option["key"] in among]
     following = draft_like(
@@ -359,7 +361,7 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
         place=find_last_agenda_position(session, motion.session_id) + 1,
         made_by=me.person_id,
         options=options,
-        terms=derive_next_terms(read_terms(motion.terms), count).stored(),
+        terms=derive_next_terms(read_terms(motion.terms), count, ballot).stored(),
         round=motion.round + 1,
         follows_id=motion.id,
     )

@@ -7,6 +7,7 @@ has set holds in it too, so the choice may end without a winner.
 from dataclasses import replace
 from fractions import Fraction
 
+from models.criteria.rules.settings import BallotRules
 from models.voting.rules.motion import (
     DEFAULT_PRESET,
     PLURALITY,
@@ -31,11 +32,17 @@ def calls_for_round(count: Count) -> bool:
     return count.further in (TieStep.RUN_OFF, SECOND_ROUND)
 
 
-def derive_next_terms(terms: MotionTerms, count: Count) -> MotionTerms:
-    """Return the terms of the round that a count calls for.
+def derive_next_terms(
+    terms: MotionTerms, count: Count, ballot: BallotRules | None = None
+) -> MotionTerms:
+    """Return the terms of the round that a count calls for, under the cluster's `ballot` rules.
 
     That round is itself the run-off. A sole candidate is approved or not, which takes a majority.
     """
+    # Up to version 0.9.1, a vote's terms showed a set majority only if they could cite it.
+    if ballot and ballot.is_majority_set and not ballot.citable and has_default_majority(terms):
+        terms = replace(terms, preset="")
+
     steps = terms.ties
     if count.further == TieStep.RUN_OFF:
         steps = steps[steps.index(TieStep.RUN_OFF) :]

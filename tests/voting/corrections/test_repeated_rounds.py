@@ -1,9 +1,13 @@
 """A further round that is held again starts under the rules of the first round."""
 
+import json
 from dataclasses import replace
+from hashlib import sha256
 
 import pytest
+from sqlmodel import select
 
+from models.criteria.tables import CriteriaSet
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
 from models.voting.actions.open_votes import draft_next_round
 from models.voting.rules.motion import (
@@ -49,3 +53,29 @@ async def test_an_election_that_its_run_off_has_decided_can_be_held_again(stage,
     assert opened.state is MotionState.OPEN
     assert read_terms(opened.terms).ties == terms.ties
     assert read_terms(opened.terms).thresholds == terms.thresholds
+
+
+@pytest.mark.parametrize(("is_inherited", "is_plurality"), [(True, False), (False, True)])
+async def test_an_inherited_majority_holds_for_terms_that_do_not_show_it(
+    stage, is_inherited, is_plurality
+):
+    def set_rules(session):
+        for row in session.exec(select(CriteriaSet)).all():
+            data = json.loads(row.content)
+            data["ballot_defaults"] = {"pass": {"min_share": 0.5}} if is_inherited else {}
+            data["origins"] = {"ballot_defaults": "earlier"}
+            row.content = json.dumps(data)
+            row.content_hash = sha256(row.content.encode()).hexdigest()
+
+    stage.do(set_rules)
+    votes = SessionDriver(stage)
+    options = votes.unit_options("Kho bạc", "Hải quan")
+    terms = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")
+    first = votes.add(MotionKind.HEAD, options=options, subject={"year": 2027}, terms=terms)
+    votes.open(first)
+    votes.cast_all(first, *[option.key for option in options] * 4)
+    await votes.run_out(first)
+
+    second = votes.by(lambda session, me, _now: draft_next_round(session, me, first))
+
+    assert read_terms(votes.motion(second).terms).is_plurality is is_plurality

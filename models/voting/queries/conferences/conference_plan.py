@@ -72,6 +72,8 @@ class NextVotes:
     """A motion whose tie must first be broken by lot."""
     elected: frozenset[int] = frozenset()
     """Units that have one of the two offices, and do not stand for the other."""
+    ballot: BallotRules | None = None
+    """The cluster's voting rules, if these votes decide its review."""
 
     @property
     def can_open(self) -> bool:
@@ -99,7 +101,7 @@ class NextVotes:
 
     def list_rules(self) -> list[PlannedRules]:
         """List the rules of the planned votes; for a counted one, those of its further round."""
-        return [_read_planned_rules(motion) for motion in self.planned]
+        return [_read_planned_rules(motion, self.ballot) for motion in self.planned]
 
     def list_eligible(self, units: Iterable[MemberUnit]) -> list[MemberUnit]:
         """List those of the units that can stand, in their order but with the present head last."""
@@ -107,7 +109,7 @@ class NextVotes:
         return sorted(eligible, key=lambda unit: Office.HEAD in unit.offices)
 
 
-def _read_planned_rules(motion: Motion | MotionDraft) -> PlannedRules:
+def _read_planned_rules(motion: Motion | MotionDraft, ballot: BallotRules | None) -> PlannedRules:
     if isinstance(motion, MotionDraft):
         return PlannedRules(choose_method(motion.kind, motion.options), motion.terms, round=1)
 
@@ -119,7 +121,7 @@ def _read_planned_rules(motion: Motion | MotionDraft) -> PlannedRules:
     count = read_count(motion.result)
     candidates = [option for option in options if option.key in count.candidates]
     method = choose_method(motion.kind, candidates)
-    return PlannedRules(method, derive_next_terms(terms, count), motion.round + 1)
+    return PlannedRules(method, derive_next_terms(terms, count, ballot), motion.round + 1)
 
 
 def plan_votes(
@@ -168,8 +170,8 @@ def _plan_review_step(
     if step.kind is StepKind.TABLE:
         return _plan_approval(session, review.period, step, ballot, source)
     if step.kind is StepKind.HONOURS:
-        return _plan_honours(session, review, step, source)
-    return _plan_election(session, review, step, ballot, source)
+        return replace(_plan_honours(session, review, step, source), ballot=ballot)
+    return replace(_plan_election(session, review, step, ballot, source), ballot=ballot)
 
 
 def _continue_votes(step: Step, at_once: int | None = None) -> NextVotes | None:
