@@ -3,9 +3,10 @@
 import pytest
 
 from models.scoring.rules.appraiser_replies import LoneFigure, find_lone_figure
-from models.scoring.tables import Appraisal
+from models.scoring.tables import Appraisal, CrossScore
 from tests.bot.unsaved_input_helpers import HEAD, at_first_part, join, name_screen, read_points
 from tests.scoring.appraising.appraisal_helpers import UNIT
+from tests.scoring.cross_scoring.rounds import Round
 from tests.scoring.sheets.parts_helpers import adopt_free_table
 from tests.scoring.way import PeriodDriver
 
@@ -152,3 +153,21 @@ async def test_an_appraiser_is_offered_both_items_at_the_next_one(stage, channel
 
     assert [(row.code, row.reason) for row in stage.rows(Appraisal)] == [("P1.2", REASON)]
     assert not person.card.drafts
+
+
+@pytest.mark.parametrize("is_correction", [True, False])
+async def test_a_peer_is_offered_the_correction_beside_the_item_on_screen(stage, is_correction):
+    adopt_free_table(stage, (4, 3))
+    person = await join(stage, "telegram", "Hải quan")
+    task_id = Round(stage).task(4, 5).id
+    await stage.later(minutes=5)
+    await person.open(f"cross.item:{task_id}:2")
+    await person.send(f"5 vì {REASON}")
+    await person.choose("Lưu")
+    await person.send("à quên, 3 chứ")
+
+    await person.choose("Lưu" if is_correction else "mục khác")
+
+    points = [(row.code, row.points) for row in stage.rows(CrossScore)]
+    assert points == [("P1.2", 3 if is_correction else 5)]
+    assert "P1.3" in person.text

@@ -21,7 +21,7 @@ from handlers.scoring.appraising.appraised_item_view import JUST_SAVED
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.scoring.typed_points import ANSWER_FIELD, SCORING_FIELD, load_ruling
-from handlers.screen import Button, button
+from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.partial_answers import is_answer
@@ -73,12 +73,17 @@ def _correct_points(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply
     alone = replace(turn, text=figure.text)
     if load_ruling(turn).value or not is_readable(alone, place.asks):
         return proposal
+    return _offer_both_readings(turn, proposal, submit_text(alone, place.route, place.asks))
 
-    # By itself, the figure scores the item on screen or opens a row of the list.
-    rival = submit_text(alone, place.route, place.asks)
+
+def _offer_both_readings(turn: Turn, proposal: Screen, rival: Screen) -> Screen:
+    """Join a correction with the `rival`: the figure alone scores the item or opens a row."""
     if JUST_SAVED in rival.kept:  # it offers both items
         return rival
-    return proposal if rival.route == proposal.route else None
+    if rival.route == proposal.route:
+        return proposal
+    other_item = Button(str(turn.t("I meant another item")), to=rival.route)
+    return replace(proposal, rows=(*proposal.rows[:1], (other_item,), *proposal.rows[1:]))
 
 
 def _correct_listed_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
