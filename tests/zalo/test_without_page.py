@@ -62,7 +62,6 @@ async def test_a_secret_vote_goes_to_paper_and_is_counted_in_zalo(stage):
 
     await head.tap("Mở")
     await wait_for_notification(stage)
-    await teller.choose("Kiểm phiếu")
     await teller.send("8 8 0 8 0 0")
     await teller.choose("Xác nhận")
     await head.tap_data(f"tellers.show:{motion_id}")

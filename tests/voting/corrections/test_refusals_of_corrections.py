@@ -135,9 +135,10 @@ def test_an_honour_withdrawn_by_an_earlier_version_is_noted_under_its_vote(eithe
     year = Honours(stage, TWO).all_voted()
     proposal = year.proposal("Kho bạc")
     year.by(honours.withdraw_proposal, proposal.id, WHY)
-    command.downgrade(alembic_config(stage.database.url), "0067")
+    config = alembic_config(stage.database.url)
+    command.downgrade(config, "0067")
 
-    stage.database.upgrade()
+    command.upgrade(config, "head")
 
     (named,) = stage.do(lambda session: load_group_result(session, proposal.motion_id)).corrections
     assert (named.unit, named.correction.why) == ("Kho bạc Nhà nước tỉnh", WHY)
