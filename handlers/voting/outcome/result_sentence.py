@@ -11,7 +11,7 @@ from handlers.voting.outcome.missed_quorum_words import (
 )
 from handlers.voting.words import name_empty_vote
 from models.voting.queries.results import Result
-from models.voting.rules.motion import ABSTAIN, NO, YES, Method
+from models.voting.rules.motion import ABSTAIN, NO, YES, Method, TieStep
 from models.voting.rules.tally import Count
 
 _OPTIONS_SHOWN = 4
@@ -99,10 +99,17 @@ def _name_decision(result: Result, count: Count, t: Translator) -> Markup:
     listed = to_plain_text(t.joined(winners), _NAMES_LENGTH)
     if result.method is Method.RANK:
         return t("%(names)s ranked first", names=listed)
+    return _say_who_was_chosen(result, count, listed, t)
+
+
+def _say_who_was_chosen(result: Result, count: Count, listed: str, t: Translator) -> Markup:
+    """Name the winners of a choice, and what chose them if their votes did not."""
     if count.further:
         return t("%(names)s chosen, the rest undecided", names=listed)
     if result.lot:
         return t("%(names)s chosen by drawing lots", names=listed)
+    if count.decided_by == TieStep.CRITERIA.value:
+        return t("%(names)s chosen, a tie broken by the score table", names=listed)
     return t("%(names)s chosen", names=listed)
 
 

@@ -238,7 +238,7 @@ def summarize_result(result: Result, t: Translator) -> Layout:
         status=name_verdict(result, t),
         due=results_words.name_voting_form(result.form, t),
         body=join_paragraphs(
-            _shorten_outcome(outcome),
+            join_lines(_shorten_outcome(outcome), results_words.describe_tie_break(result, t)),
             join_lines(name_silent_units(result, t), name_units_by_answer(result, t)),
             *map(_shorten_outcome, describe_corrections(result, t)[-_CORRECTIONS_SHOWN:]),
             withheld,
@@ -321,7 +321,6 @@ def _describe_terms(result: Result, t: Translator) -> Markup:
         results_words.describe_quorum(result, t),
         *(t("Needed: %(what)s", what=need) for need in needed),
         result.terms.source and t("Source: %(source)s", source=result.terms.source),
-        results_words.describe_tie_break(result, t),
     )
 
 

@@ -148,7 +148,9 @@ def describe_tie_break(result: Result, t: Translator) -> Markup:
     """Say which declared step broke a tie; empty if there was none."""
     step = result.count.decided_by if result.count else ""
     return {
-        TieStep.CRITERIA.value: t("The tie was broken by the criteria announced beforehand."),
+        TieStep.CRITERIA.value: t(
+            "The tie was broken by the agreed score table, as announced beforehand."
+        ),
         TieStep.SHARE.value: t("The tied options share the place, as announced beforehand."),
         TieStep.LOT.value: t("The tie was broken by drawing lots in public."),
     }.get(step, Markup())

@@ -114,7 +114,9 @@ def format_votes(result: Result, votes: int | str, t: Translator) -> str:
     """Return a number of votes: an open vote counts units, and only a secret one has ballots."""
     if result.form is VotingForm.OPEN:
         return to_paper_text(t("%(number)s of the units", number=votes))
-    return to_paper_text(t("%(number)s of the ballots", number=votes))
+    # A fraction such as “1/8” takes the plural, as zero does.
+    count = votes if isinstance(votes, int) else 0
+    return to_paper_text(t.n("%(number)s vote", "%(number)s votes", count, number=votes))
 
 
 # -- the body -------------------------------------------------------------------------------------
@@ -199,6 +201,8 @@ def describe_votes(
     figures = [describe_option(result, key, t) for key in keys]
     figures += _list_other_ballots(result, named, t)
     text = f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome
+    if tie_break := to_paper_text(results_words.describe_tie_break(result, t)):
+        text = f"{text} {tie_break}"
     return add_hand_count_caveats(text, result, t)
 
 

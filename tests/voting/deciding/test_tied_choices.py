@@ -2,10 +2,14 @@
 
 import pytest
 
+from handlers.i18n import translator
+from handlers.voting.outcome.result_sentence import state_result
+from handlers.voting.papers.resolution import describe_votes
 from models.elections.actions.election import record_elected_term
 from models.elections.rules.terms_of_office import usual_term
 from models.people.tables import ConsentRequest
 from models.shared.dates import local_date
+from models.voting.queries.results import load_group_result
 from models.voting.tables import Motion
 from tests.honours.honour_years import edit_honours, list_proposed, reach_honours
 from tests.record.record_helpers import checked
@@ -17,6 +21,7 @@ from tests.voting.corrections.repair_helpers import (
 )
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 
+VI = translator("vi")
 OPEN = "Mở biểu quyết"
 SPLIT = [0] * 4 + [1] * 4
 
@@ -67,6 +72,26 @@ async def test_equal_votes_in_the_second_round_go_to_the_better_score(stage):
     assert (result["elected"], result["decided_by"]) == ([f"u{review.unit('Kho bạc')}"], "criteria")
     assert stage.rows(ConsentRequest) == []
     assert checked(stage).startswith("ĐẠT")
+
+
+async def test_the_result_and_the_minutes_say_what_broke_the_tie(stage):
+    stage.do(lambda session: edit_honours(session, lambda honours: honours))
+    voter = await stage.joins("Thống kê")
+    head, review = await tie_election(stage)
+    await head.tap(OPEN)
+    [second] = review.running
+    await split_votes(review, *SPLIT)
+    await voter.tap_data(f"results.show:{second.id}")
+
+    first = stage.do(lambda session: load_group_result(session, second.id - 1))
+    last = stage.do(lambda session: load_group_result(session, second.id))
+
+    tie_break = "Do bằng phiếu, kết quả được xét theo bảng điểm đã thống nhất"
+    assert tie_break in voter.card.partition("Chi tiết")[0]
+    assert "do bằng phiếu, xét theo bảng điểm" in state_result(last, VI)
+    assert tie_break in describe_votes(last, (), VI)
+    assert tie_break not in describe_votes(first, (), VI)
+    assert "4/8 votes (50%)" in describe_votes(last, (), translator("en"))
 
 
 @pytest.mark.in_ci
