@@ -15,6 +15,7 @@ from handlers.intents.follow_ups import LastQuestion, continues_last, find_follo
 from handlers.intents.interpretation import Request, read_as_intent
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.normalization import Words, drop_courtesies
+from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import BREAKS, Sentence
 from handlers.intents.parsing.slots import mark_slots
 from models.scoring.rules.clauses import read_clauses
@@ -119,8 +120,9 @@ def _weigh_guesses(
     if ranked and ranked[0].is_settled:
         certainty = ranked[0].certainty / total
         # A reading that cannot be had has no button, so the choices would all be wrong. A screen
-        # that only leaves words unused can be one of the choices.
-        can_be_offered = ranked[0].is_sure and ranked[0].unused
+        # that only leaves words unused can be one of the choices, but a period casts no doubt.
+        unused = set(ranked[0].unused) - set(sentence.list_typed(PERIOD))
+        can_be_offered = ranked[0].is_sure and unused
         if certainty >= SURE or (by_words[ranked[0].outcome] >= SURE and not can_be_offered):
             return replace(ranked[0], certainty=certainty)
     if ranked and not ranked[0].intents and last.question in FIELDS:
