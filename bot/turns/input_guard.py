@@ -167,8 +167,9 @@ class _InputGuard:
         elif left and self._event.kind == "file":
             screen = self._redraw(left)
             return screen.with_notice(reply.notice) if screen and is_receipt else None
-        elif left and not is_receipt and (acts := _list_blocked_acts(reply, left)):
-            screen = self._ask_to_settle(acts)
+        elif left and not is_receipt and self._event.kind != "tap":
+            # Words may have ordered the screen's concluding act; a button only leads to the screen.
+            screen = self._ask_to_settle(_list_blocked_acts(reply, left))
         return screen.with_notice(reply.notice) if screen and is_receipt else screen
 
     def _ask_to_settle(self, routes: list[str]) -> Screen | None:

@@ -259,6 +259,20 @@ async def test_confirming_a_part_gives_no_full_marks_to_an_unsaved_item(stage, c
     assert read_points(stage)["P1.2"] == 2
 
 
+async def test_an_older_button_opens_another_part_while_an_answer_is_unsaved(stage):
+    person = await at_first_part(stage, "telegram")
+    await person.send("mục P1.2 chúng tôi chỉ được 2 điểm thôi")
+
+    sheet_id = person.first_part.split(":")[1]
+    await person.press(f"sheet.part:{sheet_id}:1")
+    assert name_screen(person) == "sheet.part"
+    assert UNSAVED in person.text
+
+    await person.send("đạt hết")
+    assert SETTLE in person.text
+    assert read_points(stage) == {}
+
+
 @CHANNELS
 async def test_a_part_is_confirmed_once_the_answer_that_was_left_is_declined(stage, channel):
     person = await at_first_part(stage, channel)
