@@ -101,4 +101,7 @@ def offer_naming_chair(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
     if load_meeting_signers(turn.session, meeting).chair != NOBODY:
         return screen
     ask = button(turn.t("Name the chair"), "chair.who", meeting_id)
-    return replace(screen, rows=((ask,), *screen.rows))
+    # Fetching the minutes again is of no use before the answer.
+    download = [pack("rollcall.minutes", meeting_id)]
+    rows = (row for row in screen.rows if [link.to for link in row] != download)
+    return replace(screen, rows=((ask,), *rows))

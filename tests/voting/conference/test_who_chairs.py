@@ -76,6 +76,7 @@ async def test_papers_leave_an_unknown_chair_blank_until_she_is_named(stage):
     for route in (f"rollcall.minutes:{hall.meeting.id}", "dossier.paper:1:2026:minutes"):
         await hall.phone.tap_data(route, hall.card.message_id)
         assert hall.card.screen["rows"][0][0]["label"] == "Ghi người chủ trì"
+        assert "rollcall.minutes" not in str(hall.card.screen["rows"])
 
     await hall.show()
     await hall.follow("Ghi người chủ trì")
