@@ -269,7 +269,8 @@ def test_twenty_of_thirty_are_two_thirds_however_they_are_written():
         ),
         ({"basis": "present"}, Threshold(Op.MORE_THAN, 1, 2, Base.PRESENT), ""),
         ({"basis": "collected"}, Threshold(Op.MORE_THAN, 1, 2, Base.CAST), ""),
-        ({"basis": "issued"}, Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED), "more_than_half"),
+        # The cluster's own half is not the default, which a further round would relax.
+        ({"basis": "issued"}, Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED), ""),
     ],
 )
 def test_the_majority_is_that_of_the_criteria_table(rule, threshold, preset):
