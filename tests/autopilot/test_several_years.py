@@ -9,7 +9,6 @@ from datetime import date, timedelta
 from functools import partial
 from itertools import product
 from pathlib import Path
-from random import Random
 
 import pytest
 
@@ -32,7 +31,7 @@ STORIES = [
 ]
 """Each month begins both kinds of year, one with conferences in the bot and one on paper."""
 SCHOOL = Story(YearKind.SCHOOL, "paper", month=3)
-IN_CI = (Story(YearKind.CALENDAR, "bot", month=1), SCHOOL, Random(1).choice(STORIES))  # noqa: S311
+IN_CI = (Story(YearKind.CALENDAR, "bot", month=1), SCHOOL)
 
 
 @pytest.fixture

@@ -7,6 +7,8 @@ review the difference like code.
 import os
 from pathlib import Path
 
+import pytest
+
 from tests.journeys.school_year_helpers import write_transcript
 from tests.journeys.troubled.afterwards import finish_year
 from tests.journeys.troubled.cluster import install_cluster, join_cluster
@@ -31,11 +33,13 @@ from tests.journeys.troubled.story import (
 
 SEEDS = (
     64,  # the clerk chairs; a unit leaves; the flag is refused, and the election has no winner
-    681,  # a merger; the deputy chairs until the head comes; the flag goes by lot after the meeting
     856,  # the table is never agreed, and the chair tries to lock it
-    1063,  # no meeting; the vote on honours is void, and a second office confirms them
     1354,  # a substitute chairs; a vote from the eve; a correction exchanges the honours
     2104,  # a table changes during its vote; a tied election on paper goes by the totals
+)
+RELEASE_SEEDS = (
+    681,  # a merger; the deputy chairs until the head comes; the flag goes by lot after the meeting
+    1063,  # no meeting; the vote on honours is void, and a second office confirms them
 )
 APPROVED = Path(__file__).with_name("zalo_troubled_review.txt")
 ZALO = Channel.ZALO
@@ -58,7 +62,8 @@ EIGHT_UNITS = Story(
 
 def pytest_generate_tests(metafunc):
     if "seed" in metafunc.fixturenames:
-        metafunc.parametrize("seed", metafunc.config.getoption("seeds") or SEEDS)
+        later = [pytest.param(seed, marks=pytest.mark.before_release) for seed in RELEASE_SEEDS]
+        metafunc.parametrize("seed", metafunc.config.getoption("seeds") or [*SEEDS, *later])
 
 
 async def play_story(installation, story):
