@@ -201,7 +201,7 @@ class _InputGuard:
         others = [waiting for waiting in self._inputs if waiting is not held]
         for waiting in others:
             is_drawn = get_route_name(waiting.route) in HOLDING  # no route draws a proposed text
-            if not (waiting.is_kept and is_drawn):
+            if not (waiting.is_kept and is_drawn) or waiting.is_replaced_on(reply):
                 self._lose(waiting)
 
         due = [x for x in others if x in self._inputs and x.offers < MOST_OFFERS]

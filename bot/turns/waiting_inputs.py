@@ -20,6 +20,7 @@ from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.voting.conference.back_to_chair import RETURN_KEYS
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 
@@ -63,6 +64,13 @@ class WaitingInput:
         """Say whether everything that it would change has changed since it was entered."""
         versions = self.parts.items()
         return all(present.parts.get(part, version) != version for part, version in versions)
+
+    def is_replaced_on(self, screen: Screen) -> bool:
+        """Say whether a screen leads to this input's route with newer input of the same kind."""
+        if all(link.to != self.route or link.role == "notice" for link in screen.buttons):
+            return False
+        shared_keys = (self.kept.keys() & screen.kept.keys()) - RETURN_KEYS
+        return any(self.kept[key] != screen.kept[key] for key in shared_keys)
 
     def give_up(self) -> "WaitingInput":
         """Return what is needed to tell its writer that it was not saved."""
