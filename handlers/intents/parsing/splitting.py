@@ -145,6 +145,9 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     )
     first = read_as_request(facts.renew(), start, last)
     second = read_as_request(facts.renew(), rest, recall_request(first, last))
+    is_bare_vote_order = second.intents == ("quick_vote",) and second.is_sure and not second.command
+    if is_bare_vote_order and grammar.is_question(start) and not first.is_understood:
+        return []  # the question is what she wants the vote on
     both = (first, second)
     if {"announce", "quick_vote"}.intersection(first.intents):  # its text may look like a request
         are_requests = likelihood >= SURE and bool(first.command) and second.is_understood
