@@ -88,7 +88,7 @@ def _describe_question(turn: Turn) -> UnsavedInput | None:
 
 
 @on.show("ask.head", holds=_describe_question)
-def show_question(turn: Turn, cluster_id: int) -> Screen:
+def show_question(turn: Turn, cluster_id: int, _state: str = "") -> Screen:
     """Ask for the question, or read back the text that was not understood."""
     return _render_question(turn, cluster_id, _find_unsent(turn, ""))
 

@@ -68,7 +68,7 @@ def _describe_reason(turn: Turn, motion_id: int, unit_id: int) -> UnsavedInput |
 
 
 @on.show("ask.reason", holds=_describe_reason)
-def show_reason(turn: Turn, motion_id: int, unit_id: int) -> Screen:
+def show_reason(turn: Turn, motion_id: int, unit_id: int, _state: str = "") -> Screen:
     """Ask for the reason for a vote, or read back the one that came with it."""
     return _render_reason(turn, load_reason(turn, motion_id, unit_id))
 
