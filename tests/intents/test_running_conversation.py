@@ -336,9 +336,11 @@ async def test_an_order_that_cannot_be_served_keeps_the_question_or_answers_it(s
     question = f"period.due:1:2026:{PeriodCode.YEAR_END.value}"
     await head.tap_data(question)
 
-    for text in ("dời cuộc họp sang 20/11", "gia hạn cho Hải quan đến 20/11"):
-        await head.send(text)
-        assert route_of(stage, head) == question, text
+    await head.send("gia hạn cho Hải quan đến 20/11")
+    assert route_of(stage, head) == question
+
+    await head.send("dời cuộc họp sang 20/11")  # served by the calendar, and no deadline
+    assert route_of(stage, head).startswith("schedule.propose")
 
     for text in ("make the deadline 20 November 5pm", "đổi hạn nộp sang 17h ngày 20/11"):
         await head.tap_data(question)

@@ -158,7 +158,8 @@ async def test_the_person_on_the_roll_is_reminded_and_nobody_else_of_the_unit(st
     await stage.later(days=1)
 
     assert "Biểu quyết: Nội dung 1" in leader.text
-    assert not any("Nội dung 1" in text for text in officer.texts[text_count:])
+    [notice] = officer.texts[text_count:]  # her unit is the deputy, and the head has not joined
+    assert notice.startswith("Không gửi được tin cho Cụm trưởng")
     sitting.cast(motion, VOTER, "no")
     await stage.later(seconds=2)
     assert "✅ Đã xong: Biểu quyết: Nội dung 1" in leader.texts
