@@ -40,7 +40,8 @@ def exclude_leavers(facts: Facts, sentence: Sentence) -> Sentence:
     if not (facts.leavers and sentence.tokens):
         return sentence
 
-    start, end = sentence.tokens[0].start, sentence.tokens[-1].end
+    start = sentence.tokens[0].start
+    end = sentence.tokens[-1].end
     tokens = mark_slots(facts, sentence.text[:end]).tokens
     marked = replace(sentence, tokens=tuple(token for token in tokens if token.start >= start))
     for name in sentence.tokens:
