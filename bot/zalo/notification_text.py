@@ -68,7 +68,7 @@ _CALLS = (
 )
 """These letters only call to a duty. Their excerpt is enough, and “ok” to it opens the duty."""
 _PROPOSALS = ("ask.command", "sheet.propose")
-"""These read back what she has typed, which is lost with them unless it waits beside the card."""
+"""These read back what she has typed, and her “ok” must not answer news that came meanwhile."""
 _RESTING = (allowed_routes.HOME, "ballot.", "hands.", "results.", "rollcall.", "voting.")
 """On these screens people wait for news, which may outdate their choices."""
 
@@ -331,12 +331,11 @@ def _is_confirming(card: Card, before: Prompt) -> bool:
 
 
 def _reads_input_back(turn: Turn, card: Card, before: Prompt) -> bool:
-    """Say whether the screen holds input that she is just confirming, or that would be lost."""
-    if _is_confirming(card, before) and card.asks:
+    """Say whether the screen holds input that her next message may confirm."""
+    if (_is_confirming(card, before) and card.asks) or card.route.startswith(_PROPOSALS):
         return True
-    if shows_waiting_input(turn, card):  # later replies offer it again
-        return _is_recent(card, turn.now)
-    return card.route.startswith(_PROPOSALS)
+    # Later replies offer other input again.
+    return shows_waiting_input(turn, card) and _is_recent(card, turn.now)
 
 
 def _is_at_work(card: Card, before: Prompt, news: Sequence[News], now: datetime) -> bool:

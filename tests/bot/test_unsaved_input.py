@@ -421,11 +421,9 @@ async def test_news_take_the_place_of_an_old_question_that_holds_no_input(stage)
     assert name_screen(person) != "quick.new"
 
 
-@pytest.mark.parametrize("route", ["filing.where", "sheet.propose"])
 @pytest.mark.parametrize(("hours", "is_postponed"), [(0, True), (24, False)])
-async def test_waiting_input_postpones_a_letter_only_while_she_is_at_it(
-    stage, route, hours, is_postponed
-):
+async def test_waiting_input_postpones_a_letter_only_while_she_is_at_it(stage, hours, is_postponed):
+    route = "filing.where"
     person = await WAYS[route](stage, "zalo")
     await stage.later(hours=hours)
     await notified(stage)

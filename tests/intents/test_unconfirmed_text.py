@@ -186,6 +186,7 @@ async def test_a_stored_note_is_not_replaced_unasked(stage):
     assert [row.note for row in stage.rows(Entry)] == ["Theo báo cáo số 15 Bản scan gửi sau"]
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize("word", ["đồng ý", "ok"])
 async def test_a_reminder_in_zalo_leaves_a_proposal_waiting(stage, word):
     chat = await at_first_item(stage)
