@@ -112,9 +112,10 @@ def test_a_meeting_that_counted_as_held_stays_so_at_the_upgrade(either_stage, ho
     meeting = Gathering(stage)
     began = datetime.now(UTC) - timedelta(hours=hours)  # migrations read the system's clock
     stage.do(lambda s: s.get_one(Meeting, meeting.id).sqlmodel_update({"starts_at": began}))
-    command.downgrade(alembic_config(stage.url), "0093")
+    config = alembic_config(stage.url)
+    command.downgrade(config, "0093")
 
-    stage.database.upgrade()
+    command.upgrade(config, "head")
 
     later = began + timedelta(days=2)
     calendar = stage.do(lambda session: year_calendar(session, 1, 2026, later))

@@ -179,6 +179,9 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     assert "chốt danh sách" in card(head)
     assert buttons(head)[0] == "◀️ Họp tiếp"
 
+    await head.tap("Ghi người chủ trì")  # she is not on the list
+    chair, *_ = buttons(head)
+    await head.tap(chair)
     await head.tap("🏁 Kết thúc cuộc họp")
 
     assert "danh sách đã chốt" in card(head)
@@ -188,7 +191,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     await member.tap("✅ Có mặt")
 
     assert "Cuộc họp đã kết thúc lúc 08:05" in card(member)
-    assert len(meeting.stays()) == 1
+    assert [row.is_chair for row in meeting.stays()] == [False, True]
 
     await head.tap("✍️ Ghi ý kiến")
     await head.send("Cục Thống kê: đề nghị giảm số nội dung chấm điểm")
