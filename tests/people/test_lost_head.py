@@ -34,6 +34,7 @@ async def block(phone, *, is_blocked=True):
 
 
 @pytest.mark.in_ci
+@pytest.mark.telegram
 async def test_the_deputy_is_told_and_then_hears_weekly_of_what_waits(either_stage):
     stage = either_stage
     people = await gather(stage)
@@ -56,6 +57,7 @@ async def test_the_deputy_is_told_and_then_hears_weekly_of_what_waits(either_sta
     assert count_texts(people.deputy, NEWS) == 2
 
 
+@pytest.mark.telegram
 async def test_while_a_colleague_of_the_head_is_left_only_she_is_told(stage):
     people = await gather(stage)
     aide = await stage.joins("Cục Thuế", Role.OFFICER)
@@ -65,6 +67,7 @@ async def test_while_a_colleague_of_the_head_is_left_only_she_is_told(stage):
     assert list_readers(people, "Không gửi được") == []
 
 
+@pytest.mark.telegram
 async def test_without_a_deputy_the_other_units_are_told(stage):
     head, member = await stage.head(), await stage.joins("Kho bạc")
     await block(head)
@@ -72,6 +75,7 @@ async def test_without_a_deputy_the_other_units_are_told(stage):
     assert sees(member, WAY)
 
 
+@pytest.mark.telegram
 async def test_the_deputy_hears_of_others_who_are_lost(stage):
     people = await gather(stage)
     await block(people.head)
@@ -92,6 +96,7 @@ async def test_zalo_refuses_a_message_to_the_head(stage):
     assert [text for text in member.received if NEWS in text] == []
 
 
+@pytest.mark.telegram
 async def test_the_deputy_answers_a_question_in_the_heads_place_and_reads_no_other(stage):
     people = await gather(stage)
 
@@ -148,6 +153,7 @@ WAYS = [
 ]
 
 
+@pytest.mark.telegram
 async def test_somebody_is_lost_only_if_no_way_leads_to_her(either_stage):
     stage = either_stage
     person_id = actor(await stage.head()).person_id

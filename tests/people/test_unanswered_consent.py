@@ -55,6 +55,7 @@ async def test_after_three_working_days_two_other_units_confirm(either_stage):
 
 
 @pytest.mark.in_ci
+@pytest.mark.telegram
 async def test_if_nobody_is_left_to_confirm_other_units_are_asked_at_once(either_stage):
     stage = either_stage
     head, deputy = await stage.head(), await stage.joins(DEPUTY)
@@ -74,6 +75,7 @@ async def test_if_nobody_is_left_to_confirm_other_units_are_asked_at_once(either
 
 
 @pytest.mark.parametrize("is_blocked", [False, True])
+@pytest.mark.telegram
 async def test_the_days_stay_for_who_is_replaced_and_the_head_chases_nobody(stage, is_blocked):
     head, deputy = await stage.head(), await stage.joins(DEPUTY)
     first, second = await stage.joins("Hải quan"), await stage.joins("Bảo hiểm")
