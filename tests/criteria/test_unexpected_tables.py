@@ -36,7 +36,8 @@ async def test_a_heads_table_is_read_as_criteria_and_a_members_is_not(stage, nam
         assert list_imports(stage) == []
         await head.tap(AS_CRITERIA)
     assert list_imports(stage) == [name]
-    assert "100" in head.card
+    shown = head.tree.text_content() if stage.by_page else head.card  # the page has a grid
+    assert "100" in shown
     assert "chưa lưu" not in head.card.lower()
 
 
