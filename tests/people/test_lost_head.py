@@ -6,7 +6,9 @@ import pytest
 from sqlmodel import delete
 
 from bot.playground.telegram.user_actions import set_blocked
+from models.people.actions.questions_to_head import reply_to
 from models.people.queries.lost_people import is_head_lost, list_lost_people
+from models.people.refusals import NotForYou
 from models.people.tables import (
     PAGE_NUMBERS,
     Account,
@@ -113,6 +115,10 @@ async def test_the_deputy_answers_a_question_in_the_heads_place_and_reads_no_oth
 
     await press(people.deputy, "ask.inquiry:1")
     assert not sees(people.deputy, "hỏi riêng")
+    deputy = actor(people.deputy)
+    with pytest.raises(NotForYou):
+        stage.do(lambda session: reply_to(session, deputy, 1, "Đồng ý", stage.clock()))
+
     await press(people.deputy, "ask.inquiry:2")
     await people.deputy.send("Ở hội trường tỉnh")
     await people.deputy.tap("Gửi trả lời")
