@@ -3,7 +3,6 @@
 import base64
 import re
 
-from cryptography.hazmat.primitives.asymmetric import ec
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
@@ -77,6 +76,9 @@ def _require_push(turn: Turn) -> None:
 
 def _are_usable(p256dh: str, auth: str) -> bool:
     """Tell whether a message can be encrypted for these keys: a P-256 point and 16 bytes."""
+    # The library takes 6 MiB, and perhaps nobody subscribes.
+    from cryptography.hazmat.primitives.asymmetric import ec
+
     if not (_P256DH.fullmatch(p256dh) and _AUTH.fullmatch(auth)):
         return False
     try:

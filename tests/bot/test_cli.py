@@ -677,6 +677,17 @@ def test_the_help_needs_nothing_of_the_product():
     assert not heavy & set(loaded.stdout.split())
 
 
+def test_the_server_loads_the_libraries_for_push_only_when_they_are_needed():
+    look = "import sys, bot.serve; print(*sys.modules)"
+    loaded = subprocess.run(
+        [sys.executable, "-c", look], cwd=ROOT, capture_output=True, text=True, check=True
+    )
+
+    modules = set(loaded.stdout.split())
+    assert "bot.page.push" in modules
+    assert not modules & {"cryptography", "webpush"}
+
+
 def test_a_second_program_does_not_serve_the_same_file(place, monkeypatch):
     monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
     run("migrate")
