@@ -53,7 +53,10 @@ def read_back_again(turn: Turn, screen: Screen, route: str) -> Screen:
     notice = turn.t(
         "Nothing is done yet: this is still the old version. Confirm again, or change it."
     )
-    return _restyle(replace(screen, kept=kept), [route], "primary").with_notice(notice)
+    screen = replace(screen, kept=kept)
+    if turn.by_zalo:  # which would send the notice alone, although it points to what is below
+        screen = replace(screen, is_redrawn=False, below=True)
+    return _restyle(screen, [route], "primary").with_notice(notice)
 
 
 def _hold_back(turn: Turn, screen: Screen, routes: list[str]) -> Screen:

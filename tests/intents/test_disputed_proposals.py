@@ -11,7 +11,7 @@ from models.shared.messaging_tables import Card
 from models.shared.topic_names import person_topic
 from tests.intents.commands_helpers import has_main_button, running
 from tests.scoring.way import PeriodDriver
-from tests.zalo.zalo_chat_helpers import join_without_page
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, join_without_page
 
 CORRECTION = "à không, để qua đợt kiểm toán"
 
@@ -70,3 +70,28 @@ async def test_in_zalo_the_verb_acts_only_after_a_new_read_back(stage, correctio
     await head.send(verb)
 
     assert local_date(stage.period().due_at).day == 28
+
+
+async def test_zalo_shows_the_old_answer_below_the_request_to_confirm_it_again(stage):
+    chat = await at_first_item(stage)
+    for text in ("I.1.1 đạt 93%, I.1.3 đạt 90%", CORRECTION, "ok"):
+        await chat.send(text)
+
+    assert "93%" in chat.last.partition("vẫn là nội dung cũ")[2]
+    assert not answered(stage)
+
+
+async def test_an_answer_that_arrives_twice_corrects_nothing(stage):
+    chat = await at_first_item(stage)
+    await chat.send("menu")
+    stage.mind_reading()
+    await stage.later(seconds=5)
+    await chat.send("mục I.1.1 khoảng 85 phần trăm")
+    await chat.send("mục I.1.1 khoảng 85 phần trăm")
+
+    assert "đến hai lần" in chat.last
+
+    await stage.later(minutes=1)
+    await chat.send("ok")
+
+    assert [*answered(stage)] == ["I.1.1"]
