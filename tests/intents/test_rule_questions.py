@@ -1,16 +1,21 @@
 """Questions about the rules are answered from the cluster's own table, and store nothing."""
 
+import re
+
 import pytest
 from sqlalchemy import update
 
 from models.consultation.tables import Consultation
-from models.people.tables import Cluster
+from models.people.tables import Cluster, Role
 from models.scoring.tables import Entry
 from models.shared.messaging_tables import Card
 from tests.consultation import consultation_helpers
 from tests.pledges import agreement_helpers
 from tests.scoring.sheets.parts_helpers import adopt_free_table
+from tests.scoring.short_table_helpers import adopt_short_table
 from tests.scoring.way import PeriodDriver
+from tests.zalo.vote_helpers import call_vote, seat_voter
+from tests.zalo.zalo_chat_helpers import start
 
 
 @pytest.mark.by_page_too
@@ -109,3 +114,32 @@ async def test_a_table_without_a_rule_for_ties_says_so(stage):
     await phone.send("Hai đơn vị bằng điểm nhau thì xếp thế nào")
 
     assert "không quy định cách xếp các đơn vị bằng điểm" in phone.card
+
+
+@pytest.mark.parametrize("has_own_table", [False, True])
+async def test_the_example_of_naming_an_item_works_in_zalo(stage, has_own_table):
+    if has_own_table:
+        adopt_short_table(stage)
+    chat = await (await start(stage)).join("Kho bạc")
+    await stage.head()
+    stage.open_period()
+    await chat.send("menu")
+    await chat.send("tiêu chí nuôi ong tính điểm thế nào")
+    example, code = re.search("“(mục (.+?))”", chat.last).groups()
+
+    await chat.send(example)
+
+    assert re.search(f"{code} .*tối đa", chat.last), chat.last
+
+
+@pytest.mark.parametrize(("role", "may_vote"), [(Role.LEADER, True), (Role.OFFICER, False)])
+async def test_only_a_voter_is_told_that_she_may_vote_again(stage, role, may_vote):
+    await stage.joins("Cục Hải quan")
+    phone = await stage.joins("Cục Hải quan", role)
+    _, sitting = await seat_voter(stage)
+    await call_vote(sitting)
+
+    await phone.tap_data("ask.rule:revote")
+
+    assert ("vẫn bỏ phiếu lại được" in phone.card) == may_vote
+    assert ("không có phiếu" in phone.card) != may_vote

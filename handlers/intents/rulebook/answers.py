@@ -34,6 +34,7 @@ from models.scoring.rules.evidence import asked_types
 from models.scoring.tables import ExchangeKind
 from models.shared.points import parse_decimal
 from models.shared.refusals import Refusal, UnknownButton
+from models.voting.queries.ballot import session_ballots
 
 Answer = tuple[Markup, Button]
 LINES_AT_MOST = 8
@@ -358,18 +359,30 @@ def _explain_voting(facts: Facts, topic: RuleTopic) -> Answer:
             "has voted, not its choice. Whoever runs the server during the vote could find it "
             "out, so use paper for a delicate matter. In a named vote everybody sees each choice."
         ), link
+    voters = t("Each unit has one vote. Its leader casts it, or a registered proxy.")
     if topic is RuleTopic.REVOTE:
         if facts.voting:
             link = button(t("Open the ballot"), "ballot.list", facts.voting)
+        if facts.voting and not _is_voter(facts):
+            return join_lines(t("You have no ballot in this vote."), voters), link
         return t("Until the votes are counted you may vote again; the last ballot counts."), link
     ballot = facts.criteria.table.ballot if facts.criteria else None
     sentence = join_lines(
-        t("Each unit has one vote. Its leader casts it, or a registered proxy."),
+        voters,
         ballot and t("Taking part: at least %(share)s of the units", share=ballot.quorum),
         ballot and not ballot.own_unit_vote_allowed and t("A unit may not vote for itself."),
         t("Each ballot states the majority that it needs."),
     )
     return sentence, link
+
+
+def _is_voter(facts: Facts) -> bool:
+    """Say whether the reader votes in one of the sessions that have an open vote."""
+    for session_id in {vote.session_id for vote in facts.votes}:
+        _, states = session_ballots(facts.session, facts.turn.me, session_id, facts.turn.now)
+        if any(state.mine for state in states):
+            return True
+    return False
 
 
 def _explain_sheet(facts: Facts, topic: RuleTopic) -> Answer:
@@ -433,7 +446,9 @@ def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> 
         sentence = _explain_item(facts, table, item, subject)
     elif not subject:
         sentence = facts.turn.t(
-            "I did not find that item. Type its code, or some words of its name."
+            "I did not find that item. Type its code, as in “item %(code)s”, or some words of "
+            "its name.",
+            code=next(iter(facts.criteria.items)),
         )
     elif -subject - 1 in range(len(headings)):
         sentence = _explain_heading(facts, headings[-subject - 1])
