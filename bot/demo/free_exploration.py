@@ -51,6 +51,7 @@ from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.reminders.actions.due_reminders import queue_due_reminders
 from models.reminders.queries import next_deadline, next_reminder
+from models.reminders.requested import find_next_requested_time
 from models.shared.messaging_tables import Letter, LetterState
 
 JOINED_DAYS_AGO = 35
@@ -140,7 +141,7 @@ async def _play(
         begin_zalo_chats(world)
         world.language_changed.append(partial(_write_in_zalo_again, world))
         world.next_deadline = lambda: database.do(lambda session: next_deadline(session, clock()))
-        world.next_reminder = lambda: database.do(lambda session: next_reminder(session, clock()))
+        world.next_reminder = lambda: database.do(partial(find_next_reminder, now=clock()))
         world.clock_moved.append(app.upkeep.force_daily_redraw)
         mark_personas_reachable(world, cast)
         await app.settle()  # this Monday's digest lies above the cards
@@ -159,6 +160,12 @@ async def _play(
             soft_wrap=True,  # a broken address cannot be clicked
         )
         await stop.wait()
+
+
+def find_next_reminder(session: Session, now: datetime) -> datetime | None:
+    """Return when the next reminder is due, be it a scheduled one or one that was asked for."""
+    moments = (next_reminder(session, now), find_next_requested_time(session, now))
+    return min(filter(None, moments), default=None)
 
 
 async def _write_in_zalo_again(world: World) -> None:

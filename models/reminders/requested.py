@@ -29,6 +29,7 @@ UNDATED = datetime(2999, 1, 1, tzinfo=UTC)
 SHOWN_FOR = timedelta(days=7)
 """How long the words of a delivered reminder stay in the list."""
 MOST_SHOWN = 5
+_IS_REQUESTED = col(Letter.kind).in_(REQUESTED_KINDS) | col(Letter.key).startswith(PUT_OFF)
 
 
 class Matter(StrEnum):
@@ -96,12 +97,11 @@ def list_pending_reminders(
 
     These are the ones she has asked for, but a standing one for units belongs to the office.
     """
-    is_requested = col(Letter.kind).in_(REQUESTED_KINDS) | col(Letter.key).startswith(PUT_OFF)
     clusters = select(Mandate.cluster_id).where(Mandate.person_id == person_id)
     is_of_cluster = col(Letter.params)["cluster"].as_integer().in_(clusters)
     letters = session.exec(
         select(Letter)
-        .where(IS_WAITING, col(Letter.not_before) > now, is_requested)
+        .where(IS_WAITING, col(Letter.not_before) > now, _IS_REQUESTED)
         .where((col(Letter.person_id) == person_id) | is_of_cluster)
         .order_by(col(Letter.not_before), col(Letter.id))
     ).all()
@@ -116,6 +116,13 @@ def list_pending_reminders(
         for letter in letters
         if "reminded" not in letter.params and _may_cancel(session, person_id, letter, now)
     ]
+
+
+def find_next_requested_time(session: Session, now: datetime) -> datetime | None:
+    """Return when the next reminder that anybody has asked for is due."""
+    due_at = col(Letter.not_before)
+    waiting = select(due_at).where(IS_WAITING, _IS_REQUESTED, due_at > now, due_at < UNDATED)
+    return session.exec(waiting.order_by(due_at).limit(1)).first()
 
 
 def _may_cancel(session: Session, person_id: int, letter: Letter, now: datetime) -> bool:

@@ -9,9 +9,8 @@ from playwright.async_api import expect
 from bot.backups.create import back_up
 from bot.demo.cluster import mark_personas_reachable
 from bot.demo.conference_data import WAITED_FOR
-from bot.demo.free_exploration import prepare_demo
+from bot.demo.free_exploration import find_next_reminder, prepare_demo
 from bot.demo.personas import CLUSTER, PROVINCES
-from models.reminders.queries import next_reminder
 from models.shared.dates import to_local_time
 from models.voting.rules.tally import read_count
 from models.voting.tables import Envelope, Motion
@@ -64,7 +63,7 @@ def written_to(stage):
 
 async def to_next_reminder(stage):
     """As the button on top of the page."""
-    at = stage.do(lambda session: next_reminder(session, stage.clock()))
+    at = stage.do(lambda session: find_next_reminder(session, stage.clock()))
     await stage.later(seconds=(at - stage.clock()).total_seconds())
     return to_local_time(at).strftime("%d/%m %H:%M")
 
