@@ -63,6 +63,7 @@ from handlers.intents.replies import (
 from handlers.intents.reply_view import list_examples, render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words, match_text_to_intent
 from handlers.intents.room_reports import serve_room_report
+from handlers.intents.rulebook.questions import complete_item_code
 from handlers.intents.score_changes import serve_score_change
 from handlers.intents.screen_requests import serve_screen_request
 from handlers.intents.typed_confirmations import (
@@ -194,6 +195,7 @@ def _find_by_part_of_label(text: str, links: list[Button]) -> str | None:
 def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: bool) -> Reply:
     if corrected := change_command(turn):
         return corrected
+    turn = replace(turn, text=complete_item_code(turn.text, place.route))
     is_for_button = words and words in map(extract_meaningful_words, place.choices)
     if is_control or is_for_button or "=" in turn.text or not any(map(str.isalpha, turn.text)):
         raise NotUnderstood  # only a press does what a button says

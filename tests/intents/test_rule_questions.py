@@ -143,3 +143,21 @@ async def test_only_a_voter_is_told_that_she_may_vote_again(stage, role, may_vot
 
     assert ("vẫn bỏ phiếu lại được" in phone.card) == may_vote
     assert ("không có phiếu" in phone.card) != may_vote
+
+
+@pytest.mark.parametrize("by_zalo", [False, True])
+async def test_a_bare_code_names_an_item_only_where_one_is_asked_for(stage, by_zalo):
+    chat = await (await start(stage)).join("Kho bạc") if by_zalo else await stage.joins("Kho bạc")
+    await stage.head()
+    stage.open_period()
+
+    async def reply_to(text):
+        await chat.send(text)
+        return chat.last if by_zalo else chat.card
+
+    await reply_to("/start")
+    await reply_to("tiêu chí nuôi ong tính điểm thế nào")
+
+    assert "không cần nhập chữ" not in await reply_to("3.3"), "two items end so"
+    assert "I.2.4" in await reply_to("2.4")
+    assert "không cần nhập chữ" in await reply_to("1.4")

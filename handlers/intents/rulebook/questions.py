@@ -91,6 +91,13 @@ def link_rules(
     return tuple(_link_subject(facts, sentence, topic, subject) for subject in subjects)
 
 
+def complete_item_code(text: str, route: str) -> str:
+    """Return “mục 2.4” for a bare “2.4” if the screen asks which item is meant; else the text."""
+    asking = tuple(pack("ask.rule", topic, 0) for topic in (RuleTopic.SCORING, RuleTopic.SUPPOSED))
+    is_bare_code = text.replace(".", "").isdecimal()
+    return f"mục {text}" if is_bare_code and route.startswith(asking) else text
+
+
 def _pack_rule(facts: Facts, topic: RuleTopic, subject: int, figures: str = "") -> str:
     """Return the route of an answer, which is about another unit if the asker appraises that."""
     period = facts.named_period if topic is RuleTopic.CHANGED else ""
