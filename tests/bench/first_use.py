@@ -44,6 +44,15 @@ async def find_longest_wait(person, meanwhile):
     return max(waits)
 
 
+async def measure_typed_request(bot, person):
+    """Return the bot's mean processor time for a typed request, in seconds."""
+    texts = REQUESTS * 10
+    began = bot.cpu()
+    for text in texts:
+        await send_and_wait(person, text)
+    return (bot.cpu() - began) / len(texts)
+
+
 async def measure_bot(checkout, folder, database_url):
     """Time the start, and then what one person waits while another types."""
     async with AsyncExitStack() as stack:
@@ -67,12 +76,15 @@ async def measure_bot(checkout, folder, database_url):
         first, *later = [
             await find_longest_wait(other, send_and_wait(typist, text)) for text in REQUESTS * 3
         ]
+        memory = bot.rss()
+        request_seconds = await measure_typed_request(bot, typist)
         return figures | {
             "others' longest wait before anybody types, s": quiet,
             "… at the first typed request, s": first,
             "… at later typed requests, median, s": median(later),
             "… at later typed requests, longest, s": max(later),
-            "memory after typed requests, MiB": bot.rss(),
+            "memory after typed requests, MiB": memory,
+            "processor time of a typed request, ms": request_seconds * 1000,
         }
 
 
