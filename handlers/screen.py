@@ -141,6 +141,8 @@ class NoticeCue(Enum):
     """A figure has come twice, and is taken if it comes once more."""
     QUESTION_MISSED = auto()
     """Her message was refused, and she may not have the present question before her."""
+    DATA_RESTORED = auto()
+    """Her message was refused after a restore, so the card may not be what she has last read."""
     DRAFT_DROPPED = auto()
     EVIDENCE_CHANGED = auto()
 

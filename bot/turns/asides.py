@@ -22,19 +22,14 @@ from models.shared.refusals import NotUnderstood, Refusal, SentTwice
 
 SCREEN_KEPT_FOR = timedelta(hours=3)
 """After this time she no longer has her screen in mind, and a reply may start afresh."""
-_NEED_WHOLE_QUESTION = (
-    LateReply,
-    LostByRestore,
-    NoSuchChoice,
-    NotUnderstood,
-    QuestionFromBackup,
-    SentTwice,
-)
+_NEED_WHOLE_QUESTION = (LateReply, NoSuchChoice, NotUnderstood, SentTwice)
 """After these refusals, a writer may not have the present question before her."""
 
 
 def find_cue(refusal: Refusal) -> NoticeCue | None:
     """Return what a refusal means for the rest of its reply."""
+    if isinstance(refusal, LostByRestore | QuestionFromBackup):
+        return NoticeCue.DATA_RESTORED
     return NoticeCue.QUESTION_MISSED if isinstance(refusal, _NEED_WHOLE_QUESTION) else None
 
 

@@ -31,7 +31,7 @@ def is_aside(card: Card, reply: Screen) -> bool:
     """Say whether the reply to a message that chose nothing leaves her at the card's screen."""
     prompt = Prompt.from_stored(card.screen)
     is_unseen = prompt.is_unsent or (card.made < card.wanted and not prompt.is_aside)
-    if is_unseen or not (prompt.version and card.route):
+    if is_unseen or reply.cue is NoticeCue.DATA_RESTORED or not (prompt.version and card.route):
         return False
     if reply.beside == card.route:
         return reply.asks == card.asks or _is_stored_only(card)

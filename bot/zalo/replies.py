@@ -100,7 +100,7 @@ def _chooses_nothing(turn: Turn, event: Event, card: Card, reply: Screen) -> boo
 
 def _is_lost(event: Event, card: Card, reply: Screen) -> bool:
     """Say whether a message's writer may not have the present question before her."""
-    if event.withheld or reply.cue is NoticeCue.QUESTION_MISSED:
+    if event.withheld or reply.cue in (NoticeCue.QUESTION_MISSED, NoticeCue.DATA_RESTORED):
         return True
     is_of_album = event.upload is not None and Prompt.from_stored(card.screen).is_aside
     return is_late(event, card) and not is_of_album

@@ -46,6 +46,21 @@ async def test_a_verb_confirms_the_backups_read_back_only_once_it_was_shown_agai
     assert len(stage.rows(Submission)) == 1
 
 
+async def test_the_backups_last_question_before_submitting_gives_way_to_the_sheet(stage, tmp_path):
+    chat = await be_called_to_sheet(stage)
+    for text in ("chấm", "2", "7", "nộp", "B"):
+        await chat.send(text)
+    await begin_lost_time(stage, tmp_path)
+    await run_for(stage, MINUTE)
+    await restore(stage, tmp_path, is_announced=False)
+
+    reply = await chat.send("nộp")
+
+    assert NOT_USED in reply
+    assert "7 điểm tự chấm" in reply
+    assert not stage.rows(Submission)
+
+
 async def test_an_answer_to_a_lost_question_is_not_given_to_the_backups(stage, tmp_path):
     phone = await at_item(stage, 1)
     await begin_lost_time(stage, tmp_path)
