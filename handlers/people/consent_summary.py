@@ -71,13 +71,24 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         ),
         origin,
         backing and t("%(units)s has confirmed it.", units=t.joined(backing)),
-        request.endorsed_by
-        and request.state is ConsentState.WAITING
-        and t(
-            "Confirmed by %(who)s, who also joined with an administrator's code. So a second "
-            "person must confirm.",
-            who=address_as_comrade(name_person(session, request.endorsed_by), t),
-        ),
+        _describe_endorsement(session, request, t),
+    )
+
+
+def _describe_endorsement(session: Session, request: ConsentRequest, t: Translator) -> Markup:
+    """Say who has given the first of two confirmations, and why that is not enough."""
+    if request.endorsed_by is None or request.state is not ConsentState.WAITING:
+        return Markup()
+    who = address_as_comrade(name_person(session, request.endorsed_by), t)
+    if request.kind.is_about_vote:
+        return t(
+            "Confirmed by %(who)s, whose unit gains by it. So another unit must confirm too.",
+            who=who,
+        )
+    return t(
+        "Confirmed by %(who)s, who also joined with an administrator's code. So a second "
+        "person must confirm.",
+        who=who,
     )
 
 

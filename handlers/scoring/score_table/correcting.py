@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from handlers import on
@@ -26,6 +27,7 @@ from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.honours.queries.proposed import voted_honours
 from models.people.access import Actor, load_actor
+from models.people.queries.consent import is_first_of_two
 from models.people.queries.seats import name_person
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -34,9 +36,12 @@ from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
+    find_consent_request,
+    list_awaited_confirmers,
     list_joined_confirmers,
     may_confirm,
     may_correct_alone,
+    needs_two_confirmations,
     waiting_reopening,
 )
 from models.scoring.queries.score_table.scores import TableRow
@@ -97,13 +102,16 @@ def weigh_change(
     running = find_open_vote_on_scores(session, period) if is_head else None
     approval = find_approval(session, period)
     item = review.get_table_item(session, opened, code)
+    unit_id = opened.sheet.unit_id
+    gaining = list_favoured_units(*tables)
     return view.ChangeEffect(
         *tables,
         opened.sheet.id,
         item,
         ruling.reason,
-        confirmers=list_joined_confirmers(
-            session, period, asker, opened.sheet.unit_id, turn.today, list_favoured_units(*tables)
+        confirmers=list_joined_confirmers(session, period, asker, unit_id, turn.today, gaining),
+        needs_seconding=needs_two_confirmations(
+            session, period, asker, unit_id, turn.today, gaining
         ),
         needs_vote=approval is not TableApproval.NONE,
         has_honours=is_year_end
@@ -304,7 +312,13 @@ def preview_correction_effect(turn: Turn, request: Reopening) -> view.ChangeEffe
     """Work out what a waiting request for a correction would do."""
     opened = access.any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
     asker = load_actor(turn.session, request.by, turn.today)
-    return weigh_change(turn, opened, request.code, Ruling(request.typed, request.why), asker)
+    change = weigh_change(turn, opened, request.code, Ruling(request.typed, request.why), asker)
+    consent = find_consent_request(turn.session, opened.period, request)
+    return replace(
+        change,
+        confirmers=list_awaited_confirmers(turn.session, opened.period, request, turn.today),
+        needs_seconding=is_first_of_two(turn.session, consent, turn.today),
+    )
 
 
 def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
@@ -326,7 +340,9 @@ def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) ->
     confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
     notice = turn.t("✅ The points have been corrected, and all units are being notified.")
     request = turn.session.get_one(Reopening, request_id)
-    if request.is_before_lock or request.by == turn.me.person_id:
+    if request.confirmed_at is None:
+        notice = turn.t("✅ Noted. Another unit has been asked to confirm it.")
+    elif request.is_before_lock or request.by == turn.me.person_id:
         notice = turn.t("✅ The points have been corrected.")
     return show_table(turn, period_id).with_notice(notice)
 

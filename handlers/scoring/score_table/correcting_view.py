@@ -62,6 +62,8 @@ class ChangeEffect:
     """The units are voting on the table as it is before the change."""
     result: str = ""
     """The new result with its unit, as plain text, if the item's points are computed."""
+    needs_seconding: bool = False
+    """After one of the `confirmers`, another unit must confirm it too."""
 
     @property
     def item_args(self) -> tuple[int, int]:
@@ -239,7 +241,12 @@ def _describe_honour(table: ScoreTable, old: TableRow, new: TableRow, t: Transla
 def _name_confirmers(change: ChangeEffect, t: Translator) -> Entry:
     if not change.confirmers:
         return Entry(t("No other office holder has joined who could confirm it"), warns=True)
-    return Entry(t("To be confirmed by %(units)s", units=t(" or ").join(change.confirmers)))
+    return Entry(t("To be confirmed by %(units)s", units=_join_confirmers(change, t)))
+
+
+def _join_confirmers(change: ChangeEffect, t: Translator) -> Markup:
+    units = t(" or ").join(change.confirmers)
+    return t("%(units)s and then another unit", units=units) if change.needs_seconding else units
 
 
 def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
@@ -252,7 +259,7 @@ def name_approval(change: ChangeEffect, t: Translator) -> Entry | None:
             warns=True,
         )
     if change.is_chairing and change.confirmers and not change.running_vote:
-        units = t(" or ").join(change.confirmers)
+        units = _join_confirmers(change, t)
         return Entry(t("This needs a vote, or confirmation from %(units)s", units=units))
     return _name_confirmers(change, t)
 

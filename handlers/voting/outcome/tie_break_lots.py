@@ -37,8 +37,9 @@ def show_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
 
 
 def _may_confirm(turn: Turn, result: Result, typed_by: int) -> bool:
-    tied = act.list_tied_units(motion_for(turn.session, turn.me, result.motion_id))
-    return act.may_confirm(turn.session, turn.me, result.cluster_id, typed_by, turn.now, tied)
+    motion = motion_for(turn.session, turn.me, result.motion_id)
+    winners = act.list_lot_winners(turn.session, motion)
+    return act.may_confirm(turn.session, turn.me, result.cluster_id, typed_by, turn.now, winners)
 
 
 def _load_tied_result(turn: Turn, motion_id: int) -> Result:

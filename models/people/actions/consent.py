@@ -21,6 +21,7 @@ from models.people.queries.consent import (
     compute_lapse_time,
     find_approvers,
     is_administrator,
+    is_first_of_two,
     is_waiting,
     list_backers,
     list_backing_units,
@@ -160,8 +161,8 @@ def record_consent(
     """Consent to a request, and return it if that was the last consent that it needed.
 
     Who: one of `find_approvers`; the operator (`me` is none). When: the request waits. Does: takes
-    their units off those awaited, or asks for a second yes if theirs `needs_seconding` or is the
-    first of two other units'. Refuses: NotYourCluster, NotYoursToConfirm, RequestOver.
+    their units off those awaited, or asks for a second yes if theirs is not enough alone.
+    Refuses: NotYourCluster, NotYoursToConfirm, RequestOver.
     """
     request = _lock_waiting(session, me, request_id, now)
     if me and _has_said_yes(session, me, request, now):  # pressed twice
@@ -171,8 +172,9 @@ def record_consent(
     if me and is_backer and not list_backing_units(request):
         _back(session, me, request, now)
         return None
-    if me and not is_backer and needs_seconding(session, request, me):
-        _endorse(session, me, request, now)
+    is_first = is_first_of_two(session, request, local_date(now))
+    if me and not is_backer and (is_first or needs_seconding(session, request, me)):
+        endorse_request(session, me, request, now)
         return None
     request.awaited = [unit_id for unit_id in request.awaited if unit_id not in units]
     _log(session, request, "consent-given", me.person_id if me else None, now)
@@ -209,7 +211,8 @@ def _name_capacity(
     return BY_HALL if is_in_room and not has_office else "office"
 
 
-def _endorse(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
+def endorse_request(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
+    """Note the first of two confirmations, and ask for the second. The caller checks the right."""
     request.endorsed_by = me.person_id
     _log(session, request, "consent-endorsed", me.person_id, now)
     seconders = sorted(find_approvers(session, request, local_date(now)))

@@ -27,6 +27,7 @@ from models.people.rules.consent import (
     ConsentState,
     SeatChange,
 )
+from models.people.rules.second_offices import Candidates, Confirmers, choose_confirmers
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared import audit_verbs
@@ -258,10 +259,13 @@ def _find_direct_approvers(
     hall = list_hall_people(request, today)
     if request.kind.is_about_vote:
         own = askers | awaited
-        second = _find_confirming_units(session, request, own, newcomers, today)
-        # Somebody who also speaks for a unit that gains is no more impartial than that unit.
-        biased = own | (_list_gaining_units(request) - second)
-        return {x: awaited for x, units in seats.items() if units & second and not units & biased}
+        second = _find_request_confirmers(session, request, own, newcomers, today)
+        barred = own | second.barred
+        return {
+            person_id: awaited
+            for person_id, units in seats.items()
+            if units & second.units and units.isdisjoint(barred)
+        }
     for person_id, units in seats.items():
         if units & heads:
             answerable[person_id] = awaited & heads
@@ -287,20 +291,35 @@ def _find_direct_approvers(
     return seconders
 
 
-def _find_confirming_units(
+def is_first_of_two(session: Session, request: ConsentRequest, today: date) -> bool:
+    """Say whether a request waits for an office that gains by it, and then for another unit."""
+    if not request.kind.is_about_vote or request.state is not ConsentState.WAITING:
+        return False
+    askers = _map_seats(session, request.cluster_id, today)[request.asked_by]
+    own = askers.union(request.awaited)
+    newcomers = _list_admitted_by_hall(session, request.cluster_id, request.at)
+    return _find_request_confirmers(session, request, own, newcomers, today).needs_seconding
+
+
+def _find_request_confirmers(
     session: Session, request: ConsentRequest, own: set[int], barred: list[int], today: date
-) -> set[int]:
-    offices = list_second_offices(
+) -> Confirmers:
+    is_overdue = today > local_date(compute_answer_deadline(request))
+    is_about_own_points = request.details.get("points_of") in own
+    candidates = load_candidates(
         session,
         request.cluster_id,
         own,
         today,
-        is_about_own_points=request.details.get("points_of") in own,
+        without_secretary=is_about_own_points and not is_overdue,
         barred=barred,
-        gaining=_list_gaining_units(request),
-        is_overdue=today > local_date(compute_answer_deadline(request)),
     )
-    return {unit.unit_id for unit in offices}
+    return choose_confirmers(
+        candidates,
+        _list_gaining_units(request),
+        is_overdue=is_overdue,
+        is_endorsed=request.endorsed_by is not None,
+    )
 
 
 def _list_gaining_units(request: ConsentRequest) -> set[int]:
@@ -346,34 +365,45 @@ def list_second_offices(
     is_about_own_points: bool = False,
     barred: Collection[int] = (),
     gaining: Collection[int] = (),
-    is_overdue: bool = False,
 ) -> list[MemberUnit]:
-    """List the units that can confirm what the units `own` may not do alone.
+    """List the units that are asked first to confirm what the units `own` may not do alone.
 
-    They are the others with an office; if nobody of those has joined, or their answer `is_overdue`,
-    all others. Until then the secretary does not confirm the head's own points. The `gaining` units
-    are left out if any other can be asked. The people in `barred` do not count as having joined.
+    See `choose_confirmers`. The secretary does not confirm the head's own points. The people in
+    `barred` do not count as having joined.
     """
-    seats = [
-        units
-        for person_id, units in _map_seats(session, cluster_id, today).items()
-        if person_id not in barred and units.isdisjoint(own)
-    ]
+    candidates = load_candidates(
+        session, cluster_id, own, today, without_secretary=is_about_own_points, barred=barred
+    )
+    chosen = choose_confirmers(candidates, set(gaining)).units
+    return [unit for unit in member_units(session, cluster_id, today) if unit.unit_id in chosen]
+
+
+def load_candidates(
+    session: Session,
+    cluster_id: int,
+    own: Collection[int],
+    today: date,
+    *,
+    without_secretary: bool = False,
+    barred: Collection[int] = (),
+) -> Candidates:
+    """Load the units other than `own`, and their people except for those in `barred`."""
     others = [unit for unit in member_units(session, cluster_id, today) if unit.unit_id not in own]
-    if is_about_own_points and not is_overdue:
+    if without_secretary:
         others = [unit for unit in others if unit.offices != {Office.SECRETARY}]
 
-    impartial_seats = [units for units in seats if units.isdisjoint(gaining)]
-    if _has_anybody_joined(others, impartial_seats):
-        others = [unit for unit in others if unit.unit_id not in gaining]
-        seats = impartial_seats
-
-    offices = [unit for unit in others if unit.offices]
-    return offices if _has_anybody_joined(offices, seats) and not is_overdue else others
-
-
-def _has_anybody_joined(units: Iterable[MemberUnit], seats: Collection[set[int]]) -> bool:
-    return any(unit.unit_id in held for unit in units for held in seats)
+    seats = {
+        person_id: units
+        for person_id, units in _map_seats(session, cluster_id, today).items()
+        if person_id not in barred and units.isdisjoint(own)
+    }
+    lost = list_lost_people(session, cluster_id, today)
+    return Candidates(
+        units={unit.unit_id for unit in others},
+        offices={unit.unit_id for unit in others if unit.offices},
+        seats=list(seats.values()),
+        reachable_seats=[units for person_id, units in seats.items() if person_id not in lost],
+    )
 
 
 def has_other_people(

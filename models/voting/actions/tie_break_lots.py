@@ -158,7 +158,8 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     count = require_count_needing_lot(motion)
     if lot is None or not lot.drawn:
         raise LotNotCommitted
-    if not may_confirm(session, me, motion.cluster_id, lot.by, now, list_tied_units(motion)):
+    winners = list_lot_winners(session, motion)
+    if not may_confirm(session, me, motion.cluster_id, lot.by, now, winners):
         raise NotForYou
     if hash_drawn_text(lot.drawn) != mark:
         raise StaleCard
@@ -212,28 +213,32 @@ def may_confirm(
     cluster_id: int,
     typed_by: int,
     now: datetime,
-    tied: Collection[int] = (),
+    winners: Collection[int] = (),
 ) -> bool:
     """Return whether the actor may confirm a lot that `typed_by` entered, by today's offices.
 
-    The `tied` units may only if no other can be asked. Raises NotYourCluster.
+    Its `winners` may only if no other can be asked. Raises NotYourCluster.
     """
     seat_in(me, cluster_id)
     if me.person_id == typed_by:
         return False
-    units = _confirming_units(session, cluster_id, typed_by, now, tied)
+    units = _confirming_units(session, cluster_id, typed_by, now, winners)
     return bool(units & list_own_unit_ids(me, cluster_id))
 
 
-def list_tied_units(motion: Motion) -> list[int]:
-    """List the units among which a vote's lot is drawn."""
-    keys = read_count(motion.result).candidates if motion.result else ()
+def list_lot_winners(session: Session, motion: Motion) -> list[int]:
+    """List the units that the typed number would let win, while it awaits its confirmation."""
+    lot = session.get(LotDraw, motion.id)
+    if lot is None or not lot.drawn:
+        return []
+    count = read_count(motion.result)
+    keys = draw_lot(count.candidates, lot.commitment, lot.drawn)[: count.seats_left]
     options = read_options(motion.options)
     return [option.unit_id for option in options if option.unit_id and option.key in keys]
 
 
 def _confirming_units(
-    session: Session, cluster_id: int, typed_by: int, now: datetime, tied: Collection[int]
+    session: Session, cluster_id: int, typed_by: int, now: datetime, winners: Collection[int]
 ) -> frozenset[int]:
     today = local_date(now)
     members = member_units(session, cluster_id, today)
@@ -241,14 +246,13 @@ def _confirming_units(
     heads |= list_own_unit_ids(load_actor(session, typed_by, today), cluster_id)  # if outgoing
     return frozenset(
         unit.unit_id
-        for unit in list_second_offices(session, cluster_id, heads, today, gaining=tied)
+        for unit in list_second_offices(session, cluster_id, heads, today, gaining=winners)
     )
 
 
 def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> list[int]:
-    units = _confirming_units(
-        session, motion.cluster_id, me.person_id, now, list_tied_units(motion)
-    )
+    winners = list_lot_winners(session, motion)
+    units = _confirming_units(session, motion.cluster_id, me.person_id, now, winners)
     people = list_reachable_people(session, motion.cluster_id, units, local_date(now), me.person_id)
     return sorted(people)
 

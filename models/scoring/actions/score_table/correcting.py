@@ -7,7 +7,9 @@ from sqlmodel import Session, col, select
 
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Actor, load_actor
+from models.people.actions.consent import endorse_request
 from models.people.outbox import enqueue_letters
+from models.people.queries.consent import is_first_of_two
 from models.people.queries.members import list_other_people, map_unit_codes
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -15,7 +17,11 @@ from models.scoring.actions import stage_changes
 from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.score_table.changes import list_favoured_units
-from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.queries.score_table.reopening import (
+    find_consent_request,
+    may_confirm,
+    waiting_reopening,
+)
 from models.scoring.refusals import NoReopening
 from models.scoring.tables import Agreed, Appraisal, Reopening, ScoreChange
 from models.scoring.visibility import build_reader
@@ -89,14 +95,22 @@ def apply_correction(
     Who: as for `stage.confirm_reopening`; the head herself if no other unit has ever joined.
     When: that request waits. Does: records the reopening with its reason and the change, then the
     next version as agreed; tells everybody. A vote on the earlier version does not approve this
-    one. Refuses: NotForYou, NotYourCluster, NoReopening, OtherOfficeNeeded.
+    one. If her yes is only the first of two, the request waits on. Refuses: NotForYou,
+    NotYourCluster, NoReopening, OtherOfficeNeeded.
     """
     period = stage_changes.lock_period_to_answer(session, me, period_id, now)
     request = waiting_reopening(session, period_id)
     if request is None or request.id != request_id or request.sheet_id is None:
         raise NoReopening
+    today = local_date(now)
+    consent = find_consent_request(session, period, request)
+    is_first = is_first_of_two(session, consent, today)
+    if is_first and may_confirm(session, me, period, request, today):
+        endorse_request(session, me, consent, now)
+        return
+
     stage_changes.record_second_office(session, me, period, request, now)
-    opened = access.any_sheet(session, me, request.sheet_id, local_date(now))
+    opened = access.any_sheet(session, me, request.sheet_id, today)
     change = make_approved_change(session, me, opened, request, now)
     if change is not None and me.person_id != request.by:
         change.confirmed_by = me.person_id

@@ -10,7 +10,12 @@ from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may, unit_for
-from models.people.queries.consent import find_approvers, list_second_offices, needs_second_office
+from models.people.queries.consent import (
+    find_approvers,
+    list_second_offices,
+    load_candidates,
+    needs_second_office,
+)
 from models.people.queries.members import (
     MemberUnit,
     joined_people,
@@ -19,6 +24,7 @@ from models.people.queries.members import (
 )
 from models.people.refusals import NotForYou
 from models.people.rules.consent import ConsentKind, ConsentState, SeatChange
+from models.people.rules.second_offices import choose_confirmers
 from models.people.tables import ConsentRequest, Person
 from models.scoring.queries.score_table.scores import ScoreTable, TableCorrection
 from models.scoring.rules.stages import Stage
@@ -88,6 +94,22 @@ def list_joined_confirmers(
         for unit in list_confirming_units(session, period, asker, unit_id, today, gaining)
         if joined_people(session, period.cluster_id, today, unit_id=unit.unit_id)
     ]
+
+
+def needs_two_confirmations(
+    session: Session,
+    period: Period,
+    asker: Actor,
+    unit_id: int,
+    today: date,
+    gaining: Collection[int],
+) -> bool:
+    """Say whether another unit would have to confirm a new request after its second office."""
+    own = list_own_unit_ids(asker.for_period(period.id), period.cluster_id)
+    candidates = load_candidates(
+        session, period.cluster_id, own, today, without_secretary=unit_id in own
+    )
+    return choose_confirmers(candidates, set(gaining)).needs_seconding
 
 
 def list_awaited_confirmers(
