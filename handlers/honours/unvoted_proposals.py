@@ -4,7 +4,7 @@ from handlers.honours.honour_plan_view import confirm_proposing_without_vote
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.honours.queries.honour_plan import HonourPlan
-from models.honours.queries.unvoted_honours import list_bypassing, select_recordable
+from models.honours.queries.unvoted_honours import list_bypassing
 from models.people.queries.consent import needs_second_office
 
 
@@ -15,9 +15,3 @@ def read_back_proposals(turn: Turn, plan: HonourPlan) -> Screen:
     is_bypassing = bool(list_bypassing(session, plan.cluster_id, plan.year, unvoted))
     needs_consent = is_bypassing and needs_second_office(session, turn.me, plan.cluster_id)
     return confirm_proposing_without_vote(plan, turn.t, needs_consent=needs_consent)
-
-
-def list_picks_without_vote(turn: Turn, plan: HonourPlan) -> list[tuple[int, str]]:
-    """List the planned units and honours that need no vote, as far as the reader may record."""
-    picks = [(pick.unit_id, pick.honour.code) for pick in plan.list_without_vote()]
-    return select_recordable(turn.session, turn.me, plan.cluster_id, plan.year, picks)

@@ -10,7 +10,6 @@ from handlers.honours.honour_plan_view import (
     list_plan_links,
     warn_of_quotas,
 )
-from handlers.honours.unvoted_proposals import list_picks_without_vote
 from handlers.layout import Layout
 from handlers.route import pack
 from handlers.screen import Button, button, join_lines
@@ -98,7 +97,7 @@ def _offer_next(context: StepContext, plan: HonourPlan) -> Button | None:
     """Return the main button while there is nothing to vote on."""
     t = context.turn.t
     key = (plan.cluster_id, plan.year)
-    if planned := list_picks_without_vote(context.turn, plan):
+    if planned := plan.list_without_vote():
         label = t.n("Propose %(count)s unit", "Propose %(count)s units", len(planned))
         return context.offer_act(label, "chair.propose")
     if context.step.state is StepProgress.PENDING:

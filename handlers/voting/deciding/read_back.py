@@ -8,7 +8,7 @@ from handlers import on
 from handlers.deadlines import parse_deadline
 from handlers.field_kinds import OwnDraft
 from handlers.honours import honour_plan_view
-from handlers.honours.unvoted_proposals import list_picks_without_vote, read_back_proposals
+from handlers.honours.unvoted_proposals import read_back_proposals
 from handlers.i18n import load_cluster_translator
 from handlers.people.consent import request_consent
 from handlers.reply_words import Word
@@ -120,7 +120,7 @@ def _complete_honours(turn: Turn, review: ReviewState) -> Screen:
         raise NoAgreedTable
     if honours.lacks_level:
         return honour_plan_view.ask_level(honours, honour_plan_view.BEFORE_VOTE, turn.t)
-    if list_picks_without_vote(turn, honours) and not get_ordered_terms(turn).units:
+    if honours.list_without_vote() and not get_ordered_terms(turn).units:
         return read_back_proposals(turn, honours)
     return honour_plan_view.render_units(honours, honour_plan_view.BEFORE_VOTE, 0, turn.t)
 

@@ -18,7 +18,7 @@ from models.honours.queries.honours import (
     list_proposals,
     load_proposal_basis,
 )
-from models.honours.queries.suggestions import suggest_by_ranks
+from models.honours.queries.suggestions import list_given_by_table, suggest_by_ranks
 from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie
 from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import Meeting, MeetingKind
@@ -88,6 +88,8 @@ class HonourPlan:
     ties: tuple[Tie, ...]
     lacks_level: bool = False
     """The head has yet to say whose honours the cluster proposes."""
+    beyond_chair: frozenset[Pair] = frozenset()
+    """The planned honours that the deputy in the chair cannot record, and so puts to the vote."""
 
     def select(self, *stands: Stand) -> list[UnitHonour]:
         """List the units' honours in one of these states, in the order of the ranking."""
@@ -126,7 +128,10 @@ class HonourPlan:
     def list_without_vote(self) -> list[UnitHonour]:
         """List what is planned and what the criteria table gives without a vote."""
         return [
-            x for x in self.recordable if x.stand is Stand.PLANNED and not x.honour.needs_ballot
+            pick
+            for pick in self.recordable
+            if pick.stand is Stand.PLANNED and not pick.honour.needs_ballot
+            if (pick.unit_id, pick.honour.code) not in self.beyond_chair
         ]
 
     def list_to_vote(self) -> list[UnitHonour]:
@@ -190,7 +195,7 @@ def load_plan(
     )
     is_blank = not (stands or choices or any(map(chosen_ground.quota, chosen_ground.table.honours)))
     lacks_level = suggests and is_blank and ground.source is HonourSource.USUAL
-    return HonourPlan(
+    plan = HonourPlan(
         cluster_id=cluster_id,
         year=year,
         ground=ground,
@@ -198,6 +203,22 @@ def load_plan(
         ties=ties,
         lacks_level=lacks_level,
     )
+    return replace(plan, beyond_chair=_list_beyond_chair(session, plan))
+
+
+def _list_beyond_chair(session: Session, plan: HonourPlan) -> frozenset[Pair]:
+    """List what only the head could propose without a vote, if a deputy chairs the review."""
+    unvoted = frozenset((pick.unit_id, pick.honour.code) for pick in plan.list_without_vote())
+    chaired = select(Meeting.id).where(
+        Meeting.cluster_id == plan.cluster_id,
+        Meeting.year == plan.year,
+        col(Meeting.kind).in_((MeetingKind.PREPARATORY, MeetingKind.YEAR_END)),
+        col(Meeting.acting_unit_id).is_not(None),
+        col(Meeting.closed_at).is_(None),
+    )
+    if not unvoted or session.exec(chaired).first() is None:
+        return frozenset()
+    return unvoted - list_given_by_table(session, plan.cluster_id, plan.year, unvoted)
 
 
 def _drop_default_level(session: Session, cluster_id: int, ground: ProposalBasis) -> ProposalBasis:

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from models.honours.actions.honours import propose_units, withdraw_proposal
+from models.honours.actions.honours import propose_units, set_quota, withdraw_proposal
 from models.honours.tables import HonourProposal, HonourState
 from models.meetings.tables import Meeting
 from models.people.access import Right, may
@@ -185,6 +185,21 @@ async def test_she_records_only_the_honours_that_the_table_gives_by_rank(stage):
     await hall.tap(hall.action)
 
     assert list_proposed(stage) == [(1, "Cờ thi đua")]
+
+
+@pytest.mark.in_ci
+async def test_what_she_cannot_record_by_rank_goes_to_the_vote(stage):
+    certificate = {"rank": 1, "code": "BK", "vi": "Bằng khen", "count": 1, "needs_ballot": False}
+    hall = await pass_table_as_deputy(stage, [certificate])
+    hall.meeting.by(set_quota, 1, 2026, "BK", 2, "Công văn của Sở Nội vụ")
+
+    await hall.show()
+    await hall.follow("Mở bình xét")
+    assert [vote.title for vote in hall.open_motions] == ["Bằng khen cho Cục Thống kê Thanh Hóa"]
+    await hall.vote(*YES)
+    await hall.tap("Đề nghị")
+
+    assert [honour for _, honour in list_proposed(stage)] == ["Bằng khen"] * 2
 
 
 async def test_the_vote_command_lets_her_choose_the_honours(stage):
