@@ -38,6 +38,15 @@ PROXY_ENTERED = "proxy-entered"
 PROXY_RETIRED = "proxy-retired"
 SHEET_UNRANKED = "unranked"
 SHEET_RANKED = "ranked"
+TABLE_EVENTS = (
+    GROUND_RECORDED,
+    GROUND_LIFTED,
+    PROXY_ENTERED,
+    PROXY_RETIRED,
+    SHEET_UNRANKED,
+    SHEET_RANKED,
+)
+"""These can change a ranking, although they change no single item."""
 TABLE_REOPENED = "reopened"
 TABLE_PUBLISHED = "published"
 

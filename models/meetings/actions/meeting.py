@@ -350,10 +350,10 @@ def change_meeting(
     """Change fields of a meeting, and return whether anything changed.
 
     Who: the cluster's head. When: it is not cancelled; once its time has passed, only with a new
-    start, and until it has opened a vote or ended; `version` is the one that was on screen. Does:
-    a new start moves the end and the answer deadline too, and a meeting that has begun then begins
-    afresh. A conference never changes its year. Once it is called, everybody
-    invited is told of the change, and must answer again for a new start. Refuses: NotForYou,
+    start, and until it has decided something or ended; `version` is the one that was on screen.
+    Does: a new start moves the end and the answer deadline too, and a meeting that has begun then
+    begins afresh. A conference never changes its year. Once it is called, everybody invited is
+    told of the change, and must answer again for a new start. Refuses: NotForYou,
     NotYourCluster, MeetingCancelled, MeetingStarted, MeetingChanged, DateInPast, MeetingEndsFirst,
     AnswerByTooLate, and what `checked_text` raises.
     """

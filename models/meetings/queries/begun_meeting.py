@@ -1,34 +1,93 @@
 """Whether a meeting that has begun can still be moved, and what counts after that."""
 
+from datetime import datetime
+
 from sqlalchemy import ColumnElement, column, func, table
 from sqlmodel import Session, col, select
+from sqlmodel.sql.sqltypes import UTCDateTime
 
-from models.meetings.tables import Meeting, is_meeting_held
+from models.meetings.rules import compute_roll_call_end
+from models.meetings.tables import Meeting, MeetingKind, is_meeting_held
+from models.scoring.tables import Period, ScoreChange, Sheet
 from models.shared.audit import Audit
-from models.shared.audit_verbs import LAST_CALL_ANNOUNCED
+from models.shared.audit_verbs import LAST_CALL_ANNOUNCED, TABLE_EVENTS
 
 START_UNDONE = "start-undone"
 """The audit log's verb for moving a meeting that has begun."""
+_REVIEWS = (MeetingKind.MID_YEAR, MeetingKind.PREPARATORY, MeetingKind.YEAR_END)
 # Named in SQL, because the package of these tables builds on this one.
 _SESSION = table("reviewsession", column("id"), column("meeting_id"))
-_MOTION = table("motion", column("session_id"), column("opened_at"))
+_MOTION = table(
+    "motion",
+    column("session_id"),
+    column("cluster_id"),
+    column("kind"),
+    column("opened_at"),
+    column("closed_at", UTCDateTime()),
+)
+_QUICK_VOTE = "quick"
 
 
 def can_undo_start(session: Session, meeting: Meeting) -> bool:
-    """Say whether a meeting has called its roll and goes on, but has not turned to any vote.
+    """Say whether a meeting has called its roll and goes on, but has not decided anything yet.
 
-    A last call counts as a vote, since the roll that allowed it must stay on record.
+    Its minutes count from the roll, so a new roll would take a vote or a changed score out of them.
     """
     if meeting.closed_at or meeting.is_held_on_paper or not is_meeting_held(meeting):
         return False
+    if _has_turned_to_vote(session, meeting):
+        return False
+    if meeting.kind not in _REVIEWS or meeting.roll_opened_at is None:
+        return True
 
+    hours = (meeting.roll_opened_at, compute_roll_call_end(meeting.starts_at, meeting.ends_at))
+    if _has_vote_ended(session, meeting, hours):
+        return False
+    return not _has_table_changed(session, meeting, hours)
+
+
+def _has_turned_to_vote(session: Session, meeting: Meeting) -> bool:
+    """Say whether a meeting has opened a vote, or has announced the last five minutes of one."""
     votes = select(_MOTION.c.session_id).where(
         _MOTION.c.session_id == _SESSION.c.id,
         _SESSION.c.meeting_id == meeting.id,
         _MOTION.c.opened_at.is_not(None),
     )
     calls = select(Audit.id).filter_by(thing=f"meeting:{meeting.id}", verb=LAST_CALL_ANNOUNCED)
-    return not session.exec(select(votes.exists() | calls.exists())).one()
+    return bool(session.exec(select(votes.exists() | calls.exists())).one())
+
+
+def _has_vote_ended(session: Session, meeting: Meeting, hours: tuple[datetime, datetime]) -> bool:
+    """Say whether a vote from afar, other than a quick one, has ended in these hours."""
+    votes = select(_MOTION.c.session_id).where(
+        _MOTION.c.cluster_id == meeting.cluster_id,
+        _MOTION.c.kind != _QUICK_VOTE,
+        _MOTION.c.closed_at.between(*hours),
+    )
+    return session.exec(votes).first() is not None
+
+
+def _has_table_changed(
+    session: Session, meeting: Meeting, hours: tuple[datetime, datetime]
+) -> bool:
+    """Say whether an open score table of the meeting's year has changed in these hours."""
+    periods = select(Period).filter_by(cluster_id=meeting.cluster_id, year=meeting.year)
+    period_ids = [period.id for period in session.exec(periods) if period.stage.is_open]
+    if not period_ids:
+        return False
+
+    sheet_ids = session.exec(select(Sheet.id).where(col(Sheet.period_id).in_(period_ids)))
+    things = [f"sheet:{sheet_id}" for sheet_id in sheet_ids]
+    things += [f"period:{period_id}" for period_id in period_ids]
+    events = select(Audit.id).where(
+        col(Audit.thing).in_(things),
+        col(Audit.verb).in_(TABLE_EVENTS),
+        col(Audit.at).between(*hours),
+    )
+    changes = select(ScoreChange.id).where(
+        col(ScoreChange.period_id).in_(period_ids), col(ScoreChange.at).between(*hours)
+    )
+    return bool(session.exec(select(events.exists() | changes.exists())).one())
 
 
 def is_of_present_sitting(meeting_id: int) -> ColumnElement[bool]:

@@ -71,7 +71,7 @@ class MeetingState:
     papers: tuple[MeetingFile, ...]
     is_held: bool = False
     can_undo_start: bool = False
-    """It has called its roll, but can be moved, since it has opened no vote."""
+    """It has called its roll, but can be moved, since it has decided nothing."""
 
     @property
     def is_draft(self) -> bool:
@@ -92,7 +92,7 @@ class MeetingState:
         return not (self.is_draft or self.is_cancelled or self.started(now))
 
     def is_movable(self, now: datetime) -> bool:
-        """Return whether it can be moved: also once it has begun, until it opens a vote."""
+        """Return whether it can be moved: also once it has begun, until it decides something."""
         return self.is_cancellable(now) or (self.can_undo_start and not self.is_cancelled)
 
     def is_cancellable(self, now: datetime) -> bool:
@@ -119,7 +119,7 @@ class ListedMeeting:
     invited: int
     is_held: bool = False
     can_undo_start: bool = False
-    """It has called its roll, but can be moved, since it has opened no vote."""
+    """It has called its roll, but can be moved, since it has decided nothing."""
 
     @property
     def is_settled(self) -> bool:
@@ -157,7 +157,7 @@ def may_in_meeting(me: Actor, meeting: Meeting, right: Right) -> bool:
 def lock_movable_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> Meeting:
     """Load and lock a meeting that the actor runs and that can still be moved.
 
-    Raises MeetingCancelled; MeetingStarted once it has begun, and has opened a vote or ended.
+    Raises MeetingCancelled; MeetingStarted once it has begun, and cannot begin afresh.
     """
     meeting = meeting_for(session, me, meeting_id, Right.MANAGE, lock=True)
     if meeting.cancelled_at is not None:

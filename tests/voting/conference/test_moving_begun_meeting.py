@@ -1,4 +1,4 @@
-"""Until it has opened a vote, the head can move a meeting that has begun."""
+"""Until it has decided something, the head can move a meeting that has begun."""
 
 from datetime import timedelta
 
@@ -10,11 +10,16 @@ from models.meetings.refusals import MeetingStarted
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Presence
 from models.people.refusals import NotForYou
+from models.scoring.actions.score_table.review import record_agreed_points, record_ineligibility
+from models.scoring.tables import Sheet
 from models.shared.messaging_tables import Letter
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
+from models.voting.rules.motion import MotionKind, VotingForm
 from tests.meetings.meetings import STARTS, Gathering
 from tests.voting.conference.chairing import Hall
+from tests.voting.conference.sitting_helpers import score_units
 from tests.voting.corrections.repair_helpers import DEPUTY, begin_election, close
+from tests.voting.sessions import SessionDriver
 from tests.zalo.reading_helpers import find_verb
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
@@ -110,3 +115,54 @@ async def test_new_deadlines_say_whether_the_roll_is_dropped(stage, has_begun):
 
     assert "sẽ chuyển sang thời gian này" in head.card
     assert ("phải điểm danh lại" in head.card) is has_begun
+
+
+async def count_vote_from_eve(hall):
+    hall.stage.clock.set(STARTS - timedelta(hours=12))
+    remote = SessionDriver(hall.stage)
+    motion_id = remote.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, title="Thông qua bảng điểm")
+    remote.open(motion_id, minutes=20 * 60)
+    remote.cast_all(motion_id, *["no"] * 6, "yes", "yes")
+    await hall.arrive()
+    await hall.follow("Có mặt đủ", "Kiểm phiếu")
+
+
+async def change_score(hall, pause=timedelta()):
+    await hall.arrive()
+    await hall.follow("Có mặt đủ")
+    hall.stage.clock.advance(pause)
+    [sheet] = hall.stage.rows(Sheet, unit_id=hall.votes.unit("Thống kê"))
+    hall.meeting.by(record_agreed_points, sheet.id, "I.1.1", "25", "giải ngân chậm")
+
+
+async def record_ground(hall):
+    await hall.arrive()
+    await hall.follow("Có mặt đủ")
+    unit_id = hall.votes.unit("Thống kê")
+    hall.meeting.by(record_ineligibility, hall.stage.period().id, unit_id, "K.1", "Bị khiển trách")
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("decide", [count_vote_from_eve, change_score, record_ground])
+async def test_moving_takes_no_decision_out_of_the_minutes(either_stage, decide):
+    stage = either_stage
+    head = await stage.head()
+    score_units(stage).open()
+    hall = Hall(stage, head)
+
+    await decide(hall)
+
+    with pytest.raises(MeetingStarted):
+        hall.meeting.change(MOVE)
+    assert len(stage.rows(Presence)) == 8
+
+
+async def test_a_score_that_is_changed_on_a_later_day_leaves_it_movable(stage):
+    head = await stage.head()
+    score_units(stage).open()
+    hall = Hall(stage, head)
+    await change_score(hall, pause=timedelta(days=1))
+
+    hall.meeting.change(MOVE)
+
+    assert hall.meeting.row.starts_at == LATER

@@ -76,7 +76,7 @@ def _read_log(session: Session, period: Period) -> list[Audit]:
     things = [f"period:{period.id}", *(f"sheet:{sheet_id}" for sheet_id in sheet_ids)]
     query = select(Audit).where(
         col(Audit.thing).in_(things),
-        col(Audit.verb).in_((*_OF_GROUNDS, *_OF_SHEETS, verbs.TABLE_OPENED, verbs.SECONDED)),
+        col(Audit.verb).in_((*verbs.TABLE_EVENTS, verbs.TABLE_OPENED, verbs.SECONDED)),
     )
     return list(session.exec(query.order_by(col(Audit.id))))
 
