@@ -99,7 +99,7 @@ async def test_a_colleagues_longer_name_stays_whole(stage):
 @pytest.mark.telegram
 async def test_a_name_of_one_word_leaves_the_phrases_that_begin_with_it(stage):
     head = await ends_seat(stage)
-    screen = {"text": "P1. Đồng ý\nNgười gửi: đ/c Đồng"}
+    screen = {"text": "P1. Đồng ý\nNgười gửi: Đồng\nđ/c Đồng đã nộp"}
     letter = PageLetter(chat_id=head.user_id, letter_id=0, screen=screen, made_at=stage.clock())
     stage.do(lambda s: s.execute(update(Person).filter_by(name=NAME).values(name="Đồng")))
     stage.do(lambda session: session.add(letter))
@@ -107,4 +107,8 @@ async def test_a_name_of_one_word_leaves_the_phrases_that_begin_with_it(stage):
     forget(stage, "Đồng")
 
     [stored] = stage.rows(PageLetter, letter_id=0)
-    assert stored.screen["text"] == "P1. Đồng ý\nNgười gửi: đ/c Former representative"
+    assert stored.screen["text"].splitlines() == [
+        "P1. Đồng ý",
+        "Người gửi: Former representative",
+        "đ/c Former representative đã nộp",
+    ]

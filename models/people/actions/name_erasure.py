@@ -48,7 +48,8 @@ def replace_in_screens(session: Session, person_id: int, name: str, called: str)
 def _make_renamer(name: str, called: str, other_names: Collection[str]) -> Callable[[str], str]:
     """Return a function that replaces a whole name in plain text or HTML.
 
-    A name of one word is kept where another word follows: “Đồng” also begins “Đồng ý”.
+    A name of one word is kept where another word follows, except after “đ/c”: “Đồng” also begins
+    “Đồng ý”.
     """
     replacements = {name: called} | {other: other for other in other_names if name in other}
     replacements |= {str(escape(old)): str(escape(new)) for old, new in replacements.items()}
@@ -59,7 +60,8 @@ def _make_renamer(name: str, called: str, other_names: Collection[str]) -> Calla
 
 
 def _write_pattern(name: str) -> str:
-    return re.escape(name) if " " in name else rf"{re.escape(name)}(?! \w)"
+    escaped = re.escape(name)
+    return escaped if " " in name else rf"(?<=đ/c ){escaped}|{escaped}(?! \w)"
 
 
 def _map_texts(value: Any, change: Callable[[str], str]) -> Any:
