@@ -198,6 +198,12 @@ def _link_stated_points(
     return link_proposal(facts, mark_slots(facts, f"{item.code} {stated.points}"), last, "item")
 
 
+def _holds_its_right(facts: Facts, target: IntentTarget) -> bool:
+    """Say whether a target needs a right, and the writer has it."""
+    rights = RIGHTS.keys() & target.needs
+    return bool(rights) and all(map(facts.look_up, rights))
+
+
 def _offer_target(
     facts: Facts, sentence: Sentence, plain: Request, intent: str, guide: Button | None
 ) -> Request:
@@ -208,7 +214,7 @@ def _offer_target(
     if target is None:
         targets = load_intents()[intent].targets
         # Whoever has the right for one of them must not be told that she lacks another's.
-        own = [x for x in targets if all(map(facts.look_up, RIGHTS.keys() & x.needs))]
+        own = [x for x in targets if _holds_its_right(facts, x)]
         plainest = (own or targets)[-1]
         return replace(plain, barred=(plainest, facts.find_lack(plainest)))
     link = guide if guide and not facts.named_item else facts.make_button(target)

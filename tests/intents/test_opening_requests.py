@@ -3,6 +3,7 @@
 import pytest
 
 from models.scoring.rules.stages import Stage
+from tests.scoring.short_table_helpers import start_appraisal
 
 REQUESTS = (
     "start the year-end review",
@@ -71,4 +72,15 @@ async def test_only_a_member_is_told_that_chairing_is_for_the_head(stage):
 
     assert "Điều hành cuộc họp" in head.text
     assert "đơn vị chủ trì" not in head.text
+    assert "đơn vị chủ trì" in member.text
+
+
+async def test_a_member_is_told_whose_work_the_appraisal_is(stage):
+    await stage.head()
+    member = await stage.joins("Cục Hải quan")
+    start_appraisal(stage)
+    await member.send("/start")
+
+    await member.send("thẩm định điểm")
+
     assert "đơn vị chủ trì" in member.text
