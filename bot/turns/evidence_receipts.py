@@ -4,20 +4,21 @@ The handlers answer with the item's list of evidence. The web app shows that lis
 chat in which she has opened it herself.
 """
 
-import re
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 
 from bot.turns.events import Event
 from bot.turns.waiting_inputs import shows_waiting_input
-from handlers.intents.conversation_keys import EVIDENCE_FIELD, SHEET_QUESTION
+from handlers.intents.conversation_keys import EVIDENCE_FIELD, PROPOSAL, SHEET_QUESTION
 from handlers.intents.fields.open_field import sounds_like_question
+from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.reply_view import add_reply
 from handlers.intents.request import LONGEST
 from handlers.route import get_route_name, pack, unpack
+from handlers.routing_tables import ANSWERS
 from handlers.scoring.sheets.attachments.evidence import offer_moving_to
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.part import read_field_numbers
@@ -25,17 +26,13 @@ from handlers.screen import NoticeCue, Screen
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import is_answer
 from models.scoring.queries.sheets.evidence import list_evidence_pieces
-from models.scoring.refusals import DecisionIncomplete
-from models.scoring.rules.evidence import parse_decision, reads_as_link
+from models.scoring.rules.evidence import names_document, reads_as_link
 from models.shared.messaging_tables import Card
-from models.shared.refusals import Refusal
 
 FOLLOWS_ANSWER_FOR = timedelta(hours=2)
 """For so long after an answer or its last photo, a photo is taken to prove that item."""
 _DETOURS = ("evidence.where", "evidence.describe", "filing.where", "filing.parts")
 """These ask one thing about a file, after which she goes on with the sheet."""
-_ONLY_KIND_BEFORE_NUMBER = re.compile(r"(?:[^\s0-9,;]+ ){0,3}[0-9]+\w? ?[/-]")
-"""“Báo cáo số 45/BC …” names a document; “5 điểm, theo báo cáo số 45/BC …” only cites it."""
 _WORDS_OF_ITEM_NAME = 2
 """“Mục 4” opens that item, and says nothing of a photo."""
 _ANSWERED_ARGUMENT = {"evidence.take": 1, "filing.take": 2}
@@ -58,7 +55,8 @@ def return_to_question(
 
     name = get_route_name(reply.route)
     is_receipt = name == "evidence.show" and reply.cue is NoticeCue.EVIDENCE_CHANGED
-    if turn.by_page or reply.topic != card.topic or not (is_receipt or name in _DETOURS):
+    is_detour = name in _DETOURS or (name == "evidence.show" and PROPOSAL in reply.kept)
+    if turn.by_page or reply.topic != card.topic or not (is_receipt or is_detour):
         return reply
 
     is_at_question = card.route.startswith("sheet.")
@@ -96,29 +94,24 @@ def _keep_album_together(reply: Screen) -> Screen:
     return replace(reply, takes=pack("evidence.take", *unpack(reply.takes)[1][:2]))
 
 
-def find_evidence_field(turn: Turn, text: str, card: Card) -> str:
-    """Return the field for a link or a document's number that follows a receipt; else empty."""
+def take_evidence_text(turn: Turn, text: str, card: Card) -> Screen | None:
+    """Below a receipt, attach a link or read a document's number back; None for any other text."""
     field: str = card.kept.get(EVIDENCE_FIELD, "")
     if not field or card.asks.startswith("sheet.noted"):  # a note may cite a document too
-        return ""
+        return None
+
+    name, args = unpack(field)
+    typed = replace(turn, text=text, kept={})
     if reads_as_link(text):
-        return field
-    if not _ONLY_KIND_BEFORE_NUMBER.match(text) or "?" in text:
-        return ""
-    if sounds_like_question(Sentence.read(text[:LONGEST])) or read_reminder_request(text, tuple):
-        return ""
-    return field if _names_document(turn, text) else ""
+        return ANSWERS[name](replace(typed, args=args))
+    if not names_document(text) or _is_request(text):
+        return None
+    return submit_text(typed, pack("evidence.show", *args), field)
 
 
-def _names_document(turn: Turn, text: str) -> bool:
-    """Say whether a text has a document's number and date. Its field asks for a missing issuer."""
-    try:
-        parse_decision(text, turn.today)
-    except DecisionIncomplete as incomplete:
-        return incomplete.missing == ("issuer",)
-    except Refusal:
-        return False
-    return True
+def _is_request(text: str) -> bool:
+    is_question = "?" in text or sounds_like_question(Sentence.read(text[:LONGEST]))
+    return is_question or read_reminder_request(text, tuple) is not None
 
 
 def forget_old_answer(turn: Turn, event: Event, card: Card) -> None:

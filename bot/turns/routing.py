@@ -14,7 +14,7 @@ from bot.turns.captions import direct_by_caption
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
-from bot.turns.sheet_lines import direct_to_sheet
+from bot.turns.sheet_lines import direct_to_sheet, read_back_sheet_lines
 from handlers.advertised import find_advertised
 from handlers.arguments import with_args
 from handlers.home import home
@@ -44,7 +44,6 @@ from handlers.intents.unchanged_screens import explain_unchanged_screen, explain
 from handlers.route import get_route_name, unpack
 from handlers.routing_tables import (
     ACTS,
-    ANSWERS,
     COMMANDS,
     FILES,
     FORMS,
@@ -120,9 +119,8 @@ def handle_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
 def _serve_event(turn: Turn, event: Event, card: Card) -> HandlerResult:
     is_own_text = event.kind == "text" and not (event.from_group or event.is_forwarded)
     if is_own_text and turn.is_seated and not quotes.quotes_other_message(event, card):
-        if field := evidence_receipts.find_evidence_field(turn, event.text, card):
-            name, args = unpack(field)
-            screen = ANSWERS[name](replace(turn, args=args, text=event.text, kept={}))
+        screen = evidence_receipts.take_evidence_text(turn, event.text, card)
+        if screen := screen or read_back_sheet_lines(turn, event.text, card):
             return HandlerResult(screen, below=False, taken=True)
         direct_to_sheet(turn, event.text, card)
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):

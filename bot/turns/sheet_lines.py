@@ -2,9 +2,11 @@
 
 from dataclasses import replace
 
+from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.route import get_route_name, pack
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
+from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card
 from models.shared.topic_names import sheet_topic
@@ -27,11 +29,27 @@ def direct_to_sheet(turn: Turn, text: str, card: Card) -> None:
     """Open the sheet's field on the card for such answers. Zalo takes them on any screen."""
     if get_route_name(card.asks) == SHEET_FIELD or card.route.startswith("workbook.preview"):
         return
-    takes_any_sheet = turn.by_zalo or card.route.startswith(_IDLE_SCREENS)
     is_at_sheet = card.route.startswith(_SHEET_SCREENS)
-    if not ((is_at_sheet or takes_any_sheet) and are_sheet_lines(turn, text, card)):
+    if not ((is_at_sheet or turn.by_zalo) and are_sheet_lines(turn, text, card)):
         return
 
     sheet_id = file_targets.find_open_sheet(turn, card.topic)
-    if sheet_id and (takes_any_sheet or card.topic == sheet_topic(sheet_id)):
+    if sheet_id and (turn.by_zalo or card.topic == sheet_topic(sheet_id)):
         card.asks = pack(SHEET_FIELD, sheet_id)
+
+
+def read_back_sheet_lines(turn: Turn, text: str, card: Card) -> Screen | None:
+    """At home or below a reply, propose such answers under the name of their sheet; else None.
+
+    The screen may be about another unit or period, for which she could mean them.
+    """
+    is_idle = card.route.startswith(_IDLE_SCREENS) and not turn.by_zalo
+    if not (is_idle and are_sheet_lines(turn, text, card)):
+        return None
+    sheet_id = file_targets.find_open_sheet(turn, card.topic)
+    if not sheet_id:
+        return None
+
+    typed = replace(turn, text=text, kept={})
+    route = pack("sheet.show", sheet_id)
+    return submit_text(typed, route, pack(SHEET_FIELD, sheet_id), is_doubtful=True)

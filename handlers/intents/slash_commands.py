@@ -6,6 +6,7 @@ from handlers import advertised, on
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word
 from handlers.intents.definitions import load_matcher
 from handlers.intents.facts import Facts
+from handlers.intents.fields.file_corrections import correct_previewed_file
 from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import read_as_intent
@@ -33,7 +34,7 @@ def serve_command_as_request(turn: Turn, name: str, place: TypingPlace) -> Reply
         return on.COMMANDS[command.vi](turn)
     if command is advertised.REMIND:
         return _schedule_reminder(turn, place) or _remind_now(turn)
-    if command in (advertised.SCORE, advertised.SUBMIT) and (sheet := _serve_figures(turn)):
+    if command in (advertised.SCORE, advertised.SUBMIT) and (sheet := _serve_figures(turn, place)):
         return sheet
     if command and command.request:
         return _serve_words(turn, command.begin_request(name))
@@ -50,11 +51,14 @@ def serve_command_as_request(turn: Turn, name: str, place: TypingPlace) -> Reply
     return _serve_words(turn, " ".join(words))
 
 
-def _serve_figures(turn: Turn) -> Screen | None:
+def _serve_figures(turn: Turn, place: TypingPlace) -> Screen | None:
     """Save `/score 1=45`; for figures that name no item, open the sheet with an example."""
     pairs = turn.parse_pairs(MAX_TYPED_LENGTH)
     if not pairs and any(map(str.isalpha, turn.text)):
         return None
+    if pairs and (preview := correct_previewed_file(turn, place)):
+        return preview
+
     sheet_id = find_open_sheet(turn, "")
     sheet = load_sheet(turn, sheet_id) if sheet_id else None
     if sheet is None or not sheet.status.editable:

@@ -100,12 +100,31 @@ async def test_a_number_and_a_link_can_follow_a_photo(installation, user):
     await clerk.send("Báo cáo số 45/BC-UBND ngày 15/10/2026")
     assert "cơ quan" in clerk.screen
     assert list_evidence(installation)[0].doc_number == ""
-    await send(clerk, "Số 12/QĐ-UBND ngày 12/03/2026 của UBND tỉnh", "https://example.org/a")
+    await send(clerk, "Số 12/QĐ-UBND ngày 12/03/2026 của UBND tỉnh", "ok", "https://example.org/a")
     await send(clerk, "8", "4")
 
     photo, link = list_evidence(installation)
     assert (photo.doc_number, link.code, link.url) == ("12/QĐ-UBND", "I.7", "https://example.org/a")
     assert read_points(installation) == {"I.7": 5, "I.8": 4}
+
+
+@in_both_chats
+async def test_a_documents_number_below_a_photo_is_no_answer(installation, user):
+    clerk = await answer_item(installation, user)
+    await clerk.send("I.8")
+    await clerk.send_photo()
+
+    restore = installation.take_snapshot()
+    for text, number in (
+        ("Số 3, ngày 12/03/2026, UBND tỉnh", "3"),
+        ("Quyết định công nhận số 3/QĐ-UBND ngày 12/03/2026 của UBND tỉnh", "3/QĐ-UBND"),
+    ):
+        await send(clerk, text, "ok")
+        assert [piece.doc_number for piece in list_evidence(installation)] == [number]
+        assert read_points(installation) == {"I.7": 5}
+        await clerk.send("4")
+        assert read_points(installation) == {"I.7": 5, "I.8": 4}
+        restore()
 
 
 @in_both_chats
@@ -177,6 +196,26 @@ async def test_the_code_of_another_item_is_no_figure(installation):
 
     assert "I.2" in clerk.screen
     assert not clerk.is_offered("Đúng, lưu")
+
+
+@in_both_chats
+async def test_a_level_may_mention_another_item(installation, user):
+    clerk = await answer_item(installation, user)
+    await send(clerk, "I.3", "Hoàn thành tốt nhiệm vụ, minh chứng ở mục I.2")
+
+    assert "Ghi “Hoàn thành tốt nhiệm vụ” là kết quả năm 2026?" in clerk.screen
+
+
+async def test_answers_away_from_the_sheet_are_read_back_under_its_name(installation):
+    head, _ = await open_scoring(installation, TelegramUser)
+    await send(head, "/tucham", "I.2=3", "/start")
+
+    await send(head, "sửa điểm mục I.2 của Nguyễn Trãi", "I.2=5")
+    assert "Tổng kết năm 2026 · Trường THPT Lê Lợi" in head.screen
+    assert read_points(installation) == {"I.2": 3}
+
+    await head.send("ok")
+    assert read_points(installation) == {"I.2": 5}
 
 
 async def test_an_answer_in_between_ends_with_her_question_in_one_line(installation):
@@ -252,7 +291,7 @@ async def test_thanks_for_a_reminder_open_no_form(installation):
 async def test_the_check_and_the_commands_read_answers(installation, user):
     _, clerk = await open_scoring(installation, user)
     await send(clerk, "/submit", "I.1=5\nI.2=4", "/submit", "mục I.4 được 3 điểm", "ok")
-    await send(clerk, "/score I.5=2", "/start", "I.6=1")
+    await send(clerk, "/score I.5=2", "/start", "I.6=1", "ok")
     for command in ("/submit 45 28 20", "/score 88", "40, 25, 15"):
         await clerk.send(command)
         assert clerk.screen.startswith("Chưa lưu. Đồng chí nhắn mỗi mục một dòng, ví dụ I.1=")
@@ -265,7 +304,8 @@ async def test_corrections_below_a_file_are_saved_with_it(installation):
     filled = [(*row, "2,5") if row[0].isdecimal() else row for row in TABLE]
     await clerk.send("/tucham")
     await clerk.phone.send_file("tu-cham.docx", word_file(filled))
-    await send(clerk, "sửa mục I.6 thành 3 điểm", "I.7=4", "I.8 được 5, I.9 được 6", "I.1=99")
+    await send(clerk, "sửa mục I.6 thành 3 điểm", "I.7=1", "/score I.7=4")
+    await send(clerk, "I.8 được 5, I.9 được 6", "I.1=99")
     assert clerk.screen.startswith("⚠️")
     assert "58 điểm" in clerk.screen
     assert read_points(installation) == {}

@@ -117,8 +117,11 @@ _OF_WHOM = re.compile(r".*?\b(?:c[ủu]a|do|of|by)\b\s*(?P<who>.+)", re.IGNORECA
 _TITLES = (
     *("quyet dinh", "qd", "bang khen", "giay khen", "co thi dua", "cong van", "nghi quyet"),
     *("thong bao", "van ban", "ban hanh", "theo", "can cu", "decision", "kem"),
-    *("bao cao", "ke hoach", "bien ban", "to trinh"),
+    *("ke hoach", "bien ban", "to trinh"),
 )
+_REPORT = ("báo cáo", "bao cao")
+"""This title is not folded, since “Báo Cao Bằng” is an issuer."""
+_CITING = re.compile(r"\w.*\b(?:theo|can cu|per|according to)\b")
 
 
 def parse_decision(text: str, today: date) -> Decision:
@@ -143,6 +146,30 @@ def parse_decision(text: str, today: date) -> Decision:
         if len(value) > limit:
             raise TextTooLong(limit)
     return Decision(number, on, issuer)
+
+
+def names_document(text: str) -> bool:
+    """Say whether a text only names a document, perhaps without its date or its issuer.
+
+    An answer that cites one does not: “5 điểm, theo báo cáo số 45/BC ngày 15/10/2026”.
+    """
+    if len(text) > TYPED_LIMIT:
+        return False
+    line = "; ".join(text.splitlines())
+    dates = filter(None, (shape.search(line) for shape in _DATES))
+    day = next(dates, None)
+    number, before, _ = _take_number(line.replace(day[0], ";") if day else line)
+    lead = " ".join(before).strip()
+    if not number or any(map(str.isdigit, lead)) or _CITING.match(fold_text(lead)):
+        return False
+
+    is_called_number = bool(re.match(_NAMED, lead, re.IGNORECASE)) or _begins_with_title(lead)
+    has_sign = any(map(str.isalpha, number))
+    return sum((day is not None, is_called_number, has_sign)) > 1
+
+
+def _begins_with_title(text: str) -> bool:
+    return fold_text(text).startswith(_TITLES) or text.casefold().startswith(_REPORT)
 
 
 def _take_date(line: str) -> tuple[date | None, str]:
@@ -188,7 +215,7 @@ def _names(parts: list[str]) -> Iterator[str]:
     """Yield the issuer's name from each part, without titles ("Quyết định …") and filler words."""
     for part in parts:
         name = part
-        if fold_text(part).startswith(_TITLES):
+        if _begins_with_title(part):
             of_whom = _OF_WHOM.match(part)
             name = of_whom["who"] if of_whom else ""
         bare = _TRAILING.sub("", _LEADING.sub("", name.strip())).strip(f" {_DASH}")

@@ -18,6 +18,7 @@ from models.scoring.rules.evidence import (
     get_link_host,
     is_public_link,
     link_key,
+    names_document,
     parse_decision,
     parse_link,
     reads_as_link,
@@ -69,6 +70,8 @@ def said(text):
         ("so 12/QD-SNV, 12/03/2026, So Noi vu", "12/QD-SNV", "So Noi vu"),
         ("No. 7/QD-TTg of 12/03/2026, Prime Minister", "7/QD-TTg", "Prime Minister"),
         ("QĐ 45/QĐ-KT của Cục trưởng ngày 12/03/2026", "45/QĐ-KT", "Cục trưởng"),
+        ("3/QĐ; 12/03/2026; Báo Cao Bằng", "3/QĐ", "Báo Cao Bằng"),
+        ("Báo cáo số 45/BC-UBND ngày 12/03/2026", "45/BC-UBND", None),
     ],
 )
 def test_a_decision_is_read_in_the_words_that_officials_use(typed, number, issuer):
@@ -119,6 +122,29 @@ def test_an_invalid_decision_is_refused(typed, refusal):
         parse_decision(typed, TODAY)
 
 
+@pytest.mark.parametrize(
+    ("typed", "is_document"),
+    [
+        ("Số 3, ngày 12/03/2026, UBND tỉnh", True),
+        ("Quyết định số 12 ngày 12/03/2026 của UBND tỉnh", True),
+        ("Giấy chứng nhận số 98/GCN ngày 12/03/2026 của Sở Y tế", True),
+        ("UBND tỉnh, số 3/QĐ-UBND, ngày 12/03/2026", True),
+        ("Số 3/QĐ-UBND của UBND tỉnh", True),
+        ("Số 1/QĐ ngày 31/02/2026 của Bộ Tài chính", True),
+        ("120/100 theo báo cáo số 45/BC-CT ngày 15/10/2026 của Cục Thuế", False),
+        ("120/100, báo cáo số 45/BC-CT ngày 15/10/2026", False),
+        ("5 điểm, báo cáo số 45/BC ngày 15/10/2026", False),
+        ("Đạt theo QĐ 12/QĐ-CT ngày 12/03/2026 của Cục Thuế", False),
+        ("họp ngày 20/11/2026 tại phòng số 3", False),
+        ("Báo cáo đúng hạn ngày 15/10/2026", False),
+        ("số 3", False),
+        ("3/năm", False),
+    ],
+)
+def test_naming_a_document_is_told_from_citing_one(typed, is_document):
+    assert names_document(typed) is is_document
+
+
 def test_a_decision_of_today_has_been_issued():
     assert parse_decision("Số 1/QĐ ngày 09/11/2026 của Bộ Tài chính", TODAY).on == TODAY
 
@@ -140,6 +166,7 @@ def test_a_complete_decision_is_parsed_in_full(number, on, issuer, shape):
     typed = shape.format(number, f"{on:%d/%m/%Y}", issuer)
 
     assert parse_decision(typed, TODAY) == Decision(number, on, issuer)
+    assert names_document(typed)
 
 
 @given(st.text(max_size=300))
