@@ -112,7 +112,7 @@ _LEADING = re.compile(
     r"(?:ng[àa]y|s[ốo]|c[ơo] quan)\s*(?::|$)|[:.\s])+",
     re.IGNORECASE,
 )
-_TRAILING = re.compile(r"(?:\s*\b(?:ban h[àa]nh|k[ýy])|[.:\s])+$", re.IGNORECASE)
+_TRAILING = re.compile(r"(?:\s*\b(?:ban h[àa]nh|k[ýy]|cháu|nhé|ạ)|[.:\s])+$", re.IGNORECASE)
 _OF_WHOM = re.compile(r".*?\b(?:c[ủu]a|do|of|by)\b\s*(?P<who>.+)", re.IGNORECASE)
 _TITLES = (
     *("quyet dinh", "qd", "bang khen", "giay khen", "co thi dua", "cong van", "nghi quyet"),

@@ -70,6 +70,7 @@ def said(text):
         ("so 12/QD-SNV, 12/03/2026, So Noi vu", "12/QD-SNV", "So Noi vu"),
         ("No. 7/QD-TTg of 12/03/2026, Prime Minister", "7/QD-TTg", "Prime Minister"),
         ("QĐ 45/QĐ-KT của Cục trưởng ngày 12/03/2026", "45/QĐ-KT", "Cục trưởng"),
+        ("7/KH, Cục Thuế ban hành ngày 12/03/2026 cháu nhé", "7/KH", "Cục Thuế"),
         ("3/QĐ; 12/03/2026; Báo Cao Bằng", "3/QĐ", "Báo Cao Bằng"),
         ("Báo cáo số 45/BC-UBND ngày 12/03/2026", "45/BC-UBND", None),
     ],
