@@ -491,7 +491,7 @@ class AnsweredAlready(Refusal):
 
 
 class OtherOfficeNeeded(Refusal):
-    words = "The second confirmation must come from another unit that holds office in the cluster."
+    words = "The second confirmation must come from another unit."
 
 
 class NoReopening(Refusal):

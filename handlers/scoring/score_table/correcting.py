@@ -37,6 +37,7 @@ from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
     find_consent_request,
+    has_confirmed,
     list_awaited_confirmers,
     list_joined_confirmers,
     may_confirm,
@@ -336,8 +337,10 @@ def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
 
 @on.act("agreeing.confirm", coded=True)
 def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) -> Screen:
-    """Confirm the correction as the second office, which makes it."""
-    confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
+    """Confirm the correction as the second office; a second press gets the same receipt."""
+    period = access.period_for(turn.session, turn.me, period_id)
+    if not has_confirmed(turn.session, turn.me, period, request_id):
+        confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
     notice = turn.t("✅ The points have been corrected, and all units are being notified.")
     request = turn.session.get_one(Reopening, request_id)
     if request.confirmed_at is None:

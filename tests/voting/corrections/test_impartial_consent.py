@@ -18,6 +18,7 @@ from models.people.tables import ConsentRequest
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.tables import Reopening, Sheet
 from models.shared.dates import local_date
+from models.shared.messaging_tables import Card
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.actions.tie_break_lots import announce_lot, enter_drawn_number
 from models.voting.rules.paper_count_and_lots import draw_lot
@@ -190,6 +191,14 @@ def lock_scores(stage, percents):
     return votes
 
 
+async def confirm_twice(phone):
+    await phone.tap("Xem đề nghị")
+    press = phone.data("Xác nhận sửa")
+    [card] = phone.stage.rows(Card, chat_id=phone.user_id)
+    for _ in range(2):
+        await phone.tap_data(press, card.message_id)
+
+
 @pytest.mark.in_ci
 async def test_a_cut_that_favours_both_head_and_deputy_needs_her_and_another_unit(stage):
     head = await stage.head()
@@ -203,14 +212,13 @@ async def test_a_cut_that_favours_both_head_and_deputy_needs_her_and_another_uni
     await head.tap_data(f"agreeing.second:{sheet.period_id}")
     assert "rồi thêm một đơn vị khác" in living(head)
 
-    await deputy.tap("Xem đề nghị")
-    await deputy.tap("Xác nhận sửa")
+    await confirm_twice(deputy)
     assert "Đã mời đơn vị khác xác nhận" in living(deputy)
     assert stage.rows(Reopening)[0].confirmed_at is None
 
     await stage.later(seconds=5)
-    await member.tap("Xem đề nghị")
-    await member.tap("Xác nhận sửa")
+    await confirm_twice(member)
+    assert living(member).startswith("✅ Đã sửa điểm")
     assert stage.rows(Reopening)[0].confirmed_by == votes.voter("Hải quan")[0].id
 
 

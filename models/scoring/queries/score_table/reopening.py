@@ -142,6 +142,15 @@ def may_confirm(
     return me.person_id in find_approvers(session, consent, today, me)
 
 
+def has_confirmed(session: Session, me: Actor, period: Period, request_id: int) -> bool:
+    """Say whether the actor has confirmed a period's request, which is carried out or waits on."""
+    request = session.get(Reopening, request_id)
+    if request is None or request.period_id != period.id or request.dropped_at:
+        return False
+    endorsed_by = find_consent_request(session, period, request).endorsed_by
+    return me.person_id in (request.confirmed_by, endorsed_by)
+
+
 def find_consent_request(session: Session, period: Period, request: Reopening) -> ConsentRequest:
     """Return the request for a second office that was filed with a waiting change.
 
