@@ -156,8 +156,7 @@ def names_document(text: str) -> bool:
     if len(text) > TYPED_LIMIT:
         return False
     line = "; ".join(text.splitlines())
-    dates = filter(None, (shape.search(line) for shape in _DATES))
-    day = next(dates, None)
+    day = _find_date(line)
     number, before, _ = _take_number(line.replace(day[0], ";") if day else line)
     lead = " ".join(before).strip()
     if not number or any(map(str.isdigit, lead)) or _CITING.match(fold_text(lead)):
@@ -174,11 +173,15 @@ def _begins_with_title(text: str) -> bool:
 
 def _take_date(line: str) -> tuple[date | None, str]:
     """Return the date in `line`, and the line with a semicolon in the date's place."""
-    for shape in _DATES:
-        match = shape.search(line)
-        if match:
-            return _day(match), f"{line[: match.start()]};{line[match.end() :]}"
-    return None, line
+    match = _find_date(line)
+    if match is None:
+        return None, line
+    return _day(match), f"{line[: match.start()]};{line[match.end() :]}"
+
+
+def _find_date(line: str) -> re.Match[str] | None:
+    matches = (shape.search(line) for shape in _DATES)
+    return next(filter(None, matches), None)
 
 
 def _day(match: re.Match[str]) -> date:
