@@ -18,8 +18,7 @@ from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import compute_meeting_end
 
 _OF_GROUNDS = (verbs.GROUND_RECORDED, verbs.GROUND_LIFTED)
-_OF_SHEETS = (verbs.PROXY_ENTERED, verbs.PROXY_RETIRED, verbs.SHEET_UNRANKED, verbs.SHEET_RANKED)
-"""These are changes only once the table is open; until then they are how it comes about."""
+"""Any other event is a change only once the table is open; until then it is preparation."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +49,7 @@ def list_table_events(session: Session, meeting: Meeting) -> tuple[TableEvent, .
         if since <= entry.at <= end
         and (
             entry.verb in _OF_GROUNDS
-            or (entry.verb in _OF_SHEETS and opening and entry.id > opening)
+            or (entry.verb in verbs.TABLE_EVENTS and opening and entry.id > opening)
         )
         and not _is_entered_anew(entry, log)
     ]
