@@ -334,8 +334,9 @@ def preview_motion(
 def ask_second_office(change: ChangeEffect, request_id: int, t: Translator) -> Screen:
     """Show a second office what the correction entails, for its yes or no."""
     period_id = change.period_id
+    seconding = Entry(t("After you, another unit has to confirm it too."))
     return preview_correction(
-        _describe(change, t),
+        _describe(change, t, seconding if change.needs_seconding else None),
         button(t("Confirm the correction"), "agreeing.confirm", period_id, request_id),
         pack("ranking.show", period_id, 0),
         t,

@@ -33,6 +33,8 @@ from tests.voting.outcome.lots_helpers import SOURCE, confirm, tied, with_office
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
 
+SECOND_FOLLOWS = "Sau đồng chí, còn một đơn vị nữa phải xác nhận."
+
 
 def is_asked(votes, unit, days=0):
     stage = votes.stage
@@ -169,12 +171,16 @@ async def test_a_favour_to_the_deputy_does_not_pass_her_by_for_other_honours(eit
     await hall.phone.tap_data("honours.making:1:2026")
     await hall.phone.tap("Xin xác nhận")
 
+    await stage.later(seconds=5)
+    assert SECOND_FOLLOWS in deputy.text
+
     await answer(member)
     await answer(deputy)
     await answer(deputy)
     await stage.later(seconds=5)
     assert len(stage.rows(HonourProposal)) == voted
     assert "cần thêm một đơn vị khác xác nhận" in member.text
+    assert SECOND_FOLLOWS not in member.text
 
     await member.tap("Tôi xác nhận")
     assert len(stage.rows(HonourProposal)) == voted + 2
@@ -191,8 +197,9 @@ def lock_scores(stage, percents):
     return votes
 
 
-async def confirm_twice(phone):
+async def confirm_twice(phone, *, is_first):
     await phone.tap("Xem đề nghị")
+    assert (SECOND_FOLLOWS in living(phone)) is is_first
     press = phone.data("Xác nhận sửa")
     [card] = phone.stage.rows(Card, chat_id=phone.user_id)
     for _ in range(2):
@@ -212,12 +219,12 @@ async def test_a_cut_that_favours_both_head_and_deputy_needs_her_and_another_uni
     await head.tap_data(f"agreeing.second:{sheet.period_id}")
     assert "rồi thêm một đơn vị khác" in living(head)
 
-    await confirm_twice(deputy)
+    await confirm_twice(deputy, is_first=True)
     assert "Đã mời đơn vị khác xác nhận" in living(deputy)
     assert stage.rows(Reopening)[0].confirmed_at is None
 
     await stage.later(seconds=5)
-    await confirm_twice(member)
+    await confirm_twice(member, is_first=False)
     assert living(member).startswith("✅ Đã sửa điểm")
     assert stage.rows(Reopening)[0].confirmed_by == votes.voter("Hải quan")[0].id
 
