@@ -8,6 +8,7 @@ from sqlalchemy import JSON, Column, Row, Text, UniqueConstraint, text
 from sqlmodel import Field
 
 from models.meetings.rules import is_roll_current
+from models.scoring.tables import PeriodCode
 from models.shared.tables import Table, make_enum_column
 
 
@@ -19,6 +20,14 @@ class MeetingKind(StrEnum):
     PREPARATORY = "preparatory"
     YEAR_END = "year_end"
     THEMATIC = "thematic"
+
+
+REVIEWED = {
+    MeetingKind.MID_YEAR: PeriodCode.MID_YEAR,
+    MeetingKind.PREPARATORY: PeriodCode.YEAR_END,
+    MeetingKind.YEAR_END: PeriodCode.YEAR_END,
+}
+"""The period whose points a meeting is about."""
 
 
 class Meeting(Table, table=True):

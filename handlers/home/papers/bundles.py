@@ -12,11 +12,11 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.conference.chair import send_meeting_and_count_minutes
 from handlers.voting.papers.meeting_minutes_download import load_readable_roll
+from models.meetings.tables import REVIEWED
 from models.people.access import Right, require
 from models.scoring.access import period_for
 from models.scoring.queries.period import find_period
 from models.scoring.queries.progress_board import load_board
-from models.voting.queries.conferences.programme import REVIEWED
 
 
 @on.act("chair.bundle", needs="file")

@@ -23,10 +23,9 @@ from models.dossier.queries.dossier import DossierState, dossier_state, dossiers
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind
 from models.meetings.queries.rollcall import Roll, load_roll_call
-from models.meetings.tables import MeetingKind
+from models.meetings.tables import REVIEWED, MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
-from models.voting.queries.conferences.programme import REVIEWED
 from models.voting.queries.minutes import Minutes, load_minutes, only_announces_results
 from models.voting.rules.conference import StepKind
 from models.year.queries.half_years import Half

@@ -7,16 +7,16 @@ from sqlmodel import Session, col, select
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.meetings.rules import compute_roll_call_end
-from models.meetings.tables import Meeting, MeetingKind, is_meeting_held
-from models.scoring.tables import Period, ScoreChange, Sheet
+from models.meetings.tables import REVIEWED, Meeting, is_meeting_held
+from models.scoring.queries.period import find_period
+from models.scoring.tables import ScoreChange, Sheet
 from models.shared.audit import Audit
 from models.shared.audit_verbs import LAST_CALL_ANNOUNCED, TABLE_EVENTS
 
 START_UNDONE = "start-undone"
 """The audit log's verb for moving a meeting that has begun."""
-_REVIEWS = (MeetingKind.MID_YEAR, MeetingKind.PREPARATORY, MeetingKind.YEAR_END)
 # Named in SQL, because the package of these tables builds on this one.
-_SESSION = table("reviewsession", column("id"), column("meeting_id"))
+_SESSION = table("reviewsession", column("id"), column("year"), column("meeting_id"))
 _MOTION = table(
     "motion",
     column("session_id"),
@@ -25,7 +25,8 @@ _MOTION = table(
     column("opened_at"),
     column("closed_at", UTCDateTime()),
 )
-_QUICK_VOTE = "quick"
+_SIDE_QUESTIONS = ("quick", "question")
+"""The kinds of vote that decide no points, honours or offices."""
 
 
 def can_undo_start(session: Session, meeting: Meeting) -> bool:
@@ -37,7 +38,7 @@ def can_undo_start(session: Session, meeting: Meeting) -> bool:
         return False
     if _has_turned_to_vote(session, meeting):
         return False
-    if meeting.kind not in _REVIEWS or meeting.roll_opened_at is None:
+    if meeting.kind not in REVIEWED or meeting.roll_opened_at is None:
         return True
 
     hours = (meeting.roll_opened_at, compute_roll_call_end(meeting.starts_at, meeting.ends_at))
@@ -58,10 +59,12 @@ def _has_turned_to_vote(session: Session, meeting: Meeting) -> bool:
 
 
 def _has_vote_ended(session: Session, meeting: Meeting, hours: tuple[datetime, datetime]) -> bool:
-    """Say whether a vote from afar, other than a quick one, has ended in these hours."""
+    """Say whether a vote from afar that may decide the meeting's year has ended in these hours."""
     votes = select(_MOTION.c.session_id).where(
+        _MOTION.c.session_id == _SESSION.c.id,
+        _SESSION.c.year == meeting.year,
         _MOTION.c.cluster_id == meeting.cluster_id,
-        _MOTION.c.kind != _QUICK_VOTE,
+        _MOTION.c.kind.not_in(_SIDE_QUESTIONS),
         _MOTION.c.closed_at.between(*hours),
     )
     return session.exec(votes).first() is not None
@@ -70,22 +73,20 @@ def _has_vote_ended(session: Session, meeting: Meeting, hours: tuple[datetime, d
 def _has_table_changed(
     session: Session, meeting: Meeting, hours: tuple[datetime, datetime]
 ) -> bool:
-    """Say whether an open score table of the meeting's year has changed in these hours."""
-    periods = select(Period).filter_by(cluster_id=meeting.cluster_id, year=meeting.year)
-    period_ids = [period.id for period in session.exec(periods) if period.stage.is_open]
-    if not period_ids:
+    """Say whether the open score table that a meeting reviews has changed in these hours."""
+    period = find_period(session, meeting.cluster_id, meeting.year, REVIEWED[meeting.kind])
+    if period is None or not period.stage.is_open:
         return False
 
-    sheet_ids = session.exec(select(Sheet.id).where(col(Sheet.period_id).in_(period_ids)))
-    things = [f"sheet:{sheet_id}" for sheet_id in sheet_ids]
-    things += [f"period:{period_id}" for period_id in period_ids]
+    sheet_ids = session.exec(select(Sheet.id).filter_by(period_id=period.id))
+    things = [f"period:{period.id}", *(f"sheet:{sheet_id}" for sheet_id in sheet_ids)]
     events = select(Audit.id).where(
         col(Audit.thing).in_(things),
         col(Audit.verb).in_(TABLE_EVENTS),
         col(Audit.at).between(*hours),
     )
     changes = select(ScoreChange.id).where(
-        col(ScoreChange.period_id).in_(period_ids), col(ScoreChange.at).between(*hours)
+        ScoreChange.period_id == period.id, col(ScoreChange.at).between(*hours)
     )
     return bool(session.exec(select(events.exists() | changes.exists())).one())
 

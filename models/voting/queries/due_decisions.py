@@ -19,7 +19,7 @@ from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.honour_plan import Stand, load_plan
 from models.honours.queries.honours import list_proposals, votes_of_year
 from models.meetings.rules import compute_roll_call_end
-from models.meetings.tables import Meeting
+from models.meetings.tables import REVIEWED, Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.queries.period import find_period
 from models.scoring.queries.progress_board import sheets_in
@@ -27,7 +27,7 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
-from models.voting.queries.conferences.programme import REVIEWED, find_review, list_motions
+from models.voting.queries.conferences.programme import find_review, list_motions
 from models.voting.queries.motion import has_roll
 from models.voting.queries.score_table_votes import (
     find_approval,

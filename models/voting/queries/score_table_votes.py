@@ -4,7 +4,7 @@ from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from models.criteria.rules.settings import BallotRules
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.people.tables import ConsentRequest
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.unfinished_work import count_unanswered
@@ -21,7 +21,7 @@ from models.scoring.tables import (
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
-from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.void_votes import has_asked_units
 from models.voting.rules.motion import YES, MotionKind, VotingForm, usual_terms
 from models.voting.rules.score_motion import CHANGE, read_score_motion

@@ -11,11 +11,12 @@ from models.meetings.rules import MeetingField
 from models.meetings.tables import Presence
 from models.people.refusals import NotForYou
 from models.scoring.actions.score_table.review import record_agreed_points, record_ineligibility
-from models.scoring.tables import Sheet
+from models.scoring.tables import PeriodCode, Sheet
 from models.shared.messaging_tables import Letter
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.meetings.meetings import STARTS, Gathering
+from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
 from tests.voting.conference.sitting_helpers import score_units
 from tests.voting.corrections.repair_helpers import DEPUTY, begin_election, close
@@ -162,6 +163,20 @@ async def test_a_score_that_is_changed_on_a_later_day_leaves_it_movable(stage):
     score_units(stage).open()
     hall = Hall(stage, head)
     await change_score(hall, pause=timedelta(days=1))
+
+    hall.meeting.change(MOVE)
+
+    assert hall.meeting.row.starts_at == LATER
+
+
+async def test_a_change_in_the_table_of_another_review_leaves_it_movable(stage):
+    head = await stage.head()
+    mid_year = PeriodDriver(stage, code=PeriodCode.MID_YEAR)
+    mid_year.submit_all()
+    mid_year.close()
+    mid_year.open()
+    hall = Hall(stage, head)
+    await change_score(hall)
 
     hall.meeting.change(MOVE)
 

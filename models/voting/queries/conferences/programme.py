@@ -12,21 +12,14 @@ from sqlmodel import Session, col, select
 
 from models.dossier.queries.paper_details import load_details
 from models.dossier.rules.paper_details import REPORT_TEXTS
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.scoring.queries.period import find_period
-from models.scoring.tables import Period, PeriodCode
+from models.scoring.tables import Period
 from models.shared.dates import end_of_day, local_date
 from models.voting.queries.motion import find_repetition
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, classify_motion, order_steps
 from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.half_years import Half
-
-REVIEWED = {
-    MeetingKind.MID_YEAR: PeriodCode.MID_YEAR,
-    MeetingKind.PREPARATORY: PeriodCode.YEAR_END,
-    MeetingKind.YEAR_END: PeriodCode.YEAR_END,
-}
-"""The period whose points a meeting is about."""
 
 _SCORED = {StepKind.TABLE, StepKind.HONOURS}
 """Steps that need a period that was scored here, and is not settled by its self-scores."""

@@ -4,8 +4,8 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.meetings.tables import Meeting
-from models.voting.queries.conferences.programme import REVIEWED, find_review
+from models.meetings.tables import REVIEWED, Meeting
+from models.voting.queries.conferences.programme import find_review
 from models.voting.queries.due_decisions import find_review_of_vote
 from models.voting.queries.shortened_votes import list_shortened_votes
 from models.voting.tables import Motion, ReviewSession

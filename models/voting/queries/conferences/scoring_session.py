@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.meetings.rules import compute_roll_call_end
-from models.meetings.tables import Meeting
+from models.meetings.tables import REVIEWED, Meeting
 from models.people.access import Actor, list_own_unit_ids
 from models.scoring.queries.score_table.changes import ListedChange, list_changes
 from models.scoring.rules.stages import Stage
@@ -13,7 +13,7 @@ from models.scoring.tables import Period
 from models.shared.dates import local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.conferences.programme import REVIEWED, find_reviewed_period
+from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_roll
 from models.voting.queries.score_table_votes import find_open_table_vote, find_open_vote_on_scores
 from models.voting.queries.standing_changes import drop_slips
