@@ -237,7 +237,7 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
         return offer
     if place.is_ballot and _asks_to_send_ballot(requests[0]):
         raise NotUnderstood  # the ballot then names the button that casts it
-    if _may_answer_call(turn, requests[0]) and find_called_ballot(turn, place):
+    if _may_answer_call(turn, place, requests[0]):
         raise NotUnderstood  # any other reply would sound as if the vote had been taken
     reply = _serve_read_message(turn, place, requests)
     if turn.by_zalo:  # which adds the ballot's codes
@@ -246,11 +246,19 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
 
 
-def _may_answer_call(turn: Turn, request: Request) -> bool:
-    """Say whether a statement may be a vote: it is unclear, dissents or names a choice."""
+def _may_answer_call(turn: Turn, place: TypingPlace, request: Request) -> bool:
+    """Say whether a statement below a call may be a vote.
+
+    That is so if it is unclear or names a choice, or disputes the scores that are put to the vote.
+    """
     is_dissent = request.intents[:1] == ("object",) and not any(map(str.isdigit, turn.text))
     names_choice = request.intents[:1] == ("vote",) and read_yes_or_no(turn.text.split()[-1])
-    return "?" not in turn.text and bool(is_dissent or names_choice or not request.is_understood)
+    fits_any_vote = names_choice or not request.is_understood
+    if "?" in turn.text or not (fits_any_vote or is_dissent):
+        return False
+
+    called = find_called_ballot(turn, place)
+    return called is not None and bool(fits_any_vote or called.is_about_scores)
 
 
 def _names_member(turn: Turn) -> bool:

@@ -357,6 +357,19 @@ async def test_dissent_below_a_call_is_told_that_it_is_no_vote(installation, tex
     assert list_votes(installation.stage) == {}
 
 
+async def test_a_wish_to_object_is_no_answer_to_a_call_about_something_else(installation):
+    head, clerk = await open_scoring(installation, TelegramUser, TABLE)
+    await head.send("lấy ý kiến việc góp quỹ cụm 2 triệu")
+    await head.choose("Việc khác", "Mở biểu quyết")
+    await wait_for_news(installation.stage)
+    assert "quỹ cụm" in clerk.screen
+
+    await clerk.send("tôi muốn khiếu nại điểm")
+
+    assert "quỹ cụm" not in clerk.screen
+    assert list_votes(installation.stage) == {}
+
+
 def make_long_table():
     rows = []
     for part in ("I", "II", "III", "IV"):

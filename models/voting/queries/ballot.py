@@ -128,6 +128,8 @@ class BallotState:
     terms: MotionTerms | None = None
     takes_objections: bool = False
     """It is an open vote on a score table whose time for objections still runs."""
+    is_about_scores: bool = False
+    """It approves a score table, or changes points in one."""
 
     def takes(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
@@ -382,6 +384,7 @@ def _read_state(
     session: Session, motion: Row[Any], terms: MotionTerms, lines: Sequence[RollLine], now: datetime
 ) -> BallotState:
     options = read_options(motion.options)
+    step = classify_motion(motion.kind, motion.subject)
     return BallotState(
         motion_id=motion.id,
         session_id=motion.session_id,
@@ -414,9 +417,9 @@ def _read_state(
         replaced_title=motion.replaced_title or "",
         replaced_at=motion.replaced_at,
         score_motion=read_score_motion(motion.subject),
+        is_about_scores=step is StepKind.TABLE,
         ranking=tuple(RankedUnit(**unit) for unit in motion.ranking),
         takes_objections=_takes_objections(session, motion, now),
         score_changes=_list_score_changes(session, motion, now),
-        is_secret_honour=motion.form is VotingForm.SECRET
-        and classify_motion(motion.kind, motion.subject) is StepKind.HONOURS,
+        is_secret_honour=motion.form is VotingForm.SECRET and step is StepKind.HONOURS,
     )
