@@ -51,7 +51,7 @@ def return_to_question(
         moves = offer_moving_to(turn, sheet_id, number)
         if moves:
             doubt = turn.t("Is what you just sent meant for this item?")
-            return add_reply(reply, doubt, moves)
+            return replace(add_reply(reply, doubt, moves), cue=NoticeCue.ACT_OFFERED)
 
     name = get_route_name(reply.route)
     is_receipt = name == "evidence.show" and reply.cue is NoticeCue.EVIDENCE_CHANGED

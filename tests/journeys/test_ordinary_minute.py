@@ -6,6 +6,7 @@ import pytest
 
 from models.scoring.tables import Entry, Evidence
 from tests.criteria.own_tables import word_file
+from tests.documents.sample_files import picture
 from tests.journeys.eventful_year_helpers import TABLE_WITH_LEVELS
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import TelegramUser, ZaloUser
@@ -164,6 +165,50 @@ async def test_a_sentence_below_a_receipt_may_move_the_photo_or_answer_an_item(i
 
     assert [(x.code, x.doc_number) for x in list_evidence(installation)] == [("I.8", "")]
     assert read_points(installation) == {"I.7": 5, "I.8": 4}
+
+
+@in_both_chats
+async def test_the_move_is_offered_beside_an_items_levels(installation, user):
+    clerk = await answer_item(installation, user)
+    await clerk.send_photo()
+    await clerk.send("ảnh đó là của mục xếp loại chi bộ cháu ạ, cô gửi nhầm")
+
+    assert clerk.is_offered("Không hoàn thành")
+    assert user is TelegramUser or "Chuyển ảnh sang I.3" in clerk.screen
+    await clerk.choose("Chuyển ảnh sang I.3")
+    assert list_proved(installation) == ["I.3"]
+
+
+async def test_a_caption_names_a_document_also_without_its_issuer(installation):
+    clerk = await answer_item(installation, TelegramUser)
+    caption = "Báo cáo số 45/BC-UBND ngày 15/10/2026"
+    await clerk.phone.send_photo(picture(), caption=caption)
+    assert "Số 45/BC-UBND ngày 15/10/2026" in clerk.screen
+    [photo] = list_evidence(installation)
+    assert (photo.doc_number, photo.issuer, photo.caption) == ("45/BC-UBND", "", caption)
+
+    await send(clerk, f"{caption} của UBND xã", "ok")
+    assert [piece.issuer for piece in list_evidence(installation)] == ["UBND xã"]
+
+
+@in_both_chats
+async def test_the_report_that_an_answer_cites_can_be_its_note(installation, user):
+    clerk = await answer_item(installation, user)
+    grounds = "theo báo cáo số 12/BC-UBND ngày 10/1/2026"
+
+    restore = installation.take_snapshot()
+    for texts in (
+        ("I.8", f"4 điểm, {grounds}"),
+        ("I.8", f"4 điểm {grounds}"),
+        ("I.8", f"I.8=4 {grounds}"),
+        (f"mục I.8 được 4 điểm, {grounds}",),
+        (f"bồi dưỡng giáo viên 4 điểm {grounds}",),
+    ):
+        await send(clerk, *texts)
+        await clerk.choose("Lưu kèm ghi chú")
+        assert read_points(installation) == {"I.7": 5, "I.8": 4}
+        assert installation.stage.rows(Entry, code="I.8")[0].note == grounds
+        restore()
 
 
 @in_both_chats

@@ -22,7 +22,8 @@ from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.intents.withdrawals import TAKES_BACK
 from handlers.route import get_route_name, pack, unpack
-from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT
+from handlers.scoring.sheets.answer_confirmation import propose_answer
+from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT, make_remark_key
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import WHOLE_SHEET, PartPage, find_page, list_part_items
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
@@ -42,6 +43,7 @@ from models.criteria.rules.sentence_answers.answers import is_asked as is_questi
 from models.criteria.rules.sentence_answers.answers import (
     is_bare_answer,
     says_unknown,
+    split_off_remark,
 )
 from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.spoken_answers import strip_wording
@@ -369,6 +371,10 @@ def _propose(
             version = sheet.items[get_item_code(sheet, number)].version
             listed = place.exchange.beside
             return TypedPress(pack("sheet.set", sheet_id, number, answer, version, 0, 0, listed))
+        last = clauses[-1] if len(clauses) == 1 else None
+        if last and last.item and (remark := split_off_remark(last.item, last.value)):
+            with_remark = replace(turn, kept={make_remark_key(number): remark})
+            return propose_answer(with_remark, sheet_id, number, answer)
         return ScreenOpening(button("", PROPOSING, sheet_id, number, answer), is_explicit=True)
     return propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
 

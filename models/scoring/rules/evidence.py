@@ -124,7 +124,7 @@ _REPORT = ("báo cáo", "bao cao")
 _CITING = re.compile(r"\w.*\b(?:theo|can cu|per|according to)\b")
 
 
-def parse_decision(text: str, today: date) -> Decision:
+def parse_decision(text: str, today: date, *, needs_issuer: bool = True) -> Decision:
     """Parse a decision's number, date and issuer from one message.
 
     Accepts "Số 123/QĐ-UBND ngày 12/03/2026 của UBND tỉnh" and "123/QĐ-UBND; 12 tháng 3 năm 2026;
@@ -136,7 +136,7 @@ def parse_decision(text: str, today: date) -> Decision:
     on, rest = _take_date(line)
     number, before, behind = _take_number(rest)
     issuer = ", ".join(_names(behind)) or ", ".join(_names(before))
-    given = {"number": number, "date": on, "issuer": issuer}
+    given = {"number": number, "date": on, "issuer": issuer or not needs_issuer}
     missing = tuple(part for part, value in given.items() if not value)
     if missing or on is None:
         raise DecisionIncomplete(missing)

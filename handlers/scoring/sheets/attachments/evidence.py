@@ -206,7 +206,7 @@ def save_link_or_decision(turn: Turn, sheet_id: int, number: int) -> Screen:
         raise
     _, sheet = _load_own_sheet(turn, sheet_id)
     editable = tuple(filter(sheet.may_change, list_evidence_pieces(turn.session, sheet_id, code)))
-    newest = next((piece for piece in reversed(editable) if not piece.number), None)
+    newest = next((piece for piece in reversed(editable) if not piece.issuer), None)
     if newest is None:
         raise NothingToDescribe
     act.describe_evidence(turn.session, turn.me, newest.evidence_id, decision, turn.now)

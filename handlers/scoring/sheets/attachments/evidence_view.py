@@ -237,14 +237,14 @@ def find_evidence_lacking_decision(
 ) -> Piece | None:
     """Return the evidence whose decision is to be asked for, if the item requires one.
 
-    That is the newest piece if it has no number yet. Once any piece has one, a link or a photo is
+    That is the newest piece if it has no issuer yet. Once any piece has one, a link or a photo is
     taken for a further page of the same decision.
     """
-    if not pieces or pieces[-1].number or not asks_decision(view.loaded.table, state.item):
+    if not pieces or pieces[-1].issuer or not asks_decision(view.loaded.table, state.item):
         return None
     if not view.may_change(pieces[-1]):
         return None
-    any_named = any(piece.number for piece in pieces)
+    any_named = any(piece.issuer for piece in pieces)
     is_page = pieces[-1].kind in (EvidenceKind.IMAGE, EvidenceKind.LINK)
     return None if any_named and is_page else pieces[-1]
 

@@ -65,6 +65,8 @@ def format_decision_reference(piece: Piece, t: Translator, limit: int = 200) -> 
     """Format the decision's number, date and issuer; empty if they are not known."""
     if not piece.number or piece.on is None:
         return Markup("")
+    if not piece.issuer:
+        return t("No. %(number)s of %(date)s", number=piece.number, date=t.date(piece.on))
     return t(
         "No. %(number)s of %(date)s, %(issuer)s",
         number=piece.number,

@@ -29,6 +29,7 @@ from models.scoring.rules.evidence import (
     decision_key,
     get_link_host,
     link_key,
+    names_document,
     parse_decision,
     parse_link,
     shown_name,
@@ -188,13 +189,21 @@ def add_evidence(
 
 
 def _keep_caption(row: Evidence, caption: str, now: datetime) -> bool:
-    """Store a caption as the decision that it names, or as text; return whether that is new."""
+    """Store a caption as the decision that it names, or as text; return whether that is new.
+
+    One that names a document without its issuer is stored as both.
+    """
     if not says_something(caption):
         return False
     before = (row.doc_key, row.issuer, row.caption)
+    needs_issuer = bool(row.issuer) or not names_document(caption)
     try:
-        _name(row, parse_decision(caption, local_date(now)))
+        decision = parse_decision(caption, local_date(now), needs_issuer=needs_issuer)
     except Refusal:
+        decision = None
+    if decision:
+        _name(row, decision)
+    if not (decision and decision.issuer):
         row.caption = many_lines(caption, NOTE_LIMIT)
     return before != (row.doc_key, row.issuer, row.caption)
 

@@ -89,7 +89,7 @@ _COUNTS = (
         Evidence.code,
         func.count().label("pieces"),
         func.count().filter(~col(Evidence.later)).label("handed_in"),
-        func.count().filter(col(Evidence.doc_number) != "").label("named"),
+        func.count().filter(col(Evidence.issuer) != "").label("named"),
     )
     .where(
         col(Evidence.sheet_id) == bindparam("sheet_id"),
