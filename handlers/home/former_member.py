@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
+from handlers.scoring.score_table.approval_words import make_stage_status
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from models.people.access import Seat
@@ -16,6 +17,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.duties import DutyKind
 from models.shared.topic_names import cluster_topic
+from models.voting.queries.score_table_votes import awaits_new_vote
 
 
 def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
@@ -28,10 +30,13 @@ def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
     is_awaited = sheet.state != SheetState.SUBMITTED and not is_sheet_closed(
         sheet, period, turn.now
     )
+    stage = make_stage_status(
+        period.stage, t, awaits_new_vote=awaits_new_vote(turn.session, period)
+    )
     layout = Layout(
         t("Points, %(period)s", period=period_name(period.code, period.year, t)),
         context=f"{seat.cluster_name} · {seat.unit_name}",
-        status=Status(t("Not submitted") if is_awaited else period.stage.said(t), "waiting"),
+        status=Status(t("Not submitted") if is_awaited else stage.label, "waiting"),
         body=join_lines(
             is_awaited and t("Due: %(when)s", when=t.moment(sheet_due(sheet, period))),
             t(

@@ -23,6 +23,7 @@ from handlers.home.tasks.unit_tasks import (
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.reminders.duty_view import format_duty_deadline, name_duty
+from handlers.scoring.score_table.approval_words import make_stage_status
 from handlers.screen import join_lines
 from handlers.year.calendar_words import (
     describe_begun_meeting,
@@ -80,7 +81,8 @@ def _describe_period(situation: Situation, card: Layout) -> str:
     )
     standing = [progress] if situation.is_head or situation.sheet is None else []
     if period.stage is not Stage.SCORING:
-        standing.append(t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""))
+        status = make_stage_status(period.stage, t, awaits_new_vote=situation.awaits_new_vote)
+        standing.append(t("Step: %(stage)s%(version)s", stage=status.label, version=""))
     return join_lines(
         sheet != card and join_parts(*sheet.to_text().splitlines()),
         describe_appraisal(situation.appraisal, t),

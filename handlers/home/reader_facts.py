@@ -25,6 +25,7 @@ from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
+from models.voting.queries.score_table_votes import awaits_new_vote
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import StepState, YearCalendar
@@ -176,9 +177,14 @@ class Situation:
         return summarize_appraisal(turn.session, turn.me, opened, self.now)
 
     @cached_property
+    def awaits_new_vote(self) -> bool:
+        """Whether the latest period's table is locked, but the units have yet to approve it."""
+        return self.period is not None and awaits_new_vote(self.turn.session, self.period)
+
+    @cached_property
     def final(self) -> Decimal | None:
         """The unit's agreed total. A provisional one would take computing the whole table."""
-        if not (self.sheet and self.period and self.period.stage.is_fixed):
+        if not (self.sheet and self.period and self.period.stage.is_fixed) or self.awaits_new_vote:
             return None
         return load_agreed_totals(self.turn.session, self.sheet.period_id).get(self.sheet.unit_id)
 

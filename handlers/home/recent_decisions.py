@@ -16,6 +16,7 @@ from handlers.paging import select_page
 from handlers.people.representatives_view import offer_name_correction
 from handlers.people.units_view import describe_unit_change
 from handlers.route import pack
+from handlers.scoring.score_table.approval_words import make_stage_status
 from handlers.screen import Button, Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.corrections.revote_buttons import name_revote
@@ -37,6 +38,7 @@ from models.voting.queries.corrections import list_winners
 from models.voting.queries.motion import find_rights_year
 from models.voting.queries.recent_decisions import Decisions, load_decisions
 from models.voting.queries.results import load_motion_results
+from models.voting.queries.score_table_votes import awaits_new_vote
 from models.voting.tables import MotionState
 from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.current_review import find_closing_year
@@ -88,7 +90,7 @@ def list_repairs(
         *_list_other_decisions(decisions, turn.now, t),
     ]
     if period := decisions.period:
-        repairs += _list_period(period, t)
+        repairs += _list_period(turn, period)
         repairs += _list_sheets(decisions, period, names, (unit_id, seat.unit_id), t)
     repairs.sort(key=lambda repair: (unit_id in repair.unit_ids, repair.at), reverse=True)
     listed = select_page(repairs, page, PER_PAGE, "repairs.list", cluster_id, unit_id)
@@ -235,12 +237,16 @@ def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) ->
         yield Repair(sent.at, _make_entry(label, sent.said, t("Edit"), to))
 
 
-def _list_period(period: Period, t: Translator) -> Iterator[Repair]:
+def _list_period(turn: Turn, period: Period) -> Iterator[Repair]:
+    t = turn.t
     name = period_name(period.code, period.year, t)
     if period.stage is not Stage.SCORING:
         route = "appraisal.show" if period.stage is Stage.APPRAISAL else "ranking.show"
         label = t("Points, %(period)s", period=name)
-        entry = _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
+        stage = make_stage_status(
+            period.stage, t, awaits_new_vote=awaits_new_vote(turn.session, period)
+        )
+        entry = _make_entry(label, stage.label, t("Edit"), pack(route, period.id))
         yield Repair(period.locked_at or period.closed_at or period.opened_at, entry)
     if period.stage.is_running:
         label = t("Period: %(period)s", period=name)

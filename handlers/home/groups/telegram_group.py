@@ -17,6 +17,7 @@ from models.people.tables import Cluster
 from models.scoring.queries.progress_board import cluster_of_group, latest_period, load_board
 from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.queries.open_votes import list_open_vote_progress
+from models.voting.queries.score_table_votes import awaits_new_vote
 
 
 @on.show("group.status")
@@ -55,7 +56,8 @@ def _render_progress(turn: Turn, cluster: Cluster, t: Translator) -> Screen:
     period = latest_period(turn.session, cluster.id)
     if period is None:
         return view.render_idle_status(cluster.id, cluster.name, t)
-    state = load_board(turn.session, period, None, turn.now, turn.today)
+    board = load_board(turn.session, period, None, turn.now, turn.today)
+    state = replace(board, awaits_new_vote=awaits_new_vote(turn.session, period))
     return view.render_scoring_status(state, turn.bot_name, turn.now, t)
 
 

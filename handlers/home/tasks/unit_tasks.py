@@ -14,6 +14,7 @@ from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.people.consent_summary import describe_change
 from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
+from handlers.scoring.score_table.approval_words import make_stage_status
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
 from handlers.screen import Button, button, join_lines
 from models.announcements.queries import count_unconfirmed_announcements
@@ -141,7 +142,7 @@ def list_results(here: Situation) -> Iterator[Task]:
     ):
         layout = Layout(
             t("Points, %(period)s", period=period_name(period.code, period.year, t)),
-            status=Status(period.stage.said(t), "good" if period.stage.is_fixed else "waiting"),
+            status=make_stage_status(period.stage, t, awaits_new_vote=here.awaits_new_vote),
             figure=None if here.final is None else Figure(t.points(here.final), t("final points")),
             body=describe_objection_time(here, period),
         )

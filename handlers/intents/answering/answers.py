@@ -341,9 +341,7 @@ def _describe_rank(facts: Facts, unit_ids: Sequence[int]) -> Answer | None:
     ]
     if all(row.final is None for row in table.rows if row.unit_id in unit_ids):
         return None
-    provisional = not table.stage.is_fixed and t(
-        "This is provisional: the table is not agreed yet."
-    )
+    provisional = not table.is_agreed and t("This is provisional: the table is not agreed yet.")
     link = button(t("Open the score table"), "ranking.show", facts.table, 0)
     return join_lines(*lines, provisional), link
 
@@ -366,7 +364,7 @@ def _tell_leaders(facts: Facts) -> Answer:
     sentence = join_lines(
         facts.table != facts.period and period_of(table.period, t),
         *(lines if len(lines) <= MAX_NAMED else (*lines[:3], "…", lines[-1])),
-        not table.stage.is_fixed and t("This is provisional: the table is not agreed yet."),
+        not table.is_agreed and t("This is provisional: the table is not agreed yet."),
     )
     return sentence, button(t("Open the score table"), "ranking.show", facts.table, 0)
 

@@ -303,7 +303,7 @@ def build_score_paper_data(
         "closing": _format_closing(len(table.rows), t),
         "signers": list_signers(issuing, t),
         # A provisional table says so on every page; a final one only in its last annex.
-        "edition": "" if table.stage.is_fixed else edition,
+        "edition": "" if table.is_agreed else edition,
         "annexes": annexes,
         "audit": {
             "number": t("Annex %(number)s", number=format_roman(len(annexes) + 1)),
@@ -337,7 +337,7 @@ def _list_introduction(table: ScoreTable, t: Translator) -> list[str]:
     if str(table.table.year) in title:
         criteria = t("Points are given by: %(title)s.", title=title)
     lines = [criteria]
-    if not table.stage.is_fixed:
+    if not table.is_agreed:
         lines.append(t("The figures are provisional: the table is not yet agreed."))
     return list(map(unescape_text, lines))
 

@@ -139,10 +139,15 @@ def describe_score_table_status(stage: Stage, t: Translator) -> str:
     return unescape_text(t("Agreed and locked") if stage.is_fixed else t("Provisional"))
 
 
+def describe_status(table: ScoreTable, t: Translator) -> str:
+    """Give a table's status for a paper; one that awaits a new vote is provisional."""
+    return describe_score_table_status(table.stage if table.is_agreed else Stage.REVIEW, t)
+
+
 def describe_edition(table: ScoreTable, now: datetime, t: Translator) -> str:
     """Identify this copy of the table: its stage, and when it was drawn up."""
     drawn = unescape_text(t("drawn up at %(when)s", when=t.moment(now)))
-    return f"{describe_score_table_status(table.stage, t)}, {drawn}"
+    return f"{describe_status(table, t)}, {drawn}"
 
 
 def name_period(table: ScoreTable, t: Translator) -> str:

@@ -18,6 +18,7 @@ from models.scoring.queries.period import PeriodState, period_state
 from models.scoring.queries.progress_board import Board, list_cluster_periods, load_board
 from models.scoring.queries.sheets.sheet import SheetStatus, sheet_status
 from models.scoring.tables import Period
+from models.voting.queries.score_table_votes import awaits_new_vote
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.rules.review_deadlines import Milestone
 
@@ -36,7 +37,8 @@ def read_own_status(turn: Turn, sheet_id: int) -> SheetStatus:
 def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """Show a page of a period's progress board; a wide page shows all units as a table."""
     period = access.period_for(turn.session, turn.me, period_id)
-    state = load_board(turn.session, period, turn.me, turn.now, turn.today)
+    board = load_board(turn.session, period, turn.me, turn.now, turn.today)
+    state = replace(board, awaits_new_vote=awaits_new_vote(turn.session, period))
     unit_id = find_own_unit(turn, period.cluster_id, period.id)
     links = _list_board_links(turn, period, state)
     screen = progress_board_view.render_board(state, page, turn.now, turn.t, unit_id, links)

@@ -14,6 +14,7 @@ from handlers.people.representatives_view import offer_unit_correction
 from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import lay_out_sheet_news, name_item
+from handlers.scoring.score_table.approval_words import make_stage_status
 from handlers.scoring.sheets.item_view import format_answer, format_stated_answer
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet, offer_files
 from handlers.scoring.sheets.submitting.submission_view import (
@@ -101,6 +102,7 @@ def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
     deadline = format_deadline(period.due_at, now, t)
     if now > period.due_at and not state.awaited:  # no sheet can come, so none is overdue
         deadline = t("Due: %(when)s", when=t.moment(period.due_at))
+    stage = make_stage_status(period.stage, t, awaits_new_vote=state.awaits_new_vote)
     body = join_lines(
         period.stage is Stage.SCORING and deadline,
         period.stage is Stage.SCORING
@@ -108,7 +110,7 @@ def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
         and t("Sheets will not be accepted after %(when)s.", when=t.moment(period.closes_at)),
         period.over and not state.awaited and t("Submissions have closed."),
         period.stage is not Stage.SCORING
-        and t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""),
+        and t("Step: %(stage)s%(version)s", stage=stage.label, version=""),
     )
     return Layout(
         period_of(period, t),

@@ -21,7 +21,7 @@ from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.papers.score_table_words import has_unchecked_floor
-from handlers.scoring.score_table.approval_words import describe_approval
+from handlers.scoring.score_table.approval_words import describe_approval, make_stage_status
 from handlers.scoring.score_table.method_words import (
     describe_method,
     has_usual_method,
@@ -72,7 +72,7 @@ def render_table(
     """
     period_id = state.period.period_id
     listed = select_page(state.rows, page, PER_PAGE, "ranking.show", period_id)
-    is_provisional = state.ranked and not state.stage.is_fixed
+    is_provisional = state.ranked and not state.is_agreed
     details = join_paragraphs(
         join_lines(*(_explain_row(row, state, t) for row in listed.rows)),
         join_lines(
@@ -91,7 +91,7 @@ def render_table(
         context=join_with_dots(
             period_of(state.period, t), is_provisional and t("provisional ranks")
         ),
-        status=Status(state.stage.said(t), "good" if state.stage.is_fixed else "waiting"),
+        status=make_stage_status(state.stage, t, awaits_new_vote=state.awaits_new_vote),
         due=describe_objection_time(state, t),
         figure=_make_own_figure(state, own, t) if own and not is_head else None,
         body=_qualify_table(state, t),

@@ -199,7 +199,7 @@ def render_items(
     layout = Layout(
         row.listed_name,
         context=join_with_dots(
-            period_of(table.period, t), not table.stage.is_fixed and t("provisional")
+            period_of(table.period, t), not table.is_agreed and t("provisional")
         ),
         status=make_rank_status(table, row, t),
         figure=make_total_figure(row, t),

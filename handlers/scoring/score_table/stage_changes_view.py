@@ -51,7 +51,7 @@ def list_next_steps(
     period_id = state.period.period_id
     rows: list[tuple[Button, ...]] = []
     finishes = may_in_review(me, state.period, Right.RUN)
-    is_held = state.stage.is_fixed and state.approval.needs_vote
+    is_held = state.awaits_new_vote
     needs_vote = is_held or state.approval is TableApproval.REJECTED
     if needs_vote and may_in_review(me, state.period, Right.PREPARE):
         rows.append((button(t("🗳 Vote again"), "agreeing.revote", period_id, style="primary"),))

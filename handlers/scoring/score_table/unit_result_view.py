@@ -104,7 +104,7 @@ def render_unit(
         row.listed_name,
         context=join_with_dots(
             period_of(state.period, t),
-            state.ranked and not state.stage.is_fixed and t("provisional"),
+            state.ranked and not state.is_agreed and t("provisional"),
         ),
         status=make_rank_status(state, row, t),
         due=describe_objection_time(state, t),

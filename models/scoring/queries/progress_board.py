@@ -95,6 +95,8 @@ class Board:
     """The reader may invite, and some unit has not joined and has no valid code."""
     is_chair_only: bool = False
     """The reader runs the period only as the deputy who chairs its meeting."""
+    awaits_new_vote: bool = False
+    """The table is locked, but the units have yet to approve it."""
 
     @property
     def submitted(self) -> int:

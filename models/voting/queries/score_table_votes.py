@@ -177,6 +177,11 @@ def find_approval(session: Session, period: Period) -> TableApproval:
     return TableApproval.NONE
 
 
+def awaits_new_vote(session: Session, period: Period) -> bool:
+    """Say whether a table is locked, but a vote has rejected it or approved other points."""
+    return period.stage.is_fixed and find_approval(session, period).needs_vote
+
+
 def _list_confirmed_versions(session: Session, period: Period) -> list[int]:
     """List the versions that a second office has let stand although no vote decided on them."""
     logged = select(Audit).filter_by(thing=f"period:{period.id}", verb=audit_verbs.SECONDED)

@@ -29,6 +29,7 @@ from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import words
 from tests.honours.honours_helpers import FLAG
 from tests.voting.corrections.table_votes_helpers import WHY, Review
+from tests.voting.open_votes.paper_fallback_helpers import read_pdf
 
 
 @pytest.mark.parametrize(
@@ -142,6 +143,46 @@ async def test_the_minutes_tell_the_tables_that_were_voted_on_apart(stage):
     assert "2. Thông qua bảng điểm (bản thứ 2, trước khi điều chỉnh): Không đạt" in minutes
     assert "thống nhất thông qua bảng điểm, với 8/8" in minutes
     assert ("29\n(bản thứ 2)" in minutes, "28\n(bản thứ 3)" in minutes) == (True, True)
+
+
+@pytest.mark.in_ci
+async def test_a_changed_table_is_called_agreed_only_after_its_new_vote(stage):
+    member = await stage.joins("Hải quan")
+    review = Review(stage)
+    review.decide(review.open_vote())
+    review.change_points()
+    review.lock()
+
+    async def read(payload):
+        await stage.later(minutes=1)
+        await member.send("/start")
+        await member.tap_data(payload)
+        return member.card
+
+    async def ask(text):
+        await member.send(text)
+        return member.card
+
+    async def read_paper():
+        await read(f"ranking.pdf:{review.period_id}")
+        return read_pdf(member, member.files[-1][0])
+
+    table = f"ranking.show:{review.period_id}:0"
+    for route in (table, f"board.show:{review.period_id}:0", "home.show"):
+        screen = await read(route)
+        assert "Chờ biểu quyết lại" in screen
+        assert "Đã thống nhất" not in screen
+    assert "cuối cùng" not in await read("home.show")
+    assert "tạm" in await read(f"ranking.own:{review.period_id}")
+    assert "chưa được thông qua" in await ask("/results")
+    assert "tạm" in await ask("đơn vị nào đứng đầu?")
+    assert "Đã thống nhất" not in await read_paper()
+
+    review.decide(review.open_vote())
+    assert "Đã thống nhất" in await read(table)
+    assert "cuối cùng" in await read("home.show")
+    assert "chưa được thông qua" not in await ask("/results")
+    assert "Đã thống nhất" in await read_paper()
 
 
 async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):

@@ -453,6 +453,16 @@ class ScoreTable:
         return row.collapsed or self.table
 
     @property
+    def awaits_new_vote(self) -> bool:
+        """Whether it is locked, but a vote has rejected it or approved other points."""
+        return self.stage.is_fixed and self.approval.needs_vote
+
+    @property
+    def is_agreed(self) -> bool:
+        """Whether its points are final; otherwise they are shown as provisional."""
+        return self.stage.is_fixed and not self.approval.needs_vote
+
+    @property
     def is_graded(self) -> bool:
         """Whether the rows have grades to show."""
         return self.ranked and self.table.has_grades
