@@ -95,8 +95,11 @@ class BallotReply:
         if reply and self._is_served(reply):
             return None
 
-        owed = next((ballot for ballot in self._ballots if not ballot.line.voted), None)
+        owed = self._find_owed_ballot()
         return self._ask_again(owed) if owed else None
+
+    def _find_owed_ballot(self) -> CodedBallot | None:
+        return next((ballot for ballot in self._ballots if not ballot.line.voted), None)
 
     def _is_served(self, reply: Screen) -> bool:
         """Say whether agreeing words have got more than a guess or the same screen again."""
@@ -160,11 +163,22 @@ class BallotReply:
             only_states_codes(self._text, spans, ballot.labels, choices, ballot.load_unit_names())
             for ballot, choices in chosen
         ):
-            return self._cast(chosen)
+            return self._answer_old_code(chosen) or self._cast(chosen)
         if self._card.asks or self._is_other_matter():
             return None
         questions = join_paragraphs(*(ballot.ask_again() for ballot, _ in chosen))
         return self._reply(chosen[0][0], questions)
+
+    def _answer_old_code(self, chosen: Sequence[tuple[CodedBallot, Choices]]) -> Screen | None:
+        """Put an owed vote to a member who has sent only codes of votes that are over; else None.
+
+        Told merely that voting has ended, she would not cast the one that she meant.
+        """
+        owed = self._find_owed_ballot()
+        if owed is None or any(ballot.state.takes(self._turn.now) for ballot, _ in chosen):
+            return None
+        warning = self._turn.t("⚠️ That code belongs to a vote that has ended.")
+        return self._reply(owed, join_lines(warning, owed.ask_again()))
 
     def _read_codes(self) -> list[tuple[CodedBallot, Choices]]:
         """Return each ballot whose codes the text has, with their choices. Raises NoSuchChoice."""

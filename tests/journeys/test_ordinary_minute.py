@@ -4,7 +4,9 @@ from decimal import Decimal
 
 import pytest
 
-from models.scoring.tables import Entry, Evidence
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Entry, Evidence, Period
+from models.voting.tables import OpenVote
 from tests.criteria.own_tables import word_file
 from tests.documents.sample_files import picture
 from tests.journeys.eventful_year_helpers import TABLE_WITH_LEVELS
@@ -12,6 +14,7 @@ from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import TelegramUser, ZaloUser
 from tests.journeys.school_year_helpers import TABLE, invite_schools
 from tests.journeys.year_helpers import join, let_days_pass, take_task, wait_for_news
+from tests.zalo.reading_helpers import find_key
 from tests.zalo.vote_helpers import list_doubted, list_votes
 
 pytestmark = pytest.mark.in_ci
@@ -413,6 +416,58 @@ async def test_a_wish_to_object_is_no_answer_to_a_call_about_something_else(inst
 
     assert "quỹ cụm" not in clerk.screen
     assert list_votes(installation.stage) == {}
+
+
+async def test_the_code_of_an_ended_vote_brings_the_one_that_is_open(installation):
+    head, clerk = await open_scoring(installation, ZaloUser)
+
+    async def open_vote(matter):
+        await head.send(f"lấy ý kiến việc {matter}")
+        await head.choose("Việc khác", "Mở biểu quyết")
+        await wait_for_news(installation.stage)
+
+    await open_vote("góp quỹ cụm 2 triệu")
+    old_code = find_key(clerk.screen, "Đồng ý")
+    for person in (clerk, head):
+        await person.choose("Đồng ý")
+    await wait_for_news(installation.stage)
+    await head.choose("kiểm phiếu")
+    await clerk.send(old_code)
+    assert "đã kết thúc" in clerk.screen
+
+    await open_vote("góp quỹ cụm 1 triệu")
+    await clerk.send(old_code)
+    assert clerk.screen.startswith("⚠️ Mã này của cuộc biểu quyết đã kết thúc.")
+    assert len(installation.stage.rows(OpenVote)) == 2
+
+    await clerk.choose("Đồng ý")
+    assert len(installation.stage.rows(OpenVote)) == 3
+
+
+async def test_the_count_that_publishes_a_corrected_table_says_so(installation):
+    head, deputy = await open_scoring(installation, ZaloUser, TABLE)
+    for person in (head, deputy):
+        await send(person, "CHẤM", "ĐẠT HẾT", "ĐẠT HẾT 2", "NỘP")
+
+    async def pass_table():
+        await wait_for_news(installation.stage)
+        for person in (deputy, head):
+            await person.choose("Đồng ý")
+        await wait_for_news(installation.stage)
+        await head.choose("kiểm phiếu")
+        return head.screen
+
+    await head.send("/bieuquyet")
+    await head.choose("bảng điểm", "Mở biểu quyết")
+    assert "Đã công bố" not in await pass_table()
+    await send(head, "công bố kết quả", "CHỐT")
+    await send(head, "sửa mục I.4 của Nguyễn Trãi xuống 4 điểm vì chỉ có 4 giải", "CHỐT")
+    await wait_for_news(installation.stage)
+    await deputy.choose("Xem đề nghị", "Xác nhận sửa")
+    await send(head, "menu", "CHỐT", "MỞ")
+
+    assert "Đã công bố kết quả" in await pass_table()
+    assert installation.stage.rows(Period)[0].stage is Stage.PUBLISHED
 
 
 def make_long_table():

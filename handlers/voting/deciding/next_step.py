@@ -118,6 +118,8 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     pending = find_pending_vote(turn, period) if period else None
     if period and pending:
         screen = extend_letter(screen, footnote=describe_table_after_vote(turn, period, pending))
+    elif period and period.published_at == motion.closed_at:  # a corrected table, by this count
+        screen = extend_letter(screen, footnote=turn.t("📣 The result has been published."))
     elif period and period.locked_at == motion.closed_at:
         screen = extend_letter(screen, footnote=turn.t("🔒 The table is agreed and locked."))
 
