@@ -81,7 +81,8 @@ def return_to_question(
 
 def _names_other_item(event: Event, card: Card, reply: Screen) -> bool:
     """Say whether a sentence below a receipt has only opened an item, which the file may be for."""
-    if EVIDENCE_FIELD not in card.kept or event.kind != "text" or reply.notice_tone.confirms:
+    is_at_evidence = EVIDENCE_FIELD in card.kept or card.route.startswith("evidence.show")
+    if not is_at_evidence or event.kind != "text" or reply.notice_tone.confirms:
         return False
     is_opened = get_route_name(reply.route) == "sheet.item" and reply.route != card.route
     return is_opened and len(event.text.split()) > _WORDS_OF_ITEM_NAME

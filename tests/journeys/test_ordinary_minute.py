@@ -101,8 +101,8 @@ async def test_a_number_and_a_link_can_follow_a_photo(installation, user):
     installation.zalo.previews_links = False
     clerk = await answer_item(installation, user)
     await clerk.send_photo()
-    await clerk.send("Báo cáo số 45/BC-UBND ngày 15/10/2026")
-    assert "cơ quan" in clerk.screen
+    await clerk.send("Báo cáo số 45/BC-UBND của UBND xã")
+    assert "Còn thiếu: ngày" in clerk.screen
     assert list_evidence(installation)[0].doc_number == ""
     await send(clerk, "Số 12/QĐ-UBND ngày 12/03/2026 của UBND tỉnh", "ok", "https://example.org/a")
     await send(clerk, "8", "4")
@@ -182,7 +182,18 @@ async def test_the_move_is_offered_beside_an_items_levels(installation, user):
     assert list_proved(installation) == ["I.3"]
 
 
-async def test_a_caption_names_a_document_also_without_its_issuer(installation):
+@in_both_chats
+async def test_a_sentence_at_the_list_of_evidence_may_move_the_photo(installation, user):
+    clerk = await answer_item(installation, user)
+    await (clerk.send("minh chứng") if user is ZaloUser else clerk.choose("Thêm minh chứng"))
+    await clerk.send_photo()
+    await clerk.send("Ấy chết, ảnh vừa rồi tôi gửi nhầm, chuyển sang mục xếp loại chi bộ giúp tôi")
+
+    await clerk.choose("Chuyển ảnh sang I.3")
+    assert list_proved(installation) == ["I.3"]
+
+
+async def test_a_document_needs_no_issuer_where_no_decision_is_asked_for(installation):
     clerk = await answer_item(installation, TelegramUser)
     caption = "Báo cáo số 45/BC-UBND ngày 15/10/2026"
     await clerk.phone.send_photo(picture(), caption=caption)
@@ -191,7 +202,12 @@ async def test_a_caption_names_a_document_also_without_its_issuer(installation):
     assert (photo.doc_number, photo.issuer, photo.caption) == ("45/BC-UBND", "", caption)
 
     await send(clerk, f"{caption} của UBND xã", "ok")
-    assert [piece.issuer for piece in list_evidence(installation)] == ["UBND xã"]
+    await clerk.send_photo(1)
+    await clerk.send_photo(2)
+    await send(clerk, "Báo cáo số 46/BC ngày 16/10/2026", "ok")
+    await send(clerk, "Kế hoạch số 7/KH ngày 02/01/2026", "ok")
+    documents = {(piece.doc_number, piece.issuer) for piece in list_evidence(installation)}
+    assert documents == {("45/BC-UBND", "UBND xã"), ("46/BC", ""), ("7/KH", "")}
 
 
 @in_both_chats
@@ -206,6 +222,9 @@ async def test_the_report_that_an_answer_cites_can_be_its_note(installation, use
         ("I.8", f"I.8=4 {grounds}"),
         (f"mục I.8 được 4 điểm, {grounds}",),
         (f"bồi dưỡng giáo viên 4 điểm {grounds}",),
+        (f"Mục 8 trường tôi được 4 điểm thôi, {grounds}",),
+        ("I.8", f"trường tôi được 4 điểm thôi, {grounds}"),
+        ("I.8=4", "I.8", f"4 điểm, {grounds}"),
     ):
         await send(clerk, *texts)
         await clerk.choose("Lưu kèm ghi chú")

@@ -60,6 +60,7 @@ from models.scoring.rules.clauses import (
     Clause,
     list_unused,
     read_clauses,
+    read_grounds,
     split_off_rejection,
 )
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
@@ -371,12 +372,17 @@ def _propose(
             version = sheet.items[get_item_code(sheet, number)].version
             listed = place.exchange.beside
             return TypedPress(pack("sheet.set", sheet_id, number, answer, version, 0, 0, listed))
-        last = clauses[-1] if len(clauses) == 1 else None
-        if last and last.item and (remark := split_off_remark(last.item, last.value)):
+        if len(clauses) == 1 and (remark := _read_remark(clauses[0])):
             with_remark = replace(turn, kept={make_remark_key(number): remark})
             return propose_answer(with_remark, sheet_id, number, answer)
         return ScreenOpening(button("", PROPOSING, sheet_id, number, answer), is_explicit=True)
     return propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
+
+
+def _read_remark(clause: Clause) -> str:
+    """Return what a clause says after its answer, which can be saved as the item's note."""
+    remark = split_off_remark(clause.item, clause.value) if clause.item else ""
+    return remark or read_grounds(clause.value)
 
 
 def _is_plain_score(place: TypingPlace, sheet: SheetView, clause: Clause) -> bool:

@@ -31,7 +31,7 @@ from models.criteria.rules.sentence_answers.answers import (
     split_off_remark,
 )
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.scoring.rules.clauses import Clause, list_unused
+from models.scoring.rules.clauses import Clause, list_unused, read_grounds
 from models.shared.leftovers import refuse_leftovers
 
 _CHOICES, _CHOICE_LENGTH = 4, 7
@@ -134,7 +134,8 @@ def _propose_typed_answer(
         read = partial(read_worded_answer, state.item)
         refuse_leftovers(list_unused(clause, lambda x: (read(x.words) or ())[:1]))
     is_doubtful = bool(reading and not reading.is_sure and not remark)
-    turn = replace(turn, kept={answer_confirmation_view.make_remark_key(state.number): remark})
+    note = remark or read_grounds(text)
+    turn = replace(turn, kept={answer_confirmation_view.make_remark_key(state.number): note})
     return _propose_answer(turn, sheet, state, figures, is_doubtful=is_doubtful)
 
 
@@ -164,10 +165,10 @@ def _propose_answer(
     """Ask whether the answer that a text holds is to be saved."""
     answer = parse_answer(state.item, text, state.target)
     screen = render_item(turn, sheet, state.item.code)
-    if state.complete and answer == state.answer:
+    remark = turn.kept_text(answer_confirmation_view.make_remark_key(state.number))
+    if state.complete and answer == state.answer and remark in ("", state.note):
         saved = answer_confirmation_view.confirm_answer(sheet, state.item.code, turn.t)
         return screen.with_notice(saved)
-    remark = turn.kept_text(answer_confirmation_view.make_remark_key(state.number))
     return answer_confirmation_view.propose_answer(
         screen, sheet, state, answer, turn.t, is_doubtful=is_doubtful, remark=remark
     )

@@ -125,7 +125,7 @@ def propose_answer(
         answer=new if new[:1].isdigit() else Markup("“{}”").format(new),
         period=_name_period(view, t),
     )
-    if state.answer and state.complete:
+    if state.answer and state.complete and answer != state.answer:
         question = t(
             "Replace the saved answer %(old)s with <b>%(new)s</b>? Nothing has changed yet.",
             old=format_answer(item, state.answer, t),

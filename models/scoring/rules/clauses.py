@@ -282,6 +282,12 @@ def _pair_values(clauses: list[Clause]) -> list[Clause]:
     return paired
 
 
+def read_grounds(text: str) -> str:
+    """Return the reason or the source that ends a text, with its first word; empty without one."""
+    match = GROUNDS.search(text)
+    return text[match.start() :].strip(" ,;") if match else ""
+
+
 def list_unused(clause: Clause, read: Callable[[Clause], Sequence[object]]) -> list[str]:
     """Return the words of a clause on which a reading does not depend, apart from its grounds."""
     item = clause.item

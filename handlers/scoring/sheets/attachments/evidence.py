@@ -46,7 +46,13 @@ from models.scoring.refusals import (
     NotAsked,
     NothingToDescribe,
 )
-from models.scoring.rules.evidence import parse_decision, reads_as_link
+from models.scoring.rules.evidence import (
+    Decision,
+    asks_decision,
+    names_document,
+    parse_decision,
+    reads_as_link,
+)
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import EvidenceKind
 from models.scoring.visibility import build_reader
@@ -197,20 +203,27 @@ def save_link_or_decision(turn: Turn, sheet_id: int, number: int) -> Screen:
     if reads_as_link(turn.text):
         attached = act.attach_link(turn.session, turn.me, sheet_id, code, turn.text, turn.now)
         return acknowledge_evidence(turn, sheet_id, attached)
+    _, sheet = _load_own_sheet(turn, sheet_id)
+    is_decision_due = asks_decision(sheet.loaded.table, sheet.items[code].item)
+    needs_issuer = is_decision_due or not names_document(turn.text)
     try:
-        decision = parse_decision(turn.text, turn.today)
+        decision = parse_decision(turn.text, turn.today, needs_issuer=needs_issuer)
     except DecisionIncomplete as incomplete:
         # Nobody has asked for a decision here, so a text without its number and date is none.
         if {"number", "date"}.issubset(incomplete.missing):
             raise NoDocumentDetails from None
         raise
-    _, sheet = _load_own_sheet(turn, sheet_id)
     editable = tuple(filter(sheet.may_change, list_evidence_pieces(turn.session, sheet_id, code)))
-    newest = next((piece for piece in reversed(editable) if not piece.issuer), None)
+    newest = next((piece for piece in reversed(editable) if _awaits(piece, decision)), None)
     if newest is None:
         raise NothingToDescribe
     act.describe_evidence(turn.session, turn.me, newest.evidence_id, decision, turn.now)
     return _acknowledge_decision(turn, sheet_id, newest)
+
+
+def _awaits(piece: Piece, decision: Decision) -> bool:
+    """Say whether a piece has no number yet, or this decision's number without its issuer."""
+    return not piece.number or (piece.number == decision.number and not piece.issuer)
 
 
 def acknowledge_evidence(

@@ -99,7 +99,6 @@ _NO_FIGURE = re.compile(rf"[0-9%] đâu\b\D*$|{_SLIP.pattern}")
 """A figure that is denied, or has a typing slip in it."""
 _AFTER_POINTS = re.compile(r"(diem|hay|hoac|gi do|thoi|vay)\b|$")
 _REMARK_WORDS = 3
-_BEFORE_REMARK = re.compile(r"[,;.]\s+(?:vì\s+)?|\s+vì\s+|\s+(?=theo\s)")
 _YEAR = re.compile(r"\bnam 20[0-9]{2}\b")
 _LONGEST = 2 * LINE_LIMIT  # characters; a question may repeat the name of its item
 _RETORT = re.compile(r"\b(dau co|co dau|lam gi co)\b")
@@ -258,7 +257,7 @@ def _is_list(item: Item, text: str) -> bool:
 
 def split_off_remark(item: Item, text: str) -> str:
     """Return what is said after a bare answer, as in “3 điểm, vì …”; empty if that is little."""
-    answer, *rest = _BEFORE_REMARK.split(text.strip(), maxsplit=1)
+    answer, *rest = re.split(r"[,;.]\s+(?:vì\s+)?|\s+vì\s+", text.strip(), maxsplit=1)
     remark = "".join(rest)
     if len(remark.split()) < _REMARK_WORDS or not is_bare_answer(item, answer):
         return ""
