@@ -339,7 +339,7 @@ def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
 def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) -> Screen:
     """Confirm the correction as the second office; a second press gets the same receipt."""
     period = access.period_for(turn.session, turn.me, period_id)
-    if not has_confirmed(turn.session, turn.me, period, request_id):
+    if not has_confirmed(turn.session, turn.me, period, request_id, turn.today):
         confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
     notice = turn.t("✅ The points have been corrected, and all units are being notified.")
     request = turn.session.get_one(Reopening, request_id)

@@ -17,6 +17,7 @@ from models.people.access import Actor
 from models.people.actions.seat_notices import has_joined
 from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
 from models.people.queries.consent import (
+    awaits_seconding,
     compute_answer_deadline,
     compute_lapse_time,
     find_approvers,
@@ -186,7 +187,7 @@ def record_consent(
 
 
 def _has_said_yes(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> bool:
-    if me.person_id == request.endorsed_by:
+    if awaits_seconding(session, request, me, local_date(now)):
         return True
     if access.list_own_unit_ids(me, request.cluster_id).isdisjoint(list_backing_units(request)):
         return False

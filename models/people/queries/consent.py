@@ -486,9 +486,24 @@ def needs_seconding(session: Session, request: ConsentRequest, me: Actor) -> boo
     It does if an administrator made both the request's code and the actor's, since one person at
     the desk could hold both. The head is exempt: she can invite whom she likes.
     """
+    return request.endorsed_by is None and _may_share_desk(session, request, me)
+
+
+def awaits_seconding(session: Session, request: ConsentRequest, me: Actor, today: date) -> bool:
+    """Tell whether the actor has given the first of two confirmations, and can do no more.
+
+    An office that gains decides alone after all once no impartial unit can be reached any more.
+    """
+    if me.person_id != request.endorsed_by:
+        return False
+    if not request.kind.is_about_vote or _may_share_desk(session, request, me):
+        return True
+    return me.person_id not in find_approvers(session, request, today)
+
+
+def _may_share_desk(session: Session, request: ConsentRequest, me: Actor) -> bool:
     return (
-        request.endorsed_by is None
-        and is_administrator(session, request.asked_by)
+        is_administrator(session, request.asked_by)
         and not may(me, request.cluster_id, Right.INVITE)
         and me.person_id in find_admin_arrivals(session, request.cluster_id)
     )

@@ -158,7 +158,11 @@ async def test_the_runner_up_does_not_confirm_the_cut_that_puts_her_first(stage)
 
 
 @pytest.mark.in_ci
-async def test_a_favour_to_the_deputy_does_not_pass_her_by_for_other_honours(either_stage):
+@pytest.mark.telegram
+@pytest.mark.parametrize("is_second_lost", [False, True])
+async def test_a_favour_to_the_deputy_does_not_pass_her_by_for_other_honours(
+    either_stage, is_second_lost
+):
     stage = either_stage
     deputy = await stage.joins(DEPUTY)
     member = await stage.joins("Bảo hiểm")
@@ -182,7 +186,12 @@ async def test_a_favour_to_the_deputy_does_not_pass_her_by_for_other_honours(eit
     assert "cần thêm một đơn vị khác xác nhận" in member.text
     assert SECOND_FOLLOWS not in member.text
 
-    await member.tap("Tôi xác nhận")
+    if is_second_lost:
+        set_blocked(stage.world, member.person, blocked=True)
+        await stage.later(seconds=5)
+        await answer(deputy)
+    else:
+        await member.tap("Tôi xác nhận")
     assert len(stage.rows(HonourProposal)) == voted + 2
 
 
@@ -227,6 +236,27 @@ async def test_a_cut_that_favours_both_head_and_deputy_needs_her_and_another_uni
     await confirm_twice(member, is_first=False)
     assert living(member).startswith("✅ Đã sửa điểm")
     assert stage.rows(Reopening)[0].confirmed_by == votes.voter("Hải quan")[0].id
+
+
+@pytest.mark.telegram
+async def test_the_deputy_confirms_alone_if_the_second_unit_is_lost_after_her_yes(stage):
+    deputy = await stage.joins(DEPUTY)
+    member = await stage.joins("Hải quan")
+    votes = lock_scores(stage, (99, 100, 98, 92, 93, 96, 97, 90))
+    [sheet] = stage.rows(Sheet, unit_id=votes.unit("Thống kê"))
+    votes.by(ask_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
+    await stage.later(seconds=5)
+    await confirm_twice(deputy, is_first=True)
+    await stage.later(seconds=5)
+    assert stage.rows(Reopening)[0].confirmed_at is None
+
+    set_blocked(stage.world, member.person, blocked=True)
+    await stage.later(seconds=5)
+    await deputy.send("/start")
+    await deputy.tap_data(f"agreeing.second:{sheet.period_id}")
+    await deputy.tap("Xác nhận sửa")
+
+    assert stage.rows(Reopening)[0].confirmed_by == votes.voter(DEPUTY)[0].id
 
 
 @pytest.mark.telegram

@@ -11,6 +11,7 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may, unit_for
 from models.people.queries.consent import (
+    awaits_seconding,
     find_approvers,
     list_second_offices,
     load_candidates,
@@ -142,13 +143,17 @@ def may_confirm(
     return me.person_id in find_approvers(session, consent, today, me)
 
 
-def has_confirmed(session: Session, me: Actor, period: Period, request_id: int) -> bool:
+def has_confirmed(
+    session: Session, me: Actor, period: Period, request_id: int, today: date
+) -> bool:
     """Say whether the actor has confirmed a period's request, which is carried out or waits on."""
     request = session.get(Reopening, request_id)
     if request is None or request.period_id != period.id or request.dropped_at:
         return False
-    endorsed_by = find_consent_request(session, period, request).endorsed_by
-    return me.person_id in (request.confirmed_by, endorsed_by)
+    consent = find_consent_request(session, period, request)
+    if request.confirmed_at:
+        return me.person_id in (request.confirmed_by, consent.endorsed_by)
+    return awaits_seconding(session, consent, me, today)
 
 
 def find_consent_request(session: Session, period: Period, request: Reopening) -> ConsentRequest:
