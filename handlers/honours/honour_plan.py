@@ -36,6 +36,7 @@ from models.people.access import (
 )
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton, WholeNumberNeeded
+from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.due_decisions import Decision
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.conference import StepKind, StepProgress
@@ -50,7 +51,10 @@ def _find_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> H
     is_due = meeting_id or find_due_review(*key, turn.now)
     is_decided = not is_due and (list_proposals(*key) or votes_of_year(*key))
     return load_plan(
-        *key, suggests=not (is_decided or find_dossier_sent_day(*key)), asks_level=True
+        *key,
+        suggests=not (is_decided or find_dossier_sent_day(*key)),
+        asks_level=True,
+        meeting=find_running_meeting(turn.session, cluster_id, turn.now),
     )
 
 

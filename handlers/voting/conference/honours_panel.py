@@ -18,6 +18,7 @@ from handlers.voting.conference.vote_panels import render_next_votes_panel
 from handlers.voting.conference.waiting_panel import render_waiting_panel
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, load_plan
 from models.people.access import Right
+from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.decision_obstacles import Obstacle
 from models.voting.rules.conference import StepKind, StepProgress
 
@@ -33,6 +34,7 @@ def render_honours_panel(context: StepContext) -> Panel:
         meeting.year,
         suggests=not is_over,
         asks_level=True,
+        meeting=find_running_meeting(context.turn.session, meeting.cluster_id, context.turn.now),
     )
     is_pending = context.step.state is StepProgress.PENDING
     if plan is None or (is_pending and context.obstacle is Obstacle.TABLE):

@@ -115,7 +115,9 @@ def _show_waiting(turn: Turn, review: ReviewState, decision: Decision, waiting: 
 
 def _complete_honours(turn: Turn, review: ReviewState) -> Screen:
     """Ask for the level or the units of the honours, or read back those that need no vote."""
-    honours = load_plan(turn.session, review.cluster.id, review.year, asks_level=True)
+    honours = load_plan(
+        turn.session, review.cluster.id, review.year, asks_level=True, meeting=review.meeting
+    )
     if honours is None:
         raise NoAgreedTable
     if honours.lacks_level:

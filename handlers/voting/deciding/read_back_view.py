@@ -152,7 +152,9 @@ def _lay_out_honours(plan: PlannedVote) -> tuple[Layout, list[Button]]:
     cluster_id, year, _ = plan.review.key
     titles = join_lines(*shorten_names(plan.titles, _ROOM_FOR_TITLES))
     layout = Layout(t("Proposals for honours in %(year)s", year=year), body=titles)
-    honours = load_plan(plan.turn.session, cluster_id, year, asks_level=True)
+    honours = load_plan(
+        plan.turn.session, cluster_id, year, asks_level=True, meeting=plan.review.meeting
+    )
     if honours is None or plan.votes.again:
         return layout, []
 

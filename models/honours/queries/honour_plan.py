@@ -21,12 +21,12 @@ from models.honours.queries.honours import (
 from models.honours.queries.suggestions import list_given_by_table, suggest_by_ranks
 from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie
 from models.honours.tables import HonourChoice, HonourProposal
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.people.queries.members import unit_names
 from models.people.tables import Cluster
 from models.scoring.queries.period import agreed_version
 from models.scoring.queries.score_table.departures import map_departures
-from models.scoring.tables import TableVersion
+from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import local_date
 from models.voting.queries.motion import has_roll, list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
@@ -164,12 +164,19 @@ class HonourPlan:
 
 
 def load_plan(
-    session: Session, cluster_id: int, year: int, *, suggests: bool = True, asks_level: bool = False
+    session: Session,
+    cluster_id: int,
+    year: int,
+    *,
+    suggests: bool = True,
+    asks_level: bool = False,
+    meeting: Meeting | None = None,
 ) -> HonourPlan | None:
     """Read the year's plan; None while its table is not agreed.
 
     A screen passes `asks_level`, so that it suggests no usual honours before the head has chosen
-    their level. Otherwise those of the default level are suggested.
+    their level. Otherwise those of the default level are suggested. `meeting` is the one that is
+    being held; a deputy in its chair puts more to the vote than the head would.
     """
     agreed = agreed_version(session, cluster_id, year)
     if agreed is None:
@@ -203,21 +210,19 @@ def load_plan(
         ties=ties,
         lacks_level=lacks_level,
     )
-    return replace(plan, beyond_chair=_list_beyond_chair(session, plan))
+    return replace(plan, beyond_chair=_list_beyond_chair(session, plan, meeting))
 
 
-def _list_beyond_chair(session: Session, plan: HonourPlan) -> frozenset[Pair]:
+def _list_beyond_chair(
+    session: Session, plan: HonourPlan, meeting: Meeting | None
+) -> frozenset[Pair]:
     """List what only the head could propose without a vote, if a deputy chairs the review."""
-    unvoted = frozenset((pick.unit_id, pick.honour.code) for pick in plan.list_without_vote())
-    chaired = select(Meeting.id).where(
-        Meeting.cluster_id == plan.cluster_id,
-        Meeting.year == plan.year,
-        col(Meeting.kind).in_((MeetingKind.PREPARATORY, MeetingKind.YEAR_END)),
-        col(Meeting.acting_unit_id).is_not(None),
-        col(Meeting.closed_at).is_(None),
-    )
-    if not unvoted or session.exec(chaired).first() is None:
+    if meeting is None or meeting.acting_unit_id is None:
         return frozenset()
+    if (meeting.year, REVIEWED.get(meeting.kind)) != (plan.year, PeriodCode.YEAR_END):
+        return frozenset()
+
+    unvoted = frozenset((pick.unit_id, pick.honour.code) for pick in plan.list_without_vote())
     return unvoted - list_given_by_table(session, plan.cluster_id, plan.year, unvoted)
 
 
@@ -362,10 +367,16 @@ def _list_rows(
 
 
 def list_honour_drafts(
-    session: Session, cluster_id: int, year: int, source: str, *, asks_level: bool = False
+    session: Session,
+    cluster_id: int,
+    year: int,
+    source: str,
+    *,
+    asks_level: bool = False,
+    meeting: Meeting | None = None,
 ) -> list[MotionDraft]:
     """List the motions that the year's plan asks for. `source` names the table's majority rule."""
-    plan = load_plan(session, cluster_id, year, asks_level=asks_level)
+    plan = load_plan(session, cluster_id, year, asks_level=asks_level, meeting=meeting)
     return draft_plan(session, plan, source) if plan else []
 
 

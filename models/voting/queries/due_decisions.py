@@ -253,7 +253,14 @@ def _are_honours_due(session: Session, review: ReviewState) -> bool:
     begun_at = min([*(row.at for row in proposals), *(x.closed_at for x in motions if x.closed_at)])
     meetings = list_review_meetings(session, review)
     is_over = any(meeting.closed_at and begun_at <= meeting.closed_at for meeting in meetings)
-    plan = load_plan(session, cluster_id, review.year, suggests=not is_over, asks_level=True)
+    plan = load_plan(
+        session,
+        cluster_id,
+        review.year,
+        suggests=not is_over,
+        asks_level=True,
+        meeting=review.meeting,
+    )
     return plan is None or not plan.is_settled or bool(plan.select(Stand.VOTING))
 
 

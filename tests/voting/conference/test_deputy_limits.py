@@ -202,6 +202,20 @@ async def test_what_she_cannot_record_by_rank_goes_to_the_vote(stage):
     assert [honour for _, honour in list_proposed(stage)] == ["Bằng khen"] * 2
 
 
+async def test_once_her_day_is_over_the_head_records_honours_without_a_vote(stage):
+    head = await stage.head()
+    certificate = {"rank": 1, "code": "BK", "vi": "Bằng khen", "count": 1, "needs_ballot": False}
+    hall = await pass_table_as_deputy(stage, [certificate])
+    await stage.later(days=3)
+    hall.meeting.by(set_quota, 1, 2026, "BK", 2, "Công văn của Sở Nội vụ")
+
+    await order_vote(head, "Khen thưởng")
+    await head.tap(next(iter(head.buttons)))
+
+    assert not hall.open_motions
+    assert [honour for _, honour in list_proposed(stage)] == ["Bằng khen"] * 2
+
+
 async def test_the_vote_command_lets_her_choose_the_honours(stage):
     hall = await pass_table_as_deputy(stage, [])
 

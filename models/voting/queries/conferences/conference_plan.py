@@ -243,7 +243,9 @@ def _plan_honours(session: Session, review: ReviewState, step: Step, source: str
     if step.undecided:
         return begun
     drafted = [draft.subject for draft in step.drafts]
-    wanted = list_honour_drafts(session, review.cluster.id, review.year, source, asks_level=True)
+    wanted = list_honour_drafts(
+        session, review.cluster.id, review.year, source, asks_level=True, meeting=review.meeting
+    )
     return replace(begun, new=tuple(draft for draft in wanted if draft.subject not in drafted))
 
 
