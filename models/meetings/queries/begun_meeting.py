@@ -73,10 +73,12 @@ def _has_vote_ended(session: Session, meeting: Meeting, hours: tuple[datetime, d
 def _has_table_changed(
     session: Session, meeting: Meeting, hours: tuple[datetime, datetime]
 ) -> bool:
-    """Say whether the open score table that a meeting reviews has changed in these hours."""
+    """Say whether the open score table that a meeting reviews was changed or locked then."""
     period = find_period(session, meeting.cluster_id, meeting.year, REVIEWED[meeting.kind])
     if period is None or not period.stage.is_open:
         return False
+    if period.locked_at and hours[0] <= period.locked_at <= hours[1]:
+        return True
 
     sheet_ids = session.exec(select(Sheet.id).filter_by(period_id=period.id))
     things = [f"period:{period.id}", *(f"sheet:{sheet_id}" for sheet_id in sheet_ids)]

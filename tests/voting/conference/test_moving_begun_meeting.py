@@ -14,6 +14,7 @@ from models.scoring.actions.score_table.review import record_agreed_points, reco
 from models.scoring.tables import PeriodCode, Sheet
 from models.shared.messaging_tables import Letter
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
+from models.voting.actions.score_table_votes import lock_table
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.way import PeriodDriver
@@ -143,8 +144,14 @@ async def record_ground(hall):
     hall.meeting.by(record_ineligibility, hall.stage.period().id, unit_id, "K.1", "Bị khiển trách")
 
 
+async def lock_scores(hall):
+    await hall.arrive()
+    await hall.follow("Có mặt đủ")
+    hall.votes.by(lock_table, hall.stage.period().id)
+
+
 @pytest.mark.in_ci
-@pytest.mark.parametrize("decide", [count_vote_from_eve, change_score, record_ground])
+@pytest.mark.parametrize("decide", [count_vote_from_eve, change_score, record_ground, lock_scores])
 async def test_moving_takes_no_decision_out_of_the_minutes(either_stage, decide):
     stage = either_stage
     head = await stage.head()
