@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from handlers.intents.fields.unconfirmed_text import submit_text
+from handlers.intents.conversation_keys import PROPOSAL
+from handlers.intents.fields.unconfirmed_text import TextProposal, submit_text
 from handlers.route import get_route_name, pack
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
@@ -22,7 +23,11 @@ def are_sheet_lines(turn: Turn, text: str, card: Card) -> bool:
     """Say whether a text consists of such answers, and no other question could take it."""
     if card.asks and not card.asks.startswith(_TAKE_LINES):
         return False
-    return bool(replace(turn, text=text).parse_pairs(MAX_TYPED_LENGTH))
+    return bool(_parse_lines(turn, text))
+
+
+def _parse_lines(turn: Turn, text: str) -> list[tuple[str, str]]:
+    return replace(turn, text=text).parse_pairs(MAX_TYPED_LENGTH)
 
 
 def direct_to_sheet(turn: Turn, text: str, card: Card) -> None:
@@ -41,15 +46,30 @@ def direct_to_sheet(turn: Turn, text: str, card: Card) -> None:
 def read_back_sheet_lines(turn: Turn, text: str, card: Card) -> Screen | None:
     """At home or below a reply, propose such answers under the name of their sheet; else None.
 
-    The screen may be about another unit or period, for which she could mean them.
+    The screen may be about another unit or period, for which she could mean them. Further answers
+    join those that are read back, which would otherwise be lost.
     """
-    is_idle = card.route.startswith(_IDLE_SCREENS) and not turn.by_zalo
-    if not (is_idle and are_sheet_lines(turn, text, card)):
+    if turn.by_zalo:
+        return None
+    proposed = _list_proposed_answers(turn, card)
+    is_idle = card.route.startswith(_IDLE_SCREENS)
+    if not ((is_idle or proposed) and are_sheet_lines(turn, text, card)):
         return None
     sheet_id = file_targets.find_open_sheet(turn, card.topic)
     if not sheet_id:
         return None
 
+    if proposed:
+        answers = [*proposed, *_parse_lines(turn, text)]
+        lines = {key.casefold(): f"{key}={value}" for key, value in answers}
+        text = "\n".join(lines.values())
     typed = replace(turn, text=text, kept={})
     route = pack("sheet.show", sheet_id)
     return submit_text(typed, route, pack(SHEET_FIELD, sheet_id), is_doubtful=True)
+
+
+def _list_proposed_answers(turn: Turn, card: Card) -> list[tuple[str, str]]:
+    """List the keys and values that `read_back_sheet_lines` has put on the card."""
+    if PROPOSAL not in card.kept or not card.route.startswith("sheet.show"):
+        return []
+    return _parse_lines(turn, TextProposal(*card.kept[PROPOSAL]).text)

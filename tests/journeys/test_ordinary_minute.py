@@ -234,6 +234,26 @@ async def test_the_report_that_an_answer_cites_can_be_its_note(installation, use
 
 
 @in_both_chats
+async def test_a_sentence_that_cites_a_report_elsewhere_can_be_the_note(installation, user):
+    clerk = await answer_item(installation, user)
+
+    restore = installation.take_snapshot()
+    for text in (
+        "Theo báo cáo số 15/BC ngày 5/10/2026 trường có 2 em bỏ học nên tôi chấm 5,5 điểm",
+        "Trường tôi được 4 điểm, căn cứ báo cáo số 45/BC-THPT ngày 15/10/2026",
+        "Theo báo cáo tổng kết năm học, mục này đạt 6 điểm",
+        "đạt tối đa, có báo cáo số 21 ngày 1/10",
+    ):
+        await send(clerk, "I.8", text)
+        await clerk.choose("Lưu kèm ghi chú")
+        assert installation.stage.rows(Entry, code="I.8")[0].note == text
+        restore()
+
+    await send(clerk, "I.8", "năm nay trường tôi được 4 điểm thôi")
+    assert not clerk.is_offered("Lưu kèm ghi chú")
+
+
+@in_both_chats
 async def test_a_question_or_reminder_about_a_document_describes_no_photo(installation, user):
     clerk = await answer_item(installation, user)
     document = "báo cáo số 12/BC-UBND ngày 12/03/2026 của UBND xã"
@@ -283,6 +303,15 @@ async def test_answers_away_from_the_sheet_are_read_back_under_its_name(installa
 
     await head.send("ok")
     assert read_points(installation) == {"I.2": 5}
+
+
+async def test_further_answers_at_home_join_those_that_are_read_back(installation):
+    _, clerk = await open_scoring(installation, TelegramUser)
+    await send(clerk, "/start", "I.6=1", "I.5=2", "i.6=3")
+    assert read_points(installation) == {}
+
+    await clerk.send("ok")
+    assert read_points(installation) == {"I.5": 2, "I.6": 3}
 
 
 async def test_an_answer_in_between_ends_with_her_question_in_one_line(installation):

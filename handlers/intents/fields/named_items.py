@@ -372,17 +372,17 @@ def _propose(
             version = sheet.items[get_item_code(sheet, number)].version
             listed = place.exchange.beside
             return TypedPress(pack("sheet.set", sheet_id, number, answer, version, 0, 0, listed))
-        if len(clauses) == 1 and (remark := _read_remark(clauses[0])):
+        if len(clauses) == 1 and (remark := _read_remark(clauses[0], turn.text)):
             with_remark = replace(turn, kept={make_remark_key(number): remark})
             return propose_answer(with_remark, sheet_id, number, answer)
         return ScreenOpening(button("", PROPOSING, sheet_id, number, answer), is_explicit=True)
     return propose_answers(sheet, ProposedAnswers(figures, rest), turn.t) or place.redraw()
 
 
-def _read_remark(clause: Clause) -> str:
-    """Return what a clause says after its answer, which can be saved as the item's note."""
+def _read_remark(clause: Clause, text: str) -> str:
+    """Return what a text of one clause says beside its answer, which can be the item's note."""
     remark = split_off_remark(clause.item, clause.value) if clause.item else ""
-    return remark or read_grounds(clause.value)
+    return remark or read_grounds(text)
 
 
 def _is_plain_score(place: TypingPlace, sheet: SheetView, clause: Clause) -> bool:

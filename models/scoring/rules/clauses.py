@@ -85,6 +85,8 @@ _DASH = re.compile(r"[-–] ([0-9]{1,6})")
 _VALUES = re.compile(rf"{FIGURE}(?:(?: ?đ\w*)?(?:, | v[àa] ){FIGURE})+")
 GROUNDS = re.compile(rf"{BECAUSE.pattern}| theo (?!nh[ưu] )", re.IGNORECASE)
 """What follows these words is a reason or a witness: “98% theo Kho bạc”."""
+_CITATION = re.compile(r"^theo |\bcan cu |\bso [0-9]+(?:[/-]\w| ngay )")
+"""A source, or a document's number, in folded text."""
 _ASIDE = (
     rf"(?:\w+ )?{FIGURE} so với.*|(?:không|ko) phải(?: là)? {FIGURE}|, (?:[^\W\d]+ ){{3,}}{NAME}"
     r"|[^,]*trừ [0-9][^,]*(?=,? (?:vậy |nên )?còn [0-9])"
@@ -283,9 +285,10 @@ def _pair_values(clauses: list[Clause]) -> list[Clause]:
 
 
 def read_grounds(text: str) -> str:
-    """Return the reason or the source that ends a text, with its first word; empty without one."""
-    match = GROUNDS.search(text)
-    return text[match.start() :].strip(" ,;") if match else ""
+    """Return the reason or source that ends a text; the whole text if it cites one elsewhere."""
+    if match := GROUNDS.search(text):
+        return text[match.start() :].strip(" ,;")
+    return text.strip() if _CITATION.search(fold_text(text)) else ""
 
 
 def list_unused(clause: Clause, read: Callable[[Clause], Sequence[object]]) -> list[str]:
