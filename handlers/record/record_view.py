@@ -49,7 +49,7 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
         "vote-corrected": t("Vote corrected: %(title)s", title=title),
         "lot-committed": t("Drawing of lots announced: %(title)s", title=title),
         "lot-drawn": t("Lot drawn: %(title)s", title=title),
-        "table-agreed": t("Score table agreed, version %(n)s", n=number),
+        "table-agreed": t("Score table locked, version %(n)s", n=number),
         "table-published": t("Score table published, version %(n)s", n=number),
         "table-reopened": t("Score table reopened, version %(n)s", n=number),
         "voter-changed": t("Voter changed: %(unit)s", unit=title),

@@ -7,6 +7,7 @@ from handlers.intents.answering.cluster_answers import Answer, join_first_names
 from handlers.intents.facts import Facts
 from handlers.screen import button, join_lines
 from models.scoring.rules.stages import Stage
+from models.voting.queries.score_table_votes import awaits_new_vote
 
 
 def describe_stage(facts: Facts) -> Markup:
@@ -25,6 +26,8 @@ def describe_stage(facts: Facts) -> Markup:
         return t("Self-scoring is closed, and the sheets are being appraised.")
     if period.stage is Stage.REVIEW:
         return t("The score table is open for the units' objections.")
+    if awaits_new_vote(facts.session, period):
+        return t("The score table is locked, and awaits a new vote.")
     return t("The score table has been agreed.")
 
 

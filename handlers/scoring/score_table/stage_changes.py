@@ -65,7 +65,11 @@ from models.voting.queries.conferences.scoring_session import (
     takes_objections_until_count,
 )
 from models.voting.queries.published_terms import list_elections_to_record
-from models.voting.queries.score_table_votes import find_approval, is_table_approved
+from models.voting.queries.score_table_votes import (
+    awaits_new_vote,
+    find_approval,
+    is_table_approved,
+)
 from models.year.queries.review_deadlines import load_schedule
 from models.year.rules.review_deadlines import Milestone
 
@@ -243,7 +247,10 @@ def lock_score_table(turn: Turn, period_id: int) -> Screen:
     stage_changes.lock_agreed_table(
         turn.session, turn.me, period_id, turn.now, is_approved=is_approved
     )
-    return show_table(turn, period_id).with_notice(turn.t("🔒 The table is agreed and locked."))
+    notice = turn.t("🔒 The table is agreed and locked.")
+    if awaits_new_vote(turn.session, period):
+        notice = turn.t("✅ The scores are locked.")
+    return show_table(turn, period_id).with_notice(notice)
 
 
 STEPS: dict[str, tuple[Stage, Callable[[PeriodState, Translator], Screen]]] = {
@@ -279,7 +286,9 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         rank = find_agreed_rank(turn.session, period, min(own))
         letter = view.render_published_letter(state, turn.t, total, rank)
     approval = find_approval(turn.session, period) if reached_stage.is_fixed else TableApproval.NONE
-    if approval.is_by_second_office:
+    if approval.needs_vote and reached_stage is Stage.LOCKED:
+        letter = view.render_table_agreed_letter(state, turn.t, is_agreed=False)
+    if approval.is_by_second_office or approval.needs_vote:
         return add_entries(letter, list_warnings(summarize_approval(approval, turn.t)))
     if reached_stage is not Stage.APPRAISAL:
         return letter

@@ -359,9 +359,14 @@ def render_table_opened_letter(
     return _lead_to_result(t("The score table is open"), period, t, body)
 
 
-def render_table_agreed_letter(period: PeriodState, t: Translator) -> Screen:
-    """Announce that the score table is agreed and locked; its publication will be the alert."""
-    letter = _lead_to_result(t("The score table is agreed and locked"), period, t)
+def render_table_agreed_letter(
+    period: PeriodState, t: Translator, *, is_agreed: bool = True
+) -> Screen:
+    """Announce that the score table is locked; its publication will be the alert."""
+    title = (
+        t("The score table is agreed and locked") if is_agreed else t("The score table is locked")
+    )
+    letter = _lead_to_result(title, period, t)
     return replace(letter, silent=True)
 
 

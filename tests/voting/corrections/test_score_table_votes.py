@@ -147,11 +147,15 @@ async def test_the_minutes_tell_the_tables_that_were_voted_on_apart(stage):
 
 @pytest.mark.in_ci
 async def test_a_changed_table_is_called_agreed_only_after_its_new_vote(stage):
+    head = await stage.head()
     member = await stage.joins("Hải quan")
     review = Review(stage)
     review.decide(review.open_vote())
     review.change_points()
     review.lock()
+    await stage.later(minutes=1)
+    assert "Đã thống nhất" not in member.text
+    assert "chưa được thông qua" in member.text
 
     async def read(payload):
         await stage.later(minutes=1)
@@ -176,6 +180,8 @@ async def test_a_changed_table_is_called_agreed_only_after_its_new_vote(stage):
     assert "tạm" in await read(f"ranking.own:{review.period_id}")
     assert "chưa được thông qua" in await ask("/results")
     assert "tạm" in await ask("đơn vị nào đứng đầu?")
+    await head.send("gia hạn nộp")
+    assert "chờ biểu quyết lại" in head.card
     assert "Đã thống nhất" not in await read_paper()
 
     review.decide(review.open_vote())
