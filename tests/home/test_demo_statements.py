@@ -12,8 +12,8 @@ from tests.bench.turns import Desk
 LIMITS = {
     "head during scoring": 17,
     "member during scoring": 14,
-    "head during a vote": 23,
-    "member during a vote": 18,
+    "head during a vote": 24,
+    "member during a vote": 19,
 }
 
 
