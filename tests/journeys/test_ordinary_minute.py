@@ -177,7 +177,8 @@ async def test_the_move_is_offered_beside_an_items_levels(installation, user):
     await clerk.send("ảnh đó là của mục xếp loại chi bộ cháu ạ, cô gửi nhầm")
 
     assert clerk.is_offered("Không hoàn thành")
-    assert user is TelegramUser or "Chuyển ảnh sang I.3" in clerk.screen
+    if user is ZaloUser:
+        assert "Chuyển ảnh sang I.3" in clerk.screen
     await clerk.choose("Chuyển ảnh sang I.3")
     assert list_proved(installation) == ["I.3"]
 
