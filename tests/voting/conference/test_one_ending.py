@@ -21,6 +21,7 @@ async def open_election(stage):
 
 
 @pytest.mark.in_ci
+@pytest.mark.telegram
 @pytest.mark.parametrize("route", ["rollcall.ending", "rollcall.end"])
 async def test_the_buttons_of_the_attendance_list_wait_for_an_open_vote(stage, route):
     hall = await open_election(stage)
