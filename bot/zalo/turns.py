@@ -394,10 +394,21 @@ def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     forget_old_answer(turn, event, card)
     if directed := direct_by_caption(turn, event, card):
         return directed
+    if handler := _find_interrupted_paper(card, prompt):
+        card.takes = handler
+        return event
     is_of_album = prompt.after_photo and event.sent_at >= prompt.heard and not event.file.caption
     if is_late(event, card) and not is_of_album:
         card.route = card.asks = card.takes = ""
     return event
+
+
+def _find_interrupted_paper(card: Card, prompt: Prompt) -> str:
+    """Return the handler of the signed paper that was asked for when news came; else nothing."""
+    if card.takes or not (prompt.is_unasked and prompt.interruptions):
+        return ""
+    handler = prompt.interruptions[-1].takes
+    return handler if get_route_name(handler) == "sheetfiles.take" else ""
 
 
 def store_reply(

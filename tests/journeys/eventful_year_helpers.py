@@ -67,10 +67,10 @@ async def score_with_photos(clerk):
     await clerk.follow_reminder()
     await clerk.send("7")
     await clerk.send("0,5")
-    await clerk.send_photo(1)
+    await clerk.send_photo(1, "I.7")
     await clerk.send("3")
     await clerk.choose("Hoàn thành tốt")
-    await clerk.send_photo(2)
+    await clerk.send_photo(2, "I.3")
     await clerk.send("sửa mục I.7 thành 1")
     await clerk.choose("Đúng, lưu")
 

@@ -42,9 +42,10 @@ class Photo:
 
     is_verb = False
 
-    def __init__(self, person, content):
+    def __init__(self, person, content, code=""):
         self.person = person
         self.content = content
+        self.code = code
 
     def __str__(self):
         return f"{self.person.name} sends a photo"
@@ -53,7 +54,9 @@ class Photo:
         await self.person.deliver_photo(self.content)
 
     def find_again(self):
-        return self
+        """Name its item if the bot has kept it and asks for that; else send it again."""
+        is_asked = self.code and "minh chứng cho nội dung nào?" in self.person.screen
+        return self.person.write(self.code) if is_asked else self
 
 
 class Press:
@@ -89,9 +92,9 @@ class ChatUser:
     def write(self, text):
         return Text(self, text)
 
-    async def send_photo(self, number=0):
-        """Send a picture that differs from those with another number."""
-        await self.post(Photo(self, picture(size=(60 + number, 40))))
+    async def send_photo(self, number=0, code=""):
+        """Send a picture that differs from those with another number; `code` is its item's."""
+        await self.post(Photo(self, picture(size=(60 + number, 40)), code))
 
     async def post(self, message):
         if self.before_message:

@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Entry, Evidence, Period
+from models.scoring.tables import Entry, Evidence, Period, SheetFile
 from models.voting.tables import OpenVote
 from tests.criteria.own_tables import word_file
 from tests.documents.sample_files import picture
@@ -517,6 +517,23 @@ async def test_the_count_that_publishes_a_corrected_table_says_so(installation):
 
     assert "Đã công bố kết quả" in await pass_table()
     assert installation.stage.rows(Period)[0].stage is Stage.PUBLISHED
+
+
+async def test_a_ballot_takes_no_signed_copy_and_a_greeting_doubts_no_vote(installation):
+    head, clerk = await open_scoring(installation, ZaloUser, TABLE)
+    await send(clerk, "CHẤM", "ĐẠT HẾT", "ĐẠT HẾT 2", "NỘP")
+    await clerk.choose("Gửi bản đã ký")
+    await head.send("lấy ý kiến việc góp quỹ cụm 2 triệu")
+    await head.choose("Việc khác", "Mở biểu quyết")
+    await wait_for_news(installation.stage)
+    code = find_key(clerk.screen, "Đồng ý")
+
+    await clerk.send_photo()
+    assert len(installation.stage.rows(SheetFile)) == 1
+
+    await send(clerk, code, "/bieuquyet", "chào em")
+    assert list_votes(installation.stage) == {1: ["yes"]}
+    assert list_doubted(installation.stage) == []
 
 
 def make_long_table():

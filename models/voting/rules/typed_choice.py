@@ -35,7 +35,7 @@ _FILLER = (
 """With `_FAVOUR`, all that may stand beside a chosen option; objections cannot be listed."""
 _ACKNOWLEDGING = (
     "vâng|dạ|ừ|ok|oke|được|đúng|rồi|đã rõ|đã nhận|đồng ý|nhất trí|cảm ơn|cám ơn|thanks"
-    "|thống nhất|đồng chí|em|e|cháu|bot|ạ|nhé"
+    "|thống nhất|xin chào|chào|đồng chí|em|e|cháu|bot|ạ|nhé"
 )
 _AGREEING = "đồng ý|nhất trí|thống nhất|tán thành|agreed?|approved?|in favou?r"
 _BESIDE_AGREEING = "chúng|tôi|xin|hoàn toàn|anh|chị|i|we|yes|okay|fully|thank you|very much"
@@ -102,7 +102,7 @@ def announces_change(text: str) -> bool:
 
 
 def is_acknowledgement(text: str) -> bool:
-    """Say whether a message only thanks or agrees, as one does after a receipt."""
+    """Say whether a message only greets, thanks or agrees, as one does after a receipt."""
     return not any(map(str.isalnum, drop_words(_ACKNOWLEDGING, normalize_answer(text))))
 
 
