@@ -164,6 +164,10 @@ class Phone:
         rows = markup.get("inline_keyboard", [])
         return [button["text"] for row in rows for button in row]
 
+    def find_caption(self, label):
+        """Return the whole caption of the button that holds `label`."""
+        return self._button(label)[1]["text"]
+
     def data(self, label):
         """The payload behind a label."""
         return self._button(label)[1]["callback_data"]

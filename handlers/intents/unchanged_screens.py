@@ -19,7 +19,8 @@ from handlers.voting.casting.ballot import show_ballot
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 
-_STEP_SCREENS = ("chair.show", "voting.show")
+_CHAIR_SCREEN = "chair.show"
+_STEP_SCREENS = (_CHAIR_SCREEN, "voting.show")
 
 
 def warn_of_no_vote(turn: Turn, screen: Screen) -> Screen:
@@ -63,8 +64,7 @@ def _say_objections_are_open(turn: Turn) -> Markup:
 def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
     """Answer a text that was not understood, if it may have been meant as a vote."""
     if not place.is_ballot:
-        called = find_called_ballot(turn, place)
-        return _ask_for_vote(turn, called.motion_id) if called else None
+        return _explain_text_below_call(turn, place)
     screen = place.redraw()
     if _shows_ended_vote(screen):
         if running := list_running_ballots(turn, list_asked_votes(turn.session, turn.me, turn.now)):
@@ -77,6 +77,16 @@ def explain_unread_text(turn: Turn, place: TypingPlace) -> Screen | None:
     if place.is_receipt:
         return _offer_objection(turn, screen)
     return warn_of_no_vote(turn, _offer_objection(turn, screen)) if place.awaits_vote else None
+
+
+def _explain_text_below_call(turn: Turn, place: TypingPlace) -> Screen | None:
+    """Bring the ballot whose call a text follows. The chair keeps her screen, to enter hands."""
+    called = find_called_ballot(turn, place)
+    if called is None:
+        return None
+    if place.route.startswith(_CHAIR_SCREEN):
+        return warn_of_no_vote(turn, place.redraw())
+    return _ask_for_vote(turn, called.motion_id)
 
 
 def _ask_for_vote(turn: Turn, motion_id: int) -> Screen:

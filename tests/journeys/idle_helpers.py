@@ -100,8 +100,8 @@ class IdleTrials:
         return ""
 
     async def _try_key(self, key, before, clean):
-        if isinstance(key, Press):  # she presses the lowest button that has its label
-            key = key.find_again() or key
+        if isinstance(key, Press) and key.caption in key.person.phone.buttons:
+            key = key.find_again()  # she presses the lowest button that has this caption
         outcome = await self._send(key)
         is_read_back_again = key.is_verb and outcome != clean and outcome.facts == before
         if is_read_back_again:
@@ -111,7 +111,8 @@ class IdleTrials:
             outcome = await self._send(key)
 
         is_same = outcome.facts == clean.facts
-        if is_read_back_again or "phiếu kín" in str(key):  # later times, or a random seal
+        is_secret = "phiếu kín" in f"{key} {outcome.screen}"
+        if is_read_back_again or is_secret:  # later times, or a random seal
             is_same = count_changes(before, outcome.facts) == count_changes(before, clean.facts)
         if not is_same:
             return f"stores other rows, and gets {outcome.screen!r}"

@@ -67,6 +67,7 @@ class Press:
     def __init__(self, person, label):
         self.person = person
         self.label = label
+        self.caption = person.phone.find_caption(label)
         self.query = person.phone.prepare_press(label)
 
     def __str__(self):
