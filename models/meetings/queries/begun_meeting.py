@@ -26,7 +26,7 @@ _MOTION = table(
     column("closed_at", UTCDateTime()),
 )
 _SIDE_QUESTIONS = ("quick", "question")
-"""The kinds of vote that decide no points, honours or offices."""
+"""These decide no honours or offices. One on points leaves a `ScoreChange`, even if it fails."""
 
 
 def can_undo_start(session: Session, meeting: Meeting) -> bool:

@@ -14,8 +14,10 @@ from models.scoring.actions.score_table.review import record_agreed_points, reco
 from models.scoring.tables import PeriodCode, Sheet
 from models.shared.messaging_tables import Letter
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
+from models.voting.actions.conferences.scoring_session import draft_score_motion
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.rules.score_motion import ScoreMotion
 from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
@@ -129,6 +131,24 @@ async def count_vote_from_eve(hall):
     await hall.follow("Có mặt đủ", "Kiểm phiếu")
 
 
+async def reject_change_from_eve(hall):
+    hall.stage.clock.set(STARTS - timedelta(hours=12))
+    remote = SessionDriver(hall.stage)
+    [sheet] = hall.stage.rows(Sheet, unit_id=remote.unit("Thống kê"))
+    change = ScoreMotion(sheet.id, "I.1.1", "25", "giải ngân chậm")
+
+    def draft(session, me, now):
+        motion = draft_score_motion(session, me, change, "Sửa điểm", now, "Tổng kết năm 2026")
+        return motion.session_id, motion.id
+
+    remote.id, motion_id = remote.by(draft)
+    remote.open(motion_id, minutes=20 * 60)
+    remote.cast_all(motion_id, *["no"] * 8)
+    await hall.arrive()
+    await hall.follow("Có mặt đủ")
+    remote.close_early(motion_id)
+
+
 async def change_score(hall, pause=timedelta()):
     await hall.arrive()
     await hall.follow("Có mặt đủ")
@@ -151,7 +171,10 @@ async def lock_scores(hall):
 
 
 @pytest.mark.in_ci
-@pytest.mark.parametrize("decide", [count_vote_from_eve, change_score, record_ground, lock_scores])
+@pytest.mark.parametrize(
+    "decide",
+    [count_vote_from_eve, reject_change_from_eve, change_score, record_ground, lock_scores],
+)
 async def test_moving_takes_no_decision_out_of_the_minutes(either_stage, decide):
     stage = either_stage
     head = await stage.head()
