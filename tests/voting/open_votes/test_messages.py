@@ -251,3 +251,24 @@ async def test_presenting_the_table_is_announced_only_to_the_absent(stage):
     await stage.later(minutes=1)
 
     assert (len(present.posts), len(absent.posts) - 1, len(replaced.posts) - 1) == before
+
+
+async def test_a_table_that_is_presented_after_the_meetings_day_is_announced_to_all(stage):
+    present = await stage.joins("Kho bạc")
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    hall = Hall(stage, await stage.head(), everybody_joins=False)
+    await hall.arrive()
+    await hall.phone.send("vắng Hải quan")
+    await hall.tap("Ghi như trên")
+    await stage.later(days=4)
+    await stage.later(minutes=1)
+    await hall.show()
+    before = len(present.posts)
+
+    await hall.tap("Trình bảng điểm")
+    await stage.later(minutes=1)
+
+    (post,) = present.posts[before:]
+    assert "Nhận ý kiến đến 23:59 ngày 19/12/2026" in post.data["text"]

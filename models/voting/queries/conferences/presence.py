@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.rules import is_among_guests
-from models.meetings.tables import Meeting, Presence
+from models.meetings.tables import Meeting, Presence, is_after_last_day
 from models.people.queries.members import list_review_speakers
 from models.people.tables import Person
 from models.shared.dates import local_date
@@ -16,8 +16,12 @@ from models.voting.queries.motion import map_meeting_voters
 def find_people_in_room(session: Session, meeting: Meeting, now: datetime) -> set[int]:
     """Find the ids of the people whom the roll has at a meeting that is going on.
 
-    A unit that was ticked in without a name counts as represented by its voter.
+    A unit that was ticked in without a name counts as represented by its voter. After the meeting's
+    last day the room is empty, even if nobody has closed the meeting.
     """
+    if is_after_last_day(meeting, now):
+        return set()
+
     stays = session.exec(select(Presence).filter_by(meeting_id=meeting.id, left_at=None))
     names = {stay.unit_id: stay.name for stay in stays}
     voters = map_meeting_voters(session, meeting, now)
