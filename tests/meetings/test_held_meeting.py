@@ -7,8 +7,10 @@ import pytest
 from models.dossier.queries.cluster_report import cluster_report
 from models.meetings.actions import rollcall
 from models.scoring.tables import PeriodCode
+from models.voting.rules.motion import YES
 from models.year.queries.half_years import Half
 from tests.meetings.meetings import STARTS, Gathering
+from tests.voting.conference.chairing import Hall
 from tests.year.calendar_helpers import Year
 
 
@@ -57,3 +59,25 @@ async def test_the_report_leaves_out_an_unclosed_conference_that_was_replaced(st
     assert list_starts() == [STARTS]
     second.by(rollcall.open_roll, second.id, None)
     assert list_starts() == ([STARTS, later] if is_closed else [later])
+
+
+async def test_the_report_keeps_an_unclosed_conference_that_counted_a_vote(either_stage):
+    stage = either_stage
+    hall = Hall(stage, await stage.head())
+    await hall.arrive()
+    await hall.follow("")
+    await hall.tap("Biểu quyết nhanh")
+    await hall.phone.send("Đi thăm mô hình ở Sầm Sơn?")
+    await hall.tap(hall.action)
+    (motion,) = hall.open_motions
+    hall.votes.cast_all(motion.id, *[YES] * 8)
+    await hall.show()
+    await hall.tap("Kiểm phiếu")
+    later = STARTS + timedelta(days=7)
+    second = Gathering(stage, starts_at=later)
+    stage.clock.set(later)
+    second.by(rollcall.open_roll, second.id, None)
+
+    report = second.by(cluster_report, Half(second.cluster_id, 2026, PeriodCode.YEAR_END))
+
+    assert [meeting.starts_at for meeting in report.meetings] == [STARTS, later]

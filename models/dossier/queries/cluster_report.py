@@ -45,7 +45,7 @@ from models.shared.tables import select_columns
 from models.voting.queries.criteria_changes import CriteriaChanges
 from models.voting.queries.signers import find_office_day
 from models.voting.queries.voted_criteria import find_passed_changes
-from models.voting.tables import Motion
+from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.half_years import Half
 
 
@@ -290,14 +290,24 @@ def _meetings(
         HeldMeeting(meeting.title, meeting.starts_at, present, units, is_meeting_held(meeting))
         for meeting, present, units in rows
         if meeting.kind not in (MeetingKind.MID_YEAR, MeetingKind.YEAR_END)
-        or (is_meeting_held(meeting) and not _is_replaced(meeting, held))
+        or (is_meeting_held(meeting) and not _is_replaced(session, meeting, held))
     )
 
 
-def _is_replaced(conference: Meeting, held: Iterable[Meeting]) -> bool:
-    """Say whether a conference was left unfinished, and a later one of its kind was held."""
+def _is_replaced(session: Session, conference: Meeting, held: Iterable[Meeting]) -> bool:
+    """Say whether a conference was left without a result, and a later one of its kind was held."""
     if conference.closed_at or conference.is_held_on_paper:
         return False
-    return any(
+    has_successor = any(
         other.kind is conference.kind and other.starts_at > conference.starts_at for other in held
     )
+    return has_successor and not _has_counted_vote(session, conference)
+
+
+def _has_counted_vote(session: Session, meeting: Meeting) -> bool:
+    counted = (
+        select(Motion.id)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(ReviewSession.meeting_id == meeting.id, Motion.state == MotionState.CLOSED)
+    )
+    return session.exec(counted).first() is not None
