@@ -1,5 +1,6 @@
 """Read the answer to a question for a time, which may be worded like the time of a reminder."""
 
+from contextlib import suppress
 from datetime import datetime, time
 
 from handlers.intents.parsing.dates_and_times import (
@@ -41,13 +42,21 @@ def rewrite_deadline(text: str, now: datetime) -> str:
     return _rewrite(text, now, DEADLINE_HOURS)
 
 
-def rewrite_end(text: str, start: datetime) -> str:
+def rewrite_end(text: str, start: datetime, now: datetime) -> str:
     """Do what `rewrite_deadline` does, counting from a start.
 
-    A text that names a day is returned as it is: “mai” could count from today or from the start.
+    A day that is the start's own when counted from today, as “mai” may be, is that day. A text
+    that names another day is returned as it is.
     """
     when = read_time_alone(text) if len(text) <= LONGEST else None
-    return text if when and when.find(DAY) else rewrite_deadline(text, start)
+    if not (when and when.find(DAY)):
+        return rewrite_deadline(text, start)
+
+    with suppress(Refusal):
+        end = parse_deadline(text, now)
+        if local_date(end) == local_date(start):
+            return _write_moment(end)
+    return text
 
 
 def rewrite_start(text: str, now: datetime) -> str:
@@ -57,8 +66,10 @@ def rewrite_start(text: str, now: datetime) -> str:
 
 def _rewrite(text: str, now: datetime, hours: dict[str, time]) -> str:
     moment = _read_words(text, now, hours) if _is_worded(text, now) else None
-    if moment is None:
-        return text
+    return text if moment is None else _write_moment(moment)
+
+
+def _write_moment(moment: datetime) -> str:
     if moment == end_of_day(local_date(moment)):
         return f"{local_date(moment):%d/%m/%Y}"
     return f"{to_local_time(moment):%H:%M %d/%m/%Y}"

@@ -16,7 +16,7 @@ def _rewrite_time(part: MeetingField, text: str, meeting: MeetingState, now: dat
         case MeetingField.STARTS:
             return rewrite_start(text, now)
         case MeetingField.ENDS:
-            return rewrite_end(text, meeting.starts_at)
+            return rewrite_end(text, meeting.starts_at, now)
         case MeetingField.ANSWER_BY:
             return rewrite_deadline(text, now)
     return text

@@ -209,8 +209,18 @@ async def test_any_other_text_leaves_an_invitation_unused(stage, answer):
     assert guest.data(guest.buttons[0]).startswith("join.accept")
 
 
-def test_a_meetings_end_counts_no_day_from_its_start():
+@pytest.mark.parametrize(
+    ("text", "today", "written"),
+    [
+        ("in 4 hours", 26, "12:00 27/11/2026"),
+        ("trưa mai", 26, "12:00 27/11/2026"),
+        ("11h30 ngày mai", 26, "11:30 27/11/2026"),
+        ("tomorrow 11:30", 26, "11:30 27/11/2026"),
+        ("trưa mai", 20, "trưa mai"),
+        ("17h 28/11", 26, "17h 28/11"),
+    ],
+)
+def test_a_meetings_end_counts_hours_from_its_start_and_days_from_today(text, today, written):
     start = datetime(2026, 11, 27, 1, tzinfo=UTC)
 
-    assert rewrite_end("in 4 hours", start) == "12:00 27/11/2026"
-    assert rewrite_end("trưa mai", start) == "trưa mai"
+    assert rewrite_end(text, start, start.replace(day=today)) == written
