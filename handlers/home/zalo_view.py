@@ -278,7 +278,7 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
             ),
             t("• Answer several items at once, one per line: the code, “=” and the result"),
             t("• Send a photo as evidence, captioned with the code of its item"),
-            t("• Send the signed sheet as photos, captioned: signed sheet"),
+            t("• After submitting, send photos of the signed sheet"),
             t(
                 "• At any item you can send “change” (for your last answer), “skip”, “details” or "
                 "“submit”."
