@@ -175,6 +175,17 @@ async def test_a_caption_that_names_another_item_offers_to_move_its_photo(instal
 
 
 @in_both_chats
+async def test_a_caption_that_names_a_document_suggests_no_item(installation, user):
+    clerk = await prove_item(installation, user)
+
+    restore = installation.take_snapshot()
+    for caption in ("Báo cáo số 45/BC-UBND ngày 15/10/2026", "Báo cáo số 45/BC"):
+        await clerk.send_photo(1, caption=caption)
+        assert clerk.is_offered("Chuyển ảnh sang mục khác")
+        restore()
+
+
+@in_both_chats
 async def test_below_the_check_a_sentence_offers_to_move_what_was_just_sent(installation, user):
     _, clerk = await open_scoring(installation, user, COMMUNE_TABLE)
     await fill_sheet(clerk)
@@ -283,13 +294,24 @@ async def test_a_signed_copy_that_was_taken_for_evidence_is_moved(installation, 
     assert len(installation.stage.rows(SheetFile)) == 1
 
 
-async def test_a_number_of_photos_corrects_no_pasted_figure(installation):
+@pytest.mark.parametrize("words", ["mai", "2026 mai", "2h chiều"])
+async def test_a_number_of_photos_corrects_no_pasted_figure(installation, words):
     clerk = await prove_item(installation, ZaloUser)
     await clerk.send("10\n5\n5\n2\n5\n4\n5\n20\n20\n19")
 
-    await send(clerk, "giấy OCOP mai chị gửi 3 ảnh", "lưu", "lưu")
+    await send(clerk, f"giấy OCOP {words} chị gửi 3 ảnh", "lưu", "lưu")
 
     assert read_points(installation).items() >= {"I.4": 2, "II.3": 19}.items()
+
+
+async def test_an_item_that_counts_photos_takes_their_number(installation):
+    photos = ("3", "Ảnh đăng trên trang thông tin (mỗi ảnh được 1 điểm)", "5")
+    table = (*COMMUNE_TABLE[:3], photos, *COMMUNE_TABLE[4:])
+    _, clerk = await open_scoring(installation, ZaloUser, table)
+
+    await send(clerk, "/tucham", "I.3 3 ảnh, I.4 2 sản phẩm", "lưu")
+
+    assert read_points(installation) == {"I.3": 3, "I.4": 2}
 
 
 async def test_a_verb_after_the_further_options_brings_its_read_back_again(installation):

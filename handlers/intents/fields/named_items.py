@@ -63,7 +63,7 @@ from models.scoring.rules.clauses import (
     read_grounds,
     split_off_rejection,
 )
-from models.scoring.rules.item_mentions import counts_evidence
+from models.scoring.rules.item_mentions import drop_evidence_counts
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
 from models.shared.leftovers import refuse_leftovers
 from models.shared.text import fold_text, is_syllable
@@ -266,10 +266,19 @@ def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartP
 
 
 def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
+    """Return a clause's figures, unless they come from a number of photos: “mai gửi 3 ảnh”."""
+    figures = _read_all_words(sheet, clause, item)
+    words = drop_evidence_counts(clause.words, item)
+    if words == clause.words:
+        return figures
+
+    rest = replace(clause, words=words, text=drop_evidence_counts(clause.text, item))
+    return figures if _read_all_words(sheet, rest, item) == figures else ""
+
+
+def _read_all_words(sheet: SheetView, clause: Clause, item: Item) -> str:
     """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
     if says_unknown(clause.words) or not (clause.words or _may_answer_in_name(clause, item)):
-        return ""
-    if counts_evidence(clause.value):
         return ""
     if (
         item.is_given

@@ -24,6 +24,7 @@ _AROUND_VERB = (
     "|i|can|want|let|me|my|our|it|to|back|for|of|answer|points"
 )
 _EVIDENCE = "minh chứng|ảnh|hình(?! thức)|tệp|file|evidence|photos?"
+_EVIDENCE_COUNT = re.compile(rf"(?<![\w.,/])[0-9]+ ({_EVIDENCE})\b", re.IGNORECASE)
 _ADDING_VERBS = "gửi|thêm|bổ sung|đính kèm|nộp|tải lên|add|attach|send|upload"
 _AROUND_PLACE = f"{_EVIDENCE}|này|đó|đấy|của|là|cho|vào|chuyển|sang|qua|it|is|for|to|move"
 
@@ -72,6 +73,17 @@ def counts_evidence(text: str) -> bool:
     """Say whether a text's only figure counts photos or files, and so is no result: “2 ảnh nhé”."""
     words = normalize("NFC", text).lower()
     return bool(re.fullmatch(rf"\D*[0-9]+ (?:{_EVIDENCE})\b\D*", words))
+
+
+def drop_evidence_counts(text: str, item: Item) -> str:
+    """Return a text without its numbers of photos or files, unless the item is about those."""
+    names = normalize("NFC", f"{item.name_vi} {item.name_en}").lower()
+
+    def drop_count(match: re.Match[str]) -> str:
+        word = match[1].lower().removesuffix("s")
+        return match[0] if re.search(rf"\b{word}s?\b", names) else ""
+
+    return _EVIDENCE_COUNT.sub(drop_count, normalize("NFC", text))
 
 
 def _drop_items(text: str, items: Sequence[Item]) -> str:

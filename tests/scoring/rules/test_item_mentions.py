@@ -1,5 +1,6 @@
 """An item's name, an order to open it and a remark on it are told apart."""
 
+from dataclasses import replace
 from random import Random
 from unicodedata import normalize
 
@@ -10,6 +11,7 @@ from models.scoring.rules.item_mentions import (
     asks_for_evidence,
     asks_to_open_item,
     counts_evidence,
+    drop_evidence_counts,
     is_bare_item_name,
     list_named_items,
 )
@@ -72,6 +74,16 @@ def test_only_a_figure_before_photos_counts_them():
     assert not counts_evidence("2 anh nhé")
     assert not counts_evidence("2 hình thức")
     assert not counts_evidence("3 sản phẩm, kèm 2 ảnh")
+
+
+@pytest.mark.parametrize(
+    ("name", "rest"),
+    [("Cảnh quan môi trường", "được 4, kèm "), ("Ảnh đăng trên báo", "được 4, kèm 2 ảnh")],
+)
+def test_a_number_of_photos_stays_only_for_an_item_about_photos(name, rest):
+    item = replace(ITEMS[0], name_vi=name)
+
+    assert drop_evidence_counts("được 4, kèm 2 ảnh", item) == rest
 
 
 @pytest.mark.parametrize(

@@ -118,11 +118,14 @@ def _render_list(
 def _follow_captions(sheet: SheetView, fresh: list[Piece]) -> tuple[list[Piece], int] | None:
     """Return the last pieces whose caption names one other item, and that item's number.
 
-    An album has its caption on its first photo, so the pieces after a caption go with it.
+    An album has its caption on its first photo, so the pieces after a caption go with it. A
+    document's title names no item, although both may begin with “Báo cáo”.
     """
     found = None
     for position in reversed(range(len(fresh))):
         piece = fresh[position]
+        if piece.number or names_document(piece.caption or ""):
+            break
         if not piece.caption:
             continue
         named = list_named_items(piece.caption, sheet.loaded.table.items)
