@@ -32,7 +32,7 @@ async def test_a_heads_table_is_read_as_criteria_and_a_members_is_not(stage, nam
 
     await head.send("/start")
     await head.send_file(name, FILES[name])
-    if sheet == "open" and name != "bang.csv":
+    if sheet != "none" and name != "bang.csv":
         assert list_imports(stage) == []
         await head.tap(AS_CRITERIA)
     assert list_imports(stage) == [name]

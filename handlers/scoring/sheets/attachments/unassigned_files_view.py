@@ -158,9 +158,12 @@ def offer_as_signed_copy(
     attach = button(t("Yes, attach it to the sheet"), "filing.signed", sheet_id)
     if takes_yes:
         attach = replace(attach, style="primary")
+    rows = [(attach,), (button(t("No"), "sheet.show", sheet_id),)]
+    if may_be_criteria(files):
+        rows.insert(1, (button(t("The cluster's criteria table"), "filing.criteria", sheet_id),))
     return compose(
         layout,
-        ((attach,), (button(t("No"), "sheet.show", sheet_id),)),
+        tuple(rows),
         route=pack("filing.where", sheet_id),
         topic=sheet_topic(sheet_id),
         takes=pack("filing.take", sheet_id),
