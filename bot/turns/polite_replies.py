@@ -16,6 +16,8 @@ from models.shared.text import COURTESIES, strip_courtesies
 _PARTICLES = (*COURTESIES, "nha", "nhá", "nghen")
 """Only here is “nha” sure to be polite; in a longer text it may begin “Nha Trang”."""
 _LETTER_OR_NUMBER = re.compile(r"[A-Za-z]|[0-9]{1,3}")
+_REMIND_ME = re.compile(r"\bnh[ắa]c (?:t[ôo]i|em|cháu)\b", re.IGNORECASE)
+"""After this verb, a pronoun is its object and no courtesy."""
 _LONGEST = 40
 
 
@@ -36,6 +38,9 @@ def read_lone_reply(text: str) -> str:
         return ""
 
     polite = normalize("NFC", text).strip()
+    if _REMIND_ME.search(polite):
+        return ""
+
     reply = strip_courtesies(polite, _PARTICLES)
     is_lone = _LETTER_OR_NUMBER.fullmatch(reply) or _is_verb(reply)
     return reply if is_lone and reply != polite else ""

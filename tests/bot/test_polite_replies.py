@@ -26,6 +26,12 @@ def test_other_texts_are_no_lone_reply(text):
     assert read_lone_reply(text) == ""
 
 
+@pytest.mark.parametrize("text", ["nhắc tôi", "Nhac toi nha", "dạ nhắc em nhé"])
+def test_a_pronoun_after_remind_is_no_particle(text):
+    assert read_lone_reply(text) == ""
+    assert read_lone_reply("em nhắc nhé") == "nhắc"
+
+
 @pytest.mark.parametrize(
     ("asks", "text", "read"),
     [
