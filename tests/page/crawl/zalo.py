@@ -113,7 +113,8 @@ def check_letters(prompt, buttons):
     letters = {
         key: label for key, (_, label) in prompt.options.items() if re.fullmatch("[A-Z]", key)
     }
-    if len(letters) > MOST_LETTERS:
+    is_checklist = any(button.get("role") == "option" for button in buttons)
+    if len(letters) > MOST_LETTERS and not is_checklist:
         yield f"{len(letters)} letters"
     for line in prompt.text.splitlines():
         key, rest = line[:1], line[3:]
