@@ -44,7 +44,9 @@ def _add_named_head(context: StepContext, panel: Panel) -> Panel:
     _, name = unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
     label = Markup("{}: {}").format(office_name(Office.HEAD, cluster.kind, t), name)
     entries = (Entry(label, note=t("without an election")), *panel.layout.entries)
-    links = (*panel.links, offer_withdrawal(turn, cluster.id, year))
+    links = panel.links
+    if not context.next_votes.nominee_ids:  # beside nominees, “the wrong unit” would mean them
+        links = (*links, offer_withdrawal(turn, cluster.id, year))
     return replace(panel, layout=replace(panel.layout, entries=entries), links=links)
 
 
