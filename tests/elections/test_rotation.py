@@ -117,12 +117,12 @@ async def test_a_wrong_unit_is_withdrawn_at_the_same_step(stage):
 async def test_the_head_is_not_withdrawn_beside_the_nominees_for_deputy(stage):
     hall = await reach_election(stage)
     await rotate(hall)
-    assert "Chọn nhầm đơn vị" in hall.phone.buttons
+    assert "handover.unnaming" in str(hall.card.screen)
 
     await hall.tap("Kho bạc")
 
     assert "Mở bầu Cụm phó" in hall.action
-    assert "Chọn nhầm đơn vị" not in hall.phone.buttons
+    assert "handover.unnaming" not in str(hall.card.screen)
 
 
 async def test_the_head_names_her_successor_in_zalo(stage):
