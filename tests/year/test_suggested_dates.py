@@ -61,7 +61,8 @@ async def test_ignored_defaults_are_neither_overdue_nor_done(empty_url, tmp_path
             text = await read_everything(cluster)
             assert "quá hạn" not in text.lower()
             assert "Đã xong: Ký kết" not in text
-        assert "Không nhắc nữa: Báo cáo sơ kết" in text
+        assert "Không nhắc nữa: Hội nghị sơ kết" in text
+        assert "Không nhắc nữa: Báo cáo sơ kết" not in text, "a guessed date brings no reminder"
 
 
 @pytest.mark.parametrize(("step", "binds"), [("registration", True), ("signing", False)])
