@@ -193,7 +193,7 @@ async def test_a_review_without_places_proposes_nobody(stage):
     await under_review(stage)
     await head.tap_data(f"ranking.show:{stage.period().id}:0")
 
-    assert "Đề nghị tặng" in head.card
+    assert "Cờ thi đua của Chính phủ" in head.card
 
     def make_it_mid_year(session):
         session.get_one(Period, stage.period().id).code = PeriodCode.MID_YEAR
@@ -202,6 +202,7 @@ async def test_a_review_without_places_proposes_nobody(stage):
     await head.tap_data(f"ranking.show:{stage.period().id}:0")
 
     assert "Sơ kết 6 tháng" in head.card
+    assert "Cờ thi đua" not in head.card
     assert "Đề nghị tặng" not in head.card
     assert "bỏ phiếu" not in head.card
 
