@@ -270,6 +270,7 @@ async def hold_back(phone, *texts):
 
 
 @pytest.mark.in_ci
+@pytest.mark.telegram
 @pytest.mark.parametrize("texts", [["không đồng ý"], ["/vote", "không đồng ý"]])
 async def test_words_that_were_written_before_the_call_are_only_read_back(either_stage, texts):
     stage = either_stage
@@ -286,6 +287,7 @@ async def test_words_that_were_written_before_the_call_are_only_read_back(either
     assert "Xác nhận: Không đồng ý" in phone.buttons
 
 
+@pytest.mark.telegram
 async def test_a_late_answer_to_one_call_casts_nothing_in_the_next_vote(stage):
     phone, sitting, first = await call_voter(stage)
     delayed = await hold_back(phone, "đồng ý")
@@ -300,6 +302,7 @@ async def test_a_late_answer_to_one_call_casts_nothing_in_the_next_vote(stage):
     assert list_marks(stage) == []
 
 
+@pytest.mark.telegram
 async def test_words_below_the_call_are_cast_whatever_the_clocks_say(stage):
     phone, _, _ = await call_voter(stage)
     later = stage.clock() + timedelta(seconds=5)
