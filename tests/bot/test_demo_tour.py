@@ -287,11 +287,12 @@ async def test_the_three_things_to_try_work_in_the_tours_cluster(url, language, 
         head = page.frame_locator("#head iframe")
         zalo, telegram = page.locator("#zalo"), page.locator("#telegram")
         texts = await page.locator("#ideas b").all_text_contents()
-        for pane, text in zip((head, zalo, telegram), texts, strict=True):
+        panes = head, zalo, telegram
+        replies = head.locator("#card"), zalo.locator(".bubble").last, telegram
+        for pane, text, reply, answer in zip(panes, texts, replies, answers, strict=True):
             await pane.get_by_role("textbox").last.fill(text)
             await pane.get_by_role("textbox").last.press("Enter")
-        replies = head.locator("#card"), zalo.locator(".bubble").last, telegram
-        for reply, answer in zip(replies, answers, strict=True):
+            # Wait before the next pane: the reply on the head's page takes the focus.
             await expect(reply).to_contain_text(answer)
         await expect(zalo.locator(".bubble").last).not_to_contain_text(
             re.compile(r"2026.*2026|B\.", re.DOTALL)
