@@ -162,6 +162,9 @@ def _add_messages(outcome, change):
                 unit_ids = change.names
             at = datetime.fromisoformat(row.params["promised"])
             outcome.add("reminder", map(change.names.get, unit_ids), at, row.params["text"])
+        elif row.kind == "remind" and row.params and "promised" in row.params:
+            # She has asked to be reminded of her own open duties.
+            outcome.add("reminder", at=datetime.fromisoformat(row.params["promised"]))
 
     # Other acts send reminders of their own.
     reminded = {row.person_id for row in letters if "remind" in row.kind}
