@@ -1,1 +1,1 @@
-"""The Zalo channel, through a Zalo Bot or an Official Account."""
+"""The Zalo Bot and Official Account platforms. `bot/turns/zalo_chat` holds the conversation."""
