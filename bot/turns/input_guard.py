@@ -13,8 +13,9 @@ from typing import Any
 
 from markupsafe import Markup
 
+from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event
-from bot.turns.routing import HandlerResult, render_card_route
+from bot.turns.routing import HandlerResult
 from bot.turns.waiting_inputs import (
     MOST_OFFERS,
     InputWaits,

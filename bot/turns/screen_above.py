@@ -10,8 +10,9 @@ from typing import Any, NamedTuple
 from bot.sending.cards import is_current_message
 from bot.sending.redrawing import is_reply
 from bot.sending.screen_json import checksum_screen, serialize_screen
+from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event
-from bot.turns.routing import HandlerResult, handle_event, render_card_route
+from bot.turns.routing import HandlerResult, handle_event
 from handlers.intents.conversation_keys import SCREEN_ABOVE
 from handlers.screen import Screen
 from handlers.turn import Turn

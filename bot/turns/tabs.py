@@ -14,10 +14,10 @@ from typing import Any
 
 from bot.sending.screen_json import serialize_screen
 from bot.turns.browser_replies import list_replies
+from bot.turns.card_rendering import render_card_route, render_view
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event
-from bot.turns.routing import render_card_route, render_view
-from bot.turns.sheet_input import is_pasted_table
+from bot.turns.reading import is_pasted_table
 from handlers.home.draft_kinds import identify_draft
 from handlers.intents.fields.unconfirmed_text import keep_conversation
 from handlers.route import get_route_name, unpack

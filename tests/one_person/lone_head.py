@@ -13,8 +13,9 @@ from hashlib import sha256
 from bot.database import Database
 from bot.files.import_export import read_sample_criteria
 from bot.sending.screen_json import serialize_screen
+from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event, FileRef
-from bot.turns.routing import CRITERIA_HANDLER, handle_event, render_card_route
+from bot.turns.routing import CRITERIA_HANDLER, handle_event
 from handlers import on
 from handlers.i18n import translator
 from handlers.route import get_route_name, unpack

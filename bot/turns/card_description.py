@@ -1,0 +1,83 @@
+"""Describes a card and a file to the handlers, which know neither rows nor events."""
+
+from functools import partial
+
+from bot.sending.screen_json import restore_buttons
+from bot.turns.card_rendering import render_card_route
+from bot.turns.events import Event, FileRef
+from bot.turns.waiting_inputs import load_waiting, shows_waiting_input
+from handlers.intents.conversation_keys import CONVERSATION_KEYS, LAST_REPLY
+from handlers.intents.current_screen import TypingPlace
+from handlers.route import get_route_name
+from handlers.routing_tables import ROUTES
+from handlers.sheet_messages.message import SentFile, ShownScreen
+from handlers.turn import Turn
+from handlers.voting.conference.back_to_chair import strip_return_route
+from models.shared.messaging_tables import Card
+from models.shared.stored_screen import StoredScreen
+
+
+def describe_card(turn: Turn, card: Card) -> ShownScreen:
+    """Return the screen that a card shows."""
+    return ShownScreen(
+        route=card.route,
+        topic=card.topic,
+        asks=card.asks,
+        takes=card.takes,
+        kept=card.kept,
+        has_waiting_input=shows_waiting_input(turn, card),
+        waiting=[waiting.kept for waiting in load_waiting(turn, card) if not waiting.is_spent],
+    )
+
+
+def describe_place(
+    turn: Turn, event: Event, card: Card, shown: ShownScreen, asks: str
+) -> TypingPlace:
+    """Add to a card's description what the readers of a text need, such as its buttons.
+
+    `asks` is the field that takes the text if no reader does. It need not be the card's own.
+    """
+    screen = get_seen_screen(event, card)
+    buttons = restore_buttons(screen)
+    showing = [button for button in buttons if get_route_name(button.to) in ROUTES]
+    actions = [button for button in buttons if button not in showing]
+    return TypingPlace(
+        shown.route,
+        asks,
+        showing,
+        [action.label for action in actions],
+        takes_date=screen.get("expects") in ("date", "moment"),
+        holds_input=bool(strip_return_route(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
+        redraw=partial(render_card_route, turn, card),
+        actions=actions,
+        has_waiting_input=shown.has_waiting_input,
+        is_covered=is_covered(turn, card),
+        is_notification=bool(screen.get("zalo", {}).get("is_notification")),
+        awaits_file=bool(shown.takes),
+        reply_route=turn.kept.get(LAST_REPLY, [""])[0],
+        is_in_telegram=not (turn.by_page or turn.by_zalo),
+    )
+
+
+def get_seen_screen(event: Event, card: Card) -> StoredScreen:
+    """Return the screen that the writer had before her. It is empty if she wrote in a group."""
+    return {} if event.from_group else card.screen
+
+
+def is_covered(turn: Turn, card: Card) -> bool:
+    """Say whether a message on another matter has come after the card. The page shows both."""
+    if turn.by_zalo:
+        return bool(card.screen.get("zalo", {}).get("is_covered"))
+    return card.buried and not turn.by_page
+
+
+def describe_file(file: FileRef) -> SentFile:
+    """Return what a channel has told of a file."""
+    return SentFile(
+        caption=file.caption,
+        is_document=file.kind == "document",
+        is_workbook=file.name.lower().endswith(".xlsx") or "spreadsheet" in file.mime,
+        is_of_album=bool(file.album),
+        is_late=file.is_late,
+        interrupted_handler=file.interrupted_handler,
+    )
