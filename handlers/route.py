@@ -8,6 +8,7 @@ from models.shared.refusals import UnknownButton
 
 GUIDES_PATH = "/huong-dan/"
 """Where the page serves the guides."""
+HOME = "home.show"
 LIMIT = 64
 STAMP = "%Y%m%dT%H%MZ"
 """A moment inside a button: minutes are enough, :59 seconds end a day."""
@@ -35,6 +36,21 @@ def unpack(payload: str) -> tuple[str, tuple[str, ...]]:
 def get_route_name(route: str) -> str:
     """Return a route without its arguments."""
     return route.partition(":")[0]
+
+
+def is_home(route: str) -> bool:
+    """Say whether a route is that of the home screen."""
+    return route == HOME
+
+
+def is_reply_route(route: str) -> bool:
+    """Say whether a route belongs to the bot's reply to a typed text, and not to a feature."""
+    return route.startswith("ask.")
+
+
+def is_draft_order(route: str) -> bool:
+    """Say whether a route may hold an unconfirmed order: a reply's read-back, or a quick vote."""
+    return is_reply_route(route) or route.startswith("quick.")
 
 
 def is_ballot_route(route: str) -> bool:

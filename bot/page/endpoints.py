@@ -32,7 +32,9 @@ from bot.page.vote_auto_open import TabFollower
 from bot.sending.page_letters import mark_letters_seen
 from bot.turns.browser_replies import find_reply, is_complete, is_served, list_replies
 from handlers.route import is_ballot_route, url_of
+from handlers.routing_tables import accepts_invitation
 from handlers.turn import Turn
+from handlers.voting.casting.ballot_routes import is_ballot_paper
 from models.shared.dates import local_date
 from models.voting.queries.conferences.vote_auto_open import is_opening_topic
 
@@ -45,7 +47,6 @@ _SEEN = re.compile(r"(?:([\w-]+)~)?(.*)", re.DOTALL)
 """What a tab sends back: its ticket, which one of an earlier release lacks, and its version."""
 _LETTER_ID = re.compile(r"[0-9]{1,18}")
 FOLLOW = "X-Follow"
-_BALLOT_PAPERS = ("ballot.vote:", "ballot.sure:")
 BALLOT_BLOCK = 32 * 1024
 """A ballot paper is padded to a multiple of these bytes: encryption hides words, not lengths."""
 
@@ -87,7 +88,7 @@ class Talk:
         if asked := await self._door.asks_pin(request, posted.marks):
             return asked
         # Without a script, only her next act tells that she saw the letters; a ballot hides them.
-        if FRAGMENT not in request.headers and not posted.seen.startswith(_BALLOT_PAPERS):
+        if FRAGMENT not in request.headers and not is_ballot_paper(posted.seen):
             await self._database.run(partial(mark_letters_seen, chat=chat, now=self._clock()))
         if "to" in posted.marks:
             return await self.submit(request, chat, Posted(posted.marks))
@@ -139,7 +140,7 @@ class Talk:
             replies = _list_replies_from(turn, ids)
             screens = self._make_screens(turn, key)
             route = replies[0].route if replies else screens.latest_route
-            joins = posted.marks.get("to", "").startswith("join.accept:")
+            joins = accepts_invitation(posted.marks.get("to", ""))
             if joins and turn.person and (wanted := self._visits.get_postponed(request)):
                 route = screens.resume(wanted).view.route
             return replies, screens.resume(route, replies) if FRAGMENT in request.headers else route

@@ -11,9 +11,10 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.intents.conversation_keys import ASIDE, CONVERSATION_KEYS
-from handlers.route import get_route_name, is_ballot_route
+from handlers.route import get_route_name, is_ballot_route, is_home
 from handlers.screen import Button, Screen
 from handlers.voting.conference.back_to_chair import RETURN_KEYS
+from handlers.voting.conference.chair_routes import is_chair_route
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
@@ -22,14 +23,15 @@ from models.shared.topic_names import ballot_topic, cluster_topic, group_topic, 
 
 def is_dialog(screen: Screen) -> bool:
     """Say whether a screen awaits an answer or gives one, and does not ask to follow everything."""
-    is_chairs = screen.route.startswith("chair.") and read_topic_id(screen.topic, group_topic)
+    is_chairs = is_chair_route(screen.route) and read_topic_id(screen.topic, group_topic)
     if is_chairs or read_topic_id(screen.topic, cluster_topic):
         return False
     layout = screen.layout
     if layout is None or layout.question or layout.kind != "card":
         return True
     holds_input = bool(screen.kept.keys() - {*RETURN_KEYS, ASIDE})
-    has_no_address = screen.route in ("", "home.show")  # home itself has its cluster's topic
+    # Home itself has its cluster's topic, so here another screen has borrowed its route.
+    has_no_address = not screen.route or is_home(screen.route)
     return screen.is_dialog or holds_input or has_no_address or bool(screen.asks or screen.fills)
 
 

@@ -13,7 +13,7 @@ from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.route import get_route_name, is_ballot_route
-from handlers.routing_tables import ACTS, AMENDING_ACTS, NEEDS
+from handlers.routing_tables import ACTS, AMENDING_ACTS, NEEDS, accepts_invitation
 from handlers.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
 from models.shared.tables import execute_write, fetch_prepared, new_row, select_columns
@@ -90,7 +90,7 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         "typed": echo.unused_text,
         "loud": echo.loud and bool(screen.toast),
         "secrets": screen.secrets,
-        "joined": event.kind == "tap" and event.text.startswith("join.accept:"),
+        "joined": event.kind == "tap" and accepts_invitation(event.text),
         "download": bool(screen.files) and _asks_for_files(event),
     }
     # Handlers that take a part of what was typed do not raise: they warn on top of the screen.

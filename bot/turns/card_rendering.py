@@ -14,6 +14,12 @@ from handlers.route import unpack
 from handlers.routing_tables import ROUTES
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.casting.ballot_routes import (
+    BALLOT_SCREEN,
+    is_ballot_screen,
+    is_result_screen,
+    picks_choice,
+)
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
@@ -65,10 +71,11 @@ def render_after_refusal(turn: Turn, event: Event, card: Card) -> Screen:
     If she has pressed a choice on an older ballot, it is that ballot. Above the receipt of another
     vote, “voting has ended” would seem to be about that vote.
     """
-    is_on_ballot = event.kind == "tap" and event.text.startswith(("ballot.tap:", "ballot.pick:"))
+    is_on_ballot = event.kind == "tap" and picks_choice(event.text)
     is_elsewhere = not is_current_message(card, event.message_id)
-    if is_on_ballot and is_elsewhere and card.route.startswith(("ballot.show", "results.show")):
+    shows_vote = is_ballot_screen(card.route) or is_result_screen(card.route)
+    if is_on_ballot and is_elsewhere and shows_vote:
         with suppress(Refusal):
             pressed = replace(turn, args=unpack(event.text)[1][:1], kept={})
-            return render_view(pressed, "ballot.show")
+            return render_view(pressed, BALLOT_SCREEN)
     return render_card_route(turn, card)

@@ -20,7 +20,7 @@ from bot.turns.events import Event
 from bot.turns.reading import is_pasted_table
 from handlers.home.draft_kinds import identify_draft
 from handlers.intents.fields.unconfirmed_text import keep_conversation
-from handlers.route import get_route_name, unpack
+from handlers.route import get_route_name, is_home, unpack
 from handlers.routing_tables import ACTS, ROUTES
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -28,7 +28,6 @@ from handlers.voting.conference.back_to_chair import keep_way_back, strip_return
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
 
-HOME = "home.show"
 PARKED_AT_MOST = 8
 PARKED_FOR = timedelta(days=2)
 _CHOICES = frozenset({"veiled", "uncast"})
@@ -78,7 +77,7 @@ def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
         return False
     card.route = event.seen
     card.kept = dict(kept or {})
-    if event.kind == "tap" and event.seen == HOME and get_route_name(event.text) not in ACTS:
+    if event.kind == "tap" and is_home(event.seen) and get_route_name(event.text) not in ACTS:
         return True  # home is costly to draw, and hands nothing on to the screens that it opens
     screen = render_card_route(replace(turn, user_id=0), card)
     card.route = screen.route

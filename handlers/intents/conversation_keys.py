@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers.route import is_ballot_route
+from handlers.route import is_ballot_route, is_reply_route
 from handlers.turn import Turn
 from handlers.voting.casting.dissent import VOTE_REASON
 
@@ -62,13 +62,13 @@ _DRAFT_KEYS = frozenset({TYPED, COMMAND, REMINDER, VOTE_REASON})
 
 def select_input(route: str, kept: Mapping[str, Any]) -> dict[str, Any]:
     """Return what a screen keeps, without the state of a reply that stands above its input."""
-    passing = _PASSING_KEYS - _DRAFT_KEYS if route.startswith("ask.") else _PASSING_KEYS
+    passing = _PASSING_KEYS - _DRAFT_KEYS if is_reply_route(route) else _PASSING_KEYS
     return {key: value for key, value in kept.items() if key not in passing}
 
 
 def hide_conversation(turn: Turn, route: str) -> Turn:
     """Return the turn as a route's handler may see it: with only the input that it stored."""
-    if route.startswith("ask.") or CONVERSATION_KEYS.isdisjoint(turn.kept):
+    if is_reply_route(route) or CONVERSATION_KEYS.isdisjoint(turn.kept):
         return turn
     hidden = CONVERSATION_KEYS - {VOTE_REASON} if is_ballot_route(route) else CONVERSATION_KEYS
     kept = {key: value for key, value in turn.kept.items() if key not in hidden}

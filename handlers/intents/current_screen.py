@@ -23,13 +23,16 @@ from handlers.intents.reply_view import (
 )
 from handlers.intents.request import extract_meaningful_words
 from handlers.on import CONCLUDING, HOLDING, OVERVIEWS
-from handlers.route import get_route_name, is_ballot_route, unpack
+from handlers.route import HOME, get_route_name, is_ballot_route, is_home, is_reply_route, unpack
 from handlers.scoring.sheets.part import postpone_item, read_field_numbers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
-
-HOME = "home.show"
-_VOTING = ("ballot.tap", "ballot.pick", "ballot.toggle", "ballot.rank", "ballot.cast")
+from handlers.voting.casting.ballot_routes import (
+    is_ballot_screen,
+    is_result_screen,
+    marks_or_casts,
+    opens_blank_ballot,
+)
 
 Reply = str | ScreenOpening | Screen
 """The route of a button whose label was typed, a guessed screen, or the reply itself."""
@@ -73,13 +76,13 @@ class TypingPlace:
     @property
     def awaits_vote(self) -> bool:
         """Whether it is a ballot on which a choice is still to be marked or confirmed."""
-        return self.is_ballot and any(action.to.startswith(_VOTING) for action in self.actions)
+        return self.is_ballot and any(marks_or_casts(action.to) for action in self.actions)
 
     @property
     def is_receipt(self) -> bool:
         """Whether it shows a cast vote that can still be changed."""
-        can_change = any(b.to.startswith("ballot.vote") for b in (*self.buttons, *self.actions))
-        return can_change and self.route.startswith("ballot.show")
+        can_change = any(opens_blank_ballot(b.to) for b in (*self.buttons, *self.actions))
+        return can_change and is_ballot_screen(self.route)
 
     @property
     def shows_ended_vote(self) -> bool:
@@ -96,8 +99,9 @@ class TypingPlace:
     @property
     def is_confirmation(self) -> bool:
         """Whether the main button carries out what the screen shows; a command's card is none."""
-        is_other = self.gives_way or self.route.startswith((HOME, "ask.", "ballot."))
-        return not is_other and any(action.style == "primary" for action in self.actions)
+        if self.gives_way or self.is_ballot or is_home(self.route) or is_reply_route(self.route):
+            return False
+        return any(action.style == "primary" for action in self.actions)
 
     @property
     def is_at_sheet(self) -> bool:
@@ -131,8 +135,8 @@ class TypingPlace:
 
 def is_ended_ballot(route: str, buttons: Sequence[Button]) -> bool:
     """Say whether a screen with this route and these buttons is the ballot of a counted vote."""
-    has_result = any(button.to.startswith("results.show") for button in buttons)
-    return has_result and route.startswith("ballot.show")
+    has_result = any(is_result_screen(button.to) for button in buttons)
+    return has_result and is_ballot_screen(route)
 
 
 def reply_to_small_talk(turn: Turn, place: TypingPlace, sentence: Markup) -> Screen:

@@ -21,7 +21,7 @@ from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import extract_meaningful_words
-from handlers.on import TYPABLE_ACTS
+from handlers.on import JOINING_ACTS, TYPABLE_ACTS
 from handlers.route import get_route_name, unpack
 from handlers.screen import Button, NoticeCue, Screen, to_plain_text
 from handlers.turn import Turn
@@ -47,7 +47,6 @@ _GO_AHEAD = (
 )
 _DENIAL = r"^(?:không|không phải|sai|không đúng|chưa đúng|no)$"
 _THAT_IS_ME = "(?:that is|thats|it is|its) (?:right|correct|me)|right|correct"
-_JOINING = ("join.accept", "join.way")
 _THUMBS_UP = re.compile("(?:👍[🏻-🏿\ufe0f]? *)+")
 _LONGEST = 60
 
@@ -94,7 +93,7 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
 
 def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
     """Press the button that confirms a code, if the text is a yes. Zalo asks for its own words."""
-    yes = next((x for x in buttons if get_route_name(x.to) in _JOINING), None)
+    yes = next((x for x in buttons if get_route_name(x.to) in JOINING_ACTS), None)
     if yes is None or turn.by_zalo or len(turn.text) > _LONGEST or "?" in turn.text:
         return None
 

@@ -3,14 +3,13 @@
 from dataclasses import replace
 
 from handlers.intents.conversation_keys import EVIDENCE_FIELD, LAST_REPLY, PROPOSAL
-from handlers.intents.current_screen import HOME
 from handlers.intents.facts import Facts
 from handlers.intents.fields.open_field import sounds_like_question
 from handlers.intents.fields.unconfirmed_text import TextProposal
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
-from handlers.route import is_ballot_route, unpack
+from handlers.route import HOME, is_ballot_route, unpack
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.sheet_messages.message import (

@@ -9,10 +9,9 @@ from bot.page.rendering.richtext import sanitize_html, split_sign
 from handlers.home.main_menu import SECTIONS
 from handlers.i18n import Translator
 from handlers.layout import Status
-from handlers.route import GUIDES_PATH
+from handlers.route import GUIDES_PATH, is_home
 from models.shared.stored_screen import StoredButton, StoredScreen
 
-HOME = "home.show"
 _STATE_SIGNS = frozenset("✅☑✔✓⬜☐🔘⚪●○🟢🟡🔴⚠")
 _ARITHMETIC_SIGNS = frozenset("➕➖")
 _VERB_SIGNS = frozenset("🗑✖❌➕➖⏰🔕✏📎")
@@ -200,7 +199,7 @@ def _is_in_header(action: Action, back: Action | None, t: Translator) -> bool:
         return False
     if action is back and (action.role or action.label == split_sign(t("◀️ Back"))[1]):
         return True
-    return action.to == HOME and action.sign == "🏠" and action.role in ("", "back")
+    return is_home(action.to) and action.sign == "🏠" and action.role in ("", "back")
 
 
 def _group(rows: Sequence[Row]) -> Iterator[tuple[str, Row]]:

@@ -6,13 +6,14 @@ from functools import lru_cache
 
 from markupsafe import Markup, escape
 
-from bot.page.rendering.buttons import HOME, Buttons, arrange_card, arrange_letter, has_main_form
+from bot.page.rendering.buttons import Buttons, arrange_card, arrange_letter, has_main_form
 from bot.page.rendering.richtext import sanitize_html
 from bot.page.rendering.screen_content import read_content, read_fields
 from bot.page.rendering.tab_view import View
 from bot.page.templating import render_template
 from handlers.home.main_menu import find_section
 from handlers.i18n import Translator
+from handlers.route import is_home
 
 
 def render_tab(view: View, t: Translator, *, fragment: bool = False) -> str:
@@ -25,7 +26,7 @@ def render_tab(view: View, t: Translator, *, fragment: bool = False) -> str:
 
     content = read_content(view.screen, view.cluster)
     buttons = arrange_card(view.screen, t)
-    if view.route == HOME and _is_main_label(content.layout.title, buttons):
+    if is_home(view.route) and _is_main_label(content.layout.title, buttons):
         content = replace(content, layout=replace(content.layout, title=t("Your next step")))
 
     page = render_template(

@@ -36,6 +36,7 @@ from bot.page.signing_in.visitor_cookies import (
 from handlers.home.home import JOINED
 from handlers.i18n import Translator, choose_translator
 from handlers.route import get_route_name, unpack, url_of
+from handlers.routing_tables import SIGN_IN_ACTS
 from models.people import access
 from models.people.actions import preferences
 from models.people.actions.channels import notification_addresses, zalo_consent
@@ -64,8 +65,6 @@ PAPERS = re.compile(r"ballot\.(?:show|vote|pick|toggle|rank|page|sure|cast)")
 PASTED = 2000
 """The characters read of a field: many people paste the whole message that held their code."""
 _ID = re.compile(r"[0-9]{1,9}")
-_MAKE_CODES = ("ways.code", "bells.zalo")
-"""The routes that hand out a sign-in code."""
 CARRIED = ("to", "message", "seen", "form", "asks", "state", "drawn")
 """The fields of a press, which are carried along while the PIN is asked for."""
 
@@ -305,7 +304,7 @@ class Door:
     async def asks_pin(self, request: Request, sent: Mapping[str, str]) -> Response | None:
         """Return the PIN prompt if this browser must pass it before the press; else None."""
         pressed = get_route_name(sent.get("to", ""))
-        if pressed not in _MAKE_CODES and not PAPERS.fullmatch(pressed):
+        if pressed not in SIGN_IN_ACTS and not PAPERS.fullmatch(pressed):
             return None
         token = self._visits.token(request)
         work = partial(must_enter_pin, token=token, to=sent.get("to", ""), now=self._clock())
@@ -505,7 +504,7 @@ def _secret_since(session: Session, to: str) -> datetime | None:
 
 def must_enter_pin(session: Session, token: str, to: str, now: datetime) -> bool:
     """Say whether the PIN must be entered first: for a secret ballot, or a new sign-in code."""
-    if get_route_name(to) in _MAKE_CODES:
+    if get_route_name(to) in SIGN_IN_ACTS:
         return pins.needs_pin(session, token, now)
     since = _secret_since(session, to)
     return since is not None and pins.needs_pin(session, token, now, since)

@@ -15,7 +15,7 @@ from handlers.home import zalo_view as view
 from handlers.home.home import show_home
 from handlers.home.papers.mailing import ask_address, can_mail
 from handlers.home.papers.substitutes import map_substitutes, say_who_has_files
-from handlers.route import get_route_name, unpack
+from handlers.route import HOME, get_route_name, is_home, unpack
 from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, LIGHT_ACTS, NEEDS, ROUTES
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
@@ -25,7 +25,6 @@ from models.shared.refusals import Refusal
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
 
-HOME = "home.show"
 OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
 BINDING = frozenset(OFFERED - ROUTES.keys() - LIGHT_ACTS)
 """An action binds unless it is declared light, so a new one needs a verb or a code."""
@@ -120,7 +119,7 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
 def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     """Return the screen if Zalo may show it, and otherwise the link to it."""
     if not turn.is_seated:
-        return screen if screen.route == HOME else show_home(turn)
+        return screen if is_home(screen.route) else show_home(turn)
     is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
         shown = view.render_zalo_help(turn.page, turn.t, turn.me.seat)

@@ -23,7 +23,7 @@ def show_logins(turn: Turn) -> Screen:
     return view.render_logins(channels, turn.t, may_forget=pins.may_forget(turn.session, turn.me))
 
 
-@on.act("ways.code", light=True)
+@on.act("ways.code", light=True, signs_in=True)
 def create_login_code(turn: Turn) -> Screen:
     """Create a code that adds a login. It is shown once, below the screen."""
     screen = show_logins(turn)

@@ -88,7 +88,7 @@ def confirm_mail_code(turn: Turn) -> Screen:
     )
 
 
-@on.act("bells.zalo", needs="token")
+@on.act("bells.zalo", needs="token", signs_in=True)
 def add_zalo_login(turn: Turn, kind: AddressKind) -> Screen:
     """Show a sign-in code to send in Zalo, where its sender is asked to agree to work there."""
     _require_channel(turn, kind)

@@ -20,7 +20,7 @@ from models.voting.queries.open_votes import list_open_vote_progress
 from models.voting.queries.score_table_votes import awaits_new_vote
 
 
-@on.show("group.status")
+@on.show("group.status", in_group=True)
 def show_group_status(turn: Turn) -> Screen:
     """Show the status card of a linked group, or else offer to link the group."""
     cluster = cluster_of_group(turn.session, turn.chat_id)
@@ -29,7 +29,7 @@ def show_group_status(turn: Turn) -> Screen:
     return view.render_link_offer(turn.kept.get("by") or turn.user_id, turn.t)
 
 
-@on.act("group.link")
+@on.act("group.link", in_group=True)
 def link_group_chat(turn: Turn) -> Screen:
     """Link the group to the cluster of the head who presses, and send a new card to pin."""
     seats = [seat for seat in turn.me.seats if has_right(seat, Right.RUN)]
