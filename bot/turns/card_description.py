@@ -6,7 +6,7 @@ from bot.sending.screen_json import restore_buttons
 from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event, FileRef
 from bot.turns.waiting_inputs import load_waiting, shows_waiting_input
-from handlers.intents.conversation_keys import CONVERSATION_KEYS, LAST_REPLY
+from handlers.intents.conversation_keys import CONVERSATION_KEYS, Conversation
 from handlers.intents.current_screen import TypingPlace
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
@@ -41,6 +41,7 @@ def describe_place(
     buttons = restore_buttons(screen)
     showing = [button for button in buttons if get_route_name(button.to) in ROUTES]
     actions = [button for button in buttons if button not in showing]
+    last_reply = Conversation.load(turn.kept).last_reply
     return TypingPlace(
         shown.route,
         asks,
@@ -54,7 +55,7 @@ def describe_place(
         is_covered=is_covered(turn, card),
         is_notification=bool(screen.get("zalo", {}).get("is_notification")),
         awaits_file=bool(shown.takes),
-        reply_route=turn.kept.get(LAST_REPLY, [""])[0],
+        reply_route=last_reply.route if last_reply else "",
         is_in_telegram=not (turn.by_page or turn.by_zalo),
     )
 

@@ -27,7 +27,7 @@ from bot.turns.waiting_inputs import (
     store_waiting,
 )
 from handlers.intents import unsaved_input_view as view
-from handlers.intents.conversation_keys import ORDER_KEYS, PROPOSAL, select_input
+from handlers.intents.conversation_keys import Conversation, select_input
 from handlers.intents.withdrawals import is_cancelling, is_taking_back
 from handlers.on import HOLDING, ROUTES
 from handlers.route import get_route_name
@@ -102,7 +102,7 @@ class _InputGuard:
 
     def _remember(self, route: str, kept: Mapping[str, Any], asks: str) -> WaitingInput | None:
         """Store the input that a screen holds, in place of older input for the same things."""
-        if PROPOSAL not in kept and get_route_name(route) not in HOLDING:
+        if not Conversation.load(kept).proposal and get_route_name(route) not in HOLDING:
             return None
 
         kept = select_input(route, kept)
@@ -140,7 +140,7 @@ class _InputGuard:
 
     def _ends_order(self, reply: Screen, *, has_new_input: bool) -> bool:
         """Say whether she has completed, replaced or withdrawn the order that was on screen."""
-        if reply.cue is NoticeCue.DRAFT_DROPPED or not ORDER_KEYS.isdisjoint(reply.kept):
+        if reply.cue is NoticeCue.DRAFT_DROPPED or Conversation.load(reply.kept).is_about_order:
             return True
         is_typed = self._event.kind in ("text", "command")
         return is_typed and (has_new_input or is_taking_back(self._event.text))

@@ -12,7 +12,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.sending.screen_json import restore_buttons
-from handlers.intents.fields.unconfirmed_text import hash_typed_text
+from handlers.intents.conversation_keys import hash_typed_text
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
 from handlers.route import is_ballot_route

@@ -5,7 +5,6 @@ not come. If the screen has changed meanwhile, an act is refused, and the screen
 """
 
 from dataclasses import replace
-from typing import Any, NamedTuple
 
 from bot.sending.cards import is_current_message
 from bot.sending.redrawing import is_reply
@@ -13,34 +12,26 @@ from bot.sending.screen_json import checksum_screen, serialize_screen
 from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event
 from bot.turns.routing import HandlerResult, handle_event
-from handlers.intents.conversation_keys import SCREEN_ABOVE
+from handlers.intents.conversation_keys import Conversation, ScreenAbove
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.messaging_tables import Card
 
 
-class ScreenAbove(NamedTuple):
-    """The message that was the card before a reply, and what draws its screen again."""
-
-    message_id: int
-    route: str
-    kept: dict[str, Any]
-    checksum: int
-
-
 def remember_screen_above(card: Card, reply: Screen) -> Screen:
     """Return a reply that remembers the card's screen, or the one above an earlier reply."""
-    return _attach(reply, _load_screen_above(card) or _describe_screen(card))
+    return _attach(reply, Conversation.load(card.kept).screen_above or _describe_screen(card))
 
 
 def carry_screen_above(card: Card, reply: Screen) -> Screen:
     """Let a reply that is only drawn again, as below thanks, go on remembering the screen above."""
-    return _attach(reply, _load_screen_above(card)) if reply.beside == card.route else reply
+    above = Conversation.load(card.kept).screen_above
+    return _attach(reply, above) if reply.beside == card.route else reply
 
 
 def move_card_to_screen_above(event: Event, card: Card) -> ScreenAbove | None:
     """If a button of the screen above was pressed, put the card back there; return that screen."""
-    above = _load_screen_above(card)
+    above = Conversation.load(card.kept).screen_above
     if above is None or event.kind != "tap" or event.message_id != above.message_id:
         return None
     if is_current_message(card, event.message_id):  # the reply has not been sent yet
@@ -67,12 +58,7 @@ def serve_press_above(turn: Turn, event: Event, card: Card) -> HandlerResult | N
 def _attach(reply: Screen, above: ScreenAbove | None) -> Screen:
     if above is None:
         return reply
-    return replace(reply, kept={**reply.kept, SCREEN_ABOVE: above._asdict()}, below=True)
-
-
-def _load_screen_above(card: Card) -> ScreenAbove | None:
-    stored = card.kept.get(SCREEN_ABOVE)
-    return ScreenAbove(**stored) if stored else None
+    return replace(Conversation(screen_above=above).add_to(reply), below=True)
 
 
 def _describe_screen(card: Card) -> ScreenAbove | None:

@@ -13,8 +13,7 @@ from sqlmodel import col, select
 
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
-from handlers.intents.conversation_keys import PROPOSAL
-from handlers.intents.fields.unconfirmed_text import TextProposal
+from handlers.intents.conversation_keys import Conversation
 from handlers.on import CONCLUDING, HOLDING, NEEDS
 from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
@@ -95,8 +94,8 @@ def describe_input(turn: Turn, route: str, kept: Mapping[str, Any]) -> UnsavedIn
         unsaved = describe(at_screen) if describe else None
     except Refusal:
         return None
-    if unsaved is None and PROPOSAL in kept:
-        return describe_text(TextProposal(*kept[PROPOSAL]).text, turn.t)
+    if unsaved is None and (proposal := Conversation.load(kept).proposal):
+        return describe_text(proposal.text, turn.t)
     return unsaved
 
 

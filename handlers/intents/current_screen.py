@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers.intents.conversation_keys import ASIDE
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
@@ -204,6 +204,6 @@ def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Scre
         screen = add_reply(screen, *compose_reply(turn, request))
     # “có” or “không” may now be meant for the reply, and not for the open question.
     is_asked = place.asks and any(request.is_question for request in requests)
-    return keep_text(
-        turn, replace(screen, kept={**screen.kept, ASIDE: answered}) if is_asked else screen
-    )
+    if is_asked:
+        screen = Conversation(side_question=answered).add_to(screen)
+    return keep_text(turn, screen)

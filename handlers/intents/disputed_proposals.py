@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
-from handlers.intents.conversation_keys import DISPUTED
+from handlers.intents.conversation_keys import DISPUTED, Conversation, drop_keys
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
@@ -37,23 +37,22 @@ def mark_disputed_proposal(
 
 def keep_dispute(turn: Turn, screen: Screen) -> Screen:
     """Hold back a disputed proposal on a new drawing of its screen."""
-    if DISPUTED not in turn.kept:
+    if not Conversation.load(turn.kept).disputed:
         return screen
     return _hold_back(turn, screen, [x.to for x in screen.buttons if is_disputed(turn, x.to)])
 
 
 def is_disputed(turn: Turn, route: str) -> bool:
     """Say whether a route would confirm a proposal that is held back."""
-    return route in turn.kept.get(DISPUTED, ())
+    return route in (Conversation.load(turn.kept).disputed or ())
 
 
 def read_back_again(turn: Turn, screen: Screen, route: str) -> Screen:
     """Say that a disputed proposal is still the old one, and let the next message confirm it."""
-    kept = {key: value for key, value in screen.kept.items() if key != DISPUTED}
     notice = turn.t(
         "Nothing is done yet: this is still the old version. Confirm again, or change it."
     )
-    screen = replace(screen, kept=kept)
+    screen = replace(screen, kept=drop_keys(screen.kept, DISPUTED))
     if turn.by_zalo:  # which would send the notice alone, although it points to what is below
         screen = replace(screen, is_redrawn=False, below=True)
     return _restyle(screen, [route], "primary").with_notice(notice)
@@ -63,7 +62,7 @@ def _hold_back(turn: Turn, screen: Screen, routes: list[str]) -> Screen:
     if not routes:
         return screen
 
-    screen = replace(screen, kept={**screen.kept, DISPUTED: routes})
+    screen = Conversation(disputed=routes).add_to(screen)
     if turn.by_zalo:  # without a main button, its verb would be read as a new text
         return screen
     return _restyle(screen, routes, "")

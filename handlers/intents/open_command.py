@@ -13,7 +13,7 @@ from handlers.intents.commands.corrections import (
 )
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import read_duration
-from handlers.intents.conversation_keys import COMMAND, DONE
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
@@ -106,16 +106,14 @@ def change_command(turn: Turn, asked: str = "") -> Screen | None:
     """Change a slot other than the one `asked` for, or repeat the last command for other units."""
     facts = Facts(turn)
     command = confirmation.find_command(turn)
+    is_open = command is not None
+    done = Conversation.load(turn.kept).done_command
     # “cho tôi xem bảng của Kho bạc” names a unit, and repeats nothing.
-    if command is None and DONE in turn.kept and not Sentence.read(turn.text[:LONGEST]).find("xem"):
-        command = replace(Command.from_stored(turn.kept[DONE]), units=(), stamp=turn.draft_id)
+    if not is_open and done and not Sentence.read(turn.text[:LONGEST]).find("xem"):
+        command = replace(Command.from_stored(done), units=(), stamp=turn.draft_id)
     if command is None or command.cluster != facts.cluster or len(turn.text) > LONGEST:
         return None
-    slots = (
-        confirmation.list_slots(command)
-        if COMMAND in turn.kept
-        else (CommandSlot.UNITS, CommandSlot.AT)
-    )
+    slots = confirmation.list_slots(command) if is_open else (CommandSlot.UNITS, CommandSlot.AT)
     slots = tuple(
         slot for slot in slots if slot in confirmation.list_slots(command) and slot != asked
     )
@@ -127,7 +125,7 @@ def change_command(turn: Turn, asked: str = "") -> Screen | None:
     if (
         corrected is None
         or confirmation.find_unmet_precondition(facts, corrected)
-        or not (corrected.units or COMMAND in turn.kept)
+        or not (corrected.units or is_open)
     ):
         return None
     return confirmation.render_command(facts, corrected)
@@ -215,7 +213,8 @@ def cancel_open_command(turn: Turn, request: Request) -> Screen | None:
         and not command.text
     )
     is_withdrawn = not request.is_settled and Sentence.read(request.text).find(_NOT_AFTER_ALL)
-    if COMMAND not in turn.kept or not (request.is_refusal or is_withdrawn or is_put_off):
+    has_command = bool(Conversation.load(turn.kept).command)
+    if not has_command or not (request.is_refusal or is_withdrawn or is_put_off):
         return None
     sentence = mark_slots(Facts(turn), turn.text[:LONGEST])
     if not sentence.find("^thôi" if is_put_off else _FOR_GOOD) or sentence.find(UNIT):

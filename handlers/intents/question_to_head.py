@@ -11,8 +11,7 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
 from handlers.formatting import address_as_comrade, bold, office_name, quote
 from handlers.i18n import Translator
-from handlers.intents.conversation_keys import TYPED
-from handlers.intents.fields.unconfirmed_text import hash_typed_text
+from handlers.intents.conversation_keys import Conversation, TypedText, hash_typed_text
 from handlers.layout import Layout, Status
 from handlers.navigation import make_home_row
 from handlers.paging import page_menu
@@ -60,8 +59,8 @@ def say_if_deputy_reads(turn: Turn, cluster_id: int) -> str:
 
 def _find_unsent(turn: Turn, asks: str) -> str:
     """Return the text that was typed for this question and is not sent yet."""
-    typed_for, text = turn.kept.get(TYPED, ("", ""))
-    return str(text) if typed_for == asks else ""
+    typed = Conversation.load(turn.kept).typed
+    return typed.text if typed and typed.asks == asks else ""
 
 
 def _render_question(turn: Turn, cluster_id: int, text: str) -> Screen:
@@ -77,7 +76,7 @@ def _render_question(turn: Turn, cluster_id: int, text: str) -> Screen:
         t("Send the question"), "ask.send", cluster_id, hash_typed_text(text), style="primary"
     )
     rows = ((send,), make_home_row(t)) if text else (make_home_row(t),)
-    stored = {TYPED: ["", text]} if text else {}
+    stored = Conversation(typed=TypedText(text=text)).to_kept() if text else {}
     # With a route of its own, a waiting question does not answer the button that begins another.
     route = pack("ask.head", cluster_id, "draft") if text else pack("ask.head", cluster_id)
     return compose(layout, rows, route=route, asks=asks, kept=stored)
@@ -94,7 +93,7 @@ def show_question(turn: Turn, cluster_id: int, _state: str = "") -> Screen:
 
 
 def _read_typed_text(turn: Turn) -> str:
-    return str(turn.kept.get(TYPED, ("", ""))[1])
+    return Conversation.load(turn.kept).typed_text
 
 
 @on.text("ask.typed", kind=OwnDraft(_read_typed_text, takes_questions=True))
@@ -151,7 +150,7 @@ def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
         route=pack("ask.inquiry", inquiry_id),
         topic=cluster_topic(inquiry.cluster_id),
         asks=asks,
-        kept={TYPED: [asks, reply]} if reply else {},
+        kept=Conversation(typed=TypedText(asks, reply)).to_kept() if reply else {},
     )
 
 

@@ -12,7 +12,7 @@ from handlers.intents.answering.small_talk import Remark, reply_to_remark
 from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.commands import confirmation as card
 from handlers.intents.commands.command import Command, explain_unknown_name
-from handlers.intents.conversation_keys import TYPED
+from handlers.intents.conversation_keys import Conversation, TypedText
 from handlers.intents.disambiguation import STATES_CHOICE, speaks_of_voting
 from handlers.intents.facts import FEATURES, RIGHTS, STAGES, Facts
 from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, submit_text
@@ -80,7 +80,7 @@ def serve_requests(turn: Turn, requests: list[Request]) -> Screen | ScreenOpenin
 def keep_text(turn: Turn, screen: Screen) -> Screen:
     """Store the typed text with a screen on which a button makes a command of it."""
     is_needed = any(link.to.startswith("ask.take") for row in screen.rows for link in row)
-    return replace(screen, kept={**screen.kept, TYPED: ["", turn.text]}) if is_needed else screen
+    return Conversation(typed=TypedText(text=turn.text)).add_to(screen) if is_needed else screen
 
 
 def _serve_two(turn: Turn, first: Request, second: Request) -> Screen:
@@ -270,7 +270,8 @@ def render_offers(turn: Turn, request: Request) -> Screen:
     facts = Facts(turn)
     sentence, buttons = compose_reply(turn, request)
     is_private = _may_tell_choice(facts, request)
-    stored = {} if is_private or len(turn.text) > WORDS_AT_MOST else {TYPED: ["", turn.text]}
+    may_keep = not is_private and len(turn.text) <= WORDS_AT_MOST
+    stored = Conversation(typed=TypedText(text=turn.text)).to_kept() if may_keep else {}
     if is_private and any(offer.to.startswith("ask.take") for offer in buttons):
         sentence, buttons = compose_reply(turn, _offer_screens(facts, request))
     is_closed = request.is_refusal or request.remark not in (None, Remark.CHAT)

@@ -12,11 +12,11 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from handlers.field_kinds import ForOthers
-from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.intents.facts import Facts
-from handlers.intents.fields.unconfirmed_text import TextProposal, get_kind
+from handlers.intents.fields.unconfirmed_text import get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.parsing.sentence import Sentence
@@ -135,9 +135,10 @@ def _follows_other_offer(turn: Turn, place: TypingPlace) -> bool:
 
     A yes or no is then meant neither for another field, nor for an earlier proposal.
     """
-    if SET_ASIDE not in turn.kept:
+    conversation = Conversation.load(turn.kept)
+    if conversation.set_aside is None:
         return False
-    return PROPOSAL in turn.kept or TextProposal(*turn.kept[SET_ASIDE]).asks != place.asks
+    return conversation.proposal is not None or conversation.set_aside.asks != place.asks
 
 
 def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:
@@ -209,7 +210,8 @@ def _find_main_action(turn: Turn, place: TypingPlace) -> Button | None:
 
 def _find_refusal(turn: Turn, place: TypingPlace) -> Button | None:
     """Return the button that drops a proposal."""
-    if PROPOSAL not in turn.kept and not place.route.startswith(("sheet.propose", "sheet.again")):
+    has_proposal = Conversation.load(turn.kept).proposal is not None
+    if not has_proposal and not place.route.startswith(("sheet.propose", "sheet.again")):
         return None
     label = to_plain_text(turn.t("No"))
     return next((link for link in (*place.actions, *place.buttons) if link.label == label), None)
@@ -218,8 +220,7 @@ def _find_refusal(turn: Turn, place: TypingPlace) -> Button | None:
 def _is_own(turn: Turn, action: Button) -> bool:
     """Say whether a button changes nothing but the person's own answer or draft."""
     name = get_route_name(action.to)
-    if name == CONFIRM and PROPOSAL in turn.kept:
-        proposal = TextProposal(*turn.kept[PROPOSAL])
+    if name == CONFIRM and (proposal := Conversation.load(turn.kept).proposal):
         return proposal.meets_draft or not isinstance(get_kind(proposal.asks), ForOthers)
     if name in ("appraisal.save", "appraisal.agree", "appraisal.rest"):  # a draft until it is sent
         sheet_id = int(unpack(action.to)[1][0])

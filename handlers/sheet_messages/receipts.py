@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from handlers.intents.conversation_keys import EVIDENCE_FIELD, PROPOSAL, SHEET_QUESTION
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.reply_view import add_reply
 from handlers.on import AMENDING_ACTS
 from handlers.route import get_route_name
@@ -40,18 +40,19 @@ def return_to_question(
     """
     name = get_route_name(reply.route)
     is_receipt = name == "evidence.show" and reply.cue is NoticeCue.EVIDENCE_CHANGED
-    is_detour = name in _DETOURS or (name == "evidence.show" and PROPOSAL in reply.kept)
+    is_read_back = name == "evidence.show" and Conversation.load(reply.kept).proposal
+    is_detour = name in _DETOURS or is_read_back
     if turn.by_page or reply.topic != shown.topic or not (is_receipt or is_detour):
         return reply
 
     is_at_question = shown.route.startswith("sheet.")
-    route = shown.route if is_at_question else shown.kept.get(SHEET_QUESTION, "")
+    route = shown.route if is_at_question else Conversation.load(shown.kept).sheet_question
     if not route:
         return reply
     reads_back = is_at_question and shown.has_waiting_input
     if not is_receipt:
         # Unsaved input is offered again by its guard, which knows what it had kept.
-        return reply if reads_back else replace(reply, kept={**reply.kept, SHEET_QUESTION: route})
+        return reply if reads_back else Conversation(sheet_question=route).add_to(reply)
 
     question = draw(route)
     handler = destination.route if destination else shown.takes
@@ -60,7 +61,7 @@ def return_to_question(
     return replace(
         add_reply(question, reply.notice, ways, is_minor=True),
         takes=handler if is_further_file else reply.takes,
-        kept={**question.kept, EVIDENCE_FIELD: reply.asks},
+        kept=Conversation(evidence_field=reply.asks).add_to(question).kept,
         below=reads_back and turn.by_zalo,
     )
 

@@ -2,10 +2,9 @@
 
 from dataclasses import replace
 
-from handlers.intents.conversation_keys import EVIDENCE_FIELD, LAST_REPLY, PROPOSAL
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.facts import Facts
 from handlers.intents.fields.open_field import sounds_like_question
-from handlers.intents.fields.unconfirmed_text import TextProposal
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
@@ -36,7 +35,7 @@ def find_text_destination(turn: Turn, shown: ShownScreen, text: str) -> Destinat
 
 def _direct_to_evidence(shown: ShownScreen, text: str) -> Destination | None:
     """Below a receipt for evidence, attach a link or read a document's number back."""
-    field: str = shown.kept.get(EVIDENCE_FIELD, "")
+    field = Conversation.load(shown.kept).evidence_field
     if not field or shown.asks.startswith("sheet.noted"):  # a note may cite a document too
         return None
 
@@ -95,7 +94,7 @@ def _direct_lines_to_sheet(turn: Turn, shown: ShownScreen, text: str) -> Destina
 def _concerns_no_other_unit(turn: Turn, shown: ShownScreen) -> bool:
     """Say whether she is at home or at a reminder, and has not just asked about others' sheets."""
     is_reply = shown.route.startswith(_REPLIES)
-    if is_reply or LAST_REPLY in shown.kept:
+    if is_reply or Conversation.load(shown.kept).last_reply:
         facts = Facts(turn)
         if facts.look_up("run") or facts.appraises:
             return False
@@ -104,6 +103,7 @@ def _concerns_no_other_unit(turn: Turn, shown: ShownScreen) -> bool:
 
 def _list_proposed_answers(turn: Turn, shown: ShownScreen) -> list[tuple[str, str]]:
     """List the keys and values of the lines that the screen reads back."""
-    if PROPOSAL not in shown.kept or not shown.route.startswith("sheet.show"):
+    proposal = Conversation.load(shown.kept).proposal
+    if proposal is None or not shown.route.startswith("sheet.show"):
         return []
-    return _parse_lines(turn, TextProposal(*shown.kept[PROPOSAL]).text)
+    return _parse_lines(turn, proposal.text)

@@ -14,7 +14,7 @@ from handlers.intents.commands import meetings, messages, scoring
 from handlers.intents.commands.command import Command, CommandKind, CommandSlot, Verb, name_units
 from handlers.intents.commands.corrections import fill_slot
 from handlers.intents.commands.vote_terms import read_ordered_terms
-from handlers.intents.conversation_keys import COMMAND
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
 from handlers.layout import Layout
@@ -67,7 +67,8 @@ def find_unmet_precondition(facts: Facts, command: Command) -> str:
 
 def find_command(turn: Turn) -> Command | None:
     """Return the command on the card."""
-    return Command.from_stored(turn.kept[COMMAND]) if COMMAND in turn.kept else None
+    stored = Conversation.load(turn.kept).command
+    return Command.from_stored(stored) if stored else None
 
 
 def load_command(turn: Turn) -> tuple[Facts, Command]:
@@ -82,9 +83,15 @@ def load_command(turn: Turn) -> tuple[Facts, Command]:
     return facts, command
 
 
+def serialize_command(command: Command) -> dict[str, object]:
+    """Return a command's fields as they come back from the database."""
+    stored: dict[str, object] = json.loads(json.dumps(asdict(command)))
+    return stored
+
+
 def store_command(command: Command) -> dict[str, object]:
-    """Return what a screen keeps of a command, as it comes back from the database."""
-    return {COMMAND: json.loads(json.dumps(asdict(command)))}
+    """Return what the screen that reads a command back keeps."""
+    return Conversation(command=serialize_command(command)).to_kept()
 
 
 def hash_command(command: Command) -> str:

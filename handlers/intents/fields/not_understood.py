@@ -1,12 +1,9 @@
 """Reply to a sentence that is no request, and in which the open field finds no value."""
 
-from dataclasses import replace
-
 from handlers.formatting import office_name
-from handlers.intents.conversation_keys import SET_ASIDE, TYPED
+from handlers.intents.conversation_keys import Conversation, TextProposal, TypedText
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.fields.unconfirmed_text import TextProposal
 from handlers.intents.reply_view import add_reply
 from handlers.route import pack, unpack
 from handlers.scoring.appraising.appraised_item_view import offer_as_reason
@@ -49,7 +46,7 @@ def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen
         return screen.with_notice(sentence)
     note = TextProposal(pack("sheet.note", *args[:2]), pack("sheet.noted", *args[:2]), turn.text)
     screen = add_reply(screen, sentence, [button(t("Use it as the note"), "ask.keep", note.digest)])
-    return replace(screen, kept={**screen.kept, SET_ASIDE: list(note)})
+    return Conversation(set_aside=note).add_to(screen)
 
 
 def _offer_to_ask_head(turn: Turn, screen: Screen) -> Screen:
@@ -61,5 +58,5 @@ def _offer_to_ask_head(turn: Turn, screen: Screen) -> Screen:
     head = office_name(Office.HEAD, facts.seat.cluster_kind, t)
     ask = button(t("Ask the %(head)s", head=head), "ask.head", facts.cluster)
     # While a vote is open, a stray sentence may well be somebody's choice.
-    stored = {} if facts.votes else {TYPED: ["", turn.text]}
-    return replace(add_reply(screen, sentence, [ask]), kept={**screen.kept, **stored})
+    typed = None if facts.votes else TypedText(text=turn.text)
+    return Conversation(typed=typed).add_to(add_reply(screen, sentence, [ask]))

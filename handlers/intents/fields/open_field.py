@@ -11,7 +11,7 @@ from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.confirmation import find_unmet_precondition
 from handlers.intents.conference_days import link_conference_day
-from handlers.intents.conversation_keys import PROPOSAL, SET_ASIDE
+from handlers.intents.conversation_keys import Conversation, TextProposal
 from handlers.intents.current_screen import Reply, TypingPlace, handle_control_word, reply_aside
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import (
@@ -22,7 +22,6 @@ from handlers.intents.fields.item_answers import (
 )
 from handlers.intents.fields.not_understood import is_unread, reply_to_unread
 from handlers.intents.fields.unconfirmed_text import (
-    TextProposal,
     get_kind,
     is_bare_value,
     is_readable,
@@ -223,7 +222,8 @@ def _is_for_bot(
     # “Họp lúc 8 giờ” reads like a command, and is what people announce or put to a vote.
     is_request = is_clear and request.is_understood and is_addressed and not request.command
     # A mistake here costs a press; the other way it costs the proposed text.
-    guards_text = PROPOSAL in turn.kept and request.is_understood and not request.command
+    has_proposal = Conversation.load(turn.kept).proposal is not None
+    guards_text = has_proposal and request.is_understood and not request.command
     if guards_text or kind.takes_questions:
         is_request = is_request or bool(is_order and request.command and request.command.units)
         return guards_text or (is_request and bool(read_draft(turn, place.asks)))
@@ -251,7 +251,7 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     first = requests[0]
     if first.is_skip:
         return handle_control_word(turn, place, ControlWord.SKIP)
-    may_leave = not (place.holds_input or PROPOSAL in turn.kept)
+    may_leave = not (place.holds_input or Conversation.load(turn.kept).proposal)
     if first.command and find_unmet_precondition(Facts(turn), first.command):
         is_plain = may_leave and len(requests) <= 1 and not first.unused
         if is_plain and (link := link_conference_day(Facts(turn), first.command)):
@@ -286,4 +286,4 @@ def _set_text_aside(turn: Turn, place: TypingPlace, request: Request) -> Screen:
     unsaved = t("“%(text)s” was not saved.", text=to_plain_text(turn.text.strip()))
     use = button(t("Use it as my answer"), "ask.keep", text.digest)
     screen = add_reply(place.redraw(), join_lines(sentence, unsaved), [*buttons, use])
-    return keep_text(turn, replace(screen, kept={**screen.kept, SET_ASIDE: list(text)}))
+    return keep_text(turn, Conversation(set_aside=text).add_to(screen))

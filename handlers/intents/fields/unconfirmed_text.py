@@ -6,7 +6,6 @@ its own has nothing to hold back, so nobody confirms twice.
 """
 
 import re
-import zlib
 from dataclasses import replace
 from difflib import SequenceMatcher
 from itertools import pairwise
@@ -18,7 +17,14 @@ from handlers import on
 from handlers.arguments import with_args
 from handlers.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
 from handlers.home.home import show_home
-from handlers.intents.conversation_keys import GUESSED, PROPOSAL, SET_ASIDE, hide_conversation
+from handlers.intents.conversation_keys import (
+    GUESSED,
+    SET_ASIDE,
+    Conversation,
+    TextProposal,
+    drop_keys,
+    hide_conversation,
+)
 from handlers.intents.disputed_proposals import keep_dispute
 from handlers.intents.fields import unconfirmed_text_view as view
 from handlers.intents.fields.read_back import keep_guess
@@ -35,31 +41,11 @@ _NEARLY_THE_SAME = 0.85
 """The share of words that a corrected text has in common with the first one."""
 
 
-class TextProposal(NamedTuple):
-    """A text for the field `asks` of the screen `route`."""
-
-    route: str
-    asks: str
-    text: str
-    meets_draft: bool = False
-    """The field holds a draft, which the text may replace or continue."""
-
-    @property
-    def digest(self) -> str:
-        """The short name by which a button refers to this very text."""
-        return hash_typed_text(self.asks + self.text)
-
-
 class Attempt(NamedTuple):
     """What a field would do with a text: refuse it, store it, or only show it."""
 
     refusal: Refusal | None = None
     writes: bool = False
-
-
-def hash_typed_text(text: str) -> str:
-    """Return a short name that ties a confirming button to the text that was read back."""
-    return f"{zlib.crc32(text.encode()):08x}"
 
 
 def get_kind(asks: str) -> Kind:
@@ -205,9 +191,8 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
             question, text, digest, turn.t, is_own=is_own, doubt=doubt, is_long=is_long
         )
     # The proposal takes the place of a guess, and of a text that was set aside.
-    kept = {key: value for key, value in turn.kept.items() if key not in (GUESSED, SET_ASIDE)}
-    kept |= {**question.kept, PROPOSAL: list(proposal)}
-    return replace(screen, asks=proposal.asks, kept=kept)
+    kept = {**drop_keys(turn.kept, GUESSED, SET_ASIDE), **question.kept}
+    return Conversation(proposal=proposal).add_to(replace(screen, asks=proposal.asks, kept=kept))
 
 
 def _name_replacing(turn: Turn, asks: str) -> Markup:
@@ -239,9 +224,9 @@ def join_pending_text(turn: Turn, asks: str) -> str:
     A text that repeats most of the waiting one takes its place.
     """
     kind = get_kind(asks)
-    if PROPOSAL not in turn.kept or not isinstance(kind, OwnDraft) or kind.takes_questions:
+    pending = Conversation.load(turn.kept).proposal
+    if pending is None or not isinstance(kind, OwnDraft) or kind.takes_questions:
         return turn.text
-    pending = TextProposal(*turn.kept[PROPOSAL])
     if pending.asks != asks or not (pending.meets_draft or kind.is_long):
         return turn.text
     if kind.is_long:
@@ -262,17 +247,15 @@ def _continue_long_text(beginning: str, text: str) -> str:
 
 def keep_conversation(turn: Turn, screen: Screen) -> Screen:
     """Carry an open proposal, and the marks of a guess or dispute, over to a new drawing."""
-    if (
-        PROPOSAL in turn.kept
-        and (proposal := TextProposal(*turn.kept[PROPOSAL])).route == screen.route
-    ):
+    proposal = Conversation.load(turn.kept).proposal
+    if proposal and proposal.route == screen.route:
         screen = _show_proposal(turn, screen, proposal)
     return keep_dispute(turn, keep_guess(turn, screen))
 
 
-def load_proposal(turn: Turn, key: str, digest: str) -> TextProposal:
+def check_proposal(proposal: TextProposal | None, digest: str) -> TextProposal:
     """Return the text that a button is about. Raises StaleCard if the card holds another."""
-    if key not in turn.kept or (proposal := TextProposal(*turn.kept[key])).digest != digest:
+    if proposal is None or proposal.digest != digest:
         raise StaleCard
     return proposal
 
@@ -280,14 +263,14 @@ def load_proposal(turn: Turn, key: str, digest: str) -> TextProposal:
 @on.act(view.CONFIRM)
 def confirm_proposal(turn: Turn, digest: str) -> Screen:
     """Give the proposed text to its field, in place of any draft."""
-    proposal = load_proposal(turn, PROPOSAL, digest)
+    proposal = check_proposal(Conversation.load(turn.kept).proposal, digest)
     return _run_handler(replace(turn, text=proposal.text), proposal.asks)
 
 
 @on.act(view.APPEND, light=True, typable=True)
 def append_proposal(turn: Turn, digest: str) -> Screen:
     """Add the proposed text below the field's draft."""
-    proposal = load_proposal(turn, PROPOSAL, digest)
+    proposal = check_proposal(Conversation.load(turn.kept).proposal, digest)
     text = f"{read_draft(turn, proposal.asks)}\n{proposal.text}"
     return _run_handler(replace(turn, text=text), proposal.asks)
 
@@ -295,5 +278,6 @@ def append_proposal(turn: Turn, digest: str) -> Screen:
 @on.act(view.DROP, light=True, typable=True)
 def drop_proposal(turn: Turn, digest: str) -> Screen:
     """Forget the proposed text, and ask the question again."""
-    question = render_question(turn, load_proposal(turn, PROPOSAL, digest).route)
+    proposal = check_proposal(Conversation.load(turn.kept).proposal, digest)
+    question = render_question(turn, proposal.route)
     return question.with_notice(turn.t("All right, nothing has been done."))

@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from handlers.intents.conversation_keys import COMMAND
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
@@ -40,7 +40,8 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     """Propose points for items of the named unit, or of the sheet on screen; else return None."""
     facts = Facts(turn)
     is_in_field = place.asks.startswith(_FIELDS)
-    is_busy = place.asks or place.holds_input or place.is_ballot or COMMAND in turn.kept
+    command = Conversation.load(turn.kept).command
+    is_busy = place.asks or place.holds_input or place.is_ballot or command
     if (is_busy and not is_in_field) or not (facts.look_up("appraisal") and facts.criteria):
         return None
     statement = mark_slots(facts, GROUNDS.split(turn.text)[0][:LONGEST])

@@ -1,6 +1,6 @@
 """Serve a “yes” to a question after which there is more to say."""
 
-from handlers.intents.conversation_keys import LAST_REPLY, TYPED
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.sentence import Sentence
@@ -41,8 +41,9 @@ def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None
 
 def _take_suggestion(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Answer “Did you mean one of these?”. A suggestion only opens a screen or a read-back."""
-    suggestions = turn.kept.get(LAST_REPLY, ())[1:]
-    if place.route.startswith("ask.offer") and TYPED in turn.kept:
+    conversation = Conversation.load(turn.kept)
+    suggestions = conversation.suggestions
+    if place.route.startswith("ask.offer") and conversation.typed:
         suggestions = [x.to for x in (*place.buttons, *place.actions) if x.role == "menu"]
     if len(suggestions) > 1:
         return place.redraw().with_notice(turn.t("Please choose from the list."))

@@ -6,7 +6,7 @@ Opening it would put another question before her, which her next message would a
 from dataclasses import replace
 
 from handlers.i18n import Translator
-from handlers.intents.conversation_keys import ASIDE, EVIDENCE_FIELD
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import render_question
@@ -51,7 +51,8 @@ def serve_item_beside_evidence(turn: Turn, place: TypingPlace) -> Reply | None:
 
     It may ask for that item's evidence. If it is unclear, the move of the photo is offered.
     """
-    field = place.asks if place.asks.startswith("evidence.typed") else turn.kept.get(EVIDENCE_FIELD)
+    receipt_field = Conversation.load(turn.kept).evidence_field
+    field = place.asks if place.asks.startswith("evidence.typed") else receipt_field
     may_cite_document = "/" in turn.text
     if not field or place.is_at_item or may_cite_document or not place.awaits_file:
         return None
@@ -86,7 +87,8 @@ def offer_instead_of_opening(
     Its list of evidence stores no answer, and is held back only where she would lose her place.
     """
     name, args = unpack(opening.link.to)
-    is_evidence = name == "evidence.show" and (place.is_at_sheet or EVIDENCE_FIELD in turn.kept)
+    is_below_receipt = Conversation.load(turn.kept).evidence_field is not None
+    is_evidence = name == "evidence.show" and (place.is_at_sheet or is_below_receipt)
     if not (name == "sheet.item" or is_evidence):
         return None
 
@@ -123,4 +125,4 @@ def _offer(turn: Turn, place: TypingPlace, offers: list[Button]) -> Screen:
     # A yes or a no may now be meant for the offer, and so is read back. The next photo may be for
     # the mentioned item, and so follows no earlier one.
     takes = render_question(turn, place.route).takes if place.awaits_file else ""
-    return replace(screen, takes=takes, kept={**screen.kept, ASIDE: ""})
+    return Conversation(side_question="").add_to(replace(screen, takes=takes))

@@ -6,7 +6,7 @@ from decimal import Decimal
 from functools import partial
 
 from handlers.intents.commands.command import name_units
-from handlers.intents.conversation_keys import ASIDE, COMMAND, DONE
+from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
@@ -212,7 +212,8 @@ def _follow_question(
     turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
 ) -> Reply | None:
     """Propose an answer for the item that was just asked about: “thế thì có 3 cái”, “ghi đi”."""
-    item = sheet.loaded.item_by_number(recall_exchange(turn.kept_text(ASIDE)).item)
+    answered = Conversation.load(turn.kept).side_question or ""
+    item = sheet.loaded.item_by_number(recall_exchange(answered).item)
     if item is None or " " not in clause.text or is_question(clause.text):
         return None
     if not any(map(str.isdigit, clause.text)):
@@ -232,7 +233,9 @@ def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetView | None:
     elif place.route.startswith(_OTHER_SHEET_SCREENS) and not _may_cite_document(turn, place):
         sheet_id = int(unpack(place.route)[1][0])
     else:
-        is_busy = place.asks or place.holds_input or {COMMAND, DONE} & turn.kept.keys()
+        conversation = Conversation.load(turn.kept)
+        has_command = conversation.command or conversation.done_command
+        is_busy = place.asks or place.holds_input or has_command
         facts = Facts(turn)
         if is_busy or place.is_ballot or place.exchange.appraised_sheet or not facts.unsent:
             return None

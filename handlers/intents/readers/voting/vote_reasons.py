@@ -8,8 +8,8 @@ from handlers.formatting import quote
 from handlers.home.concerned_seat import select_seat
 from handlers.intents.commands.confirmation import render_command
 from handlers.intents.commands.slot_filling import draft_objection
+from handlers.intents.conversation_keys import hash_typed_text
 from handlers.intents.facts import Facts
-from handlers.intents.fields.unconfirmed_text import hash_typed_text
 from handlers.intents.question_to_head import say_if_deputy_reads
 from handlers.layout import Layout
 from handlers.navigation import make_back_row
