@@ -20,6 +20,7 @@ import pytest
 
 TESTS = Path(__file__).parent
 QUICK = {
+    "criteria/rules": "pattern_examples",
     "reminders": "reminding sheet_reminders",
     "reminders/rules": "*",
     "scoring/rules": """

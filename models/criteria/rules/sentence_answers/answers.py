@@ -75,46 +75,63 @@ USUAL_WORDS = frozenset(
 _ASKS = re.compile(
     r"\?|\b(à|hả|ư|nhỉ|(?<![0-9] )sao|phải không|đúng không|được không)\W*$|\w (chưa|không)\W*$"
 )
+"""Example: “70 à” (is it 70)."""
 _HEDGE = re.compile(
     r"\b(khoang|gan|hon|duoi|tam|chac|uoc|hinh nhu|du kien|hay|hoac|moi (nam|nguoi|don vi|dot))\b"
     r"|(?<![0-9%$] )\btren [0-9]"
 )
+"""Example: “khoảng 95%” (about 95%)."""
 _UNKNOWN = re.compile(
     r"\b(khong|chua) (biet|ro|nho|chac|hieu|nam|thong ke|tong hop|co (so lieu|ket qua))\b"
 )
+"""Example: “tôi chưa rõ” (I am not sure yet)."""
 _LACKS_FIGURES = re.compile(
     r"\b(chua|thieu|dang cho|doi|khong (co|du))( \w+){0,3} so lieu\b"
     r"|\bso lieu( \w+){0,6} (chua|thieu|khong (co|du))\b"
 )
+"""Example: “đang chờ số liệu” (we are waiting for the figures)."""
 _YES = re.compile(
     r"\b(ok|vang|co|dat|roi|dung|xong|hoan thanh|du|dam bao|bao dam|tot|nghiem"
     r"|(da|van) \w+)\b|^duoc\b"
 )
+"""Example: “đã ban hành rồi” (it has already been issued)."""
 _NO_FAULT = re.compile(
     r"\b(khong|chua) (co |ai |bi |de )*"
     r"(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|(?P<thing>\w+ \w+) nao)"
 )
+"""Example: “không có ai vi phạm” (nobody broke the rules)."""
 _SLIP = re.compile(r"[0-9](?![hg])[a-zA-Z][0-9]")
+"""Example: “được 1o0 ạ” (we got 100, typed with the letter o)."""
 _NO_FIGURE = re.compile(rf"[0-9%] đâu\b\D*$|{_SLIP.pattern}")
-"""A figure that is denied, or has a typing slip in it."""
+"""A figure that is denied, or has a typing slip in it.
+
+Example: “có được 95% đâu” (we did not get 95%).
+"""
 _AFTER_POINTS = re.compile(r"(diem|hay|hoac|gi do|thoi|vay)\b|$")
+"""Example: “bên em 8 điểm” (8 points for us)."""
 _REMARK_WORDS = 3
 _YEAR = re.compile(r"\bnam 20[0-9]{2}\b")
+"""Example: “kết quả năm 2026” (the result of 2026)."""
 _LONGEST = 2 * LINE_LIMIT  # characters; a question may repeat the name of its item
 _RETORT = re.compile(r"\b(dau co|co dau|lam gi co)\b")
+"""Example: “làm gì có vi phạm” (of course there was no violation)."""
 _NOT_ASSIGNED = re.compile(
     r"\b(khong|chua) (co |duoc |thay |ai |tinh |nganh |cap tren )*giao\b"
     r"(?! (dich|uoc|thong|ban|luu|nop|dung|du|kip|cham)\b)"
     r"|\bkhong (co chi tieu(?! nao)|ap dung|thuoc dien)\b"
 )
+"""Example: “đơn vị không được giao chỉ tiêu” (the unit was given no target)."""
 _ASSENT = frozenset(
     re.findall(r"\S+", "da ok vang u dung roi vay the phai chuan a nhe em chau do ,")
 )
 _POLITE = re.compile(r"^dạ,? |,? [ạa]?[.!]*$|[.!]+$")
+"""Example: “dạ, có ạ” (yes, said politely)."""
 _MET_LABELS = ("có", "x", "met", "not met")
 _NONE_LABELS = ("không", "không có", "không vi phạm", "không xảy ra", "không phát sinh", "none")
 _FULL = re.compile(r"\b100%|\b([0-9]+) (?:/|tren) \1\b")
+"""Example: “đã nộp đủ 12/12” (all 12 of 12 were handed in)."""
 _LACKING = re.compile(r"\b(thieu|sap|hoan(?! thanh| tat)|ky toi|dang (lam|chuan bi)|bo do)\b")
+"""Example: “bên em đang chuẩn bị” (we are still preparing it)."""
 
 
 def is_asked(text: str) -> bool:

@@ -25,33 +25,49 @@ from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 
 _VAGUE = re.compile(r"\b(vai|may|nhieu|tung)\b|[0-9] (\w+ )?(den|toi|hay|hoac) [0-9]|[0-9] , [0-9]")
+"""Example: “có vài sáng kiến” (there are a few initiatives)."""
 _NO_COUNT = re.compile(
     r"\b(vuot|tang|giam|kem|neu|am|(chua|khong) (toi|den|phai|qua|dat|duoc)) [0-9]|[0-9] / [0-9]"
 )
+"""Example: “tăng 2 sáng kiến” (there are 2 more initiatives than before)."""
 _ALL_WELL = re.compile(
     r"\b(du|dung (han|gio|hen|thanh phan|quy dinh)|kip thoi|an toan|on dinh|nghiem|tot|chinh xac)\b"
 )
+"""Example: “báo cáo đều gửi đúng hạn” (all reports were sent on time)."""
 FAULT = re.compile(r"\b(bi|phai|cham|vang|thieu|sai|lam lai|xay ra)\b")
+"""Example: “bị nhắc nhở 1 lần” (we were reprimanded once)."""
 _EXCUSED = re.compile(
     r"(?<!khong )\b(co|da) (bao truoc|xin phep|phep|ly do)\b"
     r"|\b(xac minh|ket luan) (la )?(sai|khong)"
 )
+"""Example: “vắng 1 buổi có xin phép” (we missed 1 meeting, with permission)."""
 _PENDING = re.compile(r"\b(dang (cho|xet|trinh|de nghi|xac minh)|chua|khong (duoc|dung|dat))\b")
+"""Example: “2 cái đã công nhận, 1 cái đang chờ xét” (2 are recognised, 1 awaits review)."""
 _APPLIED = re.compile(r"\b(dang ky|de nghi|de xuat|nop|gui|trinh|nhan)\b")
+"""Example: “đăng ký 5 sáng kiến, được công nhận 3” (we entered 5, and 3 were recognised)."""
 _OFFERED = re.compile(r"\b((?<!tu )phat dong|giao|ke hoach|de ra|chi tieu)\b")
+"""Example: “tỉnh phát động 5, bên tôi theo được 3” (the province launched 5, we joined 3)."""
 _TAKEN_UP = re.compile(r"\b(theo|tham gia|huong ung|lam|thuc hien|trien khai|xong|dat)\b")
+"""Example: “kế hoạch 6 đợt, đã triển khai 4” (6 rounds were planned, 4 were carried out)."""
 _GRADE = re.compile(r"\b(hang|loai|thu|cap|so|lan thu) [0-9]+\b(?! (lan|cai|vu|nguoi))")
+"""Example: “được xếp hạng 2” (we were ranked second)."""
 _DUTY = re.compile(r"\b((?<!truong )hop|gui|nop|trinh|bao cao|tra loi|ho so)\b")
+"""Example: “đã gửi 6 báo cáo” (we sent 6 reports)."""
 _DUTY_DONE = re.compile(r"\b(du|dung han|tham gia|da (gui|nop|hop))\b")
+"""Example: “tham gia đủ 4 buổi” (we attended all 4 meetings)."""
 _OCCASIONS = re.compile(
     r"((?:[a-z]+ )*?(?:hop|gui|nop|nhan|trinh|tham gia|trong|tong)(?: so| du| ca)? )[0-9]+ "
 )
+"""Example: “họp 4 buổi vắng 1” (of 4 meetings we missed 1)."""
 _INQUIRY = re.compile(r"\b(gi|nao|sao|tinh|can|xem|minh chung|diem)\b(?! ?$)|\b(gi|nao|sao)$")
+"""Example: “có sáng kiến thì cần minh chứng gì” (what evidence does an initiative need)."""
 _PARTICIPANTS = re.compile(r"^(\w+ ){1,3}(tham gia|huong ung)$|^(luot xem|ho dan)")
+"""Example: “tổ chức 2 đợt, 300 người tham gia” (we held 2 rounds, 300 people took part)."""
 _EACH = re.compile(
     r"(?:\w+ )*(?:tung|moi) (?:loai|thu|cai|loi|muc|khoan)"
     r"(?: (?:deu|cung|dinh|bi|mac|vi|pham|co|xay|ra|dung))* ([0-9]+)\D*"
 )
+"""Example: “mỗi loại 1 lần” (once for each kind)."""
 _COMMON = frozenset({"tung", "khong", "lan", "bi", "co", "duoc", "la", "phai", "qua", "anh"})
 
 

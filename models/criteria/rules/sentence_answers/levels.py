@@ -25,22 +25,32 @@ from models.shared.text import fold_text
 
 _BOUND = r"([0-9]+(?:,[0-9]+)?)"
 _RANK = re.compile(r"\b(thu|hang|nhom|top|tot|vi tri|xep|dung)$")
+"""Example: “xếp thứ 5 toàn quốc” (we rank 5th in the country)."""
 _CHANGE = re.compile(r"\b(tang|giam|tut|thieu|kem|vuot|them)$")
+"""Example: “đạt 92%, tăng 3%” (we reached 92%, up by 3%)."""
 _ABOVE = re.compile(r"\b(tren|hon|sau|ngoai|qua)( (thu|hang|top|nhom))?$")
+"""Example: “đạt trên 90%” (we reached over 90%)."""
 _BELOW = re.compile(
     r"\b(duoi|(thap|it) hon|(chua|khong) (dat|toi|den|duoc|day)|gan|suyt|truoc)( (thu|hang))?$"
 )
+"""Example: “chưa tới 80%” (it is less than 80%)."""
 _TOP = re.compile(
     r"\b((cao|tot) nhat|(muc|loai) (dau|tren cung)|dau tien|toi da|kich (khung|tran)"
     r"|dung dau|dan dau|top dau|nhat (nuoc|ca nuoc|toan quoc)|quan quan)\b"
 )
+"""Example: “đạt mức cao nhất” (we reached the highest level)."""
 _BOTTOM = re.compile(
     r"\b((thap|kem|te) nhat|cuoi cung|(muc|nhom|dung|xep|hang) cuoi|doi so|chot|bet)\b"
 )
+"""Example: “bên em ở mức thấp nhất” (we are at the lowest level)."""
 _SECOND = re.compile(r"\b(nhi(?= (toan|ca nuoc|nuoc|khoi|cum|tinh|nganh)\b)|a quan\b)")
+"""Example: “bên em nhì toàn tỉnh” (we are second in the province)."""
 _MIDDLE = re.compile(r"\b(muc|nhom|o|loai) giua\b")
+"""Example: “bên em ở mức giữa” (we are at the middle level)."""
 _DENIAL = re.compile(r"\b(?:khong|chua|gan|suyt|truot|hut|phan dau|dang ky)\b")
+"""Example: “suýt đạt giải nhất” (we nearly won the first prize)."""
 _BESIDE_GRADE = re.compile(r"\b(duoi|tren|hon) (muc|loai|cap|bac)\b|\bdau$")
+"""Example: “còn dưới mức 2” (we are still below level 2)."""
 _CLEAR_LEAD = 2
 _FILLERS = frozenset({"co", "con", "viec", "ket", "qua", "danh", "gia", "dat", "duoc", "tro", "vu"})
 

@@ -25,39 +25,55 @@ _PLAN = (
 _TARGET = re.compile(
     rf"\b({_PLAN}|giao)( (la|giao|duoc|co|von|de ra|dat ra|cho|thu|khoang|chi|ca))*$"
 )
+"""Example: “kế hoạch giao 120, đạt 110” (the plan set 120, we reached 110)."""
 _WHOLE = re.compile(
     r"(\b(tren|trong|tong|cu|tiep nhan|nhan)|/)( (tong|so|cong|la|co|von))*$|^tong so"
 )
+"""Example: “45 trên tổng số 50 hồ sơ” (45 of 50 files in all)."""
 _DONE = re.compile(r"\b(dat|duoc|lam|thu|thuc hien|hoan thanh|xong|dung (han|hen)|giai ngan|da)\b")
+"""Example: “đã làm 18, còn thiếu 2” (18 are done, 2 are still missing)."""
 _REACHED = re.compile(r"\b(dat|duoc|la|len|tuc|bang|chiem|(chi|xuong) con)$")
+"""Example: “giải ngân đạt 95%” (disbursement reached 95%)."""
 _EXCESS = re.compile(
     rf"\b(vuot|(cao|nhieu) hon|(?<!thap )(?<!it )(?<!kem )hon {_PLAN}|doi ra|lam them)\b"
 )
+"""Example: “vượt kế hoạch 5%” (we are 5% above the plan)."""
 _SHORTFALL = re.compile(r"\b(thieu|hut|kem|con cach|(thap|it) hon|cham|con lai|ton)\b|\bcon$")
+"""Example: “còn thiếu 5%” (5% is still missing)."""
 _UNDONE = re.compile(r"\b(chua|khong) (?!co\b|bi\b)\w|\bcham\b|\bthem$")
+"""Example: “5% chưa giải ngân” (5% has not been disbursed)."""
 _CHANGE = re.compile(r"\b(tang|giam|am|neu|ngoai|truoc|tung)\b( \w+){0,2}$")
+"""Example: “tăng 5%” (it rose by 5%)."""
 _BOUND = re.compile(r"\b(chua|khong) (dat|toi|den|duoc|phai|day|du|qua|vuot|thieu)( \w+){0,2}$")
+"""Example: “chưa tới 90%” (it is less than 90%)."""
 _AT_PLAN = re.compile(
     rf"\b(du|dung|tron|bang|dat|y chang|khop|hoan thanh|xong|ve dich) (\w+ )?{_PLAN}"
 )
+"""Example: “hoàn thành đúng kế hoạch” (we finished just as planned)."""
 _EVERYTHING = re.compile(
     r"\b(toan bo|tron ven|tat ca|tuyet doi|deu"
     r"|(giai ngan|xai|tieu|lam|xong|dat|chi|han|hen|nop|dong|gop)"
     r" (het|sach|du)"
     r"|het (sach|tron|veo|roi|ca|von)|du (ca|het)|day du)\b"
 )
+"""Example: “đã giải ngân hết” (everything has been disbursed)."""
 _NOT_QUITE = re.compile(
     r"\b(khong|chua|gan|sap|suyt|hau|vuot|hon|thieu|vai|may|se|phan dau|co gang|xem|nao|gi)\b"
 )
+"""Example: “gần đủ kế hoạch” (we have almost met the plan)."""
 _NOTHING_LATE = re.compile(r"\bkhong (\w+ ){0,6}cham\b")
+"""Example: “không có hồ sơ nào trễ hạn” (no file was late)."""
 _NOTHING_DONE = re.compile(r"\b(chua|khong) (\w+ ){1,5}(nao|dong gi)\b")
+"""Example: “chưa giải ngân được đồng nào” (no money has been disbursed yet)."""
 HALF = re.compile(
     r"(?:\b(1|phan|duoc|dat|moi|hon|gan|co|chiem|xong|thanh|ngan|hien) |^)nua\b"
     r"(?! (?:nam|thang|ngay|buoi|gio|tieng)\b)"
 )
+"""Example: “mới được một nửa” (only half is done so far)."""
 _PLAIN_ENDING = re.compile(
     rf"$|(a|nhe|nha|nghen|roi|thoi|em|anh|chi|chau|tron|so voi|gi do|do|luon|thi|{_PLAN})\b"
 )
+"""Example: “được 95 rồi ạ” (we have reached 95)."""
 
 
 def read_result(item: Item, line: str) -> Reading | None:

@@ -29,17 +29,23 @@ from models.shared.text import fold_text
 
 FIGURE = r"[0-9]+(?:\.[0-9]+)?"
 NEGATION = re.compile(r"\b(khong|chua)\b")
+"""Example: “chưa ban hành” (it has not been issued yet)."""
 _LARGEST = 10**18
 _WORDS_AROUND_FIGURE = 3
 _MONEY = "$"
 _AMOUNT = re.compile(rf"({FIGURE})([%$]?)")
+"""Example: “đạt 92,5%” (we reached 92.5%)."""
 _CLAUSE_END = re.compile(r",|\b(?:va|nhung|chu|ma)\b")
+"""Example: “vắng 1 buổi và gửi chậm 2 lần” (we missed 1 meeting and sent late twice)."""
 _RANGE = re.compile(r"\b(một hai|hai ba|ba bốn|bốn năm|năm sáu|năm bảy|dăm ba)\b")
+"""Example: “có hai ba sáng kiến” (there are two or three initiatives)."""
 _TIME = re.compile(
     rf"{FIGURE} (gio|h|phut|tieng|hom(?! nay| qua)|lat|luc(?! luong))\b"
     r"(?: (?:kem )?[0-9]+(?: phut\b|(?= (?:sang|trua|chieu|toi)\b| ,|$)))?"
 )
+"""Example: “chờ em 5 phút” (give me 5 minutes)."""
 _NEGATIVE = re.compile(r"[-–−]\s*[0-9]")
+"""Example: “tăng trưởng -2%” (growth was -2%)."""
 
 
 class Reading(NamedTuple):
