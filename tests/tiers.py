@@ -121,7 +121,7 @@ CI = {
         "scoring/score_table": "published_ranking",
         "journeys": """
             chat_alone english_first_use english_year remote_counts troubled_reviews vote_command
-            readme_chats zalo_year
+            plain_review readme_chats zalo_year
         """,
     },
     "a translation, the manual or a check is wrong": {
