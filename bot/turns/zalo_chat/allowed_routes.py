@@ -1,7 +1,7 @@
-"""What may be done in a Zalo chat: all but secret ballots and the routes that declare a need.
+"""Decides what may be done in Zalo: all but secret ballots and the routes that declare `needs=`.
 
-If a sentence mentions a button, add a replacement to `handlers/home/zalo_wording.py`.
-`python -m tests.page.crawl --zalo` prints each screen.
+If a sentence mentions a button, add a replacement to `handlers/home/zalo_wording.py`. `python -m
+tests.page.crawl --zalo` prints each screen.
 """
 
 import re
@@ -27,7 +27,10 @@ from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_se
 
 OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
 BINDING = frozenset(OFFERED - ROUTES.keys() - LIGHT_ACTS)
-"""An action binds unless it is declared light, so a new one needs a verb or a code."""
+"""The acts that a reply letter alone cannot carry out, because they need a verb or a code.
+
+That is every act that is not declared `light`, so a new one is safe by default.
+"""
 
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 
@@ -43,7 +46,7 @@ def is_binding(route: str) -> bool:
 
 
 def is_secret_ballot(session: Session, route: str) -> bool:
-    """Say whether a route belongs to the paper or the receipt of a secret ballot."""
+    """Say whether a route belongs to the ballot or the receipt of a secret vote."""
     match = _BALLOT.match(route)
     return match is not None and match[1] != "list" and is_secret(session, int(match[2]))
 
@@ -78,7 +81,7 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
 
 
 def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
-    """Return the link to a route; the conversation can go on at `origin`."""
+    """Return a screen with the link to a route in the web app, and a way back to `origin`."""
     if match := is_secret_ballot(turn.session, route) and _BALLOT.match(route):
         return refer_to_secret_ballot(turn, f"ballot.show:{match[2]}")
     back = origin if is_offered(turn.session, origin) else HOME

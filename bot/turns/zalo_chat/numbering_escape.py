@@ -1,4 +1,7 @@
-"""Keeps a text's own numbering, such as “B. Điểm thưởng” or “T.1”, from looking like a choice."""
+"""Keeps a text's own numbering from looking like a menu option.
+
+Examples are the part “B. Điểm thưởng” (B. Bonus points) and the item code “T.1”.
+"""
 
 import re
 

@@ -16,11 +16,15 @@ from models.shared.restores import CODES_RESERVED_FOR, find_last_restore
 from models.voting.queries.asked_votes import list_asked_votes
 
 BALLOT_LETTERS, OTHER_LETTERS = "PQRSVLM", "NGH"
-"""No vowel and no D, which the VNI keyboard would join with the digit; no T, as T2 is Monday."""
+"""The letters of the codes of ballots, and of other questions.
+
+There is no vowel and no D, which the VNI keyboard would join with the digit, and no T, because T2
+means Monday.
+"""
 _PREFIX_LETTERS = "BFGHJKLMNPQRSTXZ"
 _PREFIXES = tuple(map("".join, product(_PREFIX_LETTERS, repeat=3)))
 _SLOT_SECONDS = 180
-"""Each slot of the clock has its own prefix. They come round after 8.5 days."""
+"""A restore's time, in slots of this length, chooses its prefix. Prefixes recur after 8.5 days."""
 _BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
 _CODE = re.compile(r"(?<![^\W0-9])([A-Z]+)[ .]?([0-9]{1,2})(?![0-9/:]|[.,][0-9])", re.IGNORECASE)
 
@@ -66,10 +70,11 @@ def find_codes(text: str, questions: Mapping[str, Question]) -> list[re.Match[st
 
 
 def choose_code_prefix(turn: Turn, screen: Screen) -> str:
-    """Return what the codes of a new question on this screen begin with; usually nothing.
+    """Return the letters that go before the codes of a new question; usually there are none.
 
-    A restore forgets which letters the lost questions had, so all of them stay reserved. It also
-    forgets any restore in the lost time, so only the clock can tell their prefixes apart.
+    After a backup is restored, people may hold codes of questions that the database has forgotten.
+    So for a while new codes get a prefix. It follows from the time of the restore, since a counter
+    would be lost by the next restore.
     """
     restored_at = find_last_restore(turn.session) if screen.buttons else None
     if restored_at is None or turn.now >= restored_at + CODES_RESERVED_FOR:
@@ -86,9 +91,9 @@ def choose_code_prefix(turn: Turn, screen: Screen) -> str:
 def choose_code_letter(
     answers: Sequence[str], questions: Mapping[str, Question], prefix: str = ""
 ) -> str:
-    """Return the letter that a question has, or else a free one.
+    """Return the letter that a question's codes already have, or else a free one.
 
-    A ballot's follows from its motion, so that neighbours in the hall read the same codes.
+    A ballot's letter follows from its motion, so that neighbours in the hall read the same codes.
     """
     for letter, question in questions.items():
         if question.answers == answers:
@@ -102,7 +107,11 @@ def choose_code_letter(
 
 
 def release_codes(turn: Turn, questions: Mapping[str, Question]) -> dict[str, Question]:
-    """Note which questions have ended, and drop those that can no longer be meant."""
+    """Return the questions whose codes stay reserved, noting when each has ended.
+
+    A running vote always stays. Any other question is dropped after `CODES_RESERVED_FOR`, which
+    frees its letter.
+    """
     is_voting = turn.is_seated and any(x.vote and not x.ended_at for x in questions.values())
     running = list_asked_votes(turn.session, turn.me, turn.now) if is_voting else []
     kept = {}
