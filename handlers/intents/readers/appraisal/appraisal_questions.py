@@ -1,4 +1,7 @@
-"""Serve words about the appraiser's questions to a unit: asking, answering, and asking after."""
+"""Serve texts about an appraiser's questions to a unit.
+
+The appraiser may put a question, or ask whether it has been answered. The unit may answer it.
+"""
 
 import re
 
@@ -19,7 +22,11 @@ _REPLY_LENGTH = 200
 
 
 def serve_question_to_unit(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
-    """Draft the question of “hỏi Hải quan xem …”, or say whether the unit has answered."""
+    """Draft an appraiser's question to a unit, or tell her whether the unit has answered.
+
+    A question begins like “hỏi Hải quan xem …” (ask Customs whether …). Return None for other
+    texts.
+    """
     turn = facts.turn
     t = facts.turn.t
     units = sentence.list_values(UNIT)
@@ -54,7 +61,11 @@ def _find_item(facts: Facts, sentence: Sentence) -> int:
 
 
 def serve_appraised_unit(facts: Facts, sentence: Sentence) -> Reply | None:
-    """Open the own unit's waiting question, or draft its answer."""
+    """Open the appraiser's question that the writer's unit has yet to answer, or draft the answer.
+
+    It is opened for “hỏi gì” (what was asked). A statement about its item becomes the draft. Return
+    None for other texts.
+    """
     turn = facts.turn
     is_asked = grammar.is_question(sentence)
     if not (facts.sheet and facts.sent) or facts.appraises or sentence.find(UNIT):

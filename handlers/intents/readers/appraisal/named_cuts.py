@@ -1,4 +1,7 @@
-"""Give an appraiser's dictated points to their sheet: “Hải quan mục I.4 cho 5 vì …”."""
+"""Propose the points that an appraiser dictates for a unit's sheet.
+
+An example is “Hải quan mục I.4 cho 5 vì …” (Customs, item I.4, give 5 because …).
+"""
 
 import re
 from dataclasses import replace
@@ -73,7 +76,10 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
 
 
 def _submit(turn: Turn, place: TypingPlace, sheet: UnitAppraisal, text: str) -> Screen:
-    """Give a text to a unit's sheet, unless that would lose another unit's proposed points."""
+    """Pass a text to the field of a unit's appraisal, unless that would lose unsaved points.
+
+    In that case the appraiser is asked to save them first.
+    """
     is_shown = place.asks and sheet.sheet_id == place.exchange.appraised_sheet
     if is_shown and not _sends_too_early(turn, text):
         return submit_text(replace(turn, text=text), place.route, place.asks)
@@ -97,7 +103,10 @@ def _drop_names(text: str, statement: Sentence) -> str:
 
 
 def _states_result(clause: Clause) -> bool:
-    """Say whether a clause tells a figure, and does not ask for something by a day."""
+    """Say whether a clause states an item's result, and is no request with a figure in it.
+
+    A result is a percentage or, for an item that counts violations, any figure.
+    """
     words = extract_meaningful_words(clause.text)
     is_request = grammar.is_imperative(words) or grammar.is_question_or_command(clause.text, words)
     is_counted = clause.items[0].counted and not Sentence.read(clause.text).find("ngày|hạn|nhắc")
@@ -105,7 +114,7 @@ def _states_result(clause: Clause) -> bool:
 
 
 def _ask_which_unit(facts: Facts, place: TypingPlace, statement: Sentence) -> Reply | None:
-    """Lead an appraiser to the units, unless she may speak of her own points."""
+    """Ask an appraiser which unit her points are for; None if she may mean her own unit."""
     if not facts.appraises or statement.find(OWN_UNIT) or place.route.startswith("explaining."):
         return None
     question = facts.turn.t(
@@ -117,7 +126,12 @@ def _ask_which_unit(facts: Facts, place: TypingPlace, statement: Sentence) -> Re
 def _serve_other_unit(
     facts: Facts, place: TypingPlace, sheet: UnitAppraisal, text: str
 ) -> Screen | None:
-    """Move proposed points to the unit that was meant, or answer its only explanation."""
+    """Serve a text that names another unit than the one on screen, in two cases; else return None.
+
+    While points are proposed, “nhầm, Hải quan” (wrong one, Customs) moves them to that unit.
+    Otherwise a text that accepts or declines becomes the draft of the answer to that unit's
+    explanation.
+    """
     turn = facts.turn
     sentence = Sentence.read(text[:LONGEST])
     rulings = load_rulings(turn, place.exchange.item, 0).rows

@@ -1,4 +1,4 @@
-"""Serve a “yes” to a question after which there is more to say."""
+"""Serve a bare “có” (yes) that answers a question, but still needs a choice or a text after it."""
 
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -15,7 +15,10 @@ from models.scoring.queries.appraisal import load_own_appraisal
 
 
 def is_plain_yes(text: str) -> bool:
-    """Say whether a text is a yes. “Ok” and “đồng ý” are not: they may accept what was said."""
+    """Say whether a text is only “có” or “yes”, apart from courtesies.
+
+    “Ok” and “đồng ý” (agreed) do not count, because they may only accept what was said.
+    """
     words = Sentence.read(text[:LONGEST]).drop(f"{POLITE}|dạ|vâng")
     return bool(words.find("^(?:có|yes)$"))
 
@@ -26,7 +29,7 @@ def begins_explanation(route: str, text: str) -> bool:
 
 
 def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
-    """Lead on from a yes; None for any other text, and where nothing invites one."""
+    """Open what a yes asks for, or ask her to choose; None if no question here takes a yes."""
     if place.holds_input or place.is_ballot or not is_plain_yes(turn.text):
         return None
     if any(action.to.startswith("sheet.step:") for action in place.actions):
@@ -51,7 +54,11 @@ def _take_suggestion(turn: Turn, place: TypingPlace) -> Reply | TypedPress | Non
 
 
 def _begin_explanation(turn: Turn, place: TypingPlace) -> Reply | None:
-    """Answer “Would your unit like to give an explanation?”, which news asks below any screen."""
+    """Take a yes as the answer to “Would your unit like to give an explanation?”.
+
+    A notification asks that, so the yes may come on any screen. It opens the only item that can be
+    explained, or the list of several.
+    """
     facts = Facts(turn)
     if not (facts.sheet and facts.told):
         return None

@@ -27,13 +27,16 @@ _ACCEPTS = (
 )
 _CONTESTS = rf"(?:không|chưa) {_AGREES}|(?<!không )giải trình|đề nghị|xem xét|mong|nhưng|riêng"
 _FIGURE = r"[0-9]\S*(?! mục| điểm)"
-"""A figure beside an acceptance is evidence for another item."""
+"""A figure in a text that seems to accept. It may be evidence against another item's cut."""
 _FEW_WORDS = 2
-"""So many words beside a name say nothing of their own: “xã”, “giúp tôi”."""
+"""Up to so many words beside an item's name, such as “giúp tôi” (for me), are no explanation."""
 
 
 def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply | None:
-    """Take note of an acceptance, or make a statement about a changed item its explanation."""
+    """Reply to a unit that accepts its appraisal, or draft its explanation of a changed item.
+
+    Return None if the text does neither.
+    """
     turn = facts.turn
     last = place.exchange
     is_at_result = place.route.startswith("explaining.") or last.question == "rule-changed"
@@ -80,7 +83,7 @@ def _find_contested(text: str, loaded: Loaded, changed: Mapping[str, ItemState])
 
 
 def _states_fact(sentence: Sentence) -> bool:
-    """Say whether a sentence tells a figure or speaks of the own unit, and asks for nothing."""
+    """Say whether a sentence has a figure or speaks of the writer's unit, and is no request."""
     words = extract_meaningful_words(sentence.typed)
     is_request = grammar.is_imperative(words) or grammar.is_question_or_command("", words)
     return bool(sentence.find(rf"[0-9]\S*|{OWN_UNIT}")) and not is_request

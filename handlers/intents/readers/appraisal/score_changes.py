@@ -66,7 +66,7 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
 
 
 def _is_moving_points(place: TypingPlace) -> bool:
-    """Say whether the head has come to this screen by asking for a vote on a unit's points."""
+    """Say whether the screen prepares a vote, so that typed points become a motion for it."""
     if not place.route:  # a new chat has no screen yet
         return False
 
@@ -131,7 +131,10 @@ def _read_sentence(
 def _preview(
     turn: Turn, sentence: ScoreSentence, *, is_head: bool, may_ask: bool, for_vote: bool
 ) -> Screen | None:
-    """Show a sentence's change. `may_ask`: the head is asked for points that it does not name."""
+    """Read a sentence's points back as the head's change, or as a member's objection.
+
+    With `may_ask`, the head is asked for the points if the sentence names none.
+    """
     change = sentence.read_change()
     if change is None:
         return None

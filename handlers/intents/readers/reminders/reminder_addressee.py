@@ -14,7 +14,10 @@ from models.shared.text import fold_text
 
 
 def ask_for_addressee(turn: Turn, words: str, when: str) -> tuple[Layout, Rows]:
-    """Offer the writer and, if she may remind them, the units. None of them is preselected."""
+    """Return the question whom to remind, and its buttons, of which none is the main one.
+
+    The writer can choose herself and, if she has the right, a likely unit or all units.
+    """
     t = turn.t
     facts = Facts(turn)
     choices = [button(t("Remind only me"), "ask.whom", 0)]
@@ -34,14 +37,14 @@ def ask_for_addressee(turn: Turn, words: str, when: str) -> tuple[Layout, Rows]:
 
 
 def _list_likely_units(facts: Facts, words: str) -> list[int]:
-    """List the units that share a name in the words, or else hold an office named there."""
+    """List the units that a name in the words may mean, or else those whose office is named."""
     names = mark_units(Sentence.read(words), facts.members).list_values(STRANGER)
     namesakes = list(list_namesakes(names[0], facts.members)) if names else []
     return namesakes or list_office_holders(facts, words)
 
 
 def list_office_holders(facts: Facts, words: str) -> list[int]:
-    """List the units that hold an office which the words name, such as “cụm phó”."""
+    """List the units that hold an office which the words name, such as “cụm phó” (deputy head)."""
     turn = facts.turn
     return [
         unit.unit_id

@@ -1,6 +1,7 @@
-"""Offer an item that a sentence only mentions: “giấy OCOP mai chị gửi sau”.
+"""Offer a button to an item that a sentence only mentions, instead of opening the item.
 
-Opening it would put another question before her, which her next message would answer unawares.
+An example is “giấy OCOP mai chị gửi sau” (I will send the OCOP certificate tomorrow). Opening the
+item would put another question before her, which her next message would answer unawares.
 """
 
 from dataclasses import replace
@@ -34,7 +35,7 @@ from models.scoring.rules.item_mentions import (
 
 
 def find_leading_item(turn: Turn, place: TypingPlace) -> ScreenOpening | None:
-    """At a sheet's list, lead to the item with whose code an unread sentence begins."""
+    """At a sheet's list, open the item whose code begins a text that no other reader has taken."""
     code, _, rest = turn.text.strip().partition(" ")
     if not place.is_at_sheet or place.is_at_item or not rest or "=" in rest or code.isdecimal():
         return None
@@ -47,9 +48,10 @@ def find_leading_item(turn: Turn, place: TypingPlace) -> ScreenOpening | None:
 
 
 def serve_item_beside_evidence(turn: Turn, place: TypingPlace) -> Reply | None:
-    """Below a photo or a list of evidence, serve a statement that names one item.
+    """Serve a text that names one item, and is typed below a photo's receipt or a list of evidence.
 
-    It may ask for that item's evidence. If it is unclear, the move of the photo is offered.
+    If it asks for that item's evidence, that is opened. If it is not understood, she is offered the
+    item, and to move the photo there. Return None for other texts.
     """
     receipt_field = Conversation.load(turn.kept).evidence_field
     field = place.asks if place.asks.startswith("evidence.typed") else receipt_field
@@ -82,9 +84,10 @@ def _find_only_item(text: str, table: Loaded) -> Item | None:
 def offer_instead_of_opening(
     turn: Turn, place: TypingPlace, opening: ScreenOpening
 ) -> Screen | None:
-    """Offer the item's screen that a mere mention would open; None for any other opening.
+    """Replace the opening of an item by a button to it, if the text has only mentioned the item.
 
-    Its list of evidence stores no answer, and is held back only where she would lose her place.
+    An item's list of evidence stores no answer, so it is replaced only at the sheet or below a
+    photo's receipt, where she would lose her place. Return None if the opening may go ahead.
     """
     name, args = unpack(opening.link.to)
     is_below_receipt = Conversation.load(turn.kept).evidence_field is not None
@@ -105,7 +108,10 @@ def offer_instead_of_opening(
 
 
 def _mentions(turn: Turn, item: Item) -> bool:
-    """Say whether a text names an item, unlike “à nhầm”, which leads to the last one."""
+    """Say whether a text names an item.
+
+    “À nhầm” (oops, my mistake) names none, although it leads to the last one.
+    """
     if find_item_code(turn.text) or item.code in turn.text or list_named_items(turn.text, [item]):
         return True
     return bool(find_item_subject(Facts(turn), Sentence.read(turn.text[:LONGEST])))

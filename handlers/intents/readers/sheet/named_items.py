@@ -1,4 +1,7 @@
-"""Propose what a message says of the own sheet: “giải ngân 5, I.3 93%, còn lại đạt hết”."""
+"""Propose the answers that a message gives for items of the writer's own sheet.
+
+An example is “giải ngân 5, I.3 93%, còn lại đạt hết” (disbursement 5, I.3 93%, the rest all met).
+"""
 
 import re
 from dataclasses import replace
@@ -74,16 +77,22 @@ _JOINT = re.compile(r"[,;] | v[àa] |\n|(?<=%) (?=[^\W\d]+ [0-9])")
 _MET = re.compile(r"(?:thi |da )?(?:co|dat|day du)")
 _YES = re.compile(r"\bc[óo] (?!quan\b)", re.IGNORECASE)
 _ENDS_LIKE_QUESTION = re.compile(r"(?:\b(?:em|anh|chi|chau) a|[0-9] sao)$")
-"""“em ạ” without its diacritic, and the stars of “3 sao”."""
+"""Endings that only look like the question words “à” and “sao”.
+
+These are the polite “em ạ” without its diacritic, and “3 sao” (3 stars).
+"""
 _DENIED_FIGURE = re.compile(r"\b(?:khong|ko) phai (?:la )?([0-9]+(?:,[0-9]+)?%?)")
 _PLAIN_POINTS = re.compile(r"(?:duoc |dat |cham )?[0-9]+(?:,[0-9]{1,2})?(?: diem)?")
 _OF_ANSWERS = frozenset({"item", "correct", "what_if", "score", "rule_item"})
-"""The intents for which the classifier takes an item's answer."""
+"""The intents that the classifier may give to a text which really answers an item."""
 _YES_OR_NO_LEVELS = 2
 
 
 def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
-    """Serve a statement about items of the own sheet; None if it is for the field, or a request."""
+    """Serve a text that states results for items of the writer's own sheet.
+
+    Return None if it only answers the open field, or is a question or a request.
+    """
     amendment = split_off_rejection(turn.text) if place.route.startswith(_PROPOSALS) else ""
     message = amendment or turn.text
     text = drop_rest_clause(message)
@@ -117,21 +126,27 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
 
 
 def _find_disputed(pending: ProposedAnswers, text: str) -> int:
-    """Return the row whose figure a text denies, as “2 chứ không phải 1” does; else the last."""
+    """Return the number of the proposed item whose figure a text denies, or else of the last.
+
+    For example, “2 chứ không phải 1” (2, not 1) means the item for which 1 was proposed.
+    """
     denied = _DENIED_FIGURE.findall(fold_text(text))
     rows = [number for number, figures in pending.figures.items() if figures in denied]
     return rows[0] if len(rows) == 1 else [*pending.figures][-1]
 
 
 def _is_lone_answer(place: TypingPlace, text: str) -> bool:
-    """Say whether an item got one figure or one word, which needs no look at the other items."""
+    """Say whether an open item has got just one figure or word, which names no other item."""
     value = strip_wording(text[:LONGEST]).removesuffix(" diem")
     is_lone = is_syllable(fold_text(text)) or (text[:1].isdigit() and " " not in value)
     return place.is_at_item and is_lone
 
 
 def _is_asked(sentence: Sentence) -> bool:
-    """Say whether a sentence asks, and does not merely end like “không có vụ nào”."""
+    """Say whether a sentence is a question, and does not merely end like one.
+
+    “Không có vụ nào” (there was no case) is a statement.
+    """
     is_alike = _ENDS_LIKE_QUESTION.search(sentence.typed)
     statement = sentence.drop("(?:à|sao)$") if is_alike else sentence
     statement = statement.drop("^không có ai")
@@ -139,7 +154,10 @@ def _is_asked(sentence: Sentence) -> bool:
 
 
 def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:
-    """Say whether a sentence may tell this year's results, before the sheet is loaded for it."""
+    """Say whether a sentence may state this year's results, judging by its words alone.
+
+    A question, a supposition or a remark on last year does not. This saves loading the sheet.
+    """
     is_past = sentence.find("^năm (?:ngoái|trước)|^last year") and not sentence.find(
         "năm nay|this year"
     )
@@ -148,7 +166,10 @@ def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:
 
 
 def _is_plain_denial(clause: Clause) -> bool:
-    """Say whether a clause is an item and a “không” alone, which only looks like a question."""
+    """Say whether a clause is only an item and one word, as “mục I.3 không” (item I.3: no) is.
+
+    A final “không” usually makes a question, but here it is the answer.
+    """
     name = re.escape(clause.code or clause.name)
     return bool(re.fullmatch(rf"(?i)(?:m[ụu]c )?{name}:?(?: th[ìi]| l[àa])? \w+", clause.text))
 
@@ -156,9 +177,10 @@ def _is_plain_denial(clause: Clause) -> bool:
 def _cut_message(
     place: TypingPlace, sheet: SheetView, text: str, shown: int, *, is_list: bool
 ) -> list[Clause]:
-    """Return the clauses of a text that is typed with the item of number `shown` on screen.
+    """Split a text into clauses, one for each item that it speaks of.
 
-    If that only ends a list, it is meant only by a text that begins with no other.
+    Words that name no item are about the item with the number `shown`. With `is_list`, that item is
+    only a row of a proposed list, and is not considered if the text begins with an item of its own.
     """
     page = _find_shown_page(place, sheet, shown)
     may_be_remark = place.is_at_item or BECAUSE.search(text)
@@ -183,7 +205,10 @@ def _cut_message(
 
 
 def _list_other_items(sheet: SheetView, clause: Clause) -> list[str]:
-    """Return the parts of a clause that begin with the name of another item: “giáo dục tốt”."""
+    """Return the parts of a clause that begin with the name of another item.
+
+    An example is “giáo dục tốt” (education: good) within a clause on disbursement.
+    """
     items = sheet.loaded.table.items
     parts = [clause.lead, *_JOINT.split(clause.value)[1:]]
     return [
@@ -197,7 +222,7 @@ def _list_other_items(sheet: SheetView, clause: Clause) -> list[str]:
 def _ask_which_item(
     turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
 ) -> Reply | None:
-    """Offer both items for a figure that is told in the words of one that is not on screen."""
+    """Ask which item is meant if a figure comes with words that fit another than the open one."""
     if clause.item is None or clause.name or not any(map(str.isdigit, clause.value)):
         return None
     rivals = list_rival_items(clause.value, clause.item, sheet.loaded.table.items)
@@ -211,7 +236,11 @@ def _ask_which_item(
 def _follow_question(
     turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
 ) -> Reply | None:
-    """Propose an answer for the item that was just asked about: “thế thì có 3 cái”, “ghi đi”."""
+    """Propose an answer for the item that the writer has just asked a question about.
+
+    She may give a figure, “thế thì có 3 cái” (then there are 3), or take the one that the reply has
+    offered, “ghi đi” (enter it).
+    """
     answered = Conversation.load(turn.kept).side_question or ""
     item = sheet.loaded.item_by_number(recall_exchange(answered).item)
     if item is None or " " not in clause.text or is_question(clause.text):
@@ -252,7 +281,7 @@ def _may_cite_document(turn: Turn, place: TypingPlace) -> bool:
 
 
 def _load_pending(turn: Turn, place: TypingPlace, *, is_rejected: bool) -> ProposedAnswers:
-    """Return the answers on screen that are not saved yet, and that further ones join."""
+    """Return the proposed answers on screen, to which the new text's answers are added."""
     name, args = unpack(place.route) if place.route else ("", ())
     if name == "sheet.again" and args[1:2] == ("1",):
         return ProposedAnswers.load(turn)
@@ -269,7 +298,10 @@ def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartP
 
 
 def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
-    """Return a clause's figures, unless they come from a number of photos: “mai gửi 3 ảnh”."""
+    """Return the answer that a clause gives an item; empty if there is none.
+
+    A number of photos is no answer: “mai gửi 3 ảnh” (I will send 3 photos tomorrow).
+    """
     figures = _read_all_words(sheet, clause, item)
     words = drop_evidence_counts(clause.words, item)
     if words == clause.words:
@@ -280,7 +312,10 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
 
 
 def _read_all_words(sheet: SheetView, clause: Clause, item: Item) -> str:
-    """Return a clause's figures. Its name may tell which fault is counted, so it is read too."""
+    """Return the answer that a clause's words give an item; empty if there is none.
+
+    The words that name the item are tried too, since they may say which violation is counted.
+    """
     if says_unknown(clause.words) or not (clause.words or _may_answer_in_name(clause, item)):
         return ""
     if (
@@ -302,7 +337,10 @@ def _read_all_words(sheet: SheetView, clause: Clause, item: Item) -> str:
 
 
 def _may_answer_in_name(clause: Clause, item: Item) -> bool:
-    """Say whether a level or a yes may stand before or within the name: “có tổ chức hội thi”."""
+    """Say whether the words that name an item may also hold its answer, a level or a yes.
+
+    An example is “có tổ chức hội thi” (we did hold the contest).
+    """
     lead = clause.text.partition(clause.name)[0][-len("có ") :] if clause.name else ""
     has_yes = _YES.search(lead + clause.name) and not _YES.search(item.name_vi.partition(" (")[0])
     is_yes_or_no = item.tiers or item.kind is RuleKind.BINARY
@@ -314,7 +352,10 @@ def _has_figures(sheet: SheetView, clause: Clause) -> bool:
 
 
 def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[Clause]) -> bool:
-    """Say whether a message only mentions items: “gửi minh chứng cho mục I.3”."""
+    """Say whether a message is a request that mentions items, and gives them no answers.
+
+    An example is “gửi minh chứng cho mục I.3” (send evidence for item I.3).
+    """
     valued = [clause for clause in clauses if _has_figures(sheet, clause)]
     if len(valued) > 1 or any(
         is_bare_answer(x.items[0], x.value) for x in valued if place.is_at_sheet
@@ -353,7 +394,12 @@ def _propose(
     *,
     has_rest: bool,
 ) -> Reply | TypedPress:
-    """Propose all answers, or lead to the only item that has none. Raises WordsLeftOver."""
+    """Read the answers of all clauses back for confirmation, together with the pending ones.
+
+    A lone clause that names an item without an answer opens that item. In Zalo, plain points for a
+    blank item of the list on screen are saved at once. Raises WordsLeftOver if a clause cannot be
+    used.
+    """
     figures = dict(pending.figures)
     rest = pending.rest
     unread = list[Clause]()
@@ -409,7 +455,10 @@ def _is_plain_score(place: TypingPlace, sheet: SheetView, clause: Clause) -> boo
 
 
 def _name_other_units(turn: Turn) -> str:
-    """Name the other units at either end of a statement; within it they only play a part."""
+    """Return the names of other units that a statement may be about.
+
+    A unit in the middle of the sentence does not count: it only plays a part in what is told.
+    """
     facts = Facts(turn)
     statement = mark_slots(facts, GROUNDS.split(turn.text[:LONGEST])[0])
     named = statement.drop(rf"(?<=. ){UNIT}(?= (?!nhé|ạ)\w)").list_values(UNIT)
@@ -434,7 +483,11 @@ def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
 
 
 def _find_rest(turn: Turn, place: TypingPlace, sheet: SheetView, numbers: list[int]) -> PartPage:
-    """Return the list that “the rest” is: the one in view if it has these items, else the sheet."""
+    """Return the items that “the rest” means: one page of the sheet, or the whole sheet.
+
+    It is the page if all the answered items are on it, and it is on screen or the text says “phần”
+    (part).
+    """
     first, *others = {find_page(sheet, get_item_code(sheet, number)) for number in numbers}
     is_shown = place.is_at_sheet and _find_shown_page(place, sheet, place.exchange.beside) == first
     if not others and (is_shown or Sentence.read(turn.text).find("phần")):

@@ -40,9 +40,12 @@ from models.shared.text import strip_courtesies
 _MOST_WORDS = 8
 """A longer message says more than a figure, and the rest of it must not be dropped."""
 _OF_FIGURES = frozenset({"answer", "correct", "item", "score", "what_if"})
-"""The intents for which the classifier takes a figure that is given."""
+"""The intents that the classifier may give to a text which really only states a figure."""
 _AS_CORRECTION = "{} mới đúng"
-"""How the fields of appraisers are told that points replace the last ones, whose reason stays."""
+"""The wording “… mới đúng” (… is the right one), with which a figure goes to an appraiser's field.
+
+The field then replaces the last points, and keeps their reason.
+"""
 
 
 def offer_correction(turn: Turn, place: TypingPlace) -> Reply | None:
@@ -76,7 +79,7 @@ def _find_short_figure(text: str) -> LoneFigure | None:
 
 
 def _correct_points_and_reason(turn: Turn, place: TypingPlace) -> Reply | None:
-    """While points are read back, propose the figure before a reason together with that reason."""
+    """While points are read back, take a text with a figure and a reason as their correction."""
     ruling = load_ruling(turn)
     statement, reason = split_off_reason(turn.text)
     figure = _find_short_figure(statement)
@@ -100,7 +103,10 @@ def _correct_points_and_reason(turn: Turn, place: TypingPlace) -> Reply | None:
 
 
 def _correct_points(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
-    """Give an appraiser's field the figure, unless it counts something or is read there anyway."""
+    """Propose a figure as the correction of an appraiser's last points.
+
+    Return None if the figure counts something, or if the field understands the text as it is.
+    """
     kind = SCORING_FIELD if get_kind(place.asks) is SCORING_FIELD else ANSWER_FIELD
     if figure.is_count or (kind.claims and kind.claims(turn.text)):
         return None
@@ -118,7 +124,11 @@ def _correct_points(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply
 
 
 def _offer_both_readings(turn: Turn, proposal: Screen, rival: Screen) -> Screen:
-    """Join a correction with the `rival`: the figure alone scores the item or opens a row."""
+    """Return a screen that offers a figure both as a correction and in its other meaning.
+
+    `proposal` is the correction. `rival` is what the figure alone would do: score the open item, or
+    open the row with that number.
+    """
     if JUST_SAVED in rival.kept:  # it offers both items
         return rival
     if rival.route == proposal.route:
@@ -144,7 +154,7 @@ def _correct_listed_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -
 
 
 def _correct_saved_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
-    """Propose the figure for the item that the writer has just answered by itself."""
+    """Propose the figure for the item that was saved last, unless a whole list was confirmed."""
     sheet_id = int(unpack(place.asks or place.route)[1][0])
     sheet = load_sheet(turn, sheet_id)
     if sheet.undo is None or sheet.undo.batch or _has_other_matter(turn, place):
@@ -163,7 +173,7 @@ def _correct_saved_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) ->
 def _link_numbered_rows(
     turn: Turn, place: TypingPlace, sheet: SheetView, figure: LoneFigure
 ) -> list[Button]:
-    """Return buttons to the items that a figure may number, unless the text gives it as points."""
+    """Return buttons to the items whose number the figure may be; none if it is clearly a value."""
     if figure.is_count or figure.has_unit or names_points(turn.text):
         return []
 

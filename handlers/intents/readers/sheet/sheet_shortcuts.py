@@ -1,6 +1,8 @@
-"""Serve “đạt hết”, “không có”, “như sơ kết” and “hoàn tác” on the screens of the own sheet.
+"""Serve the short orders that are typed on the screens of the writer's own sheet.
 
-The first three only press a button that is on screen, so they claim nothing that was not shown.
+These are “đạt hết” (all met), “không có” (none), “như sơ kết” (as at mid-year) and “hoàn tác”
+(undo). The first three only press a button that is on screen, so they claim nothing that was not
+shown.
 """
 
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -57,7 +59,10 @@ def serve_sheet_order(turn: Turn, place: TypingPlace) -> Reply | TypedPress | No
 
 
 def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
-    """Serve “phần IV đạt hết”: confirm that part's list if it is on screen, or else open it."""
+    """Serve “phần IV đạt hết” (part IV all met).
+
+    That part's list is confirmed if it is on screen, and is otherwise opened.
+    """
     if not (name := find_part_in_full(turn.text)):
         return None
     sheet = my_sheet(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
@@ -70,7 +75,10 @@ def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
 
 
 def _offer_rest(turn: Turn, place: TypingPlace) -> Reply | None:
-    """List the rest for loose words about it, which must not change an item that is saved."""
+    """Show the unanswered items for confirmation if a text may mean that the rest is met.
+
+    Such loose words must not be read as a new answer to an item that is already saved.
+    """
     if not may_give_rest_full_marks(turn.text) or grammar.is_question(Sentence.read(turn.text)):
         return None
 
@@ -82,7 +90,7 @@ def _offer_rest(turn: Turn, place: TypingPlace) -> Reply | None:
 
 
 def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPress:
-    """Undo the last change. An earlier confirmation is taken back only by its own button."""
+    """Undo the sheet's last change. If there is none, point to any button that undoes a list."""
     sheet_id = sheet.status.sheet_id
     last = sheet.undo
     if last and last.batch:
@@ -96,7 +104,10 @@ def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPres
 
 
 def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "") -> Reply:
-    """Open the list of what “the rest” would be, in a `part` or from the item on screen."""
+    """Open the list of the items that “all met” would fill in, or say that there are none.
+
+    It is the list of the given `part`, or else that of the item on screen, or else the first.
+    """
     t = turn.t
     here = None if part else sheet.loaded.item_by_number(place.exchange.item)
     states = (state for state in sheet.items.values() if part in ("", state.part))

@@ -1,4 +1,8 @@
-"""Serve the chair's orders that must not be guessed: “bắt đầu họp”, “giơ tay”, “kiểm phiếu”."""
+"""Serve the chair's orders that are matched by their exact words, and never guessed.
+
+Examples are “bắt đầu họp” (start the meeting), “giơ tay” (by show of hands) and “kiểm phiếu” (count
+the votes).
+"""
 
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -99,7 +103,11 @@ def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | 
 
 
 def _find_nomination(turn: Turn, place: TypingPlace) -> TypedPress | str | None:
-    """Return the press that nominates the one unit that a text names; a name withdraws nobody."""
+    """Return the press that nominates the one unit that a text names.
+
+    A unit that is already nominated stays so, although its button would withdraw it. If the unit
+    has no button here, return the route to the list of nominees.
+    """
     routes = [action.to for action in place.actions if action.to.startswith("chair.nominate:")]
     if not routes or "?" in turn.text or len(turn.text) > LONGEST:
         return None

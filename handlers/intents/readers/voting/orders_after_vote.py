@@ -1,4 +1,4 @@
-"""Below a vote that is cast, tell an order from a remark on that vote."""
+"""Decide whether a text below a cast vote is an order to the bot, or a remark on that vote."""
 
 from handlers.intents.commands.command import Verb
 from handlers.intents.facts import Facts
@@ -9,7 +9,7 @@ from models.voting.rules.motion import VotingForm
 from models.voting.rules.typed_choice import find_mentioned_opinion, states_condition
 
 ABOUT_CHOICE = frozenset({"vote", "quick_vote", "object", "rule_change_vote", "unit"})
-"""Intents for which a wish to change one's vote may be taken."""
+"""The intents that the classifier may give to a wish to change one's own vote."""
 _RUNNING_VOTES = frozenset({"run_vote", "vote_results", "minutes"})
 
 

@@ -1,6 +1,7 @@
-"""Serve what the chair says of the room: who is absent, and whose hand stays down.
+"""Serve what the chair types about the room: who is absent, and who has not raised a hand.
 
-A report is only read back. Her screen has no field for it, so that all other requests stay open.
+A report is only read back. Her screen has no field for it, so that she can still type any other
+request.
 """
 
 import re
@@ -98,7 +99,10 @@ def _find_absent(
 
 
 def _find_meant_meeting(turn: Turn, place: TypingPlace) -> int | None:
-    """Return the writer's meeting, if she keeps its roll and speaks of attendance unasked."""
+    """Return the meeting that a text on attendance is about, if no roll call is on screen.
+
+    Return None unless the writer may remind units, and the screen waits for nothing else.
+    """
     if place.asks or place.holds_input or place.is_ballot:
         return None
     facts = Facts(turn)
@@ -128,7 +132,11 @@ def _serve_hands(turn: Turn, place: TypingPlace) -> Reply | None:
 
 
 def _serve_raised_hands(turn: Turn, state: ShowOfHands, answer: str) -> str | None:
-    """Read the units that raise a hand for one answer or candidate, usually the one asked."""
+    """Return the route that reads back the units which have raised a hand for one answer.
+
+    That is the `answer` or candidate that the screen asks about, unless the text names another
+    answer.
+    """
     vote = state.board.progress
     members = member_units(turn.session, vote.cluster_id, turn.today)
     units = number_units(state)
@@ -187,7 +195,10 @@ def _serve_exceptions(
 
 
 def _merge_with_read_back(place: TypingPlace, motion_id: int, report: UnitList) -> dict[int, str]:
-    """Amend the hands that were read back, unless the report lists anew who disagrees."""
+    """Return each named unit's answer, added to the answers that are being read back.
+
+    A report that lists anew who disagrees, or that speaks of all the rest, replaces them instead.
+    """
     named = {number: answer or NO for number, answer in report.states.items()}
     is_new_list = report.covers_rest or (NO in named.values() and not report.is_addition)
     if is_new_list or not place.route.startswith(f"hands.divided:{motion_id}:"):

@@ -1,4 +1,7 @@
-"""Lead a head who takes back an open vote to its cancelling, even from her own ballot."""
+"""Lead the head to the screen that cancels an open vote, if she types that she wants it undone.
+
+This works on her own ballot too: “hủy biểu quyết” (cancel the vote).
+"""
 
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.sentence import Sentence

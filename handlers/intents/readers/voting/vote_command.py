@@ -1,4 +1,4 @@
-"""Serve `/vote`: a waiting ballot, or else the head's way to a new vote."""
+"""Serve `/vote`: show a ballot that waits, or else let the head start a new vote."""
 
 from dataclasses import replace
 
@@ -32,12 +32,12 @@ from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 _PROPOSING = r"^(?:(?:có )?(?:đồng ý|nhất trí|tán thành|thông qua)|có nên|approve|shall we) \S+ \S+"
 _SHOWING = "^(?:cho (?:tôi )?)?xem(?! xét)"
 _LONGEST_NAME = 4
-"""Words in the name of a screen, or in a remark. A longer statement is a matter to vote on."""
+"""The most words in a screen's name or a remark. A longer statement is a matter to vote on."""
 
 
 @on.slash_command(*advertised.VOTE.names)
 def serve_vote_command(turn: Turn) -> Screen:
-    """Show a waiting ballot, the decisions that are due, or the question behind the command."""
+    """Show a ballot that waits, the decisions that are due, or a preview of the typed question."""
     cluster_id = turn.seat.cluster_id
     turn = replace(turn, kept={})
     may_open = may_ask_question(turn, cluster_id) or has_own_decisions(turn, cluster_id)
@@ -64,7 +64,7 @@ def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
 
 
 def serve_text_at_list(turn: Turn, place: TypingPlace) -> Screen | None:
-    """Take a text at the list of decisions as `/vote` with it; None if it is for something else."""
+    """Treat a text at the list of decisions as if it followed `/vote`; None for another request."""
     if get_route_name(place.route) != "decide.list" or not any(map(str.isalpha, turn.text)):
         return None
     return None if place.is_notification or _is_other_request(turn) else serve_vote_command(turn)

@@ -1,4 +1,4 @@
-"""Serve the head's typed order for a vote, which first gets the decisions that are due."""
+"""Serve the head's typed order to hold a vote. The decisions that are due are offered first."""
 
 from dataclasses import replace
 
@@ -31,8 +31,8 @@ from models.year.queries.half_years import Half
 def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
     """List the due decisions for an order for a vote; None for any other text.
 
-    It comes before the readers of points, which would take “biểu quyết trừ … 1 điểm” for her own
-    cut.
+    It is asked before the readers of points. They would take “biểu quyết trừ … 1 điểm” (vote on
+    taking 1 point from …) for the head's own cut.
     """
     seat = turn.person.seat if turn.person else None
     is_busy = place.asks or (place.holds_input and not place.route.startswith("decide."))
@@ -56,7 +56,11 @@ def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
 
 
 def _is_vote_order(turn: Turn, request: Request) -> bool:
-    """Say whether a text reads as an order for a vote, or only begins like one."""
+    """Say whether a text is an order to hold a vote.
+
+    The classifier decides. If it has no reading, a text that begins with a verb for voting counts,
+    unless a vote is open.
+    """
     if request.intents or request.is_settled:
         return request.intents[:1] == ("quick_vote",) and not request.is_likelier_remark
     # While a vote is open, it may well be the writer's choice.
@@ -66,7 +70,8 @@ def _is_vote_order(turn: Turn, request: Request) -> bool:
 def serve_likely_vote_order(turn: Turn, requests: list[Request]) -> Screen | None:
     """Serve a text that is an order for a vote by its likeliest reading; else return None.
 
-    The list of decisions asks back by itself. Without one, the text must speak of voting.
+    If decisions are due, their list is shown, where the head still has to choose. If none is, the
+    text must have a verb for voting.
     """
     first, *others = requests
     if others or not first.offers or first.offers[0].to != pack("ask.take", "quick_vote"):
@@ -84,7 +89,10 @@ def serve_likely_vote_order(turn: Turn, requests: list[Request]) -> Screen | Non
 
 
 def render_vote_order(turn: Turn, request: Request) -> Screen:
-    """Take the text as an order for a vote. `request` is how it reads without that hint."""
+    """Show the list of decisions for an order to vote, or the vote if the order has a question.
+
+    `request` is how the text was read before it was known to be such an order.
+    """
     turn = replace(turn, kept={})
     facts = Facts(turn)
     command = read_vote_order(turn, turn.text)
