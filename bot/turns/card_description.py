@@ -1,4 +1,4 @@
-"""Describes a card and a file to the handlers, which know neither rows nor events."""
+"""Describes a card and a file as plain values, since handlers know neither `Card` nor `Event`."""
 
 from functools import partial
 
@@ -66,7 +66,10 @@ def get_seen_screen(event: Event, card: Card) -> StoredScreen:
 
 
 def is_covered(turn: Turn, card: Card) -> bool:
-    """Say whether a message on another matter has come after the card. The page shows both."""
+    """Say whether a message on another matter has come after the card.
+
+    That is never so in the web app, which shows the card beside its messages.
+    """
     if turn.by_zalo:
         return bool(card.screen.get("zalo", {}).get("is_covered"))
     return card.buried and not turn.by_page

@@ -68,8 +68,8 @@ def _render_route(turn: Turn, card: Card) -> Screen:
 def render_after_refusal(turn: Turn, event: Event, card: Card) -> Screen:
     """Return the screen that stands below a refusal. That is usually the card's own.
 
-    If she has pressed a choice on an older ballot, it is that ballot. Above the receipt of another
-    vote, “voting has ended” would seem to be about that vote.
+    If she has pressed a choice on an older ballot, it is that ballot: above the receipt of another
+    vote, “voting has ended” would seem to be about the wrong one.
     """
     is_on_ballot = event.kind == "tap" and picks_choice(event.text)
     is_elsewhere = not is_current_message(card, event.message_id)

@@ -31,7 +31,7 @@ class Say:
 
     screen: Screen
     is_withheld: bool = False
-    """The words may be a secret choice. They were not read, and are deleted from the chat."""
+    """Whether the words may be a secret choice, and so are not read, and deleted from the chat."""
 
 
 @dataclass(frozen=True, slots=True, repr=False)

@@ -1,6 +1,7 @@
 """Decides what an event means. No button is pressed and no screen is opened here.
 
-Reading is not pure: a reader may set the writer's own reminder, or put off an item of her sheet.
+Reading can still change data: a reader may set the writer's own reminder, or put off an item of her
+sheet.
 """
 
 from dataclasses import replace
@@ -56,7 +57,10 @@ def read_event(turn: Turn, event: Event, card: Card) -> Meaning:
 
 
 def is_pasted_table(turn: Turn, event: Event, card: Card) -> bool:
-    """Say whether a text is a table or a piece of one, which may come before the last reply."""
+    """Say whether a text is a pasted table, or a piece of one.
+
+    The pieces of a long table may arrive before the bot has replied to the one before.
+    """
     if event.kind != "text" or not turn.is_seated:
         return False
     return find_paste_destination(turn, describe_card(turn, card), event.text) is not None
@@ -88,7 +92,10 @@ def _read_text(turn: Turn, event: Event, card: Card) -> Meaning:
 def _read_request(
     turn: Turn, event: Event, card: Card, shown: ShownScreen, asks: str
 ) -> Meaning | None:
-    """Read a text that asks for something. Return None for a code, or an answer to `asks`."""
+    """Return the meaning of a text that is a request.
+
+    Return None if it is an invitation or sign-in code, or an answer to the field `asks`.
+    """
     if not asks and is_encrypted(get_seen_screen(event, card)):
         return _withhold_secret_choice(turn, card)
     if not asks and is_meant_as_code(event.text):
@@ -103,7 +110,10 @@ def _read_request(
 def _find_text_destination(
     turn: Turn, event: Event, card: Card, shown: ShownScreen
 ) -> Destination | None:
-    """Return the sheet that a text is for. Only what she has written here herself can have one."""
+    """Return the sheet that a text is for, if any.
+
+    A text from a group, a forwarded text and a reply to an older message are never for a sheet.
+    """
     if event.from_group or event.is_forwarded or quotes.quotes_other_message(event, card):
         return None
     return find_destination(turn, shown, event.text)

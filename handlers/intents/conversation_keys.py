@@ -41,7 +41,7 @@ class TextProposal(NamedTuple):
     asks: str
     text: str
     meets_draft: bool = False
-    """The field holds a draft, which the text may replace or continue."""
+    """Whether the field already holds a draft, which the text may replace or continue."""
 
     @property
     def digest(self) -> str:
@@ -58,7 +58,7 @@ class LastReply(NamedTuple):
 
 
 class ScreenAbove(NamedTuple):
-    """The message that was the card before a reply, and what draws its screen again."""
+    """The Telegram message that was the card before a reply, and what is needed to redraw it."""
 
     message_id: int
     route: str
@@ -94,7 +94,7 @@ class Conversation:
 
     typed: TypedText | None = field(default=None, metadata=_store_as(TYPED, _TYPED_TEXT))
     guessed_field: str | None = field(default=None, metadata=_store_as(GUESSED))
-    """The open field, if words and not a press have opened it. Its first text is read back."""
+    """The open field, if the bot has guessed it from a text. Its first answer is read back."""
     proposal: TextProposal | None = field(
         default=None, metadata=_store_as(PROPOSAL, _TEXT_PROPOSAL)
     )
@@ -104,11 +104,18 @@ class Conversation:
     )
     """A text that was taken for a request, and that a press may still give to the field."""
     side_question: str | None = field(default=None, metadata=_store_as(ASIDE))
-    """The route that has answered a question above the open field; empty if there was no route."""
+    """The route of the reply that has answered a question while a field was open.
+
+    It is empty if that reply has no route. A following yes or no may be meant for the reply, and
+    not for the field.
+    """
     command: Mapping[str, Any] | None = field(default=None, metadata=_store_as(COMMAND))
     """The fields of the typed order that the screen reads back."""
     done_command: Mapping[str, Any] | None = field(default=None, metadata=_store_as(DONE))
-    """Those of the order whose receipt it is. “Kho bạc cũng vậy” repeats it for another unit."""
+    """The fields of the typed order that has just been carried out.
+
+    “Kho bạc cũng vậy” (the same for the Treasury) repeats it for another unit.
+    """
     reminder: Mapping[str, Any] | None = field(default=None, metadata=_store_as(REMINDER))
     """The fields of the reminder that the screen asks about, or has just set."""
     disputed: Sequence[str] | None = field(default=None, metadata=_store_as(DISPUTED))
@@ -170,7 +177,7 @@ CONVERSATION_KEYS = frozenset(_FIELDS)
 """Only the handlers of the bot's replies, the `ask.` routes, see what is stored under these."""
 _PASSING_KEYS = CONVERSATION_KEYS - {PROPOSAL, DISPUTED}
 _DRAFT_KEYS = frozenset({TYPED, COMMAND, REMINDER, VOTE_REASON})
-"""Under these, the `ask.` routes store their own input."""
+"""The keys under which the `ask.` routes store their own unconfirmed input."""
 
 
 def hash_typed_text(text: str) -> str:
@@ -184,13 +191,19 @@ def drop_keys(kept: Mapping[str, Any], *keys: str) -> dict[str, Any]:
 
 
 def select_input(route: str, kept: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what a screen keeps, without the state of a reply that stands above its input."""
+    """Return the unconfirmed input in a screen's `kept`.
+
+    What belongs only to a reply above the screen, such as its suggestions, is left out.
+    """
     passing = _PASSING_KEYS - _DRAFT_KEYS if is_reply_route(route) else _PASSING_KEYS
     return drop_keys(kept, *passing)
 
 
 def hide_conversation(turn: Turn, route: str) -> Turn:
-    """Return the turn as a route's handler may see it: with only the input that it stored."""
+    """Return the turn without the conversation's keys, so a handler sees only its own input.
+
+    The `ask.` routes see all of these keys, and a ballot sees the reason for a vote.
+    """
     if is_reply_route(route) or CONVERSATION_KEYS.isdisjoint(turn.kept):
         return turn
     hidden = CONVERSATION_KEYS - {VOTE_REASON} if is_ballot_route(route) else CONVERSATION_KEYS

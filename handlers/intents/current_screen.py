@@ -1,4 +1,4 @@
-"""The screen on which a text was typed, and the replies that keep to it."""
+"""Describes the screen on which a text was typed, and builds replies that leave it in place."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
@@ -55,18 +55,18 @@ class TypingPlace:
     actions: Sequence[Button] = ()
     """The buttons whose labels are the `choices`."""
     quoted_votes: Sequence[int] | None = None
-    """For a reply: the votes of the message that it quotes. It answers no other."""
+    """The ids of the votes that a text may answer if it quotes a message; None without a quote."""
     has_waiting_input: bool = False
-    """Whether `bot/turns` guards some input on this screen."""
+    """Whether the screen shows unconfirmed input that is kept through an interruption."""
     is_covered: bool = False
     """Whether the chat's last message is about something else."""
     awaits_file: bool = False
     is_notification: bool = False
-    """Whether it only tells of the screen of its route, which she has not opened."""
+    """Whether it is a Zalo notification, whose `route` is a screen that she has not opened."""
     reply_route: str = ""
     """The route of the answer that stands above the screen, which a text may follow up."""
     is_in_telegram: bool = False
-    """Whether a screen that stays is sent again in full, below the reply."""
+    """Whether the chat is in Telegram, where a screen that stays is sent again below a reply."""
 
     @property
     def is_ballot(self) -> bool:
@@ -91,21 +91,28 @@ class TypingPlace:
 
     @property
     def gives_way(self) -> bool:
-        """Whether it surely asks nothing, and would only drown a reply if it were repeated."""
+        """Whether Telegram sends the reply to small talk without repeating this screen.
+
+        That is so for an overview or an ended vote that waits for no text, file or confirmation.
+        """
         is_overview = get_route_name(self.route) in OVERVIEWS
         is_busy = self.asks or self.awaits_file or self.holds_input
         return self.is_in_telegram and not is_busy and (is_overview or self.shows_ended_vote)
 
     @property
     def is_confirmation(self) -> bool:
-        """Whether the main button carries out what the screen shows; a command's card is none."""
+        """Whether the screen asks to confirm what it shows, with a main button that acts.
+
+        Home, ballots, screens that give way, and the bot's replies such as a typed order's
+        read-back do not count.
+        """
         if self.gives_way or self.is_ballot or is_home(self.route) or is_reply_route(self.route):
             return False
         return any(action.style == "primary" for action in self.actions)
 
     @property
     def is_at_sheet(self) -> bool:
-        """Whether the own sheet, or one of its items, takes answers."""
+        """Whether the screen takes typed answers for the writer's own sheet or one of its items."""
         return self.asks.startswith("sheet.typed")
 
     @property
@@ -115,12 +122,16 @@ class TypingPlace:
 
     @property
     def awaits_confirmation(self) -> bool:
-        """Whether it reads back unsaved input, as its route has declared that it may."""
+        """Whether the screen reads back unsaved input, and its route declares `holds=`."""
         return self.has_waiting_input and get_route_name(self.route) in HOLDING
 
     @property
     def exchange(self) -> LastQuestion:
-        """What the screen is about; its open field counts as the last question."""
+        """The question, item or sheet that a short text such as “and Customs?” would refer to.
+
+        An open field counts as the last question. Without one, an answer above the screen comes
+        before the screen itself.
+        """
         last = recall_exchange(self.route)
         if self.is_at_sheet:
             item, listed = read_field_numbers(self.asks)
@@ -140,7 +151,7 @@ def is_ended_ballot(route: str, buttons: Sequence[Button]) -> bool:
 
 
 def reply_to_small_talk(turn: Turn, place: TypingPlace, sentence: Markup) -> Screen:
-    """Reply to thanks or a remark above the screen, or alone if that gives way."""
+    """Reply to thanks or a remark above the screen, or without the screen if it `gives_way`."""
     if place.gives_way:
         return render_reply(sentence, [], turn.t, route="ask.offer")
     return place.redraw().with_notice(sentence)
@@ -168,7 +179,10 @@ def handle_control_word(
 
 
 def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
-    """Follow the button that skips. Of those that write, a word presses only that of an item."""
+    """Serve the word “skip”: put off the open item, or follow the screen's button that skips.
+
+    No other button that changes data is pressed. If there is no way to skip, the reply says so.
+    """
     for action in place.actions:
         if action.to.startswith("sheet.later:"):
             return postpone_item(turn, *map(int, unpack(action.to)[1]))
@@ -193,7 +207,7 @@ def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:
 
 
 def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Screen | ScreenOpening:
-    """Reply above a screen that stays as it is."""
+    """Answer requests in a notice above the present screen, which stays open."""
     answered = requests[0].offers[0].to if requests[0].is_sure else ""
     if place.awaits_confirmation and get_route_name(answered) in CONCLUDING:
         # A button to it would only lead to the request to settle the input first.
