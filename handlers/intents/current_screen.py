@@ -216,7 +216,7 @@ def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Scre
     screen = place.redraw()
     for request in reversed(requests):
         screen = add_reply(screen, *compose_reply(turn, request))
-    # “có” or “không” may now be meant for the reply, and not for the open question.
+    # “có” (yes) or “không” (no) may now be meant for the reply, and not for the open question.
     is_asked = place.asks and any(request.is_question for request in requests)
     if is_asked:
         screen = Conversation(side_question=answered).add_to(screen)

@@ -93,7 +93,7 @@ def accept_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply |
     """Reply to a unit that accepts cuts, which needs no explanation; None for any other text."""
     has_figure = sentence.drop("đúng là [^,;]*").find(_FIGURE)
     is_accepted = sentence.find(_ACCEPTS) and not (has_figure or sentence.find(_CONTESTS))
-    # While a vote is open, “tôi đồng ý” may be somebody's choice.
+    # While a vote is open, “tôi đồng ý” (I agree) may be somebody's choice.
     is_choice = facts.votes and not place.route.startswith("explaining.")
     if not (is_accepted and facts.told) or is_choice or grammar.expects_answer(sentence):
         return None

@@ -103,7 +103,7 @@ def _read_sentence(
     units = sentence.units
     clause = sentence.clause
     sheet_id = sentence.opened.sheet.id
-    # Names are left out, since without diacritics “xã hội” ends like “hỏi”.
+    # Names are left out, since without diacritics “xã hội” (social) ends like “hỏi” (ask).
     words = Sentence.read(
         ", ".join(f"{x.lead} {x.value}" for x in (clause, *sentence.further_clauses))
     )

@@ -362,7 +362,8 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
     ):
         return False
     first = clauses[0]
-    if valued and first.value and not split_off_difference(first.value)[1]:  # only “bớt 1 điểm”
+    # A bare difference, such as “bớt 1 điểm” (take off 1 point), is an answer.
+    if valued and first.value and not split_off_difference(first.value)[1]:
         return False
     if not valued and (not place.is_at_sheet or (sheet.loaded.find(first.code) in first.items)):
         return True

@@ -86,7 +86,8 @@ def _correct_points_and_reason(turn: Turn, place: TypingPlace) -> Reply | None:
     if not ruling.value or figure is None or figure.is_count:
         return None
 
-    # “đơn vị tự chấm 8 vì …” and “mới giải ngân 80% do …” are reasons as a whole.
+    # “đơn vị tự chấm 8 vì …” (the unit gave itself 8 because …) and “mới giải ngân 80% do …” (only
+    # 80% was disbursed, due to …) are reasons as a whole.
     corrects_result = "%" in figure.text and "%" in ruling.value
     if not (corrects_result or figure.text in list_possible_points(statement)):
         return None

@@ -38,7 +38,7 @@ _MANNERS = {
 def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Serve one of these orders from the head; None for any other text or writer."""
     has_nothing_to_lose = place.is_ballot or place.route.startswith("voting.ending_all")
-    # In a field, “Khai mạc” may be a line of the programme.
+    # In a field, “Khai mạc” (opening) may be a line of the programme.
     if place.asks or (place.holds_input and not has_nothing_to_lose):
         return None
 

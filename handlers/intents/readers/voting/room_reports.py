@@ -143,7 +143,8 @@ def _serve_raised_hands(turn: Turn, state: ShowOfHands, answer: str) -> str | No
     if report := parse_unit_list(turn.text, NAMES_ONLY, members, units):
         return pack("hands.show", vote.motion_id, answer, encode_numbers(report.states))
 
-    # “Hàm Rồng đồng ý” and “tất cả đồng ý” name their own answer, and add to its hands.
+    # “Hàm Rồng đồng ý” (Hàm Rồng agrees) and “tất cả đồng ý” (all agree) name their own answer, and
+    # add to its hands.
     report = parse_unit_list(turn.text, HANDS, members, units)
     if report is None or vote.method is not Method.APPROVE:
         return None

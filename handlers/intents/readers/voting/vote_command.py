@@ -78,13 +78,13 @@ def _is_other_request(turn: Turn) -> bool:
 
     request = read_message(turn, turn.text, LastQuestion())[0]
     words = extract_meaningful_words(turn.text)
-    # “Họp lúc 8 giờ” reads like a command, and is what people put to a vote.
+    # “Họp lúc 8 giờ” (meet at 8 o'clock) reads like a command, and is what people put to a vote.
     if request.command and request.command.verb is not Verb.CALL_MEETING:
         return True
     if "\n" in turn.text:  # a question with its options
         return False
     if len(words) <= _LONGEST_NAME:
-        # “Xem bảng điểm” fits several screens, but is surely meant for the bot.
+        # “Xem bảng điểm” (show the scores) fits several screens, but is surely meant for the bot.
         asks_for_screen = bool(request.offers) and bool(sentence.find(_SHOWING))
         return request.is_settled or asks_for_screen or find_repair(turn, request) is not None
 

@@ -50,7 +50,8 @@ def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
     first, *others = read_message(turn, turn.text, LastQuestion())
     if not _is_vote_order(turn, first) or any(other.command for other in others):
         return None
-    if find_repair(turn, first):  # “mở nhầm biểu quyết” regrets a vote, and orders none
+    # “mở nhầm biểu quyết” (opened the vote by mistake) regrets a vote, and orders none.
+    if find_repair(turn, first):
         return None
     return render_vote_order(turn, first)
 
