@@ -102,6 +102,18 @@ async def test_the_deputy_is_still_elected_and_the_closing_records_her_term(stag
     assert f"là Cụm trưởng; {vote.options[-1]['label']} được bầu" in read_report(hall)
 
 
+async def test_a_successor_named_after_the_closing_leads_to_the_handover(stage):
+    hall = await reach_election(stage)
+    await hall.tap("Bỏ qua bước", "Bỏ qua bước")
+    await hall.follow("Bế mạc")
+
+    await hall.phone.tap_data("handover.show:1:2026")
+    await hall.tap(NEXT, "Ghi nhận nhiệm kỳ")
+
+    assert list_next_holders(stage, "head") == [hall.meeting.unit(NEXT)]
+    assert hall.card.route == "handover.show:1:2026"
+
+
 async def test_a_wrong_unit_is_withdrawn_at_the_same_step(stage):
     hall = await reach_election(stage)
     await rotate(hall)

@@ -175,6 +175,18 @@ async def test_a_caption_that_names_another_item_offers_to_move_its_photo(instal
 
 
 @in_both_chats
+async def test_a_caption_that_names_its_own_item_or_several_suggests_none(installation, user):
+    clerk = await prove_item(installation, user)
+
+    restore = installation.take_snapshot()
+    for caption in ("chuyển đổi số", "thu gom rác thải và giảm nghèo bền vững"):
+        await clerk.send_photo(1, caption=caption)
+        assert list_proved(installation) == ["I.6", "I.6"]
+        assert clerk.is_offered("Chuyển ảnh sang mục khác")
+        restore()
+
+
+@in_both_chats
 async def test_a_caption_that_names_a_document_suggests_no_item(installation, user):
     clerk = await prove_item(installation, user)
 

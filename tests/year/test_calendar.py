@@ -17,7 +17,7 @@ from models.released.year_start import copy_year, list_copyable_dates
 from models.reminders.duties.calendar import list_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, Period
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, local_date, to_local_time
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import DateInPast, TextTooLong, UnknownButton
 from models.year.actions import calendar as act
@@ -224,6 +224,20 @@ async def test_a_step_out_of_order_is_warned_of_before_and_after_it_is_moved(sta
 
     assert warning in head.card
     assert year.state(YearStep.MID_REVIEW).at == end_of_day(date(2028, 1, 20))
+
+
+@pytest.mark.parametrize(
+    ("step", "day", "hour"),
+    [("mid_review", "15/07/2027", "14:00"), ("plan", "20/01/2027", "17:00")],
+)
+async def test_an_afternoon_begins_a_meeting_and_ends_a_deadline(stage, step, day, hour):
+    year, head = Year(stage), await stage.head()
+    await opens(head, year, "move", step)
+
+    await head.send(f"chiều {day}")
+    await head.tap("✅ Đổi ngày")
+
+    assert f"{to_local_time(year.state(YearStep(step)).at):%H:%M %d/%m/%Y}" == f"{hour} {day}"
 
 
 async def test_no_step_moves_along_beyond_the_years_last_day(stage):

@@ -23,11 +23,6 @@ def is_plain_yes(text: str) -> bool:
     return bool(words.find("^(?:có|yes)$"))
 
 
-def begins_explanation(route: str, text: str) -> bool:
-    """Say whether a text is the yes to a screen that asks if the unit will explain its points."""
-    return route.startswith("explaining.show") and is_plain_yes(text)
-
-
 def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Open what a yes asks for, or ask her to choose; None if no question here takes a yes."""
     if place.holds_input or place.is_ballot or not is_plain_yes(turn.text):
