@@ -116,7 +116,7 @@ CI = {
     },
     "a main journey breaks; the first use runs in a browser": {
         "admin": "beginning",
-        "bot": "first_start",
+        "bot": "first_start layer_rules",
         "intents": "deadline_times opening_requests slash_commands",
         "scoring/score_table": "published_ranking",
         "journeys": """

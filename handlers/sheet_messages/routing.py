@@ -1,4 +1,8 @@
-"""The one place that decides which sheet and item a message is for, and whether it is saved."""
+"""Decides for which sheet and item a file, a paste or a line such as `3=95` is meant.
+
+It also decides whether that is saved at once. A sentence about an item is read later, in
+`handlers/intents/readers/sheet`.
+"""
 
 from handlers.sheet_messages.files import find_file_destination
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
