@@ -1,5 +1,6 @@
 """Answer an order for a vote with what the cluster has to decide."""
 
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
@@ -21,6 +22,8 @@ from handlers.voting.deciding.programme_entries import list_programme_entries
 from handlers.voting.deciding.words import explain_waiting, name_decision
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
+from models.shared.text import fold_text
+from models.voting.queries.decision_obstacles import find_obstacle
 from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
@@ -32,6 +35,14 @@ from models.voting.queries.due_decisions import (
 _OTHER = "other_question"
 """The card's key for the route and the words of the question that the head has typed."""
 _WORDS_SHOWN = 80
+_REVIEW_MATTER = re.compile(
+    r"\b((bang|cham|qua|duyet|chot) diem|diem (thi dua|so|tu cham)|ket qua|xep hang|khen thuong"
+    r"|co thi dua|bang khen|scores?|points|results?|ranking|honou?rs)\b"
+)
+"""Words that may mean a decision, as “thông qua bảng điểm” does and “địa điểm họp” does not.
+
+The list then says what it waits for, so that a mere opinion is not taken for that decision.
+"""
 
 
 def put_decisions_first(
@@ -42,13 +53,29 @@ def put_decisions_first(
         return list_decisions(replace(turn, kept=terms.kept), cluster_id)
 
     quick_vote = preview()
-    if not (terms.elections or terms.units) and _has_only_election_left(turn, cluster_id):
-        return quick_vote
-
     stored = quick_vote.kept.get("quick")
     words = QuickQuestion(*stored).text if stored else ""
+    if not (terms.elections or terms.units):
+        is_own_question = bool(words) and not _REVIEW_MATTER.search(fold_text(words))
+        if is_own_question and _has_nothing_ready(turn, cluster_id):
+            return quick_vote
+        if _has_only_election_left(turn, cluster_id):
+            return quick_vote
+
     kept = {**quick_vote.kept, **terms.kept, _OTHER: [quick_vote.route, words]}
     return _render_list(turn, cluster_id, kept) or quick_vote
+
+
+def _has_nothing_ready(turn: Turn, cluster_id: int) -> bool:
+    """Say whether the review's table is not open yet, and each of its decisions has to wait."""
+    review = find_review_to_decide(turn.session, cluster_id, turn.now)
+    if review is None or review.period is None or review.period.stage.is_open:
+        return False
+
+    decisions = list_own_decisions(turn, review)
+    if not all(find_obstacle(turn.session, review, decision, turn.now) for decision in decisions):
+        return False
+    return not list_programme_entries(turn, cluster_id, review)
 
 
 def _has_only_election_left(turn: Turn, cluster_id: int) -> bool:

@@ -4,6 +4,7 @@ import pytest
 
 from models.consultation.actions.consulted_table import ensure_table
 from models.meetings.tables import Meeting, MeetingKind
+from models.scoring.tables import PeriodCode
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion, MotionState
@@ -188,3 +189,28 @@ async def test_thanks_and_a_wish_to_see_something_are_no_question_for_the_units(
         await order_vote(head)
         await head.send(text)
         assert ("chỉ lấy ý kiến" in head.card) is is_question, text
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("code", "missing", "question", "is_listed"),
+    [
+        (PeriodCode.MID_YEAR, (7,), "Đổi địa điểm họp sang Sầm Sơn?", False),
+        (PeriodCode.MID_YEAR, (7,), "Thông qua bảng điểm", True),
+        (PeriodCode.MID_YEAR, (7,), "Approve the scores", True),
+        (PeriodCode.MID_YEAR, (7,), "", True),
+        (PeriodCode.MID_YEAR, (), "Đổi địa điểm họp sang Sầm Sơn?", True),
+        (PeriodCode.YEAR_END, (7,), "Đổi địa điểm họp sang Sầm Sơn?", True),  # for the election
+    ],
+)
+async def test_a_question_skips_a_list_on_which_everything_has_to_wait(
+    stage, code, missing, question, is_listed
+):
+    head = await stage.head()
+    RemoteReview(stage, code, but=missing)
+    await stage.settle()
+
+    await head.send(f"/vote {question}".strip())
+
+    assert ("Biểu quyết việc gì?" in head.card) is is_listed
+    assert any("Mở biểu quyết" in label for label in head.buttons) is not is_listed
