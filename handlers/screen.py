@@ -232,6 +232,10 @@ class Screen:
     cue: NoticeCue | None = None
     urgency: Urgency | None = None
     """A letter's urgency. Its writer sets it only to differ from what its kind has declared."""
+    stays: bool = False
+    """In Telegram its message is kept: a screen with another topic comes below it."""
+    in_place: bool = False
+    """In Telegram it is written into the letter whose button was pressed, if that is possible."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it, and keep labels distinct."""

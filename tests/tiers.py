@@ -64,7 +64,9 @@ CI = {
         "voting/casting": "ballot_machine casting double_taps one_tap said_once show_of_hands",
         "voting/conference": "table_vote",
         "voting/corrections": "decision_guard score_table_votes unsettled_votes",
-        "voting/deciding": "ordered_terms remote_votes roll_first texts_beside_votes typed_orders",
+        "voting/deciding": """
+            ordered_terms remote_votes roll_first texts_beside_votes typed_orders vote_messages
+        """,
         "voting/open_votes": "group_vote voting",
         "voting/outcome": "counting tellers",
         "voting/preparing": "everyday_questions",

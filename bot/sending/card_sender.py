@@ -167,7 +167,7 @@ class CardSender:
         covers = delivery.stored.get("covers")
         if covers and old.message_id is not None:
             await self._hide_uncast_choice(delivery.chat_id, old.message_id, covers)
-        message_id = await self._channel.send(delivery.chat_id, delivery.stored)
+        message_id = await self._take_over_or_send(delivery, old)
         fresh = _Message(message_id, delivery.wanted)
         self._known[delivery.chat_id] = fresh
         if old.message_id is not None and old.message_id != delivery.message_above and not covers:
@@ -175,6 +175,15 @@ class CardSender:
         if delivery.pin:
             await self._pin_message(delivery.chat_id, message_id)
         return fresh
+
+    async def _take_over_or_send(self, delivery: CardDelivery, old: _Message) -> int:
+        """Write the card into the letter that it takes over, or send it; return the message."""
+        letter = delivery.stored.get("into", 0)
+        if letter > (old.message_id or 0):  # or else the card has been there, and moves on
+            with suppress(MessageNotFound):
+                await self._channel.edit(delivery.chat_id, letter, delivery.stored)
+                return letter
+        return await self._channel.send(delivery.chat_id, delivery.stored)
 
     async def _retire_old_message(self, chat_id: int, message_id: int) -> None:
         """Delete a group's old card. A person's stays readable, without its buttons."""

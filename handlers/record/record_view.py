@@ -1,6 +1,7 @@
 """Screens and texts of the record: its overview, its milestones and the group's checkpoints."""
 
 from dataclasses import replace
+from datetime import date
 
 from markupsafe import Markup
 
@@ -84,11 +85,23 @@ def describe_checkpoint(head: ChainHead | None, t: Translator) -> str:
     return t("Checkpoint of %(year)s: %(mark)s", year=head.year, mark=head.mark).striptags()
 
 
-def explain_checkpoint(head: ChainHead | None, t: Translator) -> Markup:
-    """Word a checkpoint with the request to keep it; nothing while the record is empty."""
+def describe_recorded_terms(head: ChainHead, today: date, t: Translator) -> Markup:
+    """Give the checkpoint that covers the terms of a vote."""
+    return t("Terms recorded as %(mark)s", mark=_format_mark(head, today, t))
+
+
+def describe_recorded_result(head: ChainHead | None, today: date, t: Translator) -> Markup:
+    """Give the checkpoint that covers a result; nothing while the record is empty."""
     if head is None:
         return Markup()
-    return t("Please keep this message. %(checkpoint)s", checkpoint=describe_checkpoint(head, t))
+    return t("Result recorded as %(mark)s", mark=_format_mark(head, today, t))
+
+
+def _format_mark(head: ChainHead, today: date, t: Translator) -> str:
+    """Name the year beside a checkpoint if its reader would look in another year's record."""
+    if head.year == today.year:
+        return head.mark
+    return t("%(mark)s (record of %(year)s)", mark=head.mark, year=head.year)
 
 
 def name_export(cluster: str, year: int) -> str:
@@ -172,10 +185,6 @@ def render_checkpoint(entry: RecordEntryView, year: int, bot_name: str, t: Trans
     layout = Layout(
         t("Record of %(year)s, entry No. %(seq)s", year=year, seq=entry.seq),
         context=describe_milestone(entry, t),
-        body=t("Checkpoint: %(mark)s", mark=format_checkpoint(entry.seq, entry.hash)),
-        footnote=t(
-            "Please keep this message: with this checkpoint anyone can show that nothing up "
-            "to this entry has been changed."
-        ),
+        body=t("Recorded as %(mark)s", mark=format_checkpoint(entry.seq, entry.hash)),
     )
     return compose(layout, ((bot_button(bot_name, t),),), silent=True)

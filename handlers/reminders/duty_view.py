@@ -290,15 +290,14 @@ def warn_of_unsubmitted_sheet(duty: Duty, t: Translator) -> str:
 
 
 def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
-    """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet."""
+    """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet.
+
+    One reminder may join several duties, so each sentence names what it is about.
+    """
     if duty.is_optional:
-        return join_lines(
-            duty.about["what"] == "object"
-            and t("Objections close sooner if a vote approves the table."),
-            t("If your unit agrees with its points, you can skip this."),
-        )
+        return _describe_right(duty, t)
     if duty.is_expected and duty.is_suggested:
-        return t("This date is provisional; the invitation will confirm it.")
+        return t("The meeting's date is provisional; the invitation will confirm it.")
     if duty.is_expected and not duty.is_hosting:
         return t("If you have no invitation, ask the head for the venue.")
     if duty.kind is DutyKind.INVITATION and duty.until:
@@ -308,9 +307,19 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     return _describe_sheet_cutoff(duty, duty.until, t)
 
 
+def _describe_right(duty: Duty, t: Translator) -> Markup:
+    """Say when a unit has reason to object or to explain."""
+    if duty.about["what"] == "object":
+        return join_lines(
+            t("Objections close sooner if a vote approves the table."),
+            t("Send an objection only if a score needs correcting."),
+        )
+    return t("Send an explanation only if you dispute the changed points.")
+
+
 def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup:
     if duty.is_for_early_items:
-        return t("⚠️ They cannot be scored after that.")
+        return t("⚠️ These items cannot be scored after their deadline.")
     if duty.is_returned_sheet:
         return t("After %(when)s, the sheet counts as last submitted.", when=t.moment(until))
     cutoff = t(

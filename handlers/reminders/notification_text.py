@@ -14,7 +14,7 @@ from markupsafe import escape
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.meetings.meeting_letters_view import format_meeting_kind
-from handlers.record.record_view import explain_checkpoint
+from handlers.record.record_view import describe_recorded_result
 from handlers.reminders.letters import (
     find_implied_cluster,
     find_letter_link,
@@ -110,11 +110,12 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
         return None
     first = ranked[0]
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
+    head = next(filter(None, heads), None)
     link = turn.page.rstrip("/") + url_of(first.route) if turn.page and first.route else turn.page
     return Alert(
         cluster=first.cluster,
         what=to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
-        checkpoint=explain_checkpoint(next(filter(None, heads), None), turn.t).striptags(),
+        checkpoint=describe_recorded_result(head, turn.today, turn.t).striptags(),
         link=link,
         also=_join_further_lines(ranked, turn.t),
         route=first.route,

@@ -168,13 +168,11 @@ def _explain_beginning(duty: Duty, t: Translator) -> str:
     if duty.to_begin == Begin.OPEN and duty.is_done_by_vote:
         return t("The units see the table once you open it, or put it to the vote.")
     if duty.to_begin == Begin.APPRAISE:
-        return t(
-            "The sheets have not been appraised. If your cluster does not appraise, ignore this."
-        )
+        return t("The sheets have not been appraised. A cluster may do without an appraisal.")
     if duty.to_begin == Begin.MEETING and duty.until:
         return t(
-            "The meeting is planned for %(day)s. If you have already sent the invitations, ignore "
-            "this.",
+            "The meeting is planned for %(day)s. Invitations that you have sent another way need "
+            "not be sent again.",
             day=t.day(duty.until),
         )
     return ""
@@ -256,11 +254,13 @@ def render_follow_up(
     now: datetime,
     t: Translator,
     lapsed: Sequence[str] = (),
+    remaining: Screen | None = None,
 ) -> Screen:
     """Render a sent reminder again: finished duties are marked, the others remain.
 
     `missed` are sheets that were never handed in, which has consequences. `lapsed` are the other
-    duties that ended without being done.
+    duties that ended without being done. `remaining` shows those that are left, if the caller has
+    rendered them.
     """
     outcomes = join_lines(
         *(t("✅ Done: %(what)s", what=label) for label in done),
@@ -274,7 +274,7 @@ def render_follow_up(
     )
     if not state.items:
         return compose(Layout("", body=outcomes), ((home_button(t),),))
-    screen = render_reminder(state, now, t)
+    screen = remaining or render_reminder(state, now, t)
     return screen.with_notice(outcomes) if outcomes else screen
 
 

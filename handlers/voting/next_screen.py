@@ -17,6 +17,7 @@ from handlers.voting.open_votes.interrupted_votes_view import (
     render_held_votes,
     render_restored_votes,
 )
+from handlers.voting.outcome.count_receipt import add_count_receipt, add_own_checkpoint
 from handlers.voting.outcome.results_letters_view import render_results_letter
 from models.meetings.tables import Meeting
 from models.people.access import Right
@@ -84,7 +85,7 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
     if not vote.is_open:
         result = result_for(turn.session, turn.me, motion_id)
         ended = progress_view.render_ended_vote(state, turn.t, result)
-        ended = add_consequences(turn, ended, motion_id)
+        ended = add_count_receipt(turn, add_consequences(turn, ended, motion_id), result)
         return _offer_next_count(turn, ended, vote.session_id) if state.may_run else ended
     if (
         vote.is_interrupted
@@ -174,4 +175,5 @@ def _show_last_results(turn: Turn, session_id: int, votes: Sequence[VoteProgress
     screen = render_results_letter(results, together, turn.t)
     rows = (*screen.rows, make_home_row(turn.t))
     screen = replace(screen, rows=rows, route=pack("voting.run", session_id, 0))
-    return add_consequences(turn, screen, last.motion_id)
+    screen = add_consequences(turn, screen, last.motion_id)
+    return add_own_checkpoint(turn, screen, last.motion_id)

@@ -129,7 +129,7 @@ async def test_the_english_steps_end_with_a_ranking_in_telegram(tmp_path, monkey
 
         await head.send(quote("publish"))
         await head.tap(quote("Publish"))
-        assert "1. Port Authority: 90\n2. Water Board: 80\n\nCheckpoint" in group.last
+        assert "1. Port Authority: 90\n2. Water Board: 80" in group.last
         assert "Your unit has 90 points, and ranks No. 1." in member.text
 
 

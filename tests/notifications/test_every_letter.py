@@ -317,9 +317,11 @@ def test_only_a_meetings_mail_has_its_venue_and_only_a_published_result_its_tota
     assert told - set(DATED.split()) == {"stage:published"}
 
 
-def test_a_checkpoint_comes_with_results_only_and_is_explained(wordings):
-    mails = {name: texts.mail for name, texts in wordings.items() if "Mã đối chiếu" in texts.mail}
+def test_a_checkpoint_comes_with_results_only(wordings):
+    mails = {
+        name: texts.mail for name, texts in wordings.items() if "Kết quả đã vào sổ" in texts.mail
+    }
 
     assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", *DATED.split()}
-    assert all("Xin giữ tin này để đối chiếu kết quả" in mail for mail in mails.values())
+    assert all(mail.count("Kết quả đã vào sổ") == 1 for mail in mails.values())

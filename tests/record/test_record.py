@@ -183,7 +183,7 @@ async def test_agreeing_publishing_and_reopening_a_table_are_entries(either_stag
 
 def told(group):
     """Checkpoints that the group has received."""
-    return [post.data["text"] for post in group.posts if "Mốc đối chiếu" in post.data["text"]]
+    return [post.data["text"] for post in group.posts if "Đã vào sổ" in post.data["text"]]
 
 
 def letters(stage):
@@ -201,7 +201,7 @@ async def test_a_milestone_is_told_in_the_group_with_its_number_and_hash(stage):
 
     assert "Hai đơn vị xác nhận bàn giao" in words
     assert "mục số 1\n" in words
-    assert f"Mốc đối chiếu: 1:{row.hash[:16]}\n" in words
+    assert words.endswith(f"Đã vào sổ: 1:{row.hash[:16]}")
     assert [button.get("url") for line in buttons for button in line] == [
         "https://t.me/thidua_playground_bot?start"
     ]
@@ -289,7 +289,7 @@ async def test_the_notice_follows_a_group_that_has_become_a_supergroup(either_st
     await either_stage.later(seconds=5)
 
     assert len(told(group)) == 1
-    assert not [post for post in old.posts.values() if "Mốc đối chiếu" in post.data.get("text", "")]
+    assert not [post for post in old.posts.values() if "Đã vào sổ" in post.data.get("text", "")]
     assert letters(either_stage) == [(LetterState.SENT, None)]
 
 

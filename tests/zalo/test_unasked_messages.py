@@ -17,7 +17,7 @@ from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import confirm_waiting_hands
 from tests.zalo.zalo_chat_helpers import join_without_page, notified, start
 
-CHECKPOINT = "Mã đối chiếu"
+CHECKPOINT = "Kết quả đã vào sổ"
 
 
 async def decide(sitting, title):
@@ -28,7 +28,7 @@ async def decide(sitting, title):
     await notified(sitting.stage)
 
 
-async def test_a_result_begins_with_its_outcome_and_the_days_first_has_the_checkpoint(either_stage):
+async def test_a_result_begins_with_its_outcome_and_has_a_checkpoint(either_stage):
     stage = either_stage
     head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     sitting = SessionDriver(stage)
@@ -39,7 +39,7 @@ async def test_a_result_begins_with_its_outcome_and_the_days_first_has_the_check
 
     results = [text for text in member.received if "3/8 đồng ý" in text]
     assert results[0].startswith("Không thông qua: 3/8 đồng ý, cần 6; 5 không đồng ý.\n\nGóp quỹ?")
-    assert [CHECKPOINT in text for text in results] == [True, False, True]
+    assert [CHECKPOINT in text for text in results] == [True, True, True]
     assert [text for text in head.received if "3/8 đồng ý" in text] == [], "she has counted them"
 
 

@@ -182,7 +182,7 @@ async def test_a_vote_is_posted_with_its_link_then_its_outcome_each_with_a_check
 
     assert opened.startswith("🗳 Thông qua kế hoạch\n")
     assert "Nhận phiếu đến 09:30 ngày 09/11/2026." in opened
-    assert f"Mở: {PAGE}/s/ballot.show:{motion}\n\nMã đối chiếu năm 2026: 1:" in opened
+    assert f"Mở: {PAGE}/s/ballot.show:{motion}\n\nThể lệ đã vào sổ: 1:" in opened
 
     sitting.cast(motion, "Kho bạc", "no")
     status = await group.ask("ai chưa bỏ phiếu")
@@ -199,7 +199,7 @@ async def test_a_vote_is_posted_with_its_link_then_its_outcome_each_with_a_check
     result = await group.wait(seconds=1)
 
     assert result.startswith("📊 Thông qua kế hoạch\nThông qua: 7/8 đồng ý, 1 không đồng ý.")
-    assert "Mã đối chiếu năm 2026: 2:" in result
+    assert "Kết quả đã vào sổ: 2:" in result
     assert await group.wait(hours=5) == ""
     assert len(group.posts) == before + 1
 
@@ -222,7 +222,7 @@ async def test_the_head_asks_for_a_vote_in_the_group_and_others_learn_who_can(st
 
     assert call.startswith("🗳 Họp ngày 13/12?")
     assert "trả lời tin nhắn riêng của bot." in call
-    assert not re.search("http|Mã đối chiếu", call)
+    assert not re.search("http|vào sổ", call)
 
 
 async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(either_stage):
@@ -251,7 +251,7 @@ async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(eith
 
     room.by(rollcall.end_meeting, stage.rows(Meeting)[0].id)
 
-    assert [post.count("Mã đối chiếu") for post in posts] == [1] * 6
+    assert [post.count("đã vào sổ") for post in posts] == [1] * 6
     assert await group.wait(hours=5) == ""
 
 

@@ -45,7 +45,11 @@ from models.shared.refusals import Refusal
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.group_votes import find_last_counted_motion
 from models.voting.queries.open_votes import list_open_vote_progress
-from models.voting.queries.record import is_covered_in_zalo, load_record_entry
+from models.voting.queries.record import (
+    is_covered_in_telegram,
+    is_covered_in_zalo,
+    load_record_entry,
+)
 from models.voting.rules.motion import VotingForm
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
@@ -84,7 +88,9 @@ def _link_answer_to_table(turn: Turn, params: Params) -> Rows:
 def write_ranking(turn: Turn, params: Params) -> Screen | None:
     """Post a published ranking above its checkpoint; only the checkpoint if results are muted."""
     table = load_public_table(turn.session, params["period"], turn.today)
-    checkpoint = format_queued_checkpoint(turn, params)
+    checkpoint = (
+        Markup() if _only_publishes(turn, params) else format_queued_checkpoint(turn, params)
+    )
     is_muted = PostTopic.RESULTS in load_group(turn.session, params["cluster"]).muted
     if is_muted or table.stage is not Stage.PUBLISHED:
         return Screen(checkpoint, silent=True) if checkpoint else None
@@ -92,6 +98,16 @@ def write_ranking(turn: Turn, params: Params) -> Screen | None:
     text = join_paragraphs(view.describe_table(table, turn.page, turn.t), checkpoint)
     is_night = find_daytime(turn.now) > turn.now
     return Screen(text, link_to_table(table.period_id, turn.bot_name, turn.t), silent=is_night)
+
+
+def _only_publishes(turn: Turn, params: Params) -> bool:
+    """Say whether the group has a checkpoint of everything but the publication itself."""
+    if "checkpoint" not in params:
+        return False
+    record = turn.session, params["cluster"], params["year"]
+    entry = load_record_entry(*record, params["seq"])
+    is_covered = is_covered_in_telegram if is_in_telegram(turn) else is_covered_in_zalo
+    return bool(entry and entry.kind == "table-published" and is_covered(*record, entry.seq - 1))
 
 
 def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup:
@@ -156,12 +172,16 @@ def _write_conference(turn: Turn, cluster_id: int, params: Params) -> Markup:
     return view.say_conference_moved(calendar.year, state, turn.t)
 
 
-def _write_table(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+def _write_table(turn: Turn, cluster_id: int, params: Params) -> Markup:
+    """Say that the table can be checked, unless the call to the vote on it has done so."""
     table = load_public_table(turn.session, params["period"], turn.today)
     if params.get("stage", table.stage) != table.stage:
         return Markup()
     period = turn.session.get_one(Period, table.period_id)
     until_count = takes_objections_until_count(turn.session, period, turn.now)
+    muted = load_group(turn.session, cluster_id).muted
+    if until_count and (is_in_telegram(turn) or PostTopic.VOTES not in muted):
+        return Markup()
     return view.describe_table(table, turn.page, turn.t, until_count=until_count)
 
 

@@ -7,9 +7,9 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers import on
-from handlers.formatting import bot_button, small
+from handlers.formatting import bold, bot_button, small
 from handlers.home.groups import vote_posts_view as view
-from handlers.record.record_view import describe_checkpoint
+from handlers.record.record_view import describe_recorded_result, describe_recorded_terms
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
@@ -20,6 +20,7 @@ from handlers.voting.words import explain_restored_vote, format_title
 from models.record.queries import ChainHead
 from models.shared.refusals import PrivateOnly, UnknownButton
 from models.voting.actions.casting import cast_vote
+from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.forum_topics import find_forum_topic
 from models.voting.queries.group_votes import (
     find_last_counted_motion,
@@ -34,7 +35,7 @@ from models.voting.queries.score_table_votes import find_voted_period
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import PressOvertaken
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import Motion
+from models.voting.tables import DENIED, DEPENDED, Motion
 
 Params = Mapping[str, Any]
 
@@ -52,7 +53,7 @@ def _choose_size(turn: Turn) -> view.PostSize:
 def write_call(turn: Turn, params: Params) -> Screen | None:
     """Call to the votes that were opened together, or remind of them.
 
-    In Telegram the call is rewritten as units vote, and in the end shows the result.
+    In Telegram the call is rewritten as units vote, and keeps its terms when voting has ended.
     """
     session = turn.session
     t = turn.t
@@ -60,16 +61,19 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     votes = [vote for vote in opened if vote.is_open]
     is_card = is_in_telegram(turn) and "checkpoint" in params
     notes = list_voter_lines(find_opening_notes(session, params["agenda"], params["opening"]), t)
-    ending = join_paragraphs(notes, format_queued_checkpoint(turn, params))
+    head = _read_queued_checkpoint(params)
+    ending = join_paragraphs(notes, head and small(describe_recorded_terms(head, turn.today, t)))
     if not votes:
-        return Screen(join_paragraphs(_describe_results(turn, params), ending)) if is_card else None
+        return _render_ended_call(turn, opened, ending) if is_card else None
     if votes[0].is_restored:
         title = format_title(votes[0].group_title or votes[0].title, votes[0].round, t)
         stopped = join_lines(title, explain_restored_vote(t))
         return Screen(join_paragraphs(stopped, ending)) if is_card else None
     shows_turnout = is_card or any(vote.voted for vote in votes)
     text = join_paragraphs(
-        view.describe_call(votes, _choose_size(turn), t),
+        join_lines(
+            view.describe_call(votes, _choose_size(turn), t), _invite_objections(turn, votes)
+        ),
         shows_turnout and view.describe_turnout(votes, t),
         not is_in_telegram(turn) and _say_where_to_vote(turn, votes),
         ending,
@@ -78,6 +82,36 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     rows = choices or view.link_to_ballot(votes, turn.bot_name, t)
     scores = link_to_voted_table(turn, [vote.motion_id for vote in votes])
     return Screen(text, (*rows, *scores), thread=_find_topic(turn, params))
+
+
+def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], ending: Markup) -> Screen:
+    """Render a call without its buttons. The results have a post of their own.
+
+    A count that is annulled with another one has no such post, and is told here.
+    """
+    t = turn.t
+    motions = [turn.session.get_one(Motion, vote.motion_id) for vote in votes]
+    annulled = [
+        load_group_result(turn.session, motion.id)
+        for motion in motions
+        if motion.void_why.startswith((DENIED, DEPENDED))
+    ]
+    text = join_paragraphs(
+        view.describe_call(votes, view.IN_TELEGRAM, t),
+        bold(t("Voting has ended")),
+        view.describe_results(annulled, view.IN_TELEGRAM, t),
+        ending,
+    )
+    return Screen(text)
+
+
+def _invite_objections(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
+    """Say until when units can object to a table under vote, which has no post of its own."""
+    for vote in votes:
+        period = find_voted_period(turn.session, turn.session.get_one(Motion, vote.motion_id))
+        if period and takes_objections_until_count(turn.session, period, turn.now):
+            return turn.t("Units can object until the votes are counted.")
+    return Markup()
 
 
 def link_to_voted_table(turn: Turn, motion_ids: Sequence[int]) -> Rows:
@@ -114,11 +148,15 @@ def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
     return turn.t("To vote, answer the bot's private message.")
 
 
+def _read_queued_checkpoint(params: Params) -> ChainHead | None:
+    """Return the checkpoint that was queued with a post, so that no edit reads the record anew."""
+    return ChainHead(params["year"], params["checkpoint"]) if "checkpoint" in params else None
+
+
 def format_queued_checkpoint(turn: Turn, params: Params) -> Markup:
-    """Format the checkpoint that was queued with a post, so that no edit reads the record anew."""
-    if "checkpoint" not in params:
-        return Markup()
-    return small(describe_checkpoint(ChainHead(params["year"], params["checkpoint"]), turn.t))
+    """Format the checkpoint of a post with a result; nothing if it has none."""
+    head = _read_queued_checkpoint(params)
+    return small(describe_recorded_result(head, turn.today, turn.t)) if head else Markup()
 
 
 @on.act("group.vote", idempotent=True)

@@ -20,7 +20,12 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.casting import choice_view, secrecy_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
-from handlers.voting.casting.ballot_call import acknowledge_choice, render_call, render_ended_call
+from handlers.voting.casting.ballot_call import (
+    acknowledge_choice,
+    keep_subject,
+    render_call,
+    render_ended_call,
+)
 from handlers.voting.casting.choice import (
     NOTHING,
     BallotPaper,
@@ -94,7 +99,8 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     """
     state = _load_ballot(turn, motion_id)
     if not state.takes(turn.now):
-        return view.render_ended(state, turn.t, _describe_result(turn, state))
+        ended = view.render_ended(state, turn.t, _describe_result(turn, state))
+        return keep_subject(turn, ended, state, state.mine[0].unit_id) if state.mine else ended
     if unit_id is not None:
         _check_casting(turn, motion_id, unit_id)
         return _show_paper_or_receipt(turn, state, state.line(unit_id))
@@ -205,6 +211,7 @@ def _render_receipt(
         work = find_waiting_work(turn.session, turn.me, state.session_id, turn.now)
         offers = (*view.offer_waiting_work(work, turn.t), *offers)
     screen = view.render_receipt(state, line, votes, turn.now, turn.t, offers, remark)
+    screen = keep_subject(turn, screen, state, unit_id)
 
     cast_token = token or turn.kept.get("cast", "")
     if cast_token:
@@ -299,7 +306,8 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     if is_head and len(votes_to_cast(states, turn.now)) == 1:
         return _show_turnout(turn, state, _get_ballot(states, motion_id).line(unit_id))
     # A reason that the screen holds was given for the vote that this one replaces.
-    return _render_receipt(replace(turn, kept={}), states, motion_id, unit_id)
+    receipt = _render_receipt(replace(turn, kept={}), states, motion_id, unit_id)
+    return replace(receipt, in_place=not motion.voter_notes)  # only the letter has these notes
 
 
 def _to_marks(choice: str) -> tuple[str, ...]:

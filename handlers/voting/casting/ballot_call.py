@@ -7,11 +7,12 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting import choice_view
 from handlers.voting.casting import vote_list_and_receipt_view as view
 from handlers.voting.casting.choice import BallotPaper, list_pick_choices
+from handlers.voting.words import extend_letter
 from models.shared.messaging_tables import Card
 from models.voting.queries.ballot import BallotState, RollLine
 
@@ -49,7 +50,8 @@ def _render_answered_call(turn: Turn, state: BallotState) -> Screen:
     It is not rewritten again, so it names neither the choice nor the deadline.
     """
     t = turn.t
-    layout = view.describe_motion(state, t)
+    subject = view.describe_subject(state, state.mine[0].unit_id, t)
+    layout = replace(view.describe_motion(state, t), body=subject)
     card = turn.session.get(Card, turn.chat_id)
     shows_ballot = card is not None and card.topic == view.make_ballot_topic(state)
     if shows_ballot and all(line.has_own_vote for line in state.mine):
@@ -57,13 +59,31 @@ def _render_answered_call(turn: Turn, state: BallotState) -> Screen:
 
     receipt = button(t("See the vote"), "ballot.show", state.motion_id)
     recorded = join_lines(*(view.describe_recording(state, line, t) for line in state.mine))
-    return compose(replace(layout, body=recorded), ((receipt,),))
+    return compose(replace(layout, body=join_paragraphs(subject, recorded)), ((receipt,),))
 
 
 def render_ended_call(state: BallotState, t: Translator) -> Screen:
     """Render a call once its vote is over. The result has a letter of its own."""
-    layout = replace(view.describe_motion(state, t), status=Status(t("Voting has ended")))
+    layout = replace(
+        view.describe_motion(state, t),
+        status=Status(t("Voting has ended")),
+        body=view.describe_subject(state, state.mine[0].unit_id if state.mine else 0, t),
+    )
     return compose(layout, ((button(t("See the vote"), "ballot.show", state.motion_id),),))
+
+
+def keep_subject(turn: Turn, screen: Screen, state: BallotState, unit_id: int) -> Screen:
+    """Let a screen that takes a named ballot's place go on showing what is voted on.
+
+    In Telegram that stands first, so that her vote is next to the buttons. Zalo edits nothing.
+    """
+    subject = view.describe_subject(state, unit_id, turn.t)
+    if turn.by_zalo or not subject or screen.layout is None:
+        return screen
+    if turn.by_page:
+        return extend_letter(screen, footnote=subject)
+    layout = replace(screen.layout, body=join_paragraphs(subject, screen.layout.body))
+    return replace(screen, text=layout.to_text(), layout=layout, stays=True)
 
 
 def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:

@@ -90,6 +90,17 @@ def describe_ballot(state: BallotState, line: RollLine, t: Translator) -> Layout
     )
 
 
+def describe_subject(state: BallotState, unit_id: int, t: Translator) -> Markup:
+    """Give the points or criteria that a named ballot has shown, for what takes its place."""
+    if state.secret:
+        return Markup()
+    return join_paragraphs(
+        state.criteria and summarize_criteria_changes(state.criteria, t),
+        describe_voted_points(state, t),
+        describe_ranking(state, unit_id, t),
+    )
+
+
 def _describe_repeat(state: BallotState, t: Translator) -> Markup:
     """Say which result a repeated vote may replace, and why; empty for any other vote."""
     if state.replaced_at is None:

@@ -1,11 +1,12 @@
 """Announce the results of votes in letters to members."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from handlers import on
 from handlers.layout import Layout
-from handlers.record.record_view import describe_checkpoint, explain_checkpoint
+from handlers.record.record_view import describe_recorded_result
+from handlers.route import get_route_name
 from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.deciding.next_step import add_consequences
@@ -13,7 +14,8 @@ from handlers.voting.outcome import results_letters_view
 from handlers.voting.words import extend_letter
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right
-from models.record.queries import find_chain_head
+from models.record.queries import ChainHead, find_chain_head
+from models.shared.messaging_tables import Card
 from models.voting.queries.motion import may_in_session, session_for
 from models.voting.queries.results import (
     ENDED,
@@ -21,38 +23,57 @@ from models.voting.queries.results import (
     SessionResults,
     session_results,
 )
-from models.voting.rules.motion import MotionKind
+
+Params = Mapping[str, Any]
 
 
 @on.letter("ballot-results", urgency="result")
-def write_results_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+def write_results_letter(turn: Turn, params: Params) -> Screen | None:
     """Announce the results of all votes that were opened together, once all have ended.
 
     A vote that is declared void before the others have ended is announced alone.
     """
     results = session_results(turn.session, turn.me, params["agenda"])
     together = select_announced(results, params)
-    if not together:
+    if not together or _has_receipt(turn, params, together):
         return None
     agenda = session_for(turn.session, turn.me, params["agenda"])
     organises = may_in_session(turn.me, agenda, Right.PREPARE)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
     screen = add_consequences(turn, screen, together[-1].motion_id)
-    is_formal = any(result.kind is not MotionKind.QUICK for result in together)
-    has_checkpoint = "checkpoint_of" in params if turn.by_zalo else organises and is_formal
-    head = has_checkpoint and find_chain_head(turn.session, results.cluster_id, results.year)
-    return extend_letter(screen, footnote=explain_checkpoint(head, turn.t)) if head else screen
+    if turn.by_zalo and params.get("checkpoint_follows"):
+        return screen
+    head = _find_checkpoint(turn, params, results)
+    return extend_letter(screen, footnote=describe_recorded_result(head, turn.today, turn.t))
+
+
+def _find_checkpoint(turn: Turn, params: Params, results: SessionResults) -> ChainHead | None:
+    """Find the checkpoint that was queued with a result. Up to 0.9.4, none was."""
+    if "checkpoint" in params:
+        return ChainHead(params["year"], params["checkpoint"])
+    return find_chain_head(turn.session, results.cluster_id, results.year)
+
+
+def _has_receipt(turn: Turn, params: Params, results: Sequence[Result]) -> bool:
+    """Say whether the reader has ended the votes herself, and her chat shows all their results.
+
+    A page keeps no screen once she has left it, so it gets the letter in any case.
+    """
+    if turn.by_page or not (params.get("is_own") and "checkpoint" in params):
+        return False
+    card = turn.session.get(Card, turn.chat_id)
+    if card is None or params["checkpoint"] not in card.screen.get("text", ""):
+        return False
+    return len(results) == 1 or get_route_name(card.route) == "voting.run"
 
 
 @on.letter("meeting-checkpoint", daytime=True)
-def write_meeting_checkpoint(turn: Turn, params: Mapping[str, Any]) -> Screen:
+def write_meeting_checkpoint(turn: Turn, params: Params) -> Screen:
     """Give a member in Zalo the checkpoint that covers all results of a meeting."""
     results = session_results(turn.session, turn.me, params["agenda"])
     head = find_chain_head(turn.session, results.cluster_id, results.year)
-    title = turn.t(
-        "The meeting is over. Please keep this message, so that you can verify the results"
-    )
-    body = describe_checkpoint(head, turn.t)
+    title = turn.t("The meeting is over")
+    body = describe_recorded_result(head, turn.today, turn.t)
     if meeting_for(turn.session, turn.me, params["meeting"]).closed_at:
         # Not a button: of the letters that share a message in Zalo, only the last keeps its own.
         body = join_lines(body, turn.t("To read what was decided, send “meeting minutes”."))
@@ -60,12 +81,12 @@ def write_meeting_checkpoint(turn: Turn, params: Mapping[str, Any]) -> Screen:
 
 
 @on.follow_up("ballot-results")
-def update_results_letter(turn: Turn, params: Mapping[str, Any], _told: object) -> Screen | None:
+def update_results_letter(turn: Turn, params: Params, _told: object) -> Screen | None:
     """Rewrite sent results that are no longer provisional."""
     return write_results_letter(turn, params)
 
 
-def select_announced(session: SessionResults, params: Mapping[str, Any]) -> list[Result]:
+def select_announced(session: SessionResults, params: Params) -> list[Result]:
     """Return the results that a letter announces; none while one of its votes is open."""
     if "motion" in params:
         return [result for result in session.results if result.motion_id == params["motion"]]

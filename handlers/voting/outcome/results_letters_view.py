@@ -82,9 +82,7 @@ def _announce_results(
         body = join_lines(
             _describe_question(result, t),
             counts,
-            name_silent_units(result, t),
-            name_units_by_answer(result, t),
-            _describe_entered_votes(result, t),
+            describe_participation(result, t),
         )
         return replace(layout, title=outcome.striptags(), body=body)
     if len(results) <= AT_ONCE // 2:
@@ -100,6 +98,15 @@ def _announce_results(
     )
     return replace(
         layout, entries=tuple(entries), footnote=to_plain_text(join_lines(*witnesses), SENTENCE)
+    )
+
+
+def describe_participation(result: Result, t: Translator) -> Markup:
+    """Say who was missing from a vote without a quorum, and who has entered votes for others."""
+    return join_lines(
+        name_silent_units(result, t),
+        name_units_by_answer(result, t),
+        _describe_entered_votes(result, t),
     )
 
 

@@ -2,7 +2,7 @@
 
 from handlers import on
 from handlers.layout import Layout
-from handlers.record.record_view import describe_checkpoint
+from handlers.record.record_view import describe_recorded_result
 from handlers.screen import Screen, button, compose, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.outcome import results_letters_view
@@ -22,12 +22,9 @@ def share_results(turn: Turn, session_id: int) -> Screen:
     message = join_paragraphs(
         results.title,
         results_letters_view.render_results_letter(results, results.ended, t).text,
-        describe_checkpoint(head, t),
+        describe_recorded_result(head, turn.today, t),
     )
-    body = t(
-        "Copy this message into the cluster's Zalo group. Any unit can use its last line later to "
-        "show that the results were not changed."
-    )
+    body = t("Copy this message into the cluster's Zalo group, with its last line.")
     back = button(t("📊 See the results"), "results.list", session_id, 0)
     layout = Layout(t("Text for the group chat"), context=results.title, body=body)
     return compose(layout, ((back,),), route=back.to, secrets=(message,), is_dialog=True)

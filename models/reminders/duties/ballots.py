@@ -1,5 +1,6 @@
 """Derive the units' duties to cast their ballots in open votes."""
 
+import re
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
@@ -101,3 +102,9 @@ def _duty(rows: Sequence[Row[Any]]) -> Duty:
 def make_duty_subject(session_id: int, opening: int) -> str:
     """Return the `Duty.thing` of the votes opened together, which is the same for all units."""
     return f"ballot:{session_id}:{opening}"
+
+
+def read_duty_session(key: str) -> int:
+    """Return the session in which the duty with this key asks for votes; 0 for any other duty."""
+    subject = re.search(r"/ballot:(\d+):", key)
+    return int(subject[1]) if subject else 0

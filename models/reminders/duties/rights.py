@@ -37,15 +37,18 @@ _MAY_EXPLAIN = (
     .where(col(Appraisal.sheet_id) == Sheet.id, col(Appraisal.reason) != "", ~_IS_EXPLAINED)
     .exists()
 )
+_VOTES_ON_TABLE = select_columns(Motion.id).where(
+    col(Motion.cluster_id) == Period.cluster_id,
+    col(Motion.kind) == MotionKind.SCORE_TABLE,
+    col(Motion.subject)["period"].as_integer() == Period.id,
+)
+# A unit must vote and need not object. In one reminder, the second would read as the first.
+_IS_UNDER_VOTE = _VOTES_ON_TABLE.where(col(Motion.state) == MotionState.OPEN).exists()
 # Whatever its choice: a reminder that depended on it would give a secret ballot away.
 _HAS_VOTED_ON_TABLE = (
-    select_columns(Motion.id)
-    .join(Elector, col(Elector.motion_id) == Motion.id)
+    _VOTES_ON_TABLE.join(Elector, col(Elector.motion_id) == Motion.id)
     .where(
-        col(Motion.cluster_id) == Period.cluster_id,
-        col(Motion.kind) == MotionKind.SCORE_TABLE,
-        col(Motion.state).in_((MotionState.OPEN, MotionState.CLOSED)),
-        col(Motion.subject)["period"].as_integer() == Period.id,
+        col(Motion.state) == MotionState.CLOSED,
         col(Motion.subject)["version"].as_integer() == Period.version,
         col(Elector.unit_id) == Sheet.unit_id,
         HAS_VOTED,
@@ -55,6 +58,7 @@ _HAS_VOTED_ON_TABLE = (
 _MAY_OBJECT = (
     (col(Period.stage) == Stage.REVIEW)
     & (col(Period.review_due_at) >= bindparam("now"))
+    & ~_IS_UNDER_VOTE
     & ~_HAS_VOTED_ON_TABLE
 )
 _RUNNING = (
@@ -80,7 +84,7 @@ _RUNNING = (
 
 
 def list_running_rights(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
-    """List the units' rights to object until they vote, and to explain unaccepted changes."""
+    """List the units' rights to object to a table not under vote, and to explain changes."""
     rows = fetch_prepared(session, _RUNNING, clusters=cluster_ids, now=now)
     changed = [row.sheet_id for row in rows if row.stage is Stage.APPRAISAL]
     accepted = accepted_by_units(session, changed) if changed else ()

@@ -253,6 +253,7 @@ def queue_results(
     if alone:
         key = f"{key}:{motion.id}"
         params = {**params, "motion": motion.id}
+    params |= make_checkpoint_params(session, motion)
     readers = result_readers(session, motion, now)
     by_hand = [] if alone else _list_people_counted_by_hand(session, motion, now)
     others = [person for person in readers if person not in (*by_hand, but)]
@@ -261,7 +262,6 @@ def queue_results(
     delivery = thread | schedule_checkpoint(session, motion, readers, now) | {"author": author}
     enqueue_letters(session, now, "hands-counted", key, by_hand, **params, **delivery)
     enqueue_letters(session, now, "ballot-results", key, others, **params, **delivery)
-    params |= make_checkpoint_params(session, motion)
     enqueue_group_letter(session, now, "ballot-counted", key, motion.cluster_id, **params)
 
 

@@ -26,6 +26,7 @@ from models.voting.queries.score_table_votes import (
     is_table_approved,
     list_table_motions,
 )
+from models.voting.rules.motion import MotionKind
 from models.voting.rules.score_motion import read_score_motion
 from models.voting.tables import Motion, MotionState
 
@@ -88,17 +89,37 @@ def lock_voted_period(session: Session, motion: Motion) -> None:
         session.refresh(period, with_for_update=True)
 
 
-def apply_table_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
+def apply_table_vote(
+    session: Session, motion: Motion, now: datetime, me: Actor | None, *, publishes: bool = True
+) -> None:
     """Lock the table that a counted motion has approved, or whose last objection it has declined.
 
     Who: the count, by the head or by the clock (`me` is none). Does: as `apply_approval`.
     """
+    if period := _find_decided_period(session, motion):
+        is_on_table = motion.kind is MotionKind.SCORE_TABLE
+        informed = result_readers(session, motion, now) if is_on_table else ()
+        apply_approval(session, me, period, now, informed, publishes=publishes)
+
+
+def publish_corrected_table(
+    session: Session, motion: Motion, now: datetime, me: Actor | None
+) -> None:
+    """Publish the corrected table that a counted motion has approved, if there is one.
+
+    Who: the count, once it has announced the result.
+    """
+    period = _find_decided_period(session, motion)
+    if period and find_approval(session, period) is TableApproval.APPROVED:
+        _publish_again(session, me, period, now)
+
+
+def _find_decided_period(session: Session, motion: Motion) -> Period | None:
+    """Find the period whose table a motion approves, or one of whose objections it answers."""
     change = read_score_motion(motion.subject)
     if change and change.exchange_id:
-        period_id = session.get_one(Sheet, change.sheet_id).period_id
-        apply_approval(session, me, session.get_one(Period, period_id), now)
-    elif period := find_voted_period(session, motion):
-        apply_approval(session, me, period, now, result_readers(session, motion, now))
+        return session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
+    return find_voted_period(session, motion)
 
 
 def apply_approval(
@@ -107,8 +128,10 @@ def apply_approval(
     period: Period,
     now: datetime,
     informed: Collection[int] = (),
+    *,
+    publishes: bool = True,
 ) -> None:
-    """Lock a table that a vote has approved, and publish a corrected one again.
+    """Lock a table that a vote has approved; if it `publishes`, publish a corrected one again.
 
     Who: whatever counts a vote or answers an objection, holding the period's lock. While an
     objection waits or points are missing, the table stays open. The `informed` get no letter.
@@ -126,6 +149,11 @@ def apply_approval(
                 session, me, period, vote.made_by, now, delivery, informed
             )
 
+    if publishes:
+        _publish_again(session, me, period, now)
+
+
+def _publish_again(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
     is_corrected = period.stage is Stage.LOCKED and was_published(session, period.id)
     if is_corrected and not list_provisional(session, period.cluster_id, period.year):
         stage_changes.mark_published(session, me, period, now)

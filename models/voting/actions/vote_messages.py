@@ -10,7 +10,6 @@ from sqlmodel import Session, col, select
 from models.people.outbox import enqueue_letter_at, make_group_key
 from models.people.tables import Account, Mandate
 from models.record.rules import SHORT
-from models.shared.dates import end_of_day, local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.motion import list_opened_together
@@ -55,7 +54,7 @@ def make_opening_params(
 
 
 def make_checkpoint_params(session: Session, motion: Motion) -> dict[str, Any]:
-    """Return the parameters with which a group's post about a vote carries the last checkpoint.
+    """Return the parameters with which a message about a vote carries the last checkpoint.
 
     That of a call is longer, so that nobody can prepare two sets of terms which share it.
     """
@@ -151,27 +150,22 @@ def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:
 def schedule_checkpoint(
     session: Session, motion: Motion, readers: Collection[int], now: datetime
 ) -> dict[str, int]:
-    """See that Zalo's readers of a result get one checkpoint for each meeting or day.
+    """Queue one checkpoint for the end of a running meeting, for a result's readers in Zalo.
 
-    At a meeting, queue a letter that waits for its end. Otherwise return the parameter with which
-    the day's first result carries the checkpoint.
+    Returns the parameter which tells the result's letter that this checkpoint follows.
     """
-    if meeting := find_running_meeting(session, motion.cluster_id, now):
-        in_zalo = select(Account.person_id).where(
-            col(Account.person_id).in_(readers), Account.channel == "zalo"
-        )
-        params = {"meeting": meeting.id, "agenda": motion.session_id}
-        key = str(meeting.id)
-        at = now + _LONGEST_MEETING
-        for person in sorted(set(session.exec(in_zalo))):
-            enqueue_letter_at(session, now, at, "meeting-checkpoint", key, person, params)
+    meeting = find_running_meeting(session, motion.cluster_id, now)
+    if meeting is None:
         return {}
-    told_today = select(Letter.id).where(
-        col(Letter.person_id).in_(readers),
-        Letter.made_at > end_of_day(local_date(now) - timedelta(days=1)),
-        col(Letter.params)["checkpoint_of"].as_integer() == motion.cluster_id,
+
+    in_zalo = select(Account.person_id).where(
+        col(Account.person_id).in_(readers), Account.channel == "zalo"
     )
-    return {} if session.exec(told_today).first() else {"checkpoint_of": motion.cluster_id}
+    params = {"meeting": meeting.id, "agenda": motion.session_id}
+    at = now + _LONGEST_MEETING
+    for person in sorted(set(session.exec(in_zalo))):
+        enqueue_letter_at(session, now, at, "meeting-checkpoint", str(meeting.id), person, params)
+    return {"checkpoint_follows": True}
 
 
 def make_table_params(*, is_closing: bool) -> dict[str, int]:

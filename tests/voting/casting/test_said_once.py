@@ -48,14 +48,14 @@ async def test_a_voter_reads_one_receipt_and_one_result(stage, driver, votes_in_
     assert sum(RESULT in text and RECEIPT in text for text in member.texts) == 1
 
 
-async def test_the_call_leads_back_to_a_receipt_that_she_has_left(stage):
+async def test_the_call_becomes_a_receipt_that_stays_when_she_leaves_it(stage):
     member, _, _ = await open_vote(stage, SessionDriver)
     await member.tap("Đồng ý")
     await stage.later(seconds=2)
     await member.tap_data("home.show")
-    await member.tap("Xem phiếu đã bỏ")
 
-    assert RECEIPT in member.card
+    assert RECEIPT in member.texts[-2]
+    assert RECEIPT not in member.card
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_a_vote_lasts_from_the_minute_on_the_clock_and_at_least_one(second, minu
     assert closes_at == MONDAY + timedelta(minutes=expected)
 
 
-async def test_a_quick_votes_result_asks_the_head_to_keep_no_checkpoint(stage):
+async def test_a_quick_votes_result_has_its_checkpoint_too(stage):
     head, sitting = await stage.head(), SessionDriver(stage)
     motion = sitting.add(kind=MotionKind.QUICK, form=VotingForm.OPEN)
     sitting.open()
@@ -77,4 +77,4 @@ async def test_a_quick_votes_result_asks_the_head_to_keep_no_checkpoint(stage):
     await stage.later(seconds=2)
 
     assert count_messages(head, RESULT) == 1
-    assert count_messages(head, "Mã đối chiếu") == 0
+    assert count_messages(head, "Kết quả đã vào sổ") == 1

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 from decimal import Decimal
-from unittest.mock import patch
+from unittest.mock import DEFAULT, patch
 
 from models.criteria.rules.answers import Answer
 from models.scoring.actions import stage_changes as steps
@@ -56,7 +56,7 @@ class Review(SessionDriver):
     def decide(self, motion, mark="yes"):
         """Count a vote and leave the table unlocked, as the clock did up to version 0.8.0."""
         self.cast_all(motion, *[mark] * 8)
-        with patch.object(counting, "apply_table_vote"):
+        with patch.multiple(counting, apply_table_vote=DEFAULT, publish_corrected_table=DEFAULT):
             self.count_by_clock(motion)
 
     def count_by_clock(self, motion):

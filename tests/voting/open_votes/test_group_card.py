@@ -78,7 +78,7 @@ async def test_ten_units_decide_in_thirteen_acts_and_two_posts(stage):
 
     assert stage.offset - first_update == 13
     assert f"{QUESTION}\nThông qua: 9/10 đồng ý, 1 không đồng ý." in result.data["text"]
-    assert "Thông qua: 9/10 đồng ý" in call.data["text"]
+    assert "Nhận phiếu đến 16:00 ngày 10/11/2026.\n\nĐã kết thúc\n\n" in call.data["text"]
     assert list_buttons(call) == []
 
 

@@ -1,0 +1,258 @@
+"""Each event of a vote on the scores is one message in each chat, and nobody misses one."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import update
+from sqlmodel import select
+
+from models.people.rules.zalo_posts import PostTopic
+from models.shared.messaging_tables import GroupPost, Letter, ZaloGroup
+from models.voting.actions.open_votes import extend_vote
+from models.voting.actions.score_table_votes import lock_table, publish_table
+from models.voting.rules.motion import VotingForm
+from tests.bot.group_helpers import list_buttons
+from tests.voting.deciding.vote_chats_helpers import InTelegram, InZalo
+
+pytestmark = pytest.mark.telegram  # they count a chat's messages
+in_both_chats = pytest.mark.parametrize("chats", [InTelegram, InZalo])
+
+SCORE = "Kho bạc Nhà nước: 980"
+PASSED = "Thông qua: 8/8"
+RECORDED = "Kết quả đã vào sổ: "
+OBJECTIONS = "Nhận ý kiến đến khi kiểm phiếu."
+
+
+def select_texts(reader, words):
+    return [text for text in reader.texts if words in text]
+
+
+@in_both_chats
+async def test_a_member_and_the_group_get_three_messages_each(either_stage, chats):
+    vote = await chats(either_stage).begin()
+    await vote.open_vote()
+    assert OBJECTIONS in vote.group_reads.texts[0]
+
+    await vote.let_all_vote()
+    await vote.count()
+    await vote.publish()
+    await vote.wait(hours=5)  # a checkpoint of its own would have come by now
+
+    texts = vote.member_reads.texts
+    if chats is InZalo:
+        assert texts.pop(1).startswith("✅ Đồng ý")  # the reply to her code
+    ballot, result, rank = texts
+    call, group_result, ranking = vote.group_reads.texts
+    [heads_result] = select_texts(vote.head_reads, PASSED)
+    assert SCORE in ballot
+    assert "Đơn vị mình đạt 980 điểm" in rank
+    assert "Thông qua khi có 6/8" in call
+    assert call.endswith(f"Thể lệ đã vào sổ: {vote.read_code('opened', 32)}")
+    assert (SCORE in call, PASSED in call) == (False, False)
+    for text in (result, group_result, heads_result):
+        assert PASSED in text
+        assert RECORDED + vote.read_code("table-agreed") in text
+    assert SCORE in ranking
+    assert "vào sổ" not in ranking
+
+
+async def test_an_ended_call_loses_its_buttons(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_vote()
+    await vote.let_all_vote()
+    call = vote.group.posts[-1]
+    assert list_buttons(call)
+
+    await vote.count()
+
+    call = vote.group.chat.posts[call.id]
+    assert "Đã kết thúc" in call.data["text"]
+    assert list_buttons(call) == []
+
+
+async def test_a_named_ballot_takes_her_choice_and_outlasts_her_next_press(either_stage):
+    vote = await InTelegram(either_stage).begin()
+    await vote.open_vote()
+
+    await vote.choose(vote.member, "Đồng ý")
+    await vote.choose(vote.member, "Bỏ phiếu lại")
+    await vote.choose(vote.member, "Không đồng ý")
+    await vote.choose(vote.member, "Trang chính")
+    await vote.wait(minutes=1)
+
+    ballot, _home = vote.member_reads.texts
+    assert SCORE in ballot
+    assert "Lựa chọn hiện tại:\nKhông đồng ý" in ballot
+
+
+async def test_a_ballot_keeps_its_scores_if_she_votes_in_the_group_or_not_at_all(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_vote()
+    await vote.group.press(vote.member, "Đồng ý")
+    await vote.wait(minutes=1)
+    [ballot] = vote.member_reads.texts
+    assert SCORE in ballot
+    assert "Đã ghi nhận biểu quyết" in ballot
+
+    await vote.wait_for_deadline()
+
+    [unanswered] = select_texts(vote.head_reads, SCORE)
+    assert "Đã kết thúc" in unanswered
+
+
+@in_both_chats
+async def test_the_reminder_is_the_ballot_and_the_clock_tells_an_absent_head(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_vote()
+    vote.let_others_vote()
+    await vote.wait_for_reminder()
+    [reminder] = vote.member_reads.texts
+    assert SCORE in reminder
+    assert "16:00" in reminder
+    assert "nêu ý kiến" not in reminder
+
+    await vote.choose(vote.member, "Đồng ý")
+    assert "nhắc" not in vote.member_reads.texts[-1].lower()
+
+    await vote.wait_for_deadline()
+
+    for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
+        [result] = select_texts(reader, RECORDED + vote.read_code("table-agreed"))
+        assert "Thông qua: 7/8" in result
+
+
+@in_both_chats
+async def test_a_reminder_of_a_vote_and_of_objections_keeps_them_apart(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_table()
+    await vote.open_other_vote(VotingForm.OPEN)
+
+    await vote.wait_for_reminder()
+
+    text = "\n".join(vote.member_reads.texts)
+    objections, _, ballot = text.partition("Mời")
+    assert "Chỉ cần nêu ý kiến nếu thấy điểm chưa đúng." in objections
+    assert "Góp quỹ" in ballot
+    assert "nêu ý kiến" not in ballot
+
+    await vote.choose(vote.member, "Đồng ý")
+    assert [cast.marks for cast in vote.review.open_votes(vote.motion.id)] == [["yes"]]
+    assert "nhắc" not in vote.member_reads.texts[-1].lower()
+
+
+@in_both_chats
+async def test_a_secret_vote_is_reminded_by_its_deadline_and_its_result_has_a_code(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_other_vote(VotingForm.SECRET)
+    vote.let_others_vote()
+    await vote.wait_for_reminder()
+    [reminder] = vote.member_reads.texts
+    assert "16:00" in reminder
+    if chats is InTelegram:
+        assert vote.member.buttons[0] == "Bỏ phiếu"
+
+    await vote.wait_for_deadline()
+
+    for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
+        assert len(select_texts(reader, RECORDED + vote.read_code("closed"))) == 1
+
+
+@in_both_chats
+async def test_everybody_hears_once_of_a_vote_without_a_quorum(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_vote()
+
+    await vote.wait_for_deadline()
+    await vote.wait(hours=4)
+
+    for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
+        [result] = select_texts(reader, vote.read_code("void"))
+        assert "0/8" in result
+
+
+@in_both_chats
+async def test_everybody_hears_once_why_a_vote_is_cancelled(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_vote()
+
+    await vote.cancel("Thiếu điểm thưởng")
+
+    for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
+        [result] = select_texts(reader, vote.read_code("void"))
+        assert "Thiếu điểm thưởng" in result
+
+
+@in_both_chats
+async def test_without_a_group_head_and_member_hold_the_code(stage, chats):
+    vote = await chats(stage).begin(has_group=False)
+    await vote.open_vote()
+    await vote.let_all_vote()
+
+    await vote.count()
+
+    for reader in (vote.head_reads, vote.member_reads):
+        assert len(select_texts(reader, vote.read_code("table-agreed"))) == 1
+    if chats is InTelegram:
+        assert "📋 Tin để gửi vào nhóm" in vote.head.buttons
+
+
+@in_both_chats
+async def test_a_table_without_a_vote_keeps_its_post_and_its_checkpoint(stage, chats):
+    vote = await chats(stage).begin()
+
+    await vote.open_table()
+    [post] = vote.group_reads.texts
+    assert "Mời các đơn vị xem lại bảng điểm" in post
+
+    vote.review.by(lock_table, vote.period_id)
+    vote.review.by(publish_table, vote.period_id)
+    await vote.wait(minutes=1)
+
+    assert vote.group_reads.texts[-1].endswith(RECORDED + vote.read_code("table-published"))
+
+
+async def test_a_zalo_group_that_gets_no_calls_is_told_of_the_table(stage):
+    vote = await InZalo(stage).begin()
+    stage.do(lambda session: session.execute(update(ZaloGroup).values(muted=PostTopic.VOTES)))
+
+    await vote.open_vote()
+
+    assert len(select_texts(vote.group_reads, "Mời các đơn vị xem lại bảng điểm")) == 1
+
+
+@in_both_chats
+async def test_an_extension_keeps_its_own_checkpoint(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_vote()
+
+    vote.review.by(extend_vote, vote.motion.id, vote.motion.closes_at + timedelta(hours=1))
+    await vote.wait(hours=4)
+
+    assert vote.group_reads.texts[-1].endswith(f"Đã vào sổ: {vote.read_code('extended')}")
+
+
+@in_both_chats
+async def test_results_that_an_earlier_version_queued_arrive_with_a_code(stage, chats):
+    vote = await chats(stage).begin()
+    await vote.open_vote()
+    await vote.let_all_vote()
+    vote.review.close_early(vote.motion.id)
+
+    def restore_old_parameters(session):
+        for letter in session.exec(select(Letter).filter_by(kind="ballot-results")):
+            params = {name: letter.params[name] for name in ("agenda", "opening", "author")}
+            letter.params = {**params, "checkpoint_of": 1}
+        # The group's result used to end before the lock, which had a post of its own.
+        for table in (Letter, GroupPost):
+            for post in session.exec(select(table).filter_by(kind="ballot-counted")):
+                post.params = {**post.params, "seq": 2, "checkpoint": before_lock}
+
+    before_lock = vote.read_code("closed")
+    stage.do(restore_old_parameters)
+    await vote.wait(minutes=1)
+    await vote.wait(hours=4)
+
+    lock = vote.read_code("table-agreed")
+    assert PASSED in select_texts(vote.member_reads, lock)[0]
+    assert PASSED in select_texts(vote.group_reads, before_lock)[0]
+    assert len(select_texts(vote.group_reads, lock)) == 1
