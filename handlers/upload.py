@@ -25,3 +25,5 @@ class Upload:
     sha256: str
     content: bytes = field(repr=False)
     caption: str = field(default="", repr=False)
+    is_of_album: bool = False
+    """It was sent together with other files."""

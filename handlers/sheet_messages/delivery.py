@@ -11,7 +11,7 @@ from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen
-from handlers.sheet_messages.files import EVIDENCE_HANDLER, WORKBOOK_HANDLER
+from handlers.sheet_messages.files import ITEM_HANDLERS, WORKBOOK_HANDLER
 from handlers.sheet_messages.message import Destination, Handling, SentFile, ShownScreen
 from handlers.turn import Turn
 from models.shared.refusals import FileKindUnknown
@@ -42,7 +42,7 @@ def deliver_upload(
 
     Its content may still show that it is a filled table, of this unit or of another.
     """
-    upload = turn.require_upload()
+    upload = replace(turn.require_upload(), is_of_album=file.is_of_album)
     route = shown.takes
     if destination:
         route = destination.route
@@ -50,7 +50,7 @@ def deliver_upload(
 
     name, args = unpack(route) if route else ("", ())
     if upload.kind == "txt" and name and not is_accepted_by(name, "table"):
-        if name != EVIDENCE_HANDLER:
+        if name not in ITEM_HANDLERS:
             raise FileKindUnknown(upload.name[-len(".txt") :])
         # A text file is never evidence, so at an item it can only be the filled table.
         name = WORKBOOK_HANDLER

@@ -6,11 +6,11 @@ from datetime import timedelta
 from handlers.arguments import with_args
 from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets.attachments import file_targets
+from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_last_sent
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing.unexpected_criteria import may_send_criteria
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.part import read_field_numbers
-from handlers.sheet_messages.captions import read_caption
 from handlers.sheet_messages.message import (
     Destination,
     Handling,
@@ -19,27 +19,34 @@ from handlers.sheet_messages.message import (
     is_sheet_field,
 )
 from handlers.turn import Turn
+from models.criteria.rules.partial_answers import read_lone_amount
+from models.criteria.rules.sentence_answers.answers import is_bare_answer
 from models.scoring.queries.sheets.evidence import list_evidence_pieces
 from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.rules.captions import list_caption_items, read_coded_caption
+from models.scoring.rules.item_mentions import describes_subject
 from models.shared.refusals import Refusal
 from models.shared.topic_names import sheet_topic
 
 FOLLOWS_ANSWER_FOR = timedelta(hours=2)
 """For so long after an answer or its last photo, a photo is taken to prove that item."""
 EVIDENCE_HANDLER = "evidence.take"
+"""Takes a file for the item that is open, or has just been answered."""
+_NAMED_ITEM_HANDLER = "evidence.named"
+ITEM_HANDLERS = (EVIDENCE_HANDLER, _NAMED_ITEM_HANDLER, FOLLOWING_HANDLER)
 WORKBOOK_HANDLER = "workbook.take"
 """Receives a workbook that is sent to a screen which asks for no file."""
 UNASSIGNED_FILE_HANDLER = "filing.take"
-"""Receives any other such file, and asks which item or paper of the sheet it is."""
+"""Receives any other such file, and reads from its caption, or asks, what it is."""
 _EXPLANATION_HANDLER = "explaining.take"
 _PAPER_HANDLER = "sheetfiles.take"
 _OWN_SHEET_HANDLERS = (
-    EVIDENCE_HANDLER,
+    *ITEM_HANDLERS,
     UNASSIGNED_FILE_HANDLER,
     WORKBOOK_HANDLER,
     _EXPLANATION_HANDLER,
 )
-_ANSWERED_ARGUMENT = {EVIDENCE_HANDLER: 1, UNASSIGNED_FILE_HANDLER: 2}
+_ANSWERED_ARGUMENT = {EVIDENCE_HANDLER: 1, FOLLOWING_HANDLER: 1, UNASSIGNED_FILE_HANDLER: 2}
 """Where a file's handler has the number of the item that was just answered."""
 _ITEM_ROUTES = ("sheet.item:", "evidence.show:", "explaining.item:")
 """These show one item of the unit's sheet, for which a file is then meant."""
@@ -50,33 +57,78 @@ _SHEET_QUESTIONS = ("sheet.", "evidence.", "explaining.")
 def find_file_destination(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination | None:
     """Decide where a file goes; None if the screen's own handler takes it.
 
-    A code in its caption comes first, then the screen. Raises Refusal if nothing can take it.
+    A code in its caption comes first, then the item that is open or has just been answered, then
+    the caption's words, and last the item of the file before it. Raises Refusal if nothing can
+    take it.
     """
-    if destination := _direct_by_caption(turn, shown, file):
+    if destination := _direct_by_code(turn, shown, file):
         return destination
     if destination := _resume_interrupted_paper(shown, file):
         return destination
     if file.is_late:
         return _direct_unexpected_file(turn, replace(shown, route="", asks=""), file)
     if shown.takes:
-        return _doubt_old_answer(turn, shown, file)
+        return _heed_words(turn, shown, file) or _doubt_old_answer(turn, shown, file)
     return _direct_unexpected_file(turn, shown, file)
 
 
-def _direct_by_caption(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination | None:
+def _direct_by_code(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination | None:
     """Direct a file to the item whose code is in its caption, unless another paper is awaited."""
     is_other_paper = shown.takes and not shown.takes.startswith(_OWN_SHEET_HANDLERS)
-    if not file.caption or is_other_paper:
-        return None
-    sheet = file_targets.find_sheet_for_evidence(turn, shown.topic)
+    may_be_evidence = file.caption and not is_other_paper
+    sheet = file_targets.find_sheet_for_evidence(turn, shown.topic) if may_be_evidence else None
     if sheet is None:
         return None
     if shown.takes.startswith(_EXPLANATION_HANDLER):
         return _direct_beside_explanation(turn, shown, sheet, file.caption)
 
     beside = read_field_numbers(shown.asks) if is_sheet_field(shown.asks) else ()
-    item, description = read_caption(file.caption, sheet.loaded, *beside)
-    return _direct_to_item(turn, sheet, item.code, description) if item else None
+    coded = read_coded_caption(file.caption, sheet.loaded, *filter(None, beside))
+    if coded is None:
+        return None
+    sheet_id = sheet.status.sheet_id
+    if len(coded.items) != 1 or not _takes_files(turn, sheet, coded.items[0].code):
+        return Destination(Handling.OFFER, UNASSIGNED_FILE_HANDLER, file.caption, sheet_id)
+
+    destination = _direct_to_item(turn, sheet, coded.items[0].code, coded.description)
+    if destination.handler != EVIDENCE_HANDLER:
+        return destination
+    options = [int(coded.may_answer), _read_placed_id(shown)]
+    return replace(destination, handler=_NAMED_ITEM_HANDLER, options=options)
+
+
+def _heed_words(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination | None:
+    """Keep a file from following the one before it, if its caption has words of its own."""
+    name, args = unpack(shown.takes)
+    if name != FOLLOWING_HANDLER or not file.caption:
+        return None
+    sheet_id = int(args[0])
+    sheet = load_sheet(turn, sheet_id)
+    if not _has_own_subject(turn, sheet, get_item_code(sheet, int(args[1])), file.caption):
+        return None
+    options = [0, 0, _read_placed_id(shown)]
+    return Destination(
+        Handling.OFFER, UNASSIGNED_FILE_HANDLER, file.caption, sheet_id, options=options
+    )
+
+
+def _has_own_subject(turn: Turn, sheet: SheetView, code: str, caption: str) -> bool:
+    """Say whether a caption does more than repeat the last one, or give an item's result."""
+    state = sheet.items[code]
+    if is_bare_answer(state.item, caption):
+        return False
+    if any(piece.caption == caption for piece in list_last_sent(turn, sheet.status.sheet_id)):
+        return False
+    named = list_caption_items(caption, sheet.loaded)
+    if read_lone_amount(state.item, caption, state.target):
+        return any(item.code != code for item in named)
+    return bool(named) or describes_subject(caption)
+
+
+def _read_placed_id(shown: ShownScreen) -> int:
+    """Return the id of the piece that files at this screen follow; 0 if they follow none."""
+    is_following = get_route_name(shown.takes) == FOLLOWING_HANDLER
+    return int(unpack(shown.takes)[1][3]) if is_following else 0
 
 
 def _direct_to_item(turn: Turn, sheet: SheetView, code: str, caption: str) -> Destination:
@@ -97,17 +149,17 @@ def _direct_beside_explanation(
 
     Any other caption may be the explanation of the item on screen.
     """
-    try:
-        item, description = read_caption(caption, sheet.loaded)
-    except Refusal:
+    coded = read_coded_caption(caption, sheet.loaded)
+    if coded is None:
         return None
-    if item is None or item.code not in file_targets.find_questioned_items(turn, sheet):
+    questioned = file_targets.find_questioned_items(turn, sheet)
+    if len(coded.items) != 1 or coded.items[0].code not in questioned:
         return None
 
     sheet_id, on_screen, *_ = unpack(shown.takes)[1]
-    number = sheet.loaded.number_of[item.code]
+    number = sheet.loaded.number_of[coded.items[0].code]
     return Destination(
-        Handling.SAVE, _EXPLANATION_HANDLER, description, int(sheet_id), number, [on_screen]
+        Handling.SAVE, _EXPLANATION_HANDLER, coded.description, int(sheet_id), number, [on_screen]
     )
 
 
@@ -135,6 +187,8 @@ def _doubt_old_answer(turn: Turn, shown: ShownScreen, file: SentFile) -> Destina
     sheet = load_sheet(turn, sheet_id)
     code = get_item_code(sheet, answered)
     pieces = list_evidence_pieces(turn.session, sheet_id, code)
+    if file.caption and _has_own_subject(turn, sheet, code, file.caption):
+        pieces = ()  # an earlier photo does not outrank a caption's words
     moments = filter(None, (sheet.items[code].at, *(piece.at for piece in pieces)))
     if any(turn.now - moment <= FOLLOWS_ANSWER_FOR for moment in moments):
         return None

@@ -11,11 +11,16 @@ from dataclasses import replace
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.reply_view import add_reply
 from handlers.on import AMENDING_ACTS
-from handlers.route import get_route_name
-from handlers.screen import Button, NoticeCue, Screen
+from handlers.route import get_route_name, pack, unpack
+from handlers.scoring.sheets.attachments.evidence_words import confirm_received
+from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_album_codes
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.screen import Button, NoticeCue, Screen, join_lines
+from handlers.sheet_messages.files import EVIDENCE_HANDLER
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
 from handlers.turn import Turn
 from models.shared.text import fold_text
+from models.shared.topic_names import read_topic_id, sheet_topic
 
 _DETOURS = ("evidence.where", "evidence.describe", "filing.where", "filing.parts")
 """These ask one thing about a file, after which she goes on with the sheet."""
@@ -42,7 +47,13 @@ def return_to_question(
     is_receipt = name == "evidence.show" and reply.cue is NoticeCue.EVIDENCE_CHANGED
     is_read_back = name == "evidence.show" and Conversation.load(reply.kept).proposal
     is_detour = name in _DETOURS or is_read_back
-    if turn.by_page or reply.topic != shown.topic or not (is_receipt or is_detour):
+    if reply.topic != shown.topic or not (is_receipt or is_detour):
+        return reply
+    if file is None:
+        reply = _keep_following(shown, reply)
+    elif file.is_of_album and not turn.by_zalo:
+        reply = _confirm_rest_of_album(turn, reply)
+    if turn.by_page:
         return reply
 
     is_at_question = shown.route.startswith("sheet.")
@@ -56,7 +67,7 @@ def return_to_question(
 
     question = draw(route)
     handler = destination.route if destination else shown.takes
-    is_further_file = file and handler.startswith("evidence.take")
+    is_further_file = file and handler.startswith(EVIDENCE_HANDLER)
     ways = [x for x in reply.buttons if x.role == "notice" or x.to.startswith("evidence.describe")]
     return replace(
         add_reply(question, reply.notice, ways, is_minor=True),
@@ -64,6 +75,34 @@ def return_to_question(
         kept=Conversation(evidence_field=reply.asks).add_to(question).kept,
         below=reads_back and turn.by_zalo,
     )
+
+
+def _confirm_rest_of_album(turn: Turn, reply: Screen) -> Screen:
+    """Repeat the receipts that an album has had for other items, since this reply replaces them.
+
+    Zalo needs none of this: it sends all of an album's receipts as one message.
+    """
+    sheet_id = read_topic_id(reply.topic, sheet_topic)
+    if sheet_id is None:
+        return reply
+    codes = list_album_codes(turn, sheet_id)
+    earlier = codes[:-1] if reply.notice else codes
+    if not earlier:
+        return reply
+    items = load_sheet(turn, sheet_id).loaded.items
+    receipts = (confirm_received(items[code], turn.t) for code in earlier if code in items)
+    return reply.with_notice(join_lines(*receipts))
+
+
+def _keep_following(shown: ShownScreen, reply: Screen) -> Screen:
+    """Keep an item that only a file has brought up from passing for open, once that is changed."""
+    if get_route_name(shown.takes) != FOLLOWING_HANDLER:
+        return reply
+    sheet_id, number, *_ = unpack(shown.takes)[1]
+    is_same_item = f"{reply.takes}:".startswith(pack(EVIDENCE_HANDLER, sheet_id, number, ""))
+    if is_same_item or get_route_name(reply.route) == "evidence.describe":
+        return replace(reply, takes=shown.takes)
+    return reply
 
 
 def is_amending(route: str) -> bool:

@@ -216,8 +216,8 @@ async def test_below_the_check_a_sentence_offers_to_move_what_was_just_sent(inst
     await clerk.send("Nhầm rồi, chuyển ảnh vừa gửi sang mục II.1 giúp chị")
     assert list_proved(installation) == ["I.7", "I.7"]
 
-    await clerk.choose("Chuyển ảnh sang II.1 (cả 2)")
-    assert list_proved(installation) == ["II.1", "II.1"]
+    await clerk.choose("Chuyển ảnh sang II.1")
+    assert list_proved(installation) == ["I.7", "II.1"]
 
 
 @in_both_chats
@@ -225,7 +225,7 @@ async def test_which_item_begins_with_the_captions_and_takes_a_name(installation
     _, clerk = await open_scoring(installation, user, COMMUNE_TABLE)
     await clerk.go_home()
 
-    await clerk.send_photo(caption="ảnh bảo hiểm y tế")
+    await clerk.send_photo(caption="ảnh bảo hiểm y tế và giảm nghèo")
     assert clerk.screen.index("II.2. Bảo hiểm") < clerk.screen.index("I.1. Thu ngân sách")
     assert list_proved(installation) == []
 

@@ -15,7 +15,8 @@ from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.people.queries.members import MemberUnit
 from models.scoring.rules.appraiser_replies import BECAUSE, names_points, split_off_second_thought
-from models.scoring.rules.clauses import GROUNDS, Clause, ItemIndex, read_clauses
+from models.scoring.rules.clauses import GROUNDS, Clause, read_clauses
+from models.scoring.rules.item_references import ItemIndex
 from models.scoring.rules.typed_points import (
     JudgedItem,
     Ruling,

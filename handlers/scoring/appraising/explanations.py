@@ -10,6 +10,8 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.scoring.appraising import explanations_view as view
 from handlers.scoring.sheets.attachments.evidence import convert_upload
+from handlers.scoring.sheets.attachments.evidence_words import confirm_received
+from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
@@ -21,6 +23,7 @@ from models.scoring.queries.appraisal import (
     load_exchange_with_item,
     load_own_appraisal,
 )
+from models.scoring.rules.captions import shorten_caption
 from models.scoring.rules.stages import Stage
 from models.shared.text import many_lines, says_something
 
@@ -81,13 +84,13 @@ def attach_to_explanation(
     """
     upload = turn.require_upload()
     evidence = convert_upload(upload)
-    caption = upload.caption
+    caption = shorten_caption(upload.caption)
     code = act.attach_explanation_evidence(
         turn.session, turn.me, sheet_id, str(number), evidence, caption, turn.now
     )
     draft = "" if shown == 0 else turn.kept_text("said")
     if shown and draft:
-        notice = turn.t("✅ Received as evidence for %(code)s.", code=code)
+        notice = confirm_received(load_sheet(turn, sheet_id).loaded.items[code], turn.t)
         return _preview_explanation(turn, sheet_id, shown, draft).with_notice(notice)
 
     text = draft or (many_lines(caption) if says_something(caption) else "")

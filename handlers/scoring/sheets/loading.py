@@ -3,11 +3,11 @@
 from handlers.field_kinds import is_plain_value
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
-from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
 from models.scoring.refusals import ItemUnclear, UnknownItem
-from models.scoring.rules.item_mentions import is_bare_item_name, list_named_items
+from models.scoring.rules.item_mentions import is_bare_item_name
+from models.scoring.rules.item_references import list_meant_items
 from models.shared.refusals import UnknownButton
 
 
@@ -41,12 +41,10 @@ def find_named_item(table: Loaded, text: str, listed: int = 0, *others: int) -> 
     UnknownItem, ItemUnclear.
     """
     beside = [listed, *others] if listed else table.number_of.values()
-    codes = [code[code.lastindex or 0] for code in list_item_codes(text)]
-    key = codes[0] if len(codes) == 1 else text.strip()
-    if item := find_meant_item(table, key, *beside, may_be_running=not listed):
+    if item := find_meant_item(table, text.strip(), *beside, may_be_running=not listed):
         return item
 
-    items = [] if codes else list_named_items(text, table.table.items)
+    items = list_meant_items(text, table, *filter(None, (listed, *others)))
     if len(items) > 1:
         raise ItemUnclear(text, ", ".join(item.code for item in items))
     if not items:

@@ -5,22 +5,18 @@ are worth is left to the field of its item.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 from itertools import groupby, pairwise
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 from unicodedata import normalize
 
-from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import (
     ItemName,
-    find_item_names,
     find_short_name,
     guess_item,
     has_negation,
 )
-from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
@@ -35,45 +31,17 @@ from models.scoring.rules.appraiser_replies import (
     split_off_difference,
     strip_because,
 )
+from models.scoring.rules.item_references import (
+    ITEM_LABEL,
+    JOINT,
+    ItemIndex,
+    find_references,
+    join_parts_to_codes,
+)
 from models.shared.leftovers import FIGURE, NAME, TIME, list_ignored
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
 
-_JOINT = re.compile(
-    r"(?<![0-9]),|,(?![0-9])|[;\n]|[.!](?=\s)"
-    r"|(?<!\S)(?:v[àa]|v[ớo]i|c[òo]n(?! [0-9])|nh[ưu]ng|ri[êe]ng)(?=\s)"
-    r"|(?:(?<=[0-9] )|(?<=points ))and\b|\band(?= [0-9])",
-    re.IGNORECASE,
-)
-_LABEL = re.compile(
-    r"\b(?:m[ụu]c|ti[êe]u ch[íi]|l[àa] c[ủu]a|for|(?<!c[aảá]m )on|under)\s+$", re.IGNORECASE
-)
-_WORD = re.compile(r"(?<![\w./])(?<![0-9],)(?>\w+(?:[.-]\w+)*)")
-_RUN_TOGETHER = re.compile(r"([ivx]{1,4})([0-9]{1,2})", re.IGNORECASE)
-"""“II3” for II.3."""
-_OWN_NUMBER = re.compile(r"[0-9]{1,2}(?:\.\w{1,2})+(?=:? )")
-"""“2.1” or “1.b” without its part."""
-_NEW_VALUE = re.compile(r" (?:l[ạa]i )?(?:l[àa]|th[àa]nh) [0-9]")
-"""What makes a code of a number in mid-clause: “sửa 1.1 thành 7,5”."""
-_ROW = re.compile(
-    r"(?:^|(?<=[,;] )|(?<=\n))(?:[Ss][ốo] ([0-9]{1,2})(?=:? )"
-    r"|[0-9]{1,2}(?=(?::| (?:được|duoc|[đd]c|l[àa]|cho)) [0-9]))"
-)
-"""The number of a row on screen: “3 được 4,5”, “số 9 trừ 1”."""
-_FIRST_ROW = re.compile(
-    r"(?:muc |so )?[0-9]{1,2}(?:(?:,| va| voi) [0-9]{1,2})*:? "
-    r"(?:deu|thi|du|dat|toi da|tru|duoc|cho|co|khong|chua|(?:cham|vang|thieu|bi) [0-9])\b"
-)
-"""The beginning of a message that goes through the rows on screen: “16, 17 đủ điểm”."""
-_LISTED_ROW = re.compile(
-    r"(?:^|(?<=[,;] )|(?<=\n)|(?<= v[àa] )|(?<= v[ớo]i ))[0-9]{1,2}"
-    r"(?=[,:]? (?!%|[đd]i[ểe]m|l[ầa]n|v[ụu]\b))"
-)
 _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
-_PART = r"ph[ầa]n ([ivx]{1,4}|[1-9])\b"
-_IN_PART = re.compile(
-    rf"(?:{_PART},? )?m[ụu]c ([0-9]+(?:\.[0-9]+|\.[a-zđ]\b)*)(?:,? (?:c[ủu]a )?{_PART})?",
-    re.IGNORECASE,
-)
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
 _REJECTION = re.compile(
@@ -104,20 +72,6 @@ _DESCRIBED = re.compile(
 _EDGE = " \n,;.:=!"
 _LEAD_WORDS = 2
 """So many words of their own may stand before a clause's topic: “còn cái …”."""
-
-
-class ItemIndex(Protocol):
-    """The items of a table, as `Loaded` has them."""
-
-    @property
-    def items(self) -> Mapping[str, Item]:
-        """The items by their codes."""
-
-    def find(self, key: str) -> Item | None:
-        """Return the item with this number or code."""
-
-    def list_meant(self, key: str, *beside: int) -> tuple[Item, ...]:
-        """Return the items that a number or code can mean beside these running numbers."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,7 +153,7 @@ def read_clauses(
     whose code is `nearby`. A further item begins a clause only if that `has_value`, so a reason may
     speak of any item. Numbers are those of the part of the item with the running number `beside`.
     """
-    text = _IN_PART.sub(partial(_write_code, table), normalize("NFC", message).strip())
+    text = join_parts_to_codes(normalize("NFC", message).strip(), table)
     is_too_long = len(text) > WORDS_AT_MOST
     mentions = [] if is_too_long else _list_mentions(text, table, shown, nearby, beside)
     first = next((mention for mention in mentions if not mention.is_short), None)
@@ -234,19 +188,11 @@ def read_clauses(
     return _join_repeated(_pair_values(clauses))
 
 
-def _write_code(table: ItemIndex, match: re.Match[str]) -> str:
-    """Write “mục 5 phần 2” as “mục II.5”."""
-    part = match[1] or match[3]
-    codes = dict.fromkeys(code.partition(".")[0] for code in table.items)
-    by_position = {str(position): code for position, code in enumerate(codes, 1)}
-    return f"mục {by_position.get(part, part)}.{match[2]}" if part else match[0]
-
-
 def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     start, end, items, _ = mention.name
-    lead = _JOINT.sub(" ", text[mention.cut : start]).lstrip()
+    lead = JOINT.sub(" ", text[mention.cut : start]).lstrip()
     typed = (lead + text[start:stop]).strip(_EDGE)
-    lead = _LABEL.sub("", lead).strip()
+    lead = ITEM_LABEL.sub("", lead).strip()
     words = _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
     # “sửa giúp tôi” says nothing of the value, unlike “trừ”, “không có” or “có 2”.
     is_full = lead.lower().endswith(("full marks", "full points"))
@@ -326,13 +272,9 @@ def _list_mentions(
     text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
 ) -> list[_Mention]:
     """Return all codes, and the names that stand where a clause has its topic."""
-    codes = [*_list_codes(text, table, shown, nearby, beside)]
-    blanked = text
-    for (start, stop, *_), _code in codes:
-        blanked = blanked[:start] + "0" * (stop - start) + blanked[stop:]
-    names = [(name, "") for name in find_item_names(blanked, [*table.items.values()])]
     mentions = list[_Mention]()
-    for name, code in sorted([*codes, *names], key=lambda pair: pair[0].start):
+    in_view = [beside] if beside else []
+    for name, code in find_references(text, table, in_view, shown=shown, nearby=nearby):
         last = mentions[-1] if mentions else None
         begin = last.name.stop if last else 0
         between = text[begin : name.start]
@@ -343,14 +285,16 @@ def _list_mentions(
                 both = last.name._replace(stop=name.stop, items=items)
                 mentions[-1] = _Mention(last.cut, both, code or last.code)
             continue
-        joints = [joint.start() for joint in _JOINT.finditer(text, begin, name.start)]
+        joints = [joint.start() for joint in JOINT.finditer(text, begin, name.start)]
         cut_without_joint = name.start if last else 0
         cut = joints[-1] if joints else cut_without_joint
         if last and not (code or last.code or joints) and _narrows(text, last.name, name):
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue
-        is_closed = _ENDS_IN_FIGURE.search(_LABEL.sub("", between)) and not GROUNDS.search(between)
-        has_words = _JOINT.split(text[name.stop :])[0].strip(_EDGE)
+        is_closed = _ENDS_IN_FIGURE.search(ITEM_LABEL.sub("", between)) and not GROUNDS.search(
+            between
+        )
+        has_words = JOINT.split(text[name.stop :])[0].strip(_EDGE)
         runs_on = last and not joints and not (is_closed and has_words)
         current = None if last and shown not in last.name.items else shown
         if code or (not runs_on and _is_topic(text, cut, name, current)):
@@ -362,7 +306,7 @@ def _list_mentions(
 
 def _narrows(text: str, earlier: ItemName, name: ItemName) -> bool:
     """Say whether a name only tells which item was meant: “triển khai 3 kỹ thuật mới”."""
-    has_figure = any(map(str.isdigit, _JOINT.split(text[name.stop :])[0]))
+    has_figure = any(map(str.isdigit, JOINT.split(text[name.stop :])[0]))
     is_among = all(item in earlier.items for item in name.items)
     return is_among and len(name.items) < len(earlier.items) and not has_figure
 
@@ -380,7 +324,7 @@ def _add_short_names(
     """
     items = [item for item in table.items.values() if item.code in nearby or not nearby]
     end = because.start() if (because := BECAUSE.search(text)) else len(text)
-    starts = [(joint.start(), joint.end()) for joint in _JOINT.finditer(text, 0, end)]
+    starts = [(joint.start(), joint.end()) for joint in JOINT.finditer(text, 0, end)]
     starts += [(figure.end(), figure.end()) for figure in _AFTER_FIGURE.finditer(text, 0, end)]
     for cut, start in sorted([(0, 0), *starts]):
         earlier = [mention for mention in mentions if mention.cut <= cut]
@@ -392,98 +336,10 @@ def _add_short_names(
         later = mentions[len(earlier) :]
         is_taken = later and later[0].cut < name.stop
         if not is_taken and (
-            earlier or ((nearby or _LABEL.search(text[: name.start])) and not shown)
+            earlier or ((nearby or ITEM_LABEL.search(text[: name.start])) and not shown)
         ):
             mentions = [*earlier, _Mention(cut, name, "", is_short=True), *later]
     return mentions
-
-
-def _list_codes(
-    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
-) -> Iterator[tuple[ItemName, str]]:
-    rows = _list_rows(text, table, nearby, beside) if (nearby or beside) and not shown else ()
-    known = [*_list_table_codes(text, table, shown, nearby, beside)]
-    yield from known
-
-    for match in (*list_item_codes(text), *rows):
-        if any(name.start < match.end() <= name.stop for name, _ in known):
-            continue
-        code = match[match.lastindex or 0]
-        items = _find_by_code(table, code, nearby, beside)
-        is_running = code.isdecimal() and code not in table.items
-        if is_running and not (nearby or beside or text.startswith("=", match.end())):
-            # With no part in view, “mục 4” may be that of any part; only `4=` is the fourth.
-            items = tuple(
-                x for x in table.items.values() if x in items or x.code.partition(".")[2] == code
-            )
-        yield ItemName(match.start(), match.end(), items, is_clear=True), code
-
-
-def _list_table_codes(
-    text: str, table: ItemIndex, shown: Item | None, nearby: Collection[str], beside: int
-) -> Iterator[tuple[ItemName, str]]:
-    """Find the table's own codes that `list_item_codes` cannot tell by their form."""
-    printed = {code.casefold() for code in table.items if not code.isdecimal()}
-    found = {match.end() for match in list_item_codes(text)}
-    for word in _WORD.finditer(text):
-        code = word[0]
-        # A code of letters alone counts only as it is printed: “vi” is not part VI.
-        spelt = spell_as_code(code).casefold()
-        is_printed = code in table.items if code.isalpha() else spelt in printed
-        if word.end() in found:
-            continue
-        if is_printed or _OWN_NUMBER.match(text, word.start()):
-            is_code = (code[0].isalpha() and "." in code) or _stands_as_code(word, shown)
-        elif joined := _RUN_TOGETHER.fullmatch(code):
-            code = f"{joined[1]}.{joined[2]}"
-            is_code = True
-        else:
-            continue
-
-        if is_code and (items := _find_by_code(table, code, nearby, beside)):
-            yield ItemName(*word.span(), items, is_clear=True), code
-
-
-def _stands_as_code(word: re.Match[str], shown: Item | None) -> bool:
-    """Say whether “2.1”, “B1” or “Tổng” is its clause's subject, and so no figure or plain word."""
-    lead = _JOINT.split(word.string[: word.start()])[-1]
-    value = BECAUSE.split(_JOINT.split(word.string[word.end() :])[0])[0]
-    if _LABEL.search(lead):
-        return True
-    if not word.string.startswith((" ", ": "), word.end()):
-        return False
-    if lead.strip() and not _NEW_VALUE.match(value):
-        return False
-    return not shown or any(map(str.isdigit, value))
-
-
-def _list_rows(
-    text: str, table: ItemIndex, nearby: Collection[str], beside: int
-) -> list[re.Match[str]]:
-    """Find the numbers of rows on screen. They rise, unlike the counts among them."""
-    rows = {row.end(): row for row in _ROW.finditer(text)}
-    last = 0
-    for row in _LISTED_ROW.finditer(text) if _FIRST_ROW.match(fold_text(text)) else ():
-        is_listed = any(x.code in nearby or not nearby for x in table.list_meant(row[0], beside))
-        if is_listed and int(row[0]) > last:
-            rows.setdefault(row.end(), row)
-            last = int(row[0])
-        elif not row.start():
-            break
-    return [*rows.values()]
-
-
-def _find_by_code(
-    table: ItemIndex, code: str, nearby: Collection[str], beside: int
-) -> tuple[Item, ...]:
-    """Return the item with this code or number, or those whose codes end so."""
-    if beside and (meant := table.list_meant(code, beside)):
-        return meant
-    item = table.find(code)
-    own = spell_as_code(code).casefold()
-    ending = tuple(x for x in table.items.values() if x.code.partition(".")[2].casefold() == own)
-    close = tuple(x for x in ending if x.code in nearby)
-    return (item,) if item and (item.code in nearby or not close) else close or ending
 
 
 def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
@@ -491,18 +347,18 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
 
     Elsewhere it is likelier a part of a remark: “95% theo phòng tài chính”.
     """
-    lead = _JOINT.sub(" ", text[cut : name.start])
-    if _LABEL.search(lead):
+    lead = JOINT.sub(" ", text[cut : name.start])
+    if ITEM_LABEL.search(lead):
         return True
     words = fold_text(lead).split()
     named = fold_text(text[name.start : name.stop]).split()
     is_usual = USUAL_WORDS.issuperset(named)
-    has_figure = any(map(str.isdigit, _JOINT.split(text[name.stop :])[0]))
+    has_figure = any(map(str.isdigit, JOINT.split(text[name.stop :])[0]))
     is_measure = text[: name.start].endswith("% ") and not has_figure  # “95% kế hoạch”
     if BECAUSE.search(lead) or (is_usual and (shown or is_measure)):
         return False
     if shown and shown not in name.items:
-        clause = _JOINT.split(text[name.start :])[0]
+        clause = JOINT.split(text[name.start :])[0]
         pairs = set(pairwise(re.findall(r"\w+", fold_text(clause))))
         own = pairs.intersection(pairwise(re.findall(r"\w+", fold_text(shown.name_vi))))
         if any(not USUAL_WORDS.issuperset(pair) for pair in own - {*pairwise(named)}):
@@ -519,7 +375,7 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
 
 def drop_agreement_with_rest(text: str) -> str:
     """Return an appraiser's text without “còn lại đồng ý hết”, which is nobody's reason."""
-    cuts = [0, *(joint.start() for joint in _JOINT.finditer(text[:WORDS_AT_MOST])), len(text)]
+    cuts = [0, *(joint.start() for joint in JOINT.finditer(text[:WORDS_AT_MOST])), len(text)]
     for index, start in enumerate(cuts):
         # “còn” is a joint itself, so “, còn các mục còn lại …” has three.
         for stop in cuts[index + 1 : index + 4]:

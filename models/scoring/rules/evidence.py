@@ -167,6 +167,11 @@ def names_document(text: str) -> bool:
     return sum((day is not None, is_called_number, has_sign)) > 1
 
 
+def is_kind_of_document(words: str) -> bool:
+    """Say whether words are only a kind of document, such as “Báo cáo” or “Kế hoạch”."""
+    return fold_text(words) in (*_TITLES, *_REPORT)
+
+
 def _begins_with_title(text: str) -> bool:
     return fold_text(text).startswith(_TITLES) or text.casefold().startswith(_REPORT)
 

@@ -26,6 +26,8 @@ _AROUND_VERB = (
 _EVIDENCE = "minh chứng|ảnh|hình(?! thức)|tệp|file|evidence|photos?"
 _EVIDENCE_COUNT = re.compile(rf"(?<![\w.,/])[0-9]+ ({_EVIDENCE})\b", re.IGNORECASE)
 _ADDING_VERBS = "gửi|thêm|bổ sung|đính kèm|nộp|tải lên|add|attach|send|upload"
+_PART = "phần(?: [ivx]{1,4})?"
+_FURTHER = "tiếp theo|tiếp|nữa|thêm|trang|tờ|mặt (?:trước|sau)|cuối|đây|page|more|next|and"
 _AROUND_PLACE = f"{_EVIDENCE}|này|đó|đấy|của|là|cho|vào|chuyển|sang|qua|it|is|for|to|move"
 
 
@@ -38,7 +40,8 @@ def list_named_items(text: str, items: Sequence[Item]) -> list[Item]:
 def is_bare_item_name(text: str, items: Sequence[Item]) -> bool:
     """Say whether a text only answers “which item?”, as “của mục rác thải ạ” does."""
     is_named = bool(list_item_codes(text) or list_named_items(text, items))
-    return is_named and not _drop_words(_drop_items(text, items), f"{_AROUND_NAME}|{_AROUND_PLACE}")
+    filler = f"{_PART}|{_AROUND_NAME}|{_AROUND_PLACE}"
+    return is_named and not _drop_words(_drop_items(text, items), filler)
 
 
 def asks_to_open_item(text: str, item: Item) -> bool:
@@ -73,6 +76,12 @@ def counts_evidence(text: str) -> bool:
     """Say whether a text's only figure counts photos or files, and so is no result: “2 ảnh nhé”."""
     words = normalize("NFC", text).lower()
     return bool(re.fullmatch(rf"\D*[0-9]+ (?:{_EVIDENCE})\b\D*", words))
+
+
+def describes_subject(caption: str) -> bool:
+    """Say whether a caption has words on what its photo shows, unlike “trang 2” or “ảnh nữa ạ”."""
+    filler = f"{_FURTHER}|{_AROUND_NAME}|{_AROUND_PLACE}"
+    return bool(_drop_words(_drop_items(caption, ()), filler))
 
 
 def drop_evidence_counts(text: str, item: Item) -> str:

@@ -139,6 +139,8 @@ def play_sheet(play):
     leader.upload("filing.take:2")
     leader.press("filing.put:2:2", "filing.signed:2", "filing.report:2", keep=False)
     leader.type("filing.typed:2", "2", keep=False)
+    leader.upload("evidence.named:2:2", keep=False)
+    leader.upload("evidence.follow:2:2", keep=False)
     leader.upload("evidence.take:2:2")
     leader.type("evidence.typed:2:2", "https://example.org/bao-cao")
     leader.type("evidence.described:1", "12/QĐ-UBND ngày 05/10/2026 của UBND tỉnh")

@@ -4,9 +4,8 @@ import json
 
 import pytest
 
-from handlers.sheet_messages.captions import read_caption
 from models.criteria.queries import parse_stored_table
-from models.scoring.refusals import UnknownItem
+from models.scoring.rules.captions import read_coded_caption
 from models.scoring.tables import Evidence
 from tests.documents.sample_files import picture
 from tests.scoring.sheets.filled_tables import open_own_table, own_document
@@ -29,14 +28,13 @@ TABLE = parse_stored_table(json.dumps(own_document()))
     ],
 )
 def test_only_a_code_at_either_end_names_the_item(caption, code):
-    item, _ = read_caption(caption, TABLE, 1)
+    coded = read_coded_caption(caption, TABLE, 1)
 
-    assert (item and item.code) == code
+    assert (coded and [item.code for item in coded.items]) == (code and [code])
 
 
-def test_a_code_that_the_table_lacks_is_refused():
-    with pytest.raises(UnknownItem):
-        read_caption("II.9 biên bản", TABLE)
+def test_a_code_that_the_table_lacks_names_no_item():
+    assert read_coded_caption("II.9 biên bản", TABLE).items == ()
 
 
 @pytest.mark.by_page_too

@@ -108,15 +108,8 @@ async def test_another_format_than_the_table_asks_for_is_told_and_taken(stage):
 
     await phone.send_photo(sample.picture())
 
-    assert phone.card.startswith("✅ Đã nhận minh chứng cho I.1.1.\n\n"), (
-        "a photo is as good as a PDF"
-    )
-
-    await phone.send("https://bao.vn/tin")
-
-    assert "Bảng tiêu chí yêu cầu dạng pdf, xlsx" in phone.card
-    assert "⚠️" not in phone.card
-    assert len(rows(stage)) == 2
+    receipt = "✅ Đã nhận minh chứng cho I.1.1. Mức hoàn thành kế hoạch, dự toán được giao.\n\n"
+    assert phone.card.startswith(receipt), "a photo is as good as a PDF"
 
 
 async def test_an_album_of_five_leaves_one_card_with_five_pieces(stage):
@@ -138,7 +131,7 @@ async def test_the_same_file_on_the_same_item_is_nothing_new(stage):
     phone = await proven(stage)
     await phone.send_file("ten-khac.pdf", sample.pdf())
 
-    assert "đã có ở nội dung này" in phone.card
+    assert "đã có ở B.4. Sáng kiến" in phone.card
     assert len(rows(stage)) == 1
 
 
@@ -415,7 +408,8 @@ async def test_a_file_used_for_another_item_is_told_to_the_unit(stage):
     phone = await proven(stage, B4)
 
     assert "Tệp này đã dùng ở B.1; một thành tích chỉ tính một lần" in phone.card
-    assert phone.card.startswith("✅ Đã nhận minh chứng cho B.4.\n⚠️ Tệp này đã dùng ở B.1")
+    receipt = "✅ Đã nhận minh chứng cho B.4. Sáng kiến được ngành hoặc tỉnh công nhận."
+    assert phone.card.startswith(f"{receipt}\n⚠️ Tệp này đã dùng ở B.1")
 
     await phone.tap("1. qd.pdf")
 

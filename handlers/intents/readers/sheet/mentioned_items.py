@@ -18,20 +18,22 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply, render_reply
 from handlers.intents.request import LONGEST
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.route import pack, unpack
+from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.attachments.evidence import offer_moving_to
+from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Button, Screen, button, to_plain_text
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
-from models.criteria.rules.item_codes import find_item_code, list_item_codes
+from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.table import Item
 from models.scoring.rules.item_mentions import (
     asks_for_evidence,
     asks_to_open_item,
     list_named_items,
 )
+from models.scoring.rules.item_references import list_meant_items
 
 
 def find_leading_item(turn: Turn, place: TypingPlace) -> ScreenOpening | None:
@@ -76,8 +78,7 @@ def serve_item_beside_evidence(turn: Turn, place: TypingPlace) -> Reply | None:
 
 
 def _find_only_item(text: str, table: Loaded) -> Item | None:
-    coded = (table.find(code[code.lastindex or 0]) for code in list_item_codes(text))
-    items = [*filter(None, coded)] or list_named_items(text, table.table.items)
+    items = list_meant_items(text, table)
     return items[0] if len(items) == 1 else None
 
 
@@ -131,4 +132,6 @@ def _offer(turn: Turn, place: TypingPlace, offers: list[Button]) -> Screen:
     # A yes or a no may now be meant for the offer, and so is read back. The next photo may be for
     # the mentioned item, and so follows no earlier one.
     takes = render_question(turn, place.route).takes if place.awaits_file else ""
+    if get_route_name(screen.takes) == FOLLOWING_HANDLER and not place.is_at_item:
+        takes = pack("filing.take", unpack(screen.takes)[1][0])
     return Conversation(side_question="").add_to(replace(screen, takes=takes))

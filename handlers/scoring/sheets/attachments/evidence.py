@@ -13,6 +13,11 @@ from handlers.scoring.sheets import answer_confirmation_view
 from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
 from handlers.scoring.sheets.attachments import evidence_view as view
 from handlers.scoring.sheets.attachments import evidence_words
+from handlers.scoring.sheets.attachments.last_sent import (
+    await_following_file,
+    find_misplaced,
+    list_last_sent,
+)
 from handlers.scoring.sheets.attachments.sheet_files import attach_signed_copy
 from handlers.scoring.sheets.follow_up_question import ask_target
 from handlers.scoring.sheets.loading import (
@@ -41,7 +46,6 @@ from models.scoring.queries.sheets.evidence import (
     find_evidence_piece,
     find_reused_evidence,
     list_evidence_pieces,
-    list_just_sent,
 )
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet, sheet_view
 from models.scoring.refusals import (
@@ -60,7 +64,6 @@ from models.scoring.rules.evidence import (
     parse_decision,
     reads_as_link,
 )
-from models.scoring.rules.item_mentions import list_named_items
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import EvidenceKind
 from models.scoring.visibility import build_reader
@@ -108,34 +111,11 @@ def _render_list(
     opened, sheet = _load_own_sheet(turn, sheet_id)
     pieces = _list_pieces(turn, sheet, code)
     uses = find_reused_evidence(turn.session, opened)
-    sent = list_just_sent(turn.session, turn.me.person_id, sheet_id, turn.now) if pieces else []
+    sent = list_last_sent(turn, sheet_id) if pieces else []
     fresh = [piece for piece in sent if piece in pieces and sheet.may_change(piece)]
-    fresh, other = _follow_captions(sheet, fresh) or (fresh, other)
+    fresh, other = find_misplaced(sheet, fresh) or (fresh, other)
     folds = not turn.by_zalo
     return view.render_list(sheet, code, pieces, uses, page, turn.t, fresh, other, folds=folds)
-
-
-def _follow_captions(sheet: SheetView, fresh: list[Piece]) -> tuple[list[Piece], int] | None:
-    """Return the last pieces whose caption names one other item, and that item's number.
-
-    An album has its caption on its first photo, so the pieces after a caption go with it. A
-    document's title names no item, although both may begin with “Báo cáo”.
-    """
-    found = None
-    for position in reversed(range(len(fresh))):
-        piece = fresh[position]
-        if piece.number or names_document(piece.caption or ""):
-            break
-        if not piece.caption:
-            continue
-        named = list_named_items(piece.caption, sheet.loaded.table.items)
-        if len(named) != 1 or named[0].code == piece.code:
-            break
-        number = sheet.items[named[0].code].number
-        if found and found[1] != number:
-            break
-        found = fresh[position:], number
-    return found
 
 
 @on.show("evidence.show", word=Word.EVIDENCE, about={"item"})
@@ -284,13 +264,13 @@ def acknowledge_evidence(
     opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
     piece = find_evidence_piece(turn.session, attached.evidence_id)
     uses = find_reused_evidence(turn.session, opened).get(attached.evidence_id, ())
-    notice = (
-        turn.t("✅ Received as evidence for %(code)s.", code=attached.code)
-        if attached.new
-        else turn.t("This evidence is already attached to the item.")
-    )
+    loaded = get_cached_table(turn.session, opened.period.criteria_set_id, opened.content_hash)
+    item = loaded.items[attached.code]
+    notice = evidence_words.confirm_received(item, turn.t)
+    if not attached.new:
+        name = evidence_words.name_proven_item(item, turn.t)
+        notice = turn.t("This evidence is already attached to %(item)s.", item=name)
     if piece is not None:
-        loaded = get_cached_table(turn.session, opened.period.criteria_set_id, opened.content_hash)
         format_warning = view.warn_other_format(loaded.table, piece, turn.t)
         # A chat leaves out the list, which would show what was read from the caption.
         decision = not turn.by_page and evidence_words.format_decision_reference(piece, turn.t)
@@ -399,7 +379,7 @@ def pack_removal(turn: Turn, sheet_id: int, on_screen: str) -> str:
     pieces = list_evidence_pieces(turn.session, sheet_id)
     if name == "evidence.show":
         pieces = _list_pieces(turn, sheet, get_item_code(sheet, int(args[1])))
-        fresh = list_just_sent(turn.session, turn.me.person_id, sheet_id, turn.now)
+        fresh = list_last_sent(turn, sheet_id)
         if fresh and fresh[-1] in pieces:
             return pack("evidence.remove", fresh[-1].evidence_id, fresh[0].evidence_id)
     ids = [piece.evidence_id for piece in pieces if sheet.shows(piece) and sheet.may_change(piece)]
@@ -408,7 +388,7 @@ def pack_removal(turn: Turn, sheet_id: int, on_screen: str) -> str:
 
 def offer_moving_to(turn: Turn, sheet: SheetView, code: str) -> list[Button]:
     """Return the button that moves what was just sent to an item; none if nothing is elsewhere."""
-    sent = list_just_sent(turn.session, turn.me.person_id, sheet.status.sheet_id, turn.now)
+    sent = list_last_sent(turn, sheet.status.sheet_id)
     if not sent or sent[0].code == code:
         return []
     return [view.offer_move(sheet, sent, sheet.items[code].number, turn.t)]
@@ -440,11 +420,11 @@ def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int
     )
     for piece_id in act.list_sent_together(turn.session, turn.me, first_id, evidence_id):
         act.move_evidence(turn.session, turn.me, piece_id, item.code, turn.now)
-    notice = turn.t("✓ The evidence has been moved to %(code)s.", code=item.code)
+    name = evidence_words.name_proven_item(item, turn.t)
+    notice = turn.t("✓ The evidence has been moved to %(item)s.", item=name)
     origin = sheet.items[piece.code].number
-    return _render_list(turn, piece.sheet_id, item.code, other=origin).with_notice(
-        notice, NoticeCue.EVIDENCE_CHANGED
-    )
+    screen = _render_list(turn, piece.sheet_id, item.code, other=origin)
+    return await_following_file(turn, screen.with_notice(notice, NoticeCue.EVIDENCE_CHANGED))
 
 
 @on.act("evidence.signed", light=True, amends=True)

@@ -12,6 +12,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
+from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.evidence import Piece, Use
 from models.scoring.tables import EvidenceKind
 
@@ -22,6 +23,7 @@ ICONS = {
     EvidenceKind.IMAGE: "🖼",
     EvidenceKind.LINK: "🔗",
 }
+ITEM_NAME_LENGTH = 70
 MAX_NAME_LENGTH = 50
 """Characters of a name in a list."""
 USES_SHOWN = 3
@@ -112,3 +114,14 @@ def _format_use(use: Use, t: Translator) -> str:
     if use.period is not None:
         qualifiers.append(to_plain_text(period_name(use.period, use.year, t)))
     return f"{use.code} ({', '.join(qualifiers)})" if qualifiers else use.code
+
+
+def name_proven_item(item: Item, t: Translator) -> str:
+    """Name an item in a receipt, by its code and the beginning of its name."""
+    name = t.pick(item.name_vi, item.name_en).partition(" (")[0].rstrip(" .;:")
+    return to_plain_text(f"{item.code}. {name}", ITEM_NAME_LENGTH)
+
+
+def confirm_received(item: Item, t: Translator) -> Markup:
+    """Say under which item a file or link has been filed."""
+    return t("✅ Received as evidence for %(item)s.", item=name_proven_item(item, t))

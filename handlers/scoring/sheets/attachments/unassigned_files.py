@@ -1,7 +1,9 @@
 """Ask which item or paper a file belongs to, when it was sent to a screen that expects none."""
 
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
+from datetime import datetime
 from typing import Any
 
 from handlers import on
@@ -15,6 +17,7 @@ from handlers.scoring.sheets.attachments.file_targets import (
     list_wanted_papers,
     takes_signed_copy,
 )
+from handlers.scoring.sheets.attachments.last_sent import await_following_file, find_album_start
 from handlers.scoring.sheets.attachments.unassigned_files_view import (
     CRITERIA_ROWS,
     NOWHERE,
@@ -23,7 +26,7 @@ from handlers.scoring.sheets.attachments.unassigned_files_view import (
 from handlers.scoring.sheets.loading import find_named_item, load_sheet, only_names_item
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
-from handlers.screen import Screen
+from handlers.screen import NoticeCue, Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.item_codes import list_item_codes
@@ -34,12 +37,17 @@ from models.reports.queries.papers import PaperPlace
 from models.scoring.actions import explanations as explain
 from models.scoring.actions.sheets import evidence as act
 from models.scoring.actions.sheets.evidence import NewEvidence
+from models.scoring.queries.sheets.evidence import list_evidence_pieces
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import UnknownItem
-from models.scoring.rules.item_mentions import list_named_items
+from models.scoring.rules.captions import count_first_subject, list_caption_items
+from models.scoring.rules.item_mentions import describes_subject, list_named_items
 from models.scoring.tables import REVIEWS, EvidenceKind
 from models.shared.refusals import FileNotExpected
 from models.year.queries.half_years import Half
+
+HeldFiles = tuple[Mapping[str, Any], ...]
+"""The files that wait for their item, as their card keeps them."""
 
 
 def _list_open_items(
@@ -107,27 +115,72 @@ def keep_upload_and_ask_item(
         "name": upload.name,
         "size": upload.size,
         "caption": upload.caption,
+        "at": turn.now.isoformat(),
     }
     if criteria_rows:
         file[CRITERIA_ROWS] = [asdict(row) for row in criteria_rows]
     return _render_question(turn, sheet_id, (*get_held_files(turn.kept, sheet_id), file), origin)
 
 
-def get_held_files(kept: Mapping[str, Any], sheet_id: int) -> tuple[Mapping[str, Any], ...]:
+def get_held_files(kept: Mapping[str, Any], sheet_id: int) -> HeldFiles:
     """Return the files that wait for their item in this sheet."""
     return tuple(kept["files"]) if kept.get("filing") == sheet_id else ()
+
+
+def _split_files(files: HeldFiles) -> tuple[HeldFiles, HeldFiles]:
+    """Split the waiting files into those that are asked about, and those with later captions."""
+    count = count_first_subject([file["caption"] for file in files])
+    return files[:count], files[count:]
+
+
+def _find_subject(files: HeldFiles) -> str:
+    """Return the first of the files' captions that says what they show; empty if none does."""
+    return next(filter(describes_subject, (str(file["caption"]) for file in files)), "")
+
+
+def attach_waiting_album(turn: Turn, sheet_id: int, code: str) -> HeldFiles:
+    """Attach the waiting files that came with the upload, and return those that still wait.
+
+    Files whose album has a caption of its own stay with that.
+    """
+    files = get_held_files(turn.kept, sheet_id)
+    moments = [datetime.fromisoformat(file["at"]) for file in files if "at" in file]
+    count = len(moments) - find_album_start([*moments, turn.now])
+    album = files[len(files) - count :]
+    if _find_subject(album):
+        return files
+    for file in album:
+        piece = _convert_held_file(file)
+        act.attach_file(turn.session, turn.me, sheet_id, code, piece, file["caption"], turn.now)
+    return files[: len(files) - count]
+
+
+def _convert_held_file(file: Mapping[str, Any]) -> NewEvidence:
+    return NewEvidence(EvidenceKind(file["kind"]), file["sha256"], file["name"], file["size"])
+
+
+def ask_below_receipt(turn: Turn, sheet_id: int, waiting: HeldFiles, receipt: Screen) -> Screen:
+    """Ask for the item of the files that still wait, below the receipt for other evidence."""
+    if not waiting or receipt.cue is not NoticeCue.EVIDENCE_CHANGED:
+        return receipt
+    question = _render_question(turn, sheet_id, waiting, NOWHERE)
+    mending = tuple(button for button in receipt.buttons if button.role == "notice")
+    rows = (*question.rows, mending) if mending else question.rows
+    return replace(question, rows=rows, takes=receipt.takes).with_notice(receipt.notice)
 
 
 def _render_question(
     turn: Turn,
     sheet_id: int,
-    files: tuple[Mapping[str, Any], ...],
+    files: HeldFiles,
     origin: FileOrigin,
     page: int = 0,
 ) -> Screen:
     sheet = load_sheet(turn, sheet_id)
+    caption = _find_subject(_split_files(files)[0])
     items = sheet.loaded.table.items
-    named = {item.code for file in files for item in list_named_items(file["caption"], items)}
+    likely = (*list_caption_items(caption, sheet.loaded), *list_named_items(caption, items))
+    named = {item.code for item in likely}
     open_items = _list_open_items(turn, sheet, origin, named)
     papers = [
         paper
@@ -154,6 +207,7 @@ def _render_question(
         papers_lead=papers_lead and bool(papers),
         page=page,
         named=named,
+        caption=caption,
     )
 
 
@@ -168,10 +222,11 @@ def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     files = get_held_files(turn.kept, sheet_id)
     if not files:
         return None
-    parts = (_name_part(file, sheet_id) for file in files)
+    # A file stops waiting once the caption of its album has filed it.
+    filed = Counter(piece.sha256 for piece in list_evidence_pieces(turn.session, sheet_id))
     return UnsavedInput(
         name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
-        parts=dict.fromkeys(parts, 0),
+        parts={_name_part(file, sheet_id): filed[file["sha256"]] for file in files},
         work=Work.SHEET,
         work_ids=(sheet_id,),
         is_file=True,
@@ -219,9 +274,9 @@ def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 
 def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
-    """Attach the waiting files to the item, as if they had been sent to its screen."""
+    """Attach the files that were asked about to the item, and ask about any others."""
     sheet = load_sheet(turn, sheet_id)
-    files = get_held_files(turn.kept, sheet_id)
+    files, waiting = _split_files(get_held_files(turn.kept, sheet_id))
     if not files:
         raise FileNotExpected
     is_late = not sheet.takes_evidence(code)
@@ -229,7 +284,7 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
         raise explain_closed_sheet(sheet.status)
     attached = None
     for file in files:
-        piece = NewEvidence(EvidenceKind(file["kind"]), file["sha256"], file["name"], file["size"])
+        piece = _convert_held_file(file)
         caption = file["caption"]
         if is_late:
             explain.attach_explanation_evidence(
@@ -240,8 +295,12 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
                 turn.session, turn.me, sheet_id, code, piece, caption, turn.now
             )
     if attached is None:
-        return explanations.show_added_evidence(turn, sheet_id, code, str(files[-1]["name"]))
-    return evidence.acknowledge_evidence(turn, sheet_id, attached)
+        added = explanations.show_added_evidence(turn, sheet_id, code, str(files[-1]["name"]))
+        if waiting:
+            return _render_question(turn, sheet_id, waiting, NOWHERE).with_notice(added.notice)
+        return added
+    receipt = await_following_file(turn, evidence.acknowledge_evidence(turn, sheet_id, attached))
+    return ask_below_receipt(turn, sheet_id, waiting, receipt)
 
 
 @on.act("filing.signed", light=True, typable=True)

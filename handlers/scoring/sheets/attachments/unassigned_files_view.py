@@ -73,11 +73,12 @@ def ask_item(
     papers_lead: bool = False,
     page: int = 0,
     named: Collection[str] = (),
+    caption: str = "",
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 
-    They may also be one of the missing `papers`, or the cluster's criteria table. The codes that a
-    caption has `named` are offered beside any part.
+    They may also be one of the missing `papers`, or the cluster's criteria table. The codes that
+    their `caption` has `named` are offered beside any part.
     """
     sheet_id = view.status.sheet_id
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
@@ -119,7 +120,7 @@ def ask_item(
         status=Status(t("Not saved yet"), "waiting"),
         body=_count_files(files, t),
         entries=tuple(entries),
-        question=t("Choose the item, or type its name or code.") if items else "",
+        question=_ask_to_choose(caption, t) if items else "",
         footnote=_explain_closed_items(view, t, has_open_items=bool(items)),
         section=t("Self-assessment"),
     )
@@ -137,6 +138,16 @@ def ask_item(
         asks=pack("filing.typed", sheet_id, first),
         takes=pack("filing.take", *args),
         kept=_keep_files(sheet_id, files),
+    )
+
+
+def _ask_to_choose(caption: str, t: Translator) -> Markup:
+    """Ask for the item, and quote the caption, since several files may be in view."""
+    if not caption:
+        return t("Choose the item, or type its name or code.")
+    return t(
+        "Choose the item for “%(caption)s”, or type its name or code.",
+        caption=to_plain_text(" ".join(caption.split()), NAME_LENGTH),
     )
 
 

@@ -15,6 +15,7 @@ from handlers.scoring.sheet_workbook.reading import Filled, WorkbookChange, comp
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.answer_confirmation_view import describe_typed_answer
 from handlers.scoring.sheets.attachments import evidence, file_targets, unassigned_files
+from handlers.scoring.sheets.attachments.captioned_files import attach_by_words
 from handlers.scoring.sheets.attachments.unassigned_files_view import FileOrigin
 from handlers.scoring.sheets.importing import workbook_view
 from handlers.scoring.sheets.importing.filled_grid import (
@@ -114,10 +115,12 @@ def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
 
 
 @on.file("filing.take", accepts={"evidence", "sheet"})
-def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: int = 0) -> Screen:
-    """Read a file as the cluster's table, filled in; if it is none, ask what it proves.
+def receive_unassigned_file(
+    turn: Turn, sheet_id: int, part: int = 0, answered: int = 0, placed_id: int = 0
+) -> Screen:
+    """Read a file as the cluster's table, filled in; else go by its caption, or ask what it proves.
 
-    `part` and `answered` are its `FileOrigin`.
+    `part` and `answered` are its `FileOrigin`. For `placed_id`, see `attach_to_named_item`.
     """
     # A preview would drop the files that wait for their item. A workbook gives way to it, since
     # that may be the same table before it was corrected.
@@ -125,13 +128,14 @@ def receive_unassigned_file(turn: Turn, sheet_id: int, part: int = 0, answered: 
     is_waiting = any(file["kind"] != "xlsx" for file in held)
     origin = FileOrigin(part, answered)
     if is_waiting and turn.require_upload().kind != "txt":
-        return unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
+        receipt = attach_by_words(turn, sheet_id, placed_id)
+        return receipt or unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
     if preview := _preview_table(turn, sheet_id):
         return preview
     # Below a part's list, a photo proves the item just answered, as it does below the next item.
     if part and answered and not held and turn.require_upload().kind == "image":
         return evidence.attach_file(turn, sheet_id, answered)
-    return _ask_what_it_proves(turn, sheet_id, origin)
+    return attach_by_words(turn, sheet_id, placed_id) or _ask_what_it_proves(turn, sheet_id, origin)
 
 
 def _read_table(turn: Turn, sheet: SheetView, upload: Upload) -> FilledTable | None:

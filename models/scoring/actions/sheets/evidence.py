@@ -22,6 +22,7 @@ from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sh
 from models.scoring.queries.sheet_deadlines import check_item_due
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import EvidenceFull, EvidenceGone, SheetHandedIn, UnknownItem
+from models.scoring.rules.captions import shorten_caption
 from models.scoring.rules.evidence import (
     PIECES_AT_MOST,
     Decision,
@@ -204,7 +205,7 @@ def _keep_caption(row: Evidence, caption: str, now: datetime) -> bool:
     if decision:
         _name(row, decision)
     if not (decision and decision.issuer):
-        row.caption = many_lines(caption, NOTE_LIMIT)
+        row.caption = many_lines(shorten_caption(caption), NOTE_LIMIT)
     return before != (row.doc_key, row.issuer, row.caption)
 
 

@@ -1,0 +1,108 @@
+"""File a photo under the item that its caption names, and let its album follow it."""
+
+from handlers import on
+from handlers.scoring.sheets.attachments import evidence, unassigned_files
+from handlers.scoring.sheets.attachments.file_targets import list_wanted_papers
+from handlers.scoring.sheets.attachments.last_sent import (
+    ALBUM_GAP,
+    FOLLOWING_HANDLER,
+    await_following_file,
+    list_last_sent,
+)
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.reports.queries.papers import PaperPlace
+from models.scoring.actions.sheets import evidence as act
+from models.scoring.queries.sheets.evidence import Piece
+from models.scoring.rules.captions import list_caption_items
+
+
+def attach_by_words(turn: Turn, sheet_id: int, placed_id: int = 0) -> Screen | None:
+    """Attach the upload to the one item that its caption names; None if she must be asked.
+
+    Such a caption never answers the item, and neither do those of the files that follow it.
+    """
+    upload = turn.require_upload()
+    sheet = load_sheet(turn, sheet_id)
+    named = list_caption_items(upload.caption, sheet.loaded)
+    if len(named) != 1 or not sheet.status.editable:
+        return None
+    state = sheet.items[named[0].code]
+    # A report's title shares words with the items that it reports on.
+    may_be_report = upload.kind != "image" and any(
+        paper.kind is PaperPlace.REPORT for paper in list_wanted_papers(turn, sheet)
+    )
+    if state.not_assigned or may_be_report:
+        return None
+    return attach_to_named_item(turn, sheet_id, state.number, placed_id=placed_id)
+
+
+@on.file("evidence.named", accepts={"evidence"})
+def attach_to_named_item(
+    turn: Turn, sheet_id: int, number: int, may_answer: bool = False, placed_id: int = 0
+) -> Screen:
+    """Attach a file to the item that its caption has named, with the rest of its album.
+
+    An album's caption may be on any of its photos. Those before it are waiting for their item, or
+    have followed the piece `placed_id` to another one.
+    """
+    sheet = load_sheet(turn, sheet_id)
+    code = get_item_code(sheet, number)
+    waiting = unassigned_files.get_held_files(turn.kept, sheet_id)
+    followers = []
+    if turn.require_upload().is_of_album and sheet.status.editable:
+        followers = [x for x in _list_followers(turn, sheet_id, placed_id) if x.code != code]
+        for piece in followers:
+            act.move_evidence(turn.session, turn.me, piece.evidence_id, code, turn.now)
+        waiting = unassigned_files.attach_waiting_album(turn, sheet_id, code)
+
+    receipt = _attach(turn, sheet_id, number, may_answer=may_answer)
+    if followers and turn.by_zalo:  # where the same message holds their own receipt
+        origin = followers[0].code
+        moved = turn.t(
+            "✓ As its caption says, the whole album is now here, and not at %(code)s.", code=origin
+        )
+        receipt = receipt.extend_notice(moved)
+    receipt = await_following_file(turn, receipt, may_answer=may_answer)
+    return unassigned_files.ask_below_receipt(turn, sheet_id, waiting, receipt)
+
+
+@on.file(FOLLOWING_HANDLER, accepts={"evidence"})
+def attach_following_file(
+    turn: Turn,
+    sheet_id: int,
+    number: int,
+    may_answer: bool = False,
+    placed_id: int = 0,
+    other: int = 0,
+) -> Screen:
+    """Attach a file whose caption says nothing of its own to the item of the file before it.
+
+    `placed_id` is the last piece that did not merely follow another. One press moves the file to
+    item `other`.
+    """
+    receipt = _attach(turn, sheet_id, number, other, may_answer=may_answer)
+    receipt = await_following_file(turn, receipt, may_answer=may_answer, placed_id=placed_id)
+    waiting = unassigned_files.get_held_files(turn.kept, sheet_id)
+    return unassigned_files.ask_below_receipt(turn, sheet_id, waiting, receipt)
+
+
+def _attach(turn: Turn, sheet_id: int, number: int, other: int = 0, *, may_answer: bool) -> Screen:
+    if may_answer:
+        return evidence.attach_file(turn, sheet_id, number, other=other)
+
+    upload = turn.require_upload()
+    code = get_item_code(load_sheet(turn, sheet_id), number)
+    file = evidence.convert_upload(upload)
+    attached = act.attach_file(
+        turn.session, turn.me, sheet_id, code, file, upload.caption, turn.now
+    )
+    return evidence.acknowledge_evidence(turn, sheet_id, attached, other)
+
+
+def _list_followers(turn: Turn, sheet_id: int, placed_id: int) -> list[Piece]:
+    """List the upload's album so far, if all of it has only followed the piece `placed_id`."""
+    album = list_last_sent(turn, sheet_id) if placed_id else []
+    is_same_album = album and turn.now - album[-1].at < ALBUM_GAP
+    return album if is_same_album and album[0].evidence_id > placed_id else []

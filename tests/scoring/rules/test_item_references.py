@@ -1,0 +1,87 @@
+"""A text means the same item in a sentence, in a caption and as the answer to “Which item?”."""
+
+import json
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from handlers.scoring.sheets.loading import find_named_item
+from models.criteria.queries import parse_stored_table
+from models.criteria.rules.answers import NOTE_LIMIT
+from models.scoring.rules.captions import (
+    count_first_subject,
+    list_caption_items,
+    read_coded_caption,
+)
+from models.scoring.rules.clauses import read_clauses
+from tests.scoring.sheets.filled_tables import own_document
+
+TABLE = parse_stored_table(json.dumps(own_document()))
+WORDS = ["mục", "phần", "II", "2", "2.1", "I.1", "theo", "báo cáo", "số", "45/BC", ":", "\n", "ảnh"]
+
+
+def list_codes(caption):
+    return [item.code for item in list_caption_items(caption, TABLE)]
+
+
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("mục 2 phần II", "II.2"),
+        ("phần 3, mục 2", "III.2"),
+        ("mục 2.1", "I.2.1"),
+        ("tiêu chí II.1", "II.1"),
+        ("II2", "II.2"),
+        *((item.name_vi, item.code) for item in TABLE.table.items[1:4]),
+    ],
+)
+def test_all_readers_find_the_same_item(text, code):
+    assert read_clauses(f"{text} được 5", TABLE)[0].item.code == code
+    assert list_codes(text) == [code]
+    assert find_named_item(TABLE, text).code == code
+
+
+def test_a_number_that_several_parts_have_is_that_of_the_part_in_view():
+    assert list_codes("mục 1") == ["I.1", "II.1", "III.1"]
+
+    beside = TABLE.number_of["III.2"]
+    assert [item.code for item in read_coded_caption("mục 1", TABLE, beside).items] == ["III.1"]
+
+
+@pytest.mark.parametrize(
+    "pattern",
+    [
+        "Báo cáo số 45/BC-UBND về {name}",
+        "bảng tự chấm điểm {name} đã ký",
+        "không phải {name}",
+        "theo mục {code} của hướng dẫn",
+        "2.1 tỷ đồng",
+    ],
+)
+def test_a_title_a_denial_a_citation_and_an_amount_name_no_item(pattern):
+    item = TABLE.items["II.1"]
+
+    assert list_codes(f"ảnh {item.name_vi}") == ["II.1"]
+    assert list_codes(pattern.format(name=item.name_vi.lower(), code=item.code)) == []
+
+
+@pytest.mark.parametrize(
+    ("captions", "count"),
+    [
+        (["", "lễ ra quân", "trang 2", "Lễ ra quân", "hội thi", ""], 4),
+        (["", ""], 2),
+        (["hội thi", "lễ ra quân"], 1),
+    ],
+)
+def test_files_belong_together_until_a_caption_has_other_words(captions, count):
+    assert count_first_subject(captions) == count
+
+
+@settings(max_examples=150, derandomize=True, deadline=None)
+@given(st.lists(st.sampled_from(WORDS) | st.text(max_size=5), max_size=8).map(" ".join))
+def test_any_caption_is_read_without_an_error(caption):
+    coded = read_coded_caption(caption, TABLE, 1)
+
+    assert set(list_codes(caption)) <= TABLE.items.keys()
+    assert len(coded.description if coded else "") <= NOTE_LIMIT
