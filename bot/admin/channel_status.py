@@ -67,6 +67,8 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
     remedy = t(_REMEDIES[channel])
     if proof.receiving == Receiving.POLLING:
         remedy = t("If it does not, check the network, and that no other program uses the token.")
+    if proof.is_token_refused:
+        remedy = t("If it does not, enter a new token: the present one is no longer valid.")
     advice = "" if proof.is_connected else f"{step.unescape()} {remedy.unescape()}"
     state, tone = (t("Not tested yet"), "waiting") if advice else (t("Connected both ways"), "good")
     if proof.is_silent:
@@ -80,7 +82,8 @@ def describe_proof(channel: str, proof: TrafficProof, t: Translator) -> ProofTex
     if proof.unheard_since:
         state = t("Failing")
         tone = "bad"
-        advice = f"{describe_unheard_channel(channel, proof.unheard_since, t)} {advice}".strip()
+        outage = describe_unheard_channel(channel, proof.unheard_since, proof, t)
+        advice = f"{outage} {advice}".strip()
     warning = ""
     if channel == AddressKind.ZALO_BOT and proof.receiving == Receiving.POLLING:
         warning = t(

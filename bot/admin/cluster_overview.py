@@ -24,7 +24,7 @@ from models.admin.queries.cluster_overview import list_years, load_desk
 from models.admin.queries.results import list_results
 from models.people.actions.channels.zalo_plan import list_reported_limits
 from models.people.tables import AddressKind
-from models.shared.channel_status import NEARLY_SPENT, list_silent_channels
+from models.shared.channel_status import NEARLY_SPENT, list_silent_channels, load_proof
 from models.shared.dates import local_date
 from models.shared.hearing import list_unheard_channels
 from models.shared.years import find_common_kind
@@ -58,6 +58,14 @@ def _describe_zalo_usage(visit: Visit, session: Session) -> str:
     return describe_usage(sent, config.zalo_bot_monthly, visit.t)
 
 
+def _describe_outages(visit: Visit, session: Session) -> list[str]:
+    unheard = list_unheard_channels(session, visit.services.config.list_channels())
+    return [
+        describe_unheard_channel(gap.channel, gap.since, load_proof(session, gap.channel), visit.t)
+        for gap in unheard
+    ]
+
+
 async def show_desk(visit: Visit) -> Response:
     """Show the table of clusters; if there are none, redirect to creating the first."""
     years, year = await visit.run(partial(_choose_year, visit))
@@ -69,12 +77,12 @@ async def show_desk(visit: Visit) -> Response:
     config = visit.services.config
     keys = await visit.run(partial(list_keys, now=visit.now))
     silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
-    unheard = await visit.run(partial(list_unheard_channels, channels=config.list_channels()))
+    outages = await visit.run(partial(_describe_outages, visit))
     limits = await visit.run(partial(_list_limits, visit))
     zalo_usage = await visit.run(partial(_describe_zalo_usage, visit))
     return visit.page(
         "desk",
-        outages=[describe_unheard_channel(gap.channel, gap.since, visit.t) for gap in unheard],
+        outages=outages,
         silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],
         limits=[describe_limit(limit, visit.t) for limit in limits],
         zalo_usage=zalo_usage,

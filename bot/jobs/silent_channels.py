@@ -82,7 +82,7 @@ class SilenceAlarm:
     async def _warn_of_outages(self, now: datetime) -> None:
         lasting = await self._database.run(partial(self._claim_lasting_outages, now))
         for channel, proof in lasting.items():
-            warning = describe_unheard_channel(channel, proof.unheard_since or now, self._t)
+            warning = describe_unheard_channel(channel, proof.unheard_since or now, proof, self._t)
             if proof.failures:
                 warning = f"{warning} {describe_failures(proof, self._t)}"
             if await self._mail_operator(warning, f"outage-{channel}-{now:%Y%m%d}", now):

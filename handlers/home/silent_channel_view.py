@@ -26,11 +26,21 @@ _LIMITS = {
 }
 
 
-def describe_unheard_channel(channel: str, since: datetime, t: Translator) -> str:
-    """Say since when people cannot reach the bot through a channel."""
+def describe_unheard_channel(
+    channel: str, since: datetime, proof: TrafficProof, t: Translator
+) -> str:
+    """Say since when people cannot reach the bot through a channel, and what helps."""
+    name = t(CHANNEL_NAMES[channel])
+    if proof.is_token_refused:
+        return t(
+            "%(channel)s: no connection since %(when)s, because its token is no longer valid. "
+            "Votes may wait for it; enter a new token.",
+            channel=name,
+            when=t.moment(since),
+        ).unescape()
     return t(
         "%(channel)s: no connection since %(when)s. Votes may wait for it; check the network.",
-        channel=t(CHANNEL_NAMES[channel]),
+        channel=name,
         when=t.moment(since),
     ).unescape()
 

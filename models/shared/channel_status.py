@@ -5,6 +5,7 @@ senders of a channel share it. The proof expires when the channel falls silent: 
 out, and none comes back. A channel fails while its last attempt to send or to receive has failed.
 """
 
+import re
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -38,6 +39,7 @@ REPLY_REFUSED, NEARLY_FULL = "reply refused", "nearly full"
 """The signs that a Zalo bot is at the limit of its plan."""
 NEARLY_SPENT = "nearly spent"
 """A Zalo bot has sent most of the messages that its plan allows in a month."""
+_UNAUTHORIZED = re.compile(r": (?:HTTP )?401\b")
 
 
 class Receiving(StrEnum):
@@ -85,6 +87,11 @@ class TrafficProof:
     def failures(self) -> list[str]:
         """The errors of the last attempts to send and to receive."""
         return [failure for failure in (self.send_failure, self.receive_failure) if failure]
+
+    @property
+    def is_token_refused(self) -> bool:
+        """Whether the channel has answered that it does not know the bot's token."""
+        return any(_UNAUTHORIZED.search(failure) for failure in self.failures)
 
     @property
     def is_silent(self) -> bool:

@@ -179,6 +179,8 @@ class ZaloLine(Line):
             if not self.fault or method == "sendMessage":
                 return await answer(method, **kwargs)
             await self.fail(httpx.ConnectError("refused"))
+            if self.fault == "revoked":
+                return httpx.Response(200, json={"ok": False, "error_code": 401})
             return httpx.Response(200, content=GATEWAY_PAGE)
 
         zalo.ours._wire.post = call

@@ -11,12 +11,15 @@ from bot.channel import ChatUnreachable, NotConfigured
 from bot.config import Config
 from bot.jobs.presence import ABSENT_AFTER
 from bot.jobs.silent_channels import LASTING
+from bot.notifications.channel_traffic import CallLog
 from bot.notifications.mail import Mail, MailServer
 from bot.playground.mail_server import LocalMailServer
 from bot.serve import schedule_silence_alarm
 from bot.stored_settings import locate_group
+from bot.telegram.error_reports import note_answer
 from bot.telegram.receiver import Poller
 from models.people.tables import AddressKind, NotificationAddress
+from models.shared.channel_status import TrafficProof
 from models.shared.messaging_tables import NOT_NOTIFIED, Letter
 from tests.bot.sending.letters_helpers import person_of
 from tests.kills.absence_helpers import HOUR, MINUTE, TelegramLine, ZaloLine, run_for
@@ -76,6 +79,7 @@ async def test_a_lasting_outage_is_mailed_once_a_day_also_across_restarts(stage,
     [mail] = await run_alarm(stage, server)
     assert "Bot Zalo: mất kết nối từ 08:30" in mail
     assert "gateway: HTTP 200" in mail
+    assert "kiểm tra đường mạng" in mail
 
     await stage.restart()
     await run_for(stage, 23 * HOUR)
@@ -87,6 +91,27 @@ async def test_a_lasting_outage_is_mailed_once_a_day_also_across_restarts(stage,
     await line.mend()
     await run_for(stage, 24 * HOUR)
     assert len(await run_alarm(stage, server)) == 2
+
+
+async def test_the_mail_about_a_revoked_token_does_not_blame_the_network(stage, server):
+    line = await ZaloLine(stage).connect(MEMBER)
+    line.fault = "revoked"
+    await run_for(stage, LASTING)
+
+    [mail] = await run_alarm(stage, server)
+
+    assert "vì token không còn hiệu lực" in mail
+    assert "mạng" not in mail
+
+
+@pytest.mark.parametrize(("status", "is_refused"), [(401, True), (409, False), (502, False)])
+def test_telegram_refuses_a_token_only_by_its_401(status, is_refused):
+    calls = CallLog()
+    note_answer(calls, "getUpdates", status, b"{}")
+
+    proof = TrafficProof(receive_failure=str(calls.failures["heard_at"]))
+
+    assert proof.is_token_refused is is_refused
 
 
 async def test_a_pc_that_was_switched_off_raises_no_alarm(stage, server, caplog):
