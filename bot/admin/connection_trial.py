@@ -21,6 +21,7 @@ from models.shared.connection_trial import (
     PASSED,
     SKIPPED,
     TOO_LATE,
+    TOO_SHORT,
     TrialState,
     TrialStep,
     load_trial,
@@ -33,6 +34,8 @@ _STEP_NAMES = {
     TrialStep.LONG_TEXT: N_("A long message with bold type"),
     TrialStep.BURST: N_("Five quick messages"),
     TrialStep.PHOTO: N_("Receiving a photo"),
+    TrialStep.ALBUM: N_("Receiving three photos at once"),
+    TrialStep.PASTE: N_("Receiving a long pasted table"),
     TrialStep.LINK: N_("Receiving a message with a link"),
     TrialStep.BUTTON: N_("Pressing a button"),
     TrialStep.GROUP: N_("A message in a group"),
@@ -41,6 +44,7 @@ _STEP_NAMES = {
 _VERDICTS = {
     PASSED: (N_("Works"), "good"),
     SKIPPED: (N_("Not tried"), ""),
+    TOO_SHORT: (N_("Unclear: try again"), "waiting"),
     TOO_LATE: (N_("Unclear: try again"), "waiting"),
 }
 _FAILED = (N_("Does not work"), "bad")

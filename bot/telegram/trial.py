@@ -12,13 +12,13 @@ from bot.app import App
 from bot.channel import ChannelError
 from bot.database import TRANSIENT
 from bot.telegram.error_reports import describe_update
-from bot.turns.connection_trial import TrialRunner
-from bot.turns.events import get_lane_id, parse_event
+from bot.turns.connection_trial import COMMON_STEPS, TrialRunner
+from bot.turns.events import Event, get_lane_id, list_content_fields, parse_event
 from handlers.formatting import say_not_saved_yet
 from handlers.i18n import choose_translator
 from models.shared.connection_trial import BUTTON, TrialMessage, TrialStep
 
-STEPS = (TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.BUTTON, TrialStep.GROUP)
+STEPS = (*COMMON_STEPS, TrialStep.BUTTON, TrialStep.GROUP)
 SLOW_STORING = 8.0
 """Seconds. A locked database fails later than Telegram takes an answer to a press."""
 
@@ -33,7 +33,7 @@ class TelegramTrial(TrialRunner):
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
         """Answer the trial's updates, and store all others in the inbox."""
         for raw in raws:
-            if not get_lane_id(raw):
+            if _is_unknown(raw):
                 self._app.traffic.calls["telegram"].note_unknown_update(
                     "telegram", describe_update(raw)
                 )
@@ -58,10 +58,7 @@ class TelegramTrial(TrialRunner):
             await self._app.ways.answer_callback(event.chat_id, event.callback_id, text, loud=True)
 
     async def _take_update(self, raw: Mapping[str, Any]) -> bool:
-        try:
-            event = parse_event(raw)
-        except Exception:  # noqa: BLE001 - its turn reports that; here it would block all updates
-            return False
+        event = _try_parsing(raw)
         if event is None or event.kind not in ("tap", "command", "text", "file"):
             return False
         message = TrialMessage(
@@ -70,6 +67,7 @@ class TelegramTrial(TrialRunner):
             f"/{event.command} {event.text}" if event.command else event.text,
             photo=event.file.id if event.file else "",
             group="" if event.private else str(event.chat_id),
+            event_name=" ".join(list_content_fields(raw)),
         )
         is_taken = await self.take(message)
         if is_taken and event.callback_id:
@@ -95,3 +93,18 @@ class TelegramTrial(TrialRunner):
 
     def _get_mention(self) -> str:
         return f"/thu@{self._app.ways.username}"
+
+
+def _is_unknown(raw: Mapping[str, Any]) -> bool:
+    """Say whether an update, or the private message in it, is of a kind that the bot lacks."""
+    if not get_lane_id(raw):
+        return True
+    event = _try_parsing(raw)
+    return event is not None and event.is_unreadable
+
+
+def _try_parsing(raw: Mapping[str, Any]) -> Event | None:
+    try:
+        return parse_event(raw)
+    except Exception:  # noqa: BLE001 - its turn reports that; here it would block all updates
+        return None

@@ -31,6 +31,13 @@ from models.shared.connection_trial import (
 )
 from models.shared.refusals import Refusal
 
+COMMON_STEPS = (
+    TrialStep.LONG_TEXT,
+    TrialStep.BURST,
+    TrialStep.PHOTO,
+    TrialStep.ALBUM,
+    TrialStep.PASTE,
+)
 LOOK_EVERY = timedelta(seconds=5)
 """While there is no trial, messages cost a query only this often."""
 

@@ -101,6 +101,8 @@ class Event:
     is_forwarded: bool = False
     drawn_at: int = 0
     """When the pressed message or the page last changed, in seconds since the epoch; or 0."""
+    is_unreadable: bool = False
+    """It has content of a kind that the bot does not know, such as Telegram's `rich_message`."""
 
 
 # -- updates --------------------------------------------------------------------------------------
@@ -262,13 +264,26 @@ def _parse_message(message: Json) -> Event | None:
 
 
 def _parse_form_or_file(message: Json, event: Event) -> Event | None:
-    """Parse a message without text; None unless it is a page's form or an attachment."""
+    """Parse a message without text; None for a service notice, or a group's unknown content."""
     if "filled" in message:
         return replace(event, kind="filled", filled=message["filled"])
     if not _ATTACHMENTS & message.keys():
-        return None
+        is_written = event.private and not _is_service_notice(message)
+        return replace(event, kind="file", is_unreadable=True) if is_written else None
     caption = "" if event.private else message.get("caption", "")
     return replace(event, kind="file", file=_find_file(message), text=caption)
+
+
+def _is_service_notice(message: Json) -> bool:
+    """Say whether Telegram itself has written a message, which then awaits no answer."""
+    if not message.keys() - _ENVELOPE:  # a pin, whose content is removed before the inbox
+        return True
+    return any(name.startswith(_SERVICE_NOTICES) for name in message)
+
+
+def list_content_fields(raw: Json) -> list[str]:
+    """List the names of the fields that hold a message's content, such as `text` or `photo`."""
+    return sorted(raw.get("message", {}).keys() - _ENVELOPE)
 
 
 def _find_file(message: Json) -> FileRef | None:
@@ -313,6 +328,15 @@ _ATTACHMENTS = frozenset(
         "paid_media",
     }
 )
+_ENVELOPE = frozenset(
+    {"message_id", "message_thread_id", "is_topic_message", "from", "chat", "date"}
+)
+_SERVICE_NOTICES = (
+    *("pinned_message", "message_auto_delete_timer_changed", "chat_background_set"),
+    *("write_access_allowed", "connected_website", "proximity_alert_triggered", "forum_topic_"),
+    *("successful_payment", "refunded_payment", "gift", "unique_gift", "checklist_tasks_"),
+)
+"""How the fields of the notices begin that Telegram puts into a private chat."""
 
 
 def _parse_membership_change(change: Json) -> Event | None:

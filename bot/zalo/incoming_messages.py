@@ -1,7 +1,7 @@
 """A message from either of Zalo's platforms, and the reading of their loosely specified JSON."""
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from bot.zalo.emoticons import decode_emoticons
 from models.people.tables import AddressKind
@@ -34,6 +34,9 @@ class ZaloMessage:
     file_name: str = ""
     """The name of a document; a photo has none."""
     is_voice: bool = False
+    is_sticker: bool = False
+    event_name: str = field(default="", compare=False)
+    """Zalo's own word for the kind of message, for the connection report."""
 
 
 def read_json(content: bytes) -> object:

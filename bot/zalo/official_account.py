@@ -263,11 +263,11 @@ class OfficialAccount:
 
 
 def _is_message(event_name: str) -> bool:
-    return event_name.startswith("user_send_") and event_name != "user_send_sticker"
+    return event_name.startswith("user_send_")
 
 
 def read_event(event: object) -> ZaloMessage | None:
-    """Return the message in a webhook event; None for any other event, and for stickers."""
+    """Return the message in a webhook event; None for any other event."""
     name = read_text(get_json_path(event, "event_name"))
     message = get_json_path(event, "message")
     address = read_id(get_json_path(event, "sender", "id"))
@@ -301,6 +301,8 @@ def read_event(event: object) -> ZaloMessage | None:
         photo=url,
         file_name=file_name,
         is_voice=name == "user_send_audio",
+        is_sticker=name == "user_send_sticker",
+        event_name=name,
     )
 
 

@@ -8,7 +8,7 @@ from sqlmodel import Session, select
 from bot.channel import Messenger
 from bot.sending.paced_queue import Urgency
 from bot.sending.styled_text import count_utf16_units
-from bot.turns.connection_trial import TrialRunner
+from bot.turns.connection_trial import COMMON_STEPS, TrialRunner
 from bot.zalo.incoming import Doorway
 from bot.zalo.incoming_messages import ZaloMessage
 from bot.zalo.sender import ZaloSender
@@ -56,6 +56,7 @@ class ZaloTrial(TrialRunner):
                 group=message.group,
                 sent_at=message.sent_at,
                 has_paused_polling=message is self._paused_by,
+                event_name=message.event_name,
             )
         )
         return "" if is_taken else await self._door.receive(message)
@@ -71,7 +72,7 @@ class ZaloTrial(TrialRunner):
         await super()._answer(message, move)
 
     def _list_steps(self, session: Session) -> Sequence[TrialStep]:
-        steps = [TrialStep.LONG_TEXT, TrialStep.BURST, TrialStep.PHOTO, TrialStep.LINK]
+        steps = [*COMMON_STEPS, TrialStep.LINK]
         if getattr(self._messenger, "group_invitation", ""):
             steps.append(TrialStep.GROUP)
         is_polled = load_proof(session, self._channel).receiving == Receiving.POLLING

@@ -61,7 +61,7 @@ API = "https://bot-api.zaloplatforms.com"
 HOOK = "/zalo/bot"
 INVITE = "https://bot.zaloplatforms.com/groups/invite/"
 STICKER = "message.sticker.received"
-IGNORED = (STICKER, "message.reaction.received")
+IGNORED = ("message.reaction.received",)
 DOCUMENTED = [f"message.{kind}.received" for kind in ("text", "image", "voice", "unsupported")]
 """Any other message is answered too, and reported."""
 _MESSAGE = re.compile(r"message\.\w+\.received")
@@ -401,7 +401,9 @@ class ZaloBot:
             name = get_json_path(event, "event_name")
             if message := read_update(event, self.name):
                 messages.append(message)
-            if name not in IGNORED and not (message and _is_as_documented(event, message)):
+            if name not in (STICKER, *IGNORED) and not (
+                message and _is_as_documented(event, message)
+            ):
                 self.calls.note_unknown_update("zalo-bot", describe_reply(UPDATE, event))
         return messages
 
@@ -463,7 +465,11 @@ def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
             sent_at=sent_at,
             photo=photo,
             is_voice=is_voice,
+            is_sticker=name == STICKER,
+            event_name=name,
         )
+    if name == STICKER:
+        return None
     # A name has spaces, so only a known one can be cut out whole.
     name = re.escape(bot_name) if bot_name else r"\S+"
     words, mentions = re.subn(f"@{name}", " ", text, count=1, flags=re.IGNORECASE)

@@ -14,6 +14,11 @@ _QUESTIONS = {
         "Send 1, 2, 3, 4 and 5 as five messages, as fast as you can. Then send “%(next)s”."
     ),
     TrialStep.PHOTO: N_("Send any photo. It is not kept."),
+    TrialStep.ALBUM: N_("Send three photos together. Once all have gone, send “%(next)s”."),
+    TrialStep.PASTE: N_(
+        "Copy a table of at least three pages from Word or Excel, and paste it here as text. It is "
+        "not kept. Then count the messages that it has become, and send that number."
+    ),
     TrialStep.LINK: N_("Paste this link, wait for its preview, and send it: https://zalo.me/pc"),
     TrialStep.BUTTON: N_("Press the button below."),
     TrialStep.GROUP: N_("In a group to which the bot has been added, write: %(mention)s %(code)s"),

@@ -5,9 +5,10 @@ reaches the handlers, so that none of its digits is taken for a score or a vote.
 """
 
 import hashlib
+import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
@@ -26,7 +27,15 @@ BUTTON = "connection-trial"
 PASSED = "ok"
 SKIPPED = "skipped"
 TOO_LATE = "not written during the pause"
+TOO_SHORT = "too short to be split"
 REMEMBERED_MESSAGES = 100
+ALBUM_SIZE = 3
+PASTE_LENGTH = 5000
+"""Characters; more than one message holds in either chat."""
+MOST_PIECES = 60
+"""So many pieces of an album or a paste are described."""
+_EVENT_NAME = re.compile(r"[a-z_. ]{1,80}")
+_COUNT = re.compile(r"[1-9][0-9]?")
 _START = re.compile(r"kiem tra ket noi (\d{6})\.?")
 _LONG_TEXT_RESULTS = {"a": PASSED, "b": "whole, but not bold", "c": "cut or missing"}
 
@@ -38,6 +47,8 @@ class TrialStep(StrEnum):
     LONG_TEXT = "long text"
     BURST = "burst"
     PHOTO = "photo"
+    ALBUM = "album"
+    PASTE = "paste"
     LINK = "link"
     BUTTON = "button"
     GROUP = "group"
@@ -58,6 +69,33 @@ class TrialMessage:
     sent_at: int = 0
     """Milliseconds by the channel's clock; 0 if it does not say."""
     has_paused_polling: bool = False
+    event_name: str = ""
+    """The channel's own words for the kind of message."""
+
+
+@dataclass(frozen=True, slots=True)
+class TrialPiece:
+    """How one message of an album or a paste has arrived, without any of its content."""
+
+    event: str
+    file: bool
+    characters: int
+    tabs: int
+    double_spaces: int
+    line_breaks: int
+
+    @classmethod
+    def measure(cls, message: TrialMessage) -> "TrialPiece":
+        """Count a message's characters, and the separators that a table's cells may have."""
+        text = message.text
+        return cls(
+            event=message.event_name if _EVENT_NAME.fullmatch(message.event_name) else "unknown",
+            file=bool(message.photo),
+            characters=len(text),
+            tabs=text.count("\t"),
+            double_spaces=text.count("  "),
+            line_breaks=max(len(text.splitlines()) - 1, 0),
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,6 +175,8 @@ def _apply_message(
         row.step = TrialStep.ENDED
     elif step is TrialStep.BURST and message.text in DIGITS:
         row.digits = (row.digits + message.text)[: 2 * len(DIGITS)]
+    elif _is_piece(step, message):
+        _note_piece(row, message)
     elif step is TrialStep.BEFORE_PAUSE and message.has_paused_polling:
         row.step = TrialStep.PAUSE
         row.paused_at = message.sent_at
@@ -166,15 +206,15 @@ def _belongs_to_trial(row: ChannelTrial, message: TrialMessage) -> bool:
 def _judge_answer(row: ChannelTrial, message: TrialMessage) -> str:
     """Return the result that a message gives the present step; empty if it is no answer."""
     word = fold_text(message.text).rstrip(".")
+    if row.step in (TrialStep.ALBUM, TrialStep.PASTE):
+        return _judge_pieces(row, word)
     match row.step:
         case TrialStep.LONG_TEXT if word in _LONG_TEXT_RESULTS:
             result = _LONG_TEXT_RESULTS[word]
         case TrialStep.BURST if word == NEXT and row.digits:
             result = PASSED if tuple(row.digits) == DIGITS else f"received {' '.join(row.digits)}"
-        case TrialStep.PHOTO if message.photo:
-            result = "not downloaded"
-        case TrialStep.PHOTO if not word:
-            result = "came without a file"
+        case TrialStep.PHOTO if message.photo or not word:
+            result = "not downloaded" if message.photo else "came without a file"
         case TrialStep.LINK if "zalo.me" in word or not word:
             result = PASSED if word else "came empty"
         case TrialStep.BUTTON if word == BUTTON:
@@ -189,6 +229,55 @@ def _judge_answer(row: ChannelTrial, message: TrialMessage) -> str:
         case _:
             result = SKIPPED if word == NEXT else ""
     return result
+
+
+def _judge_pieces(row: ChannelTrial, word: str) -> str:
+    """Return the result of an album or a paste that a word ends; empty for any other word."""
+    pieces = _list_pieces(row)
+    if row.step == TrialStep.PASTE and _COUNT.fullmatch(word):
+        return _judge_paste(pieces, int(word))
+    if word != NEXT:
+        return ""
+    if not pieces:
+        return SKIPPED
+    if row.step == TrialStep.PASTE:
+        return _judge_paste(pieces, len(pieces))
+    photos = sum(piece.file for piece in pieces)
+    return PASSED if photos >= ALBUM_SIZE else f"received {photos} of {ALBUM_SIZE}"
+
+
+def _judge_paste(pieces: Sequence[TrialPiece], sent: int) -> str:
+    """Return the result of a paste that was `sent` as so many messages."""
+    if len(pieces) < sent:
+        return f"received {len(pieces)} of {sent}"
+    if any(piece.file for piece in pieces):
+        return "came as a picture or a file"
+    if not all(piece.characters for piece in pieces):
+        return "a piece came empty"
+    is_short = len(pieces) == 1 and pieces[0].characters < PASTE_LENGTH
+    return TOO_SHORT if is_short else PASSED
+
+
+def _is_piece(step: TrialStep, message: TrialMessage) -> bool:
+    """Say whether a message is part of the album or the paste that a step has asked for."""
+    if step is TrialStep.ALBUM:
+        return bool(message.photo) or not message.text
+    word = fold_text(message.text).rstrip(".")
+    return step is TrialStep.PASTE and word != NEXT and not _COUNT.fullmatch(word)
+
+
+def _note_piece(row: ChannelTrial, message: TrialMessage) -> None:
+    """Add a piece's measures to the results, from which the report prints them."""
+    number = len(_list_pieces(row)) + 1
+    if number <= MOST_PIECES:
+        piece = TrialPiece.measure(message)
+        row.results = {**row.results, f"{row.step} piece {number}": json.dumps(asdict(piece))}
+
+
+def _list_pieces(row: ChannelTrial) -> list[TrialPiece]:
+    prefix = f"{row.step} piece "
+    stored = (result for name, result in row.results.items() if name.startswith(prefix))
+    return [TrialPiece(**json.loads(result)) for result in stored]
 
 
 def _finish_step(row: ChannelTrial, result: str, steps: Sequence[TrialStep]) -> None:

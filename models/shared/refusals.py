@@ -397,6 +397,12 @@ class FileLost(Refusal):
     )
 
 
+class MessageNotRead(Refusal):
+    words = (
+        "The bot cannot read this kind of message. Please send it, or your table, as plain text."
+    )
+
+
 class EditNotRead(Refusal):
     words = "The bot does not read edited messages. Please send a new one."
 

@@ -1,6 +1,7 @@
 """The operator tries what a channel really carries, and downloads a report that names nobody."""
 
 import asyncio
+import json
 import re
 from contextlib import asynccontextmanager
 from datetime import timedelta
@@ -12,6 +13,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from bot.admin.connection_trial import write_report
+from bot.config import Config
 from bot.playground.telegram.user_actions import new_group, send_user_text
 from bot.playground.zalo.bot_platform import BOT_ID, BOT_NAME, BotPlatform
 from bot.serve import make_callbacks
@@ -100,7 +103,9 @@ async def test_the_trial_finds_out_whether_zalo_keeps_messages(
         for digit in "12345":
             zalo.write("Lan-77", digit)
         await write("xong", "ảnh")
-        await write("", "liên kết", b"photo")
+        await write("", "ba ảnh", b"photo")
+        await write("xong", "Sao chép")
+        await write("xong", "liên kết")
         await write("https://zalo.me/pc", f"@{BOT_NAME} {code}")
         zalo.write_in_group("group-10", "Lan-77", f"@{BOT_NAME} {code}")
         await sees(lambda: "mười giây" in zalo.arrivals[-1].text)
@@ -122,6 +127,8 @@ async def test_the_trial_finds_out_whether_zalo_keeps_messages(
         "long text: ok",
         f"burst: {burst}",
         "photo: refused (FileUnavailable)",
+        "album: skipped",
+        "paste: skipped",
         "link: came empty",
         "group: ok",
         f"pause: {pause}",
@@ -146,6 +153,8 @@ async def test_a_trials_digits_are_no_scores_after_a_restart_or_when_repeated(st
     await chat.deliver(two, one, one)
     await chat.send("Xong")
     await chat.send(photo=sample_files.photo_from_a_phone())
+    await chat.send("xong")
+    await chat.send("xong")
     chat.platform.previews_links = False
     await chat.send("https://zalo.me/pc")
     if kind is AddressKind.ZALO_BOT:
@@ -157,9 +166,67 @@ async def test_a_trials_digits_are_no_scores_after_a_restart_or_when_repeated(st
         "long text": "whole, but not bold",
         "burst": "received 2 1",
         "photo": "ok",
+        "album": "skipped",
+        "paste": "skipped",
         "link": "ok",
     }
     assert "Đã thử xong" not in await chat.send("menu")
+
+
+@pytest.mark.parametrize(
+    ("kind", "text_event", "photo_event"),
+    [
+        (AddressKind.ZALO_BOT, "message.text.received", "message.image.received"),
+        (AddressKind.ZALO_OA, "user_send_text", "user_send_image"),
+    ],
+)
+async def test_an_album_and_a_paste_are_measured_without_their_content(
+    stage, kind, text_event, photo_event
+):
+    chat = await at_first_item(stage, kind)
+    begin(stage, kind)
+    for text in (WORDS, "A", "xong", "xong"):
+        await chat.send(text)
+    photos = [chat.write("bí mật", sample_files.picture()) for _ in range(2)]
+    await chat.deliver(*photos, photos[0])
+    assert "Sao chép một bảng" in await chat.send("xong")
+
+    await chat.deliver(chat.write("1\tBí mật\t10\n2\tBí mật\t5"), chat.write("3\tBí mật\t7"))
+    await chat.send("3")
+
+    results = read_results(stage, kind)
+    assert (results["album"], results["paste"]) == ("received 2 of 3", "received 2 of 3")
+    assert json.loads(results["album piece 2"])["event"] == photo_event
+    assert results["paste piece 1"] == (
+        f'{{"event": "{text_event}", "file": false, "characters": 22, "tabs": 4, '
+        '"double_spaces": 0, "line_breaks": 1}'
+    )
+    assert "mật" not in str(results)
+    assert answered(stage) == {}
+
+
+@pytest.mark.parametrize(
+    ("pieces", "result"),
+    [
+        ([("a" * 3000, ""), ("b" * 2500, "")], "ok"),
+        ([("a" * 6000, "")], "ok"),
+        ([("a" * 300, "")], "too short to be split"),
+        ([("a" * 3000, ""), ("", "")], "a piece came empty"),
+        ([("", "picture")], "came as a picture or a file"),
+    ],
+)
+async def test_the_report_says_how_a_paste_has_come(stage, pieces, result):
+    begin(stage)
+    for text, photo in ((WORDS, ""), *pieces, ("xong", "")):
+        message = TrialMessage("lan", "", text, photo, event_name="user 12345")
+        move = partial(advance_trial, channel="zalo-bot", message=message, now=stage.clock())
+        stage.do(partial(move, steps=[TrialStep.PASTE]))
+
+    config = Config(_env_file=None, zalo_bot_token=TOKEN)
+    report = stage.do(partial(write_report, config=config, now=stage.clock()))
+
+    assert f"trial, paste: {result}\n" in report
+    assert report.count('"event": "unknown"') == len(pieces)
 
 
 @pytest.mark.parametrize(("is_voting", "last"), [(False, "mười giây"), (True, "Đã thử xong")])
@@ -171,7 +238,7 @@ async def test_polling_is_not_paused_during_a_vote(stage, is_voting, last):
     if is_voting:
         open_vote(stage)
     begin(stage)
-    for text in (WORDS, *["xong"] * 5):
+    for text in (WORDS, *["xong"] * 7):
         await chat.send(text)
 
     assert last in chat.last
@@ -247,14 +314,28 @@ async def test_telegram_is_tried_with_a_button_and_a_group(stage, monkeypatch):
     for text in (WORDS, "A", *"12345", "xong"):
         await phone.send(text)
     await phone.send_photo(sample_files.photo_from_a_phone())
+    for _ in range(3):
+        await phone.send_photo(sample_files.picture(), "", "album")
+    for text in ("xong", "1  Thu ngân sách  10\n2  Giải ngân  5", "3  Giảm nghèo  20", "2"):
+        await phone.send(text)
     await phone.tap("Bấm thử")
     send_user_text(
         world, person, world.chat_for(person, group), re.search(r"/thu.*", phone.text)[0]
     )
     await receive()
 
-    steps = ("long text", "burst", "photo", "button", "group")
-    assert read_results(stage, "telegram") == dict.fromkeys(steps, "ok")
+    results = read_results(stage, "telegram")
+    steps = ("long text", "burst", "photo", "album", "paste", "button", "group")
+    assert [results[step] for step in steps] == ["ok"] * len(steps)
+    assert json.loads(results["album piece 3"])["event"] == "media_group_id photo"
+    assert json.loads(results["paste piece 1"]) == {
+        "event": "text",
+        "file": False,
+        "characters": 36,
+        "tabs": 0,
+        "double_spaces": 4,
+        "line_breaks": 1,
+    }
     assert len(stage.rows(Inbox)) == stored
 
     await phone.send("/start")

@@ -129,6 +129,17 @@ async def test_a_voice_message_is_asked_for_in_writing(stage):
     assert reply == "Bot không nghe được tin nhắn thoại. Đồng chí gõ chữ giúp nhé."
 
 
+async def test_a_sticker_is_answered_but_a_reaction_is_not(stage):
+    (chat,) = await join_without_page(stage, "Kho bạc")
+    before = len(chat.received)
+
+    await chat.deliver(chat.write() | {"event_name": "message.reaction.received"})
+    assert len(chat.received) == before
+
+    reply = await chat.deliver(chat.write() | {"event_name": "message.sticker.received"})
+    assert reply.startswith("Bot không đọc được sticker.")
+
+
 async def test_joining_takes_a_code_a_plain_yes_and_a_name(stage):
     chat, code = Chat(await start(stage), "lan"), stage.code_for("Kho bạc")
     seat = stage.do(lambda session: stage._mandate(session, "Kho bạc", Role.LEADER, CLUSTER))
