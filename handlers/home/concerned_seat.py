@@ -9,6 +9,7 @@ from markupsafe import escape
 from handlers import on
 from handlers.people.seat_names import name_seat
 from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.screen import Screen, join_paragraphs
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
@@ -53,7 +54,7 @@ def select_seat_of_sheet(turn: Turn, route: str, topic: str = "") -> Turn:
     Returns the turn with the person as she is now stored.
     """
     seats = turn.person.seats if turn.person and turn.user_id else ()
-    if len(seats) <= 1 or not route.startswith("sheet."):
+    if len(seats) <= 1 or not is_sheet_step(route):
         return turn
 
     return select_seat(turn, *_find_subject(turn, route, topic))

@@ -46,6 +46,7 @@ from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
 from handlers.reminders.duty_view import QUESTION_SHOWN
 from handlers.route import pack
+from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.screen import (
     Button,
     Rows,
@@ -104,9 +105,7 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     may_repair = (here.is_head and here.period) or _has_lately_agreed(here)
     if may_repair and len(links) + len(listed) < room:
         listed.append(offer_repairs(here.cluster_id, t))
-    if _is_submitted(here) and not any(
-        way.to.startswith("sheet.") for way in (first.action, *listed)
-    ):
+    if _is_submitted(here) and not any(is_sheet_step(way.to) for way in (first.action, *listed)):
         position = SECTIONS.index(SCORING)
         sections[position] = replace(sections[position], badge=Status(t("Submitted"), "good"))
     place = ("" if here.turn.by_page else cluster, here.unit_name)

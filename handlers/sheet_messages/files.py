@@ -11,6 +11,7 @@ from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing.unexpected_criteria import may_send_criteria
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.part import read_field_numbers
+from handlers.scoring.sheets.sheet_routes import is_own_sheet_route
 from handlers.sheet_messages.message import (
     Destination,
     Handling,
@@ -50,8 +51,6 @@ _ANSWERED_ARGUMENT = {EVIDENCE_HANDLER: 1, FOLLOWING_HANDLER: 1, UNASSIGNED_FILE
 """Where a file's handler has the number of the item that was just answered."""
 _ITEM_ROUTES = ("sheet.item:", "evidence.show:", "explaining.item:")
 """These show one item of the unit's sheet, for which a file is then meant."""
-_SHEET_QUESTIONS = ("sheet.", "evidence.", "explaining.")
-"""While a screen asks one of these, a file still belongs to the sheet."""
 
 
 def find_file_destination(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination | None:
@@ -212,7 +211,8 @@ def _direct_unexpected_file(turn: Turn, shown: ShownScreen, file: SentFile) -> D
 
 def _direct_to_own_sheet(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination:
     """Direct a file to the item on screen, or else ask what it is. Raises Refusal."""
-    if shown.asks and not shown.asks.startswith(_SHEET_QUESTIONS):
+    is_about_sheet = is_own_sheet_route(shown.asks) or shown.asks.startswith("explaining.")
+    if shown.asks and not is_about_sheet:
         submitted_id = file_targets.find_submitted_sheet(turn, shown.topic)
         return _ask_what_it_is(turn, shown, file, submitted_id)
     if shown.route.startswith(_ITEM_ROUTES):

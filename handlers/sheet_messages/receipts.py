@@ -15,6 +15,7 @@ from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.attachments.evidence_words import confirm_received
 from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_album_codes
 from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.screen import Button, NoticeCue, Screen, join_lines
 from handlers.sheet_messages.files import EVIDENCE_HANDLER
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
@@ -25,6 +26,7 @@ from models.shared.topic_names import read_topic_id, sheet_topic
 _DETOURS = ("evidence.where", "evidence.describe", "filing.where", "filing.parts")
 """These ask one thing about a file, after which she goes on with the sheet."""
 _EVIDENCE_SCREENS = ("sheet.", "evidence.")
+"""Here “delete the photo” means evidence; elsewhere it may be a waiting file or the signed copy."""
 _REMOVE_PHOTO = re.compile(
     r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
     r"|(?:remove|delete) (?:the )?photos?"
@@ -56,7 +58,7 @@ def return_to_question(
     if turn.by_page:
         return reply
 
-    is_at_question = shown.route.startswith("sheet.")
+    is_at_question = is_sheet_step(shown.route)
     route = shown.route if is_at_question else Conversation.load(shown.kept).sheet_question
     if not route:
         return reply

@@ -8,8 +8,9 @@ from handlers.intents.fields.open_field import sounds_like_question
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
-from handlers.route import HOME, is_ballot_route, unpack
+from handlers.route import HOME, is_ballot_route, is_home, unpack
 from handlers.scoring.sheets.attachments import file_targets
+from handlers.scoring.sheets.sheet_routes import is_own_sheet_route
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.sheet_messages.message import (
     SHEET_FIELD,
@@ -24,7 +25,6 @@ from models.shared.topic_names import sheet_topic
 
 _TAKE_LINES = (SHEET_FIELD, "evidence.typed", "filing.typed")
 """Questions at which `3=95` can only be meant for the sheet."""
-_SHEET_SCREENS = ("sheet.", "sheetfiles.", "evidence.", "filing.", "workbook.show")
 _REPLIES = ("ask.answer", "ask.offer")
 
 
@@ -85,7 +85,7 @@ def _direct_lines_to_sheet(turn: Turn, shown: ShownScreen, text: str) -> Destina
         lines = {key.casefold(): f"{key}={value}" for key, value in answers}
         return Destination(Handling.READ_BACK, SHEET_FIELD, "\n".join(lines.values()), sheet_id)
 
-    is_at_sheet = shown.route.startswith(_SHEET_SCREENS) and shown.topic == sheet_topic(sheet_id)
+    is_at_sheet = is_own_sheet_route(shown.route) and shown.topic == sheet_topic(sheet_id)
     is_sure = is_at_sheet or (turn.by_zalo and _concerns_no_other_unit(turn, shown))
     handling = Handling.ANSWER if is_sure else Handling.READ_BACK
     return Destination(handling, SHEET_FIELD, text, sheet_id)
@@ -98,7 +98,7 @@ def _concerns_no_other_unit(turn: Turn, shown: ShownScreen) -> bool:
         facts = Facts(turn)
         if facts.look_up("run") or facts.appraises:
             return False
-    return is_reply or (shown.route or HOME).startswith((HOME, *_SHEET_SCREENS))
+    return is_reply or is_home(shown.route or HOME) or is_own_sheet_route(shown.route)
 
 
 def _list_proposed_answers(turn: Turn, shown: ShownScreen) -> list[tuple[str, str]]:

@@ -8,6 +8,7 @@ import pytest
 
 from handlers import on, routing_tables
 from handlers.route import is_draft_order, is_home, is_reply_route
+from handlers.scoring.sheets.sheet_routes import is_own_sheet_route, is_sheet_step
 from handlers.voting.casting import ballot_routes
 from handlers.voting.conference.chair_routes import is_chair_route, is_chair_step
 from tests.architecture_helpers import ROOT, sources, tree_of
@@ -82,6 +83,15 @@ def test_a_named_question_selects_whole_families_of_routes(question, families):
     expected = {name for name in list_route_names() if name.partition(".")[0] in families}
 
     assert select_routes(question) == expected != set()
+
+
+def test_her_own_sheet_has_its_files_but_no_reviewers_screen_and_no_preview():
+    steps = select_routes(is_sheet_step)
+    around = select_routes(is_own_sheet_route) - steps
+
+    assert {"sheet.item", "sheet.check"} <= steps
+    assert {"evidence.show", "filing.where", "sheetfiles.show", "workbook.show"} <= around
+    assert around.isdisjoint({"evidence.of", "evidence.send", "evidence.all", "workbook.preview"})
 
 
 def test_home_and_the_traits_select_their_routes():

@@ -14,6 +14,7 @@ from handlers.route import get_route_name
 _SIGNS = r"(?:<[^>]*>|&#?\w+;|[^\w\n<&“])*"
 _LETTERED = re.compile(rf"({_SIGNS})(?:[A-Za-z][.)](?=\s|<|$)|([A-HJ-Z]\.\d))")
 _ABOUT_CRITERIA = ("sheet", "evidence.", "filing.", "approval.", "workbook.", "appraisal.")
+"""These screens print the parts of a criteria table, for her own sheet or for another unit's."""
 
 
 def reword_lines_resembling_options(text: Markup, route: str, t: Translator) -> Markup:

@@ -30,6 +30,7 @@ from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT, make_r
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import WHOLE_SHEET, PartPage, find_page, list_part_items
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
+from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.screen import Button, button, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.answers import IN_POINTS
@@ -161,7 +162,7 @@ def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:
     is_past = sentence.find("^năm (?:ngoái|trước)|^last year") and not sentence.find(
         "năm nay|this year"
     )
-    may_deny = place.route.startswith("sheet.") and sentence.find("(?:không|chưa)$")
+    may_deny = is_sheet_step(place.route) and sentence.find("(?:không|chưa)$")
     return not (is_past or is_supposed(sentence) or (_is_asked(sentence) and not may_deny))
 
 
