@@ -101,9 +101,11 @@ def _heed_words(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination |
     name, args = unpack(shown.takes)
     if name != FOLLOWING_HANDLER or not file.caption:
         return None
-    sheet_id = int(args[0])
+    sheet_id, number = map(int, args[:2])
+    if is_sheet_field(shown.asks) and read_field_numbers(shown.asks)[0] == number:
+        return None  # that item's own question is open
     sheet = load_sheet(turn, sheet_id)
-    if not _has_own_subject(turn, sheet, get_item_code(sheet, int(args[1])), file.caption):
+    if not _has_own_subject(turn, sheet, get_item_code(sheet, number), file.caption):
         return None
     options = [0, 0, _read_placed_id(shown)]
     return Destination(

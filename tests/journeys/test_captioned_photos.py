@@ -210,6 +210,16 @@ async def test_an_item_that_she_has_opened_keeps_its_photos(installation, user):
         restore()
 
 
+async def test_the_open_question_keeps_a_photo_also_after_one_with_its_code(installation):
+    _, clerk = await open_scoring(installation, ZaloUser, COMMUNE_TABLE)
+    await send(clerk, "/tucham", "6")
+
+    for caption in ("I.6", "lớp tập huấn"):
+        await send_together(clerk, caption)
+
+    assert list_proved(installation) == ["I.6", "I.6"]
+
+
 @in_both_chats
 async def test_a_photo_does_not_keep_an_old_answer_fresh_against_a_caption(installation, user):
     _, clerk = await open_scoring(installation, user, COMMUNE_TABLE)

@@ -183,6 +183,7 @@ async def test_a_caption_that_names_its_own_item_or_several_suggests_none(instal
         await clerk.send_photo(1, caption=caption)
         assert list_proved(installation) == ["I.6", "I.6"]
         assert clerk.is_offered("Chuyển ảnh sang mục khác")
+        assert clerk.is_offered("Xóa tệp vừa gửi")  # and not the photo of the earlier receipt
         restore()
 
 

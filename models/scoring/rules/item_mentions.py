@@ -79,9 +79,9 @@ def counts_evidence(text: str) -> bool:
 
 
 def describes_subject(caption: str) -> bool:
-    """Say whether a caption has words on what its photo shows, unlike “trang 2” or “ảnh nữa ạ”."""
+    """Say whether a caption tells what its photo shows or proves, unlike “trang 2” (page 2)."""
     filler = f"{_FURTHER}|{_AROUND_NAME}|{_AROUND_PLACE}"
-    return bool(_drop_words(_drop_items(caption, ()), filler))
+    return bool(list_item_codes(caption) or _drop_words(_drop_items(caption, ()), filler))
 
 
 def drop_evidence_counts(text: str, item: Item) -> str:
