@@ -15,6 +15,7 @@ from handlers.screen import (
     Screen,
     button,
     compose,
+    join_lines,
     split_into_rows,
 )
 from handlers.year.layout_parts import collect, make_rows
@@ -242,7 +243,10 @@ def ask_hour(state: ScheduleState, t: Translator) -> Screen:
     layout = Layout(
         _format_title(state, t),
         question=t("What time should reminders go out? Choose an hour, or type it."),
-        footnote=t("This is each recipient's local time. Nothing is sent during quiet hours."),
+        footnote=join_lines(
+            t("This is each recipient's local time. Nothing is sent during quiet hours."),
+            t("A reminder that would miss its deadline comes that morning."),
+        ),
     )
     rows = (*split_into_rows(choices, 4), make_back_row(t, "ladders.show", *state.at))
     route = pack("ladders.hours", *state.at)

@@ -167,7 +167,7 @@ def list_reminder_times(
 ) -> tuple[ReminderTime, ...]:
     """Return a schedule's reminder times for a deadline (aware UTC) in an IANA zone, in order.
 
-    A step before or on the deadline's day is dropped if it would not come before the deadline.
+    A step before or on the deadline's day is dropped if it cannot come before the deadline.
     """
     by_moment = {time.at: time for time in _compute_times(schedule, due_at, ZoneInfo(zone))}
     return tuple(by_moment[at] for at in sorted(by_moment))
@@ -179,7 +179,7 @@ def _compute_times(
     due_on = due_at.astimezone(zone).date()
     for step in sorted(schedule.steps, key=lambda step: -step.days):
         day = working_day_by(due_on - timedelta(days=step.days))
-        at = local_moment(day, step.hour, zone)
+        at = _place_on_day(day, step.hour, due_at, zone)
         if at < due_at:
             yield ReminderTime(at, step.days, step.tone, step.audience)
     if not schedule.steps:
@@ -195,12 +195,27 @@ def _compute_times(
             yield ReminderTime(at, (due_on - day).days, last.tone, last.audience)
 
 
+def _place_on_day(day: date, hour: int, due_at: datetime, zone: ZoneInfo) -> datetime:
+    """Return the time of a reminder on a day, in the morning if its hour would miss the deadline.
+
+    Only an hour that the head has chosen moves. The default one leaves an earlier deadline to the
+    reminder on its eve.
+    """
+    at = local_moment(day, hour, zone)
+    local_due = due_at.astimezone(zone)
+    if at < due_at or day != local_due.date() or hour == MORNING_HOUR:
+        return at
+
+    earlier_hour = min(MORNING_HOUR, local_due.hour - 1)
+    return local_moment(day, max(earlier_hour, EARLIEST_HOUR), zone)
+
+
 def list_times_on(
     schedule: ReminderSchedule, days: Sequence[date], due_at: datetime, zone: str
 ) -> tuple[ReminderTime, ...]:
     """Return a reminder to the whole unit on each of these days, at the schedule's hour."""
     hour = schedule.steps[-1].hour if schedule.steps else MORNING_HOUR
-    moments = (local_moment(day, hour, ZoneInfo(zone)) for day in days)
+    moments = (_place_on_day(day, hour, due_at, ZoneInfo(zone)) for day in days)
     return tuple(ReminderTime(at, days_between(at, due_at), Tone.PLAIN, UNIT) for at in moments)
 
 
@@ -208,7 +223,9 @@ def list_last_call(
     until: datetime, zone: str, hour: int = MORNING_HOUR
 ) -> tuple[ReminderTime, ...]:
     """Return the one reminder of something optional that can be done only until `until`."""
-    return list_reminder_times(with_hour(LAST_CALL, hour), until - TIME_TO_ACT, zone)[-1:]
+    times = list_reminder_times(with_hour(LAST_CALL, hour), until - TIME_TO_ACT, zone)
+    at_that_hour = tuple(time for time in times if time.at.astimezone(ZoneInfo(zone)).hour == hour)
+    return at_that_hour[-1:]
 
 
 def fit_to_vote(
@@ -309,8 +326,60 @@ def with_days(schedule: ReminderSchedule, days: Collection[int]) -> ReminderSche
 
 
 def _copy_nearest_step(schedule: ReminderSchedule, days: int) -> ReminderStep:
-    nearest = min(schedule.steps, key=lambda step: (abs(step.days - days), step.days))
-    return replace(nearest, days=days)
+    return replace(_find_nearest_step(schedule, days), days=days)
+
+
+def _find_nearest_step(schedule: ReminderSchedule, days: int) -> ReminderStep:
+    return min(schedule.steps, key=lambda step: (abs(step.days - days), step.days))
+
+
+def with_chosen_days(
+    schedule: ReminderSchedule, days: Collection[int], usual: ReminderSchedule
+) -> ReminderSchedule:
+    """Return the schedule with steps on these days, and with the safeguards of the `usual` one.
+
+    The last step takes the tone and audience of the usual last one. So a sheet's last reminder
+    rings, reaches leaders and tells the head who is behind, whatever its day. A tone or audience
+    that the cluster has set itself stays.
+    """
+    *early_steps, last_step = with_days(schedule, days).steps
+    steps = [_fit_early_step(step, schedule, usual) for step in early_steps]
+    return replace(schedule, steps=(*steps, _fit_last_step(last_step, schedule, usual)))
+
+
+def _fit_early_step(
+    step: ReminderStep, old: ReminderSchedule, usual: ReminderSchedule
+) -> ReminderStep:
+    """Give a step its day's usual tone and audience, unless it copies the cluster's own."""
+    if _is_set_by_cluster(_find_nearest_step(old, step.days), old, usual):
+        return step
+    model = _find_nearest_step(usual, step.days)
+    return replace(step, tone=model.tone, audience=model.audience)
+
+
+def _fit_last_step(
+    step: ReminderStep, old: ReminderSchedule, usual: ReminderSchedule
+) -> ReminderStep:
+    """Make a step the last one, and keep what the cluster has changed about that or its day."""
+    old_last = old.steps[-1]
+    model = old_last if _is_set_by_cluster(old_last, old, usual) else usual.steps[-1]
+    if step not in old.steps[:-1] or not _is_set_by_cluster(step, old, usual):
+        return replace(step, tone=model.tone, audience=model.audience)
+
+    default = _find_nearest_step(usual, step.days)
+    removed = default.audience - step.audience
+    tone = model.tone if step.tone is default.tone else step.tone
+    return replace(step, tone=tone, audience=(model.audience - removed) | step.audience)
+
+
+def _is_set_by_cluster(
+    step: ReminderStep, schedule: ReminderSchedule, usual: ReminderSchedule
+) -> bool:
+    """Say whether a step has a tone or audience that choosing days would not have given it."""
+    models = [_find_nearest_step(usual, step.days)]
+    if step == schedule.steps[-1]:
+        models.append(usual.steps[-1])
+    return all((step.tone, step.audience) != (model.tone, model.audience) for model in models)
 
 
 def with_hour(schedule: ReminderSchedule, hour: int) -> ReminderSchedule:

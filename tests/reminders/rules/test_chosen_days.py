@@ -1,4 +1,4 @@
-"""The days that the head has chosen are kept; only the default ones are thinned out."""
+"""The days and the hour that the head has chosen are kept, and switch off no safeguard."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -8,10 +8,26 @@ import pytest
 
 from models.reminders.rules.duty_times import list_duty_times
 from models.reminders.rules.plan import plan_reminders
-from models.reminders.rules.schedule import USUAL, with_days, with_hour
+from models.reminders.rules.schedule import (
+    EVERYBODY,
+    OFFICERS,
+    USUAL,
+    Audience,
+    Tone,
+    list_last_call,
+    list_reminder_times,
+    with_audience,
+    with_chosen_days,
+    with_days,
+    with_hour,
+    with_tone,
+)
 from models.shared.dates import ZONE, end_of_day, local_date, working_day_by
 from models.shared.duties import DutyKind
 from tests.reminders.rules.reminding_helpers import UNIT, at, book, sheet
+
+SHEET = USUAL[DutyKind.SHEET]
+WITHOUT_HEAD = EVERYBODY - {Audience.HEAD}
 
 
 def list_days(duty, schedule):
@@ -61,3 +77,61 @@ def test_nothing_is_planned_after_the_reminders_of_a_duty_have_ended():
     duty = replace(sheet(UNIT), quiet_after=at(17, 0))
 
     assert [x.at for x in plan_reminders(book(duty), at(13, 10))] == [at(16, 9)]
+
+
+def choose(schedule, *days):
+    steps = with_chosen_days(schedule, days, SHEET).steps
+    return [(step.tone, step.audience) for step in steps]
+
+
+@pytest.mark.parametrize("days", [(10, 2), (10, 3), (7,)])
+def test_the_last_chosen_day_rings_reaches_leaders_and_tells_the_head(days):
+    early = [(Tone.CALM, OFFICERS)] * (len(days) - 1)
+
+    assert choose(SHEET, *days) == [*early, (Tone.URGENT, EVERYBODY)]
+
+
+def test_days_that_an_earlier_version_stored_get_their_safeguards_at_the_next_choice():
+    assert choose(with_days(SHEET, [7]), 5) == [(Tone.URGENT, EVERYBODY)]
+
+
+def test_any_series_of_choices_keeps_the_safeguards_and_can_end_at_the_default():
+    rng = Random(2)  # noqa: S311 - must be repeatable
+    for _ in range(200):
+        usual = USUAL[rng.choice(list(DutyKind))]
+        schedule = usual
+        for _ in range(3):
+            schedule = with_chosen_days(schedule, rng.sample(range(20), rng.randint(1, 5)), usual)
+
+        assert replace(schedule.steps[-1], days=usual.days[-1]) == usual.steps[-1]
+        assert with_chosen_days(schedule, usual.days, usual) == usual
+
+
+def test_what_the_cluster_has_set_for_its_last_reminder_moves_with_it():
+    chosen = with_chosen_days(SHEET, [10, 2], SHEET)
+
+    assert choose(with_audience(chosen, 2, WITHOUT_HEAD), 3) == [(Tone.URGENT, WITHOUT_HEAD)]
+    assert choose(with_tone(SHEET, 0, Tone.CALM), 3) == [(Tone.CALM, EVERYBODY)]
+
+
+def test_what_the_cluster_has_set_for_a_day_stays_when_that_becomes_the_last():
+    without_leader = EVERYBODY - {Audience.LEADER}
+
+    assert choose(with_tone(SHEET, 1, Tone.CALM), 1) == [(Tone.CALM, EVERYBODY)]
+    assert choose(with_audience(SHEET, 1, OFFICERS), 1) == [(Tone.URGENT, without_leader)]
+    assert choose(with_tone(SHEET, 7, Tone.PLAIN), 7, 2)[0] == (Tone.PLAIN, OFFICERS)
+
+
+@pytest.mark.parametrize(
+    ("hour", "due_hour", "expected"),
+    [(18, 17, [9]), (17, 17, [9]), (16, 17, [16]), (14, 9, [8]), (8, 8, [7]), (14, 7, [])],
+)
+def test_a_chosen_hour_that_would_miss_the_deadline_comes_earlier(hour, due_hour, expected):
+    times = list_reminder_times(with_hour(SHEET, hour), at(16, due_hour), ZONE.key)
+
+    assert [time.at for time in times if time.days == 0] == [at(16, x) for x in expected]
+    assert [time.at for time in times if time.days == 1] == [at(13, hour)]
+
+
+def test_the_last_call_for_late_sheets_keeps_a_late_hour():
+    assert [time.at for time in list_last_call(at(19, 23), ZONE.key, 18)] == [at(18, 18)]
