@@ -94,7 +94,11 @@ def ask_for_conference(review: Review, t: Translator, *, is_head: bool) -> Scree
         )
     ]
     if review.awaits_opening and review.table:
-        body = join_lines(body, t("The self-scoring deadline is worked out from that date."))
+        body = join_lines(
+            body,
+            review.possible_opening is None
+            and t("Without it, there is no deadline, and no unit is asked for its sheet."),
+        )
         if is_head:
             choices.append(_offer_no_scoring(review, t))
     return _render_letter(review, title, body, choices)

@@ -30,7 +30,7 @@ from handlers.home.tasks.head_tasks import (
 )
 from handlers.home.tasks.meeting_tasks import list_hall_tasks, list_predecessors_meetings
 from handlers.home.tasks.outcome_tasks import list_outcome_tasks
-from handlers.home.tasks.setup_tasks import list_start_tasks
+from handlers.home.tasks.setup_tasks import list_start_tasks, list_undated_reviews
 from handlers.home.tasks.task import Task, make_duty_task
 from handlers.home.tasks.unit_tasks import (
     find_announcement_task,
@@ -210,6 +210,7 @@ def _list_tasks(
     yield from list_consent_requests(situation)
     yield from decisions
     if situation.is_head or (situation.seat.finishes and situation.leads(situation.calendar.year)):
+        yield from list_undated_reviews(situation)
         yield from list_head_tasks(situation)
     yield from list_report_tasks(situation)
     yield from list_unit_tasks(situation)

@@ -13,6 +13,7 @@ from handlers.home.tasks.task import Task, make_task_from_button, strip_leading_
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, ProgressBar, Status
 from handlers.screen import Button, button
+from models.autopilot.queries.reviews import Review
 from models.people.queries.logins import list_unrepresented_units
 from models.scoring.actions.period import DEFAULT_GRACE_DAYS
 from models.scoring.tables import PeriodCode
@@ -45,6 +46,13 @@ def list_start_tasks(here: Situation) -> Iterator[Task]:
         yield make_setup_task(here, code, Schedule())
     elif is_fresh and is_late and scores and not _has_dates(calendar):
         yield make_setup_task(here, PeriodCode.YEAR_END, Schedule())
+
+
+def list_undated_reviews(here: Situation) -> Iterator[Task]:
+    """List the reviews whose scoring can wait no longer for the date of their meeting."""
+    for code in REVIEW_OF:
+        if Review(here.turn.session, here.calendar, code, here.now).is_held_up_by_date:
+            yield make_setup_task(here, code, Schedule())
 
 
 def _has_dates(calendar: YearCalendar) -> bool:

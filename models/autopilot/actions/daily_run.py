@@ -129,11 +129,15 @@ def _ask_next_question(review: Review) -> None:
 
 
 def _ask_again(review: Review, question: Question) -> bool:
-    """Repeat a question once, when scoring can wait no longer for it; return whether it did."""
+    """Repeat a question when scoring can wait no longer for it; return whether it did.
+
+    Only the one for a missing date comes more than twice: without it, nobody is asked for a sheet.
+    """
     needed_at = review.find_last_call(question)
     if needed_at is None or review.now < needed_at:
         return False
-    return _ask_once(review, question, suffix=":again")
+    occasion = local_date(review.now) if question is Question.CONFERENCE else "again"
+    return _ask_once(review, question, suffix=f":{occasion}")
 
 
 def _ask_once(review: Review, question: Question, suffix: str = "") -> bool:

@@ -204,6 +204,16 @@ class Review:
             return find_morning_before(min(self.sheets.at, self.conference.at), UNITS_SCORE)
         return None
 
+    @property
+    def is_held_up_by_date(self) -> bool:
+        """Whether scoring can wait no longer for the date of a conference that is still ahead."""
+        if self.conference.source is not DateSource.USUAL or not self.is_near:
+            return False
+        needed_at = self.find_last_call(Question.CONFERENCE)
+        if needed_at is None or local_date(self.now) < local_date(needed_at):
+            return False
+        return Question.CONFERENCE in self.list_questions()
+
     def list_questions(self) -> Iterator[Question]:
         """Yield what the head should be asked by now, the most basic question first."""
         if is_outcome_unknown(self.session, self.calendar, self.code, self.now):
