@@ -132,7 +132,9 @@ def confirm_closing(turn: Turn, period_id: int, is_for_table: bool = False) -> S
 @on.act("agreeing.closed", returns_to="chair")
 def close_scoring(turn: Turn, period_id: int, is_for_table: bool = False) -> Screen:
     """Close self-scoring, and lead on to the appraisal or straight to opening the table."""
-    stage_changes.close_scoring(turn.session, turn.me, period_id, turn.now)
+    stage_changes.close_scoring(
+        turn.session, turn.me, period_id, turn.now, announces_appraisal=not is_for_table
+    )
     if is_for_table:
         return confirm_next_step(turn, period_id).with_notice(turn.t("✅ Self-scoring is closed."))
 
@@ -301,6 +303,8 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     for duty in own_duties(turn.session, turn.me, turn.now):
         if duty.thing == f"appraisal:{period.id}":
             return view.render_appraisal_call(state, duty, turn.t)
+    announces_appraisal = "without_appraisal" not in params
+    letter = view.render_closed_letter(state, turn.t, announces_appraisal=announces_appraisal)
     owing = {row.unit_id for row in load_scores(turn, period).rows if not row.submitted}
     return replace(letter, silent=owing.isdisjoint(own))
 

@@ -325,14 +325,17 @@ def _lead_to_result(title: Markup, period: PeriodState, t: Translator, body: str
     return compose(lay_out_news(title, period, t, body=body), ((own,), (table,)))
 
 
-def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
+def render_closed_letter(
+    period: PeriodState, t: Translator, *, announces_appraisal: bool = True
+) -> Screen:
     """Announce that self-scoring is closed."""
     body = join_lines(
         t(
             "If your unit has submitted, there is nothing more to do. No more sheets will be "
             "accepted."
         ),
-        t(
+        announces_appraisal
+        and t(
             "The sheets are being appraised. Each unit will get its result, and can then give an "
             "explanation."
         ),

@@ -169,8 +169,10 @@ def _at(period: Period, *stages: Stage) -> Period:
     return period
 
 
-def close_scoring(session: Session, me: Actor, period_id: int, now: datetime) -> None:
-    """End self-scoring; appraisal begins.
+def close_scoring(
+    session: Session, me: Actor, period_id: int, now: datetime, *, announces_appraisal: bool = True
+) -> None:
+    """End self-scoring; appraisal can begin. Do not announce one that the head may skip.
 
     Who: the cluster's head. When: every sheet is in, or none is accepted any more. Does: computes
     the points that compare all units, tells everybody. Refuses: NotForYou, NotYourCluster,
@@ -182,7 +184,8 @@ def close_scoring(session: Session, me: Actor, period_id: int, now: datetime) ->
     period.stage = Stage.APPRAISAL
     period.closed_at = now
     compute_leaders(session, period, now)
-    _moved(session, me, period, "closed", now)
+    delivery = {} if announces_appraisal else {"without_appraisal": 1}
+    _moved(session, me, period, "closed", now, delivery=delivery)
     notify_outside_bodies(session, period, now)
 
 

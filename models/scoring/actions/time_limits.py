@@ -53,7 +53,7 @@ def end_timer(session: Session, me: Actor, period_id: int, timer: Timer, now: da
         # A limit is the last moment that still counts, so it has to lie before this one.
         _change_limit(session, me, period, timer, now - timedelta(seconds=1), now)
     if period.stage is Stage.SCORING:
-        close_scoring(session, me, period_id, now)
+        close_scoring(session, me, period_id, now, announces_appraisal=False)
 
 
 def _change_limit(

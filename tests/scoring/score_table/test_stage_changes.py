@@ -559,3 +559,18 @@ async def test_with_nobody_to_answer_about_her_points_the_head_is_led_to_appoint
     await head.send("/start")
 
     assert "Cử đơn vị" not in head.card
+
+
+@pytest.mark.parametrize(("for_table", "is_promised"), [(0, True), (1, False)])
+async def test_closing_promises_an_appraisal_only_if_one_follows(stage, for_table, is_promised):
+    head = await stage.head()
+    member = await stage.joins("Cục Hải quan")
+    way = PeriodDriver(stage)
+    way.submit_all()
+    await stage.later(seconds=5)
+
+    await presses(head, f"agreeing.close:{way.period_id}:{for_table}")
+    await head.tap("✅ Chốt")
+
+    [letter] = [text for text in member.texts if "Đã chốt tự chấm điểm" in text]
+    assert ("đang được thẩm định" in letter) is is_promised
