@@ -6,7 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue
+from handlers.field_kinds import OwnValue, is_plain_value
 from handlers.pledges import goal_view as view
 from handlers.scoring.sheets.attachments.evidence import convert_upload
 from handlers.screen import File, Screen
@@ -16,6 +16,7 @@ from models.people.access import Right, list_own_unit_ids, may
 from models.people.refusals import NotForYou
 from models.pledges.actions import goal as act
 from models.pledges.queries.goal import GoalsState, UnitGoals, load_goals
+from models.pledges.rules.goal import read_verdict
 from models.scoring.queries.progress_board import find_sheet_id, latest_period
 from models.scoring.rules.stages import Stage
 from models.shared.refusals import UnknownButton
@@ -88,7 +89,11 @@ def show_goal(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) ->
     return view.render_goal(state, unit, unit.goal(key), turn.t, own=own, sheet=sheet)
 
 
-@on.text("goal.told", kind=OwnValue())
+def _is_figure_or_verdict(turn: Turn) -> bool:
+    return is_plain_value(turn) or read_verdict(turn.text) is not None
+
+
+@on.text("goal.told", kind=OwnValue(_is_figure_or_verdict))
 def save_progress(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) -> Screen:
     """Save the typed number or words as the target's progress."""
     act.report_progress(

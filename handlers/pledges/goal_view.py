@@ -168,7 +168,7 @@ def render_goal(
         and tuple(
             button(label, "goal.done", *args, done, role="choice") for label, done in choices
         ),
-        own and goal.fresh and bool(unit.untold) and _make_next_button(goals, unit, t),
+        own and not goal.is_awaited and bool(unit.untold) and _make_next_button(goals, unit, t),
         bool(report and report.file_name)
         and button(t("Open the file"), "goal.file", *args, role="link"),
         bool(sheet) and _make_sheet_button(sheet, t),
@@ -190,7 +190,7 @@ def _list_report(goal: Goal, report: GoalProgress, t: Translator) -> tuple[Entry
         bool(report.said) and fact(t("Note"), report.said),
         bool(report.file_name) and fact(t("Attached"), report.file_name),
         Entry(t("Told by"), note=author),
-        not goal.fresh
+        goal.is_awaited
         and Entry(t("This was told for an earlier scoring. Please tell it anew."), warns=True),
     )
 

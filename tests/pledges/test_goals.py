@@ -21,6 +21,7 @@ from tests.pledges.agreement_helpers import put_up
 from tests.pledges.registration_helpers import types
 from tests.scoring.sheets.sheet_helpers import open_overview
 from tests.year.calendar_helpers import Year
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 CLUSTER_11 = """1. Thực hiện tốt các văn bản chỉ đạo về công tác thi đua, khen thưởng
 2. Hưởng ứng các phong trào thi đua do Trung ương và tỉnh phát động
@@ -179,3 +180,37 @@ async def test_progress_is_asked_again_for_the_next_scoring(stage):
 
     await leader.send("250")
     assert len(stage.rows(GoalReport)) == 2
+
+
+ANSWERS = [("rồi", True), ("chưa", False), ("xong rồi ạ", True), ("not yet", False), ("xong", True)]
+
+
+def list_verdicts(stage):
+    return [(row.done, row.is_under_way, row.said) for row in stage.rows(GoalReport)]
+
+
+@pytest.mark.by_page_too
+async def test_a_typed_yes_or_no_says_whether_a_target_is_reached(stage):
+    leader = await stage.joins("Kho bạc")
+    await put_up(stage, "Chấp hành tốt pháp luật")
+    await leader.send("/start")
+    await leader.tap_data("goal.year:1")
+    await leader.tap("▶️ Báo: Chấp hành")
+
+    for answer, _ in ANSWERS:
+        await leader.send(answer)
+
+    assert list_verdicts(stage) == [(done, not done, "") for _, done in ANSWERS]
+
+
+async def test_a_typed_yes_or_no_does_so_in_zalo(stage):
+    [leader] = await join_without_page(stage, "Kho bạc")
+    await put_up(stage, "Chấp hành tốt pháp luật")
+    await notified(stage)
+    await leader.send("báo cáo chỉ tiêu")
+    await leader.send("A")
+
+    for answer, _ in ANSWERS:
+        await leader.send(answer)
+
+    assert list_verdicts(stage) == [(done, not done, "") for _, done in ANSWERS]

@@ -12,13 +12,14 @@ from handlers.reports.report_view import format_goal_results
 from models.dossier.queries.cluster_report import cluster_report
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.actions.goal import attach_progress_file, report_progress, set_target_reached
-from models.pledges.queries.goal import load_goals
+from models.pledges.queries.goal import count_unreported_targets, load_goals
 from models.pledges.rules.agreement import read_contents
 from models.pledges.rules.goal import make_target_key
 from models.pledges.tables import GoalReport
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind, PeriodCode
 from models.year.queries.half_years import Half
+from tests.autopilot.calendar_helpers import set_conference
 from tests.documents.dossier.cluster_report_helpers import read
 from tests.documents.papers import VI
 from tests.meetings.meetings import HEAD, Gathering
@@ -67,6 +68,11 @@ class Target:
         (WORDED, [False, "còn một đợt"], ["0/1"]),
         (WORDED, ["còn một đợt", False], ["0/1"]),
         (WORDED, ["đã quán triệt đầy đủ"], []),
+        (WORDED, ["Đã hoàn thành."], ["1/1"]),
+        (WORDED, [True, "dạ chưa ạ"], ["0/1"]),
+        (WORDED, ["chưa có số liệu"], []),
+        (WORDED, ["xong 2 đợt"], []),
+        (WORDED, ["xong rồi?"], []),
         (COUNTED, ["50"], ["1/1"]),
         (COUNTED, ["28"], ["0/1"]),
         (LIMITED, ["3"], []),
@@ -133,3 +139,28 @@ def test_a_units_report_dates_a_result_from_an_earlier_review(flat):
     assert format_goal_results(goals, VI) == (
         "- Góp quỹ: 28; 56% kế hoạch; theo kết quả báo ngày 25/06/2026"
     )
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("figures", "counts", "awaited"),
+    [(["50"], ["1/1"], 0), (["30", "55"], ["1/1"], 0), (["30"], [], 1), (["55", "30"], [], 1)],
+)
+async def test_a_later_conference_lets_only_shortfalls_expire(stage, figures, counts, awaited):
+    target = Target(stage, COUNTED)
+    for figure in figures:
+        target.report(figure)
+
+    stage.clock.advance(timedelta(days=35))
+    set_conference(stage)
+
+    assert target.read_counts() == counts
+    assert target.people.by(count_unreported_targets, 1, 2026) == awaited
+
+
+def test_a_target_that_was_reached_before_the_mid_year_review_counts_only_there(flat):
+    target = Target(flat, COUNTED)
+    target.report("50", datetime(2026, 4, 1, tzinfo=UTC))
+
+    assert target.read_counts(PeriodCode.MID_YEAR) == ["1/1"]
+    assert target.read_counts() == []

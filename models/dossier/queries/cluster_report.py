@@ -33,7 +33,7 @@ from models.pledges.queries.agreement import (
     agreement_state,
     find_current_agreement_id,
 )
-from models.pledges.queries.goal import GoalsState, find_first_report_day, load_goals
+from models.pledges.queries.goal import GoalsState, load_review_goals
 from models.pledges.rules.agreement import AgreementItem
 from models.pledges.tables import Agreement
 from models.practices.queries import PracticeState, list_cluster_practices
@@ -138,12 +138,11 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
     agreement = _read_next_agreement(session, half, now) if whole else None
     criteria = find_passed_changes(session, half.cluster_id, half.year + 1, now) if whole else None
     office_day = find_office_day(session, half.cluster_id, half.year, local_date(until))
-    reporting = (find_first_report_day(session, half, now), until)
     return ClusterReport(
         half=half,
         cluster_name=honours.cluster_name,
         units=list_unit_reports(session, half, today),
-        goals=load_goals(session, me, half.cluster_id, half.year, now, reporting),
+        goals=load_review_goals(session, me, half, until, now),
         movements=tuple(
             (movement, list_unit_progress(session, movement, today))
             for movement in reversed(_movements(session, half.cluster_id, half.year))

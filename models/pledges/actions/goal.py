@@ -11,7 +11,7 @@ from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import list_reachable_people
 from models.pledges.queries.goal import Goal, load_goals
 from models.pledges.refusals import TellFirst
-from models.pledges.rules.goal import GoalStanding, read_standing
+from models.pledges.rules.goal import GoalStanding, read_standing, read_verdict
 from models.pledges.tables import GoalReport
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.rules.evidence import shown_name
@@ -30,13 +30,18 @@ def report_progress(
 ) -> None:
     """Record a unit's typed progress on a target; the latest report counts.
 
-    Who: anybody who speaks for the unit. Does: stores the number and the remark. Repeating it
-    changes nothing until the next reporting step. Refuses: NotYourCluster, NotAMember,
-    UnknownButton, and what `read_standing` raises.
+    Who: anybody who speaks for the unit. Does: stores the number and the remark, or a bare yes or
+    no for a target without a figure. Repeating it changes nothing until the next reporting step.
+    Refuses: NotYourCluster, NotAMember, UnknownButton, and what `read_standing` raises.
     """
     goal = _mine(session, me, place, key, now)
+    verdict = read_verdict(typed) if goal.planned is None else None
+    if verdict is not None:
+        set_target_reached(session, me, place, key, now, done=verdict)
+        return
+
     standing = read_standing(goal.content, typed)
-    if goal.planned is None and goal.told is not None and goal.fresh:
+    if goal.planned is None and goal.told is not None and not goal.is_awaited:
         # A remark does not undo the chosen answer.
         standing = replace(standing, done=goal.told.done, is_under_way=goal.told.says_under_way)
     _keep(session, me, place, goal, standing, now)

@@ -32,6 +32,7 @@ from models.year.rules.steps import YearStep
 
 TOLD_BEFORE = (YearStep.MID_REPORT, YearStep.YEAR_REPORT)
 """The steps before which units report on their targets, to fill the sheets due then."""
+_MID_YEAR = (YearStep.MID_REPORT, YearStep.MID_REVIEW)
 WHOLE = 100
 Span = tuple[date, datetime]
 """The first day and the last moment on which reports count."""
@@ -69,6 +70,13 @@ class Goal:
     told: GoalProgress | None = None
     fresh: bool = False
     """Whether it was reported for the current reporting step: the latest that is near or past."""
+    stays_reached: bool = False
+    """Whether it was reached since the mid-year review. Unlike a shortfall, that never expires."""
+
+    @property
+    def is_awaited(self) -> bool:
+        """Whether the unit has yet to report on it for the current reporting step."""
+        return not (self.fresh or self.stays_reached)
 
     @property
     def planned(self) -> Decimal | None:
@@ -107,7 +115,7 @@ class UnitGoals:
     @property
     def untold(self) -> tuple[Goal, ...]:
         """The targets that the unit has not reported on for the current reporting step."""
-        return tuple(goal for goal in self.goals if not goal.fresh)
+        return tuple(goal for goal in self.goals if goal.is_awaited)
 
     def goal(self, key: str) -> Goal:
         """Return the target with that key; raise UnknownButton if it no longer exists."""
@@ -158,6 +166,12 @@ def load_goals(
     ]
     own = registered_targets(session, cluster_id, year)
     told = _told(session, cluster_id, year, span)
+    mid_year_at = max(calendar.state(step).at for step in _MID_YEAR)
+
+    def add_progress(goal: Goal, progress: GoalProgress | None) -> Goal:
+        goal = _with_told(goal, progress, days, local_date(now))
+        is_recent = progress is not None and progress.at > mid_year_at
+        return replace(goal, stays_reached=goal.done and is_recent)
 
     def goals(unit_id: int) -> tuple[Goal, ...]:
         theirs = [
@@ -168,7 +182,7 @@ def load_goals(
             goal.key: goal for goal in (*theirs, *common)
         }  # the agreement's version wins
         return tuple(
-            _with_told(goals_by_key[key], told.get((unit_id, key)), days, local_date(now))
+            add_progress(goals_by_key[key], told.get((unit_id, key)))
             for key in dict.fromkeys(goal.key for goal in (*common, *theirs))
         )
 
@@ -182,6 +196,27 @@ def load_goals(
             for unit in member_units(session, cluster_id, local_date(now))
         ),
     )
+
+
+def load_review_goals(
+    session: Session, me: Actor, review: Half, until: datetime, now: datetime
+) -> GoalsState:
+    """Load all units' targets, each with its latest report up to `until` if that still counts.
+
+    A shortfall counts only if it was reported for this review. A reached target also counts if it
+    was reported earlier, but for the year-end review only since the mid-year one.
+    """
+    first_day = find_first_report_day(session, review, now)
+    state = load_goals(session, me, review.cluster_id, review.year, now, (date.min, until))
+
+    def drop_expired(goal: Goal) -> Goal:
+        is_reached = goal.done if review.code is PeriodCode.MID_YEAR else goal.stays_reached
+        if is_reached or goal.told is None or local_date(goal.told.at) >= first_day:
+            return goal
+        return replace(goal, told=None, fresh=False)
+
+    units = (replace(unit, goals=tuple(map(drop_expired, unit.goals))) for unit in state.units)
+    return replace(state, units=tuple(units))
 
 
 def find_first_report_day(session: Session, review: Half, now: datetime) -> date:

@@ -32,6 +32,16 @@ _TIMES = {
 }
 _AT_MOST = re.compile(r"[<≤]|\b(?:duoi|khong qua|khong vuot|toi da|giam|it hon|nho hon)\b")
 _YEAR = re.compile(r"\bnăm +20[0-9]{2}\b", re.IGNORECASE)
+_BEFORE_VERDICT = r"(?:(?:da|vang|thua|bao cao|van) )*"
+_AFTER_VERDICT = r"(?: (?:a|nhe|nha))*"
+_REACHED = re.compile(
+    rf"{_BEFORE_VERDICT}(?:(?:(?:lam )?xong|hoan thanh|dat)(?: roi)?|roi|yes|done){_AFTER_VERDICT}"
+)
+"""Takes “xong rồi ạ”, and leaves “xong 2 đợt”."""
+_NOT_REACHED = re.compile(
+    rf"{_BEFORE_VERDICT}(?:chua(?: xong| hoan thanh| dat)?|no|not yet|not done){_AFTER_VERDICT}"
+)
+"""Takes “dạ chưa”, and leaves “chưa có số liệu”."""
 _PARTING = " ,;:.–-\n\t"
 
 
@@ -108,6 +118,14 @@ def read_standing(content: AgreementItem, typed: str) -> GoalStanding:
         raise NumberTooLarge(LARGEST)
     amount = text[: len(text) - len(words)].strip(_PARTING)[:AMOUNT_AT_MOST]
     return GoalStanding(amount, value, said=words.strip(_PARTING))
+
+
+def read_verdict(typed: str) -> bool | None:
+    """Read a bare yes or no to “Is it done?”; None for a text that says anything more."""
+    words = " ".join(re.sub(r"[,.!]", " ", fold_text(typed)).split())
+    if _REACHED.fullmatch(words):
+        return True
+    return False if _NOT_REACHED.fullmatch(words) else None
 
 
 def _number(text: str) -> tuple[Decimal, str] | None:
