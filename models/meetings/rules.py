@@ -361,6 +361,8 @@ def is_roll_time(starts_at: datetime, ends_at: datetime | None, now: datetime) -
     return compute_roll_call_start(starts_at) <= now < compute_roll_call_end(starts_at, ends_at)
 
 
+LONGEST_MEETING = timedelta(hours=12)
+"""A meeting that nobody closes is called over this long after its first result."""
 REOPENED = "meeting-reopened"
 """The audit log's verb, from which the minutes learn of a reopening."""
 
@@ -368,6 +370,12 @@ REOPENED = "meeting-reopened"
 def can_reopen(closed_at: datetime | None, now: datetime) -> bool:
     """Tell whether a meeting that was closed at this time can go on: only on the same day."""
     return closed_at is not None and local_date(closed_at) == local_date(now)
+
+
+def may_have_lapsed(starts_at: datetime, closed_at: datetime) -> bool:
+    """Say whether the bot can have called a meeting over before a closing on its first day."""
+    is_first_day = local_date(closed_at) == local_date(starts_at)
+    return is_first_day and closed_at >= compute_roll_call_start(starts_at) + LONGEST_MEETING
 
 
 def compute_roll_call_end(starts_at: datetime, ends_at: datetime | None) -> datetime:

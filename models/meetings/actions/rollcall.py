@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sqlalchemy import update
+from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
@@ -25,6 +25,7 @@ from models.meetings.refusals import (
     TooManyNotes,
 )
 from models.meetings.rules import (
+    LONGEST_MEETING,
     REOPENED,
     can_reopen,
     compute_roll_call_end,
@@ -312,16 +313,29 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
         meeting.roll_until = min(meeting.roll_until, meeting.closed_at)
     present = len(_there(session, meeting))
     new = {"at": meeting.closed_at.isoformat(), "present": present}
+    if _was_called_over(session, meeting, now):
+        new["was_called_over"] = True
     log_meeting_change(session, me, meeting, audit_verbs.MEETING_ENDED, now, new=new)
     invalidate_meeting_screens(session, me, meeting)
     session.execute(
         update(Letter)
-        .where(IS_WAITING, col(Letter.kind) == "meeting-checkpoint")
-        .where(col(Letter.params)["meeting"].as_integer() == meeting.id)
+        .where(IS_WAITING, _is_checkpoint_of(meeting))
         .values(not_before=now)
         .execution_options(synchronize_session=False)
     )
     recheck_reminders(session, meeting.cluster_id, now)
+
+
+def _is_checkpoint_of(meeting: Meeting) -> ColumnElement[bool]:
+    is_of_meeting: ColumnElement[bool] = col(Letter.params)["meeting"].as_integer() == meeting.id
+    return (col(Letter.kind) == "meeting-checkpoint") & is_of_meeting
+
+
+def _was_called_over(session: Session, meeting: Meeting, now: datetime) -> bool:
+    """Say whether the letter that calls a meeting over has fallen due, as nobody closed it."""
+    is_due = col(Letter.made_at) <= now - LONGEST_MEETING
+    letters = select(Letter.id).where(_is_checkpoint_of(meeting), is_due)
+    return session.exec(letters).first() is not None
 
 
 def get_right_to_reopen(me: Actor, meeting_id: int) -> Right:

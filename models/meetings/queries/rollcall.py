@@ -17,6 +17,7 @@ from models.meetings.rules import (
     compute_roll_call_end,
     is_among_guests,
     is_roll_current,
+    may_have_lapsed,
     minutes_late,
     split_guest_names,
 )
@@ -27,6 +28,7 @@ from models.people.queries.members import Speaker, list_representatives, unit_na
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, valid_on
 from models.shared.audit import Audit
+from models.shared.audit_verbs import MEETING_ENDED
 from models.shared.dates import local_date
 from models.shared.tables import fetch_prepared, same_fields, select_columns
 
@@ -112,6 +114,8 @@ class Roll:
     said: tuple[str, ...] = ()
     """The notes of the discussion."""
     reader_name: str = ""
+    is_closed_late: bool = False
+    """Whether it was closed on its first day, but after the bot had called it over."""
 
     def can_add_reader(self, unit: RollUnit) -> bool:
         """Say whether a unit was ticked in without the reader, who does not keep the list."""
@@ -140,8 +144,10 @@ class Roll:
 
     @property
     def ended_at(self) -> datetime | None:
-        """When the meeting ended; unknown unless it was closed within its days."""
-        return None if self.closed_at and self.is_after_last_day(self.closed_at) else self.closed_at
+        """When the meeting ended; unknown if it was closed only after it was over."""
+        if self.closed_at is None or self.is_closed_late or self.is_after_last_day(self.closed_at):
+            return None
+        return self.closed_at
 
     @property
     def ended_by(self) -> datetime | None:
@@ -252,7 +258,16 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         may_run=runs,
         may_tick=access.may(me, meeting.cluster_id, Right.REMIND, meeting.year),
         may_look=access.may(me, meeting.cluster_id, Right.SEE_BOARD, meeting.year),
+        is_closed_late=_is_closed_late(session, meeting),
     )
+
+
+def _is_closed_late(session: Session, meeting: Meeting) -> bool:
+    if meeting.closed_at is None or not may_have_lapsed(meeting.starts_at, meeting.closed_at):
+        return False
+    closings = select(Audit).where(is_of_present_sitting(meeting.id), Audit.verb == MEETING_ENDED)
+    last = session.exec(closings.order_by(col(Audit.id).desc())).first()
+    return last is not None and "was_called_over" in last.new
 
 
 def _is_called(meeting: Meeting) -> bool:

@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
+from models.meetings.rules import LONGEST_MEETING
 from models.people.outbox import enqueue_letter_at, make_group_key
 from models.people.tables import Account, Mandate
 from models.record.rules import SHORT
@@ -23,8 +24,6 @@ _RESULT_EDITS_WITHIN = timedelta(hours=4)
 """As long as a meeting lasts; the result of a vote that ran for days is a new message."""
 _RESULT_NOTIFIED_WITHIN = timedelta(minutes=30)
 """Mail and Zalo cannot edit. A result waits this long for the next notification."""
-_LONGEST_MEETING = timedelta(hours=12)
-"""The checkpoint of a meeting that nobody closes is sent this long after its first result."""
 _HANDS_NOTIFIED_WITHIN = timedelta(minutes=2)
 """A unit in the room is called to a show of hands only if none is entered for it by then."""
 
@@ -162,7 +161,7 @@ def schedule_checkpoint(
         col(Account.person_id).in_(readers), Account.channel == "zalo"
     )
     params = {"meeting": meeting.id, "agenda": motion.session_id}
-    at = now + _LONGEST_MEETING
+    at = now + LONGEST_MEETING
     for person in sorted(set(session.exec(in_zalo))):
         enqueue_letter_at(session, now, at, "meeting-checkpoint", str(meeting.id), person, params)
     return {"checkpoint_follows": True}

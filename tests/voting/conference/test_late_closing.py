@@ -11,11 +11,12 @@ from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper, re
 from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call
 from models.meetings.rules import MeetingField
-from models.meetings.tables import Presence
+from models.meetings.tables import Meeting, Presence
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.queries.minutes import load_minutes
+from models.voting.rules.motion import MotionKind, VotingForm
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.honours.honour_years import reach_honours
 from tests.meetings.meetings import STARTS, Gathering
@@ -33,7 +34,9 @@ from tests.voting.corrections.repair_helpers import (
     join_deputy,
     pass_honours,
 )
+from tests.voting.room import Room
 from tests.voting.witnesses import witness_hands
+from tests.zalo.zalo_chat_helpers import join_without_page
 
 VI = translator("vi")
 DAYS_LATER = STARTS + timedelta(days=5, hours=6)
@@ -180,3 +183,27 @@ async def test_reopening_promises_only_the_note_that_the_minutes_get(stage, days
     await hall.tap("Mở lại cuộc họp")
 
     assert ("bế mạc lúc" in read_minutes(meeting)) is is_noted
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("hours", "ending"),
+    [(11, "kết thúc lúc 19:30"), (12, BLANK_ENDING), (27, "kết thúc lúc 11:30")],
+)
+async def test_a_closing_after_the_bot_has_called_it_over_is_no_ending(either_stage, hours, ending):
+    stage = either_stage
+    await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    room = Room(stage)
+    meeting = room.meeting
+    last_day = {"ends_at": stage.clock() + timedelta(days=1)}
+    stage.do(lambda session: session.get_one(Meeting, meeting.id).sqlmodel_update(last_day))
+    motion = room.add(MotionKind.DOCUMENT, VotingForm.OPEN)
+    room.open(motion)
+    for unit in ("Cục Thuế", "Kho bạc"):
+        room.cast(motion, unit, "yes")
+    room.close_early(motion)
+
+    stage.clock.advance(timedelta(hours=hours))
+    meeting.by(rollcall.end_meeting, meeting.id)
+
+    assert ending in read_minutes(meeting)
