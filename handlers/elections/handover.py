@@ -17,6 +17,7 @@ from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
 from models.elections.actions import handover as act
 from models.elections.actions import succession as succession_act
+from models.elections.queries.election import find_staying_deputy
 from models.elections.queries.handover import (
     HandoverState,
     Outlook,
@@ -93,7 +94,10 @@ def confirm_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> S
     if not outlook.takes_successor or unit_id not in outlook.units:
         return show_handover(turn, cluster_id, year)
     days = usual_term(year, turn.today, turn.year_kind(cluster_id))
-    return view.confirm_successor(cluster_id, year, (unit_id, outlook.units[unit_id]), days, turn.t)
+    deputy_id = find_staying_deputy(turn.session, cluster_id, unit_id, days, turn.today)
+    deputy = outlook.units.get(deputy_id, "") if deputy_id else ""
+    head = (unit_id, outlook.units[unit_id])
+    return view.confirm_successor(cluster_id, year, head, days, turn.t, deputy)
 
 
 @on.act("handover.name", returns_to="chair")

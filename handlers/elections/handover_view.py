@@ -331,15 +331,20 @@ def ask_successor(
 
 
 def confirm_successor(
-    cluster_id: int, year: int, unit: tuple[int, str], days: tuple[date, date], t: Translator
+    cluster_id: int,
+    year: int,
+    unit: tuple[int, str],
+    days: tuple[date, date],
+    t: Translator,
+    deputy: str = "",
 ) -> Screen:
-    """Show the term that is about to be recorded."""
+    """Show the term that is about to be recorded, and the deputy unit if one stays."""
     unit_id, name = unit
     layout = Layout(
         t("Head in %(year)s: %(unit)s", year=year + 1, unit=name),
         body=join_lines(
             t("Term: %(days)s", days=format_term(*days, t)),
-            t("The other offices go on until somebody is elected to them."),
+            deputy and t("%(unit)s stays deputy until another unit is elected.", unit=deputy),
             t("All units are told, and the record says that the unit was not elected."),
         ),
     )

@@ -19,7 +19,7 @@ from models.year.queries.half_years import Half
 from tests.documents.dossier.cluster_report_helpers import read
 from tests.documents.papers import VI
 from tests.late_starter.late_starter_helpers import read_word
-from tests.meetings.meetings import HEAD, STARTS, Gathering
+from tests.meetings.meetings import HEAD, STARTS, Gathering, living
 from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.voting.conference.chairing import Hall
 from tests.voting.conference.sitting_helpers import score_units
@@ -177,3 +177,15 @@ async def test_neither_the_head_before_the_meeting_nor_a_chairing_deputy_names_o
     assert ROTATION not in hall.phone.buttons
     with pytest.raises(NotForYou):
         hall.meeting.by(name_successor, 1, 2026, hall.meeting.unit(DEPUTY), who=DEPUTY)
+
+
+@pytest.mark.parametrize(("head", "stays"), [(NEXT, True), (DEPUTY, False)])
+async def test_the_read_back_names_a_deputy_only_if_one_stays(either_stage, head, stays):
+    hall = await reach_election(either_stage)
+
+    await hall.tap(ROTATION, head)
+    read_back = living(hall.phone)
+    await hall.follow("Ghi nhận nhiệm kỳ")
+
+    assert (f"{DEPUTY} tiếp tục làm đơn vị phó" in read_back) is stays
+    assert bool(list_next_holders(either_stage, "deputy")) is stays

@@ -11,6 +11,7 @@ from models.elections.queries.election import (
     day_before,
     find_office_holder,
     find_secretary_for_head,
+    find_staying_deputy,
     list_conflicting_terms,
 )
 from models.elections.queries.handover import (
@@ -251,9 +252,8 @@ def _add_terms(
     """
     added = []
     former_ends = {}
-    deputy = find_office_holder(session, cluster_id, Office.DEPUTY, today)
     renewed = {
-        Office.DEPUTY: deputy.unit_id if deputy and deputy.unit_id != unit_id else None,
+        Office.DEPUTY: find_staying_deputy(session, cluster_id, unit_id, days, today),
         Office.SECRETARY: find_secretary_for_head(session, cluster_id, unit_id, today),
     }
     for term in list_conflicting_terms(session, cluster_id, Office.HEAD, unit_id, days):

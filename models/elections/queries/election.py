@@ -138,6 +138,18 @@ def list_conflicting_terms(
     return list(session.exec(query.order_by(col(OfficeTerm.from_on), col(OfficeTerm.id))).all())
 
 
+def find_staying_deputy(
+    session: Session, cluster_id: int, head_id: int, days: tuple[date, date], today: date
+) -> int | None:
+    """Return today's deputy unit if it stays in office when `head_id` is named for these days."""
+    deputy = find_office_holder(session, cluster_id, Office.DEPUTY, today)
+    if deputy is None or deputy.unit_id == head_id:
+        return None
+    terms = list_conflicting_terms(session, cluster_id, Office.DEPUTY, 0, days)
+    holders = {term.unit_id for term in terms} - {head_id}
+    return deputy.unit_id if deputy.unit_id in holders or not holders else None
+
+
 def find_term_of_vote(session: Session, motion_id: int) -> OfficeTerm | None:
     """Find the term that was recorded for a vote."""
     query = select(OfficeTerm).where(
