@@ -255,9 +255,10 @@ def import_cluster(
 
 
 def count_members(session: Session, code: str, year: int, today: date) -> int:
-    """Count a cluster's members today, or on the first day of a year that is still to come."""
+    """Count a cluster's members on that day of a year which is nearest to today."""
     cluster = cluster_by_code(session, code)
-    return len(member_units(session, cluster.id, max(today, cluster.year_kind.first_day(year))))
+    day = min(max(today, cluster.year_kind.first_day(year)), cluster.year_kind.last_day(year))
+    return len(member_units(session, cluster.id, day))
 
 
 def import_criteria(

@@ -105,3 +105,13 @@ def test_too_many_units_are_refused_by_naming_the_limit_alone(import_with):
 
     assert "60" in fault
     assert import_with(*wards[1:]).stdout == "cum-1: 60 units\n"
+
+
+def test_the_last_line_counts_the_members_of_a_past_year_on_its_last_day(import_with, place):
+    import_with("Sở Nội vụ")
+    roster = export_roster()
+    for entry in (*roster["units"], *roster["people"]):
+        entry["to"] = date(2026, 12, 31)
+    (place / "ended.yaml").write_text(yaml.safe_dump(roster), "utf-8")
+
+    assert run("cluster", "import", "ended.yaml", "--yes").stdout.endswith("cum-1: 3 units\n")
