@@ -323,7 +323,7 @@ def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup
     if duty.is_returned_sheet:
         return t("After %(when)s, the sheet counts as last submitted.", when=t.moment(until))
     cutoff = t(
-        "⚠️ After %(when)s, the sheet will not be accepted and your unit will not be ranked.",
+        "⚠️ After %(when)s, no sheet is accepted. A unit without one is not ranked.",
         when=t.moment(until),
     )
     per_day, cap = duty.about.get("late_cost", (None, None))

@@ -12,6 +12,7 @@ from handlers.layout import Entry, Layout
 from handlers.navigation import home_button, make_home_row
 from handlers.paging import select_page
 from handlers.reminders.duty_view import (
+    NO_NAMES,
     Names,
     describe_cutoff,
     format_duty_deadline,
@@ -22,6 +23,7 @@ from handlers.reminders.duty_view import (
     warn_of_unsubmitted_sheet,
 )
 from handlers.reminders.public_duties_view import PublicDuties, describe_public_duties
+from handlers.reminders.public_wording import PublicTranslator
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -58,6 +60,15 @@ class Reminder:
     """The units that the reader has to tell by hand."""
     sender: str = ""
     """The office that has ordered it, if it does not come by the schedule."""
+    just_reminded: frozenset[str] = frozenset()
+    """The keys of those duties of other units of which they are reminded at this time too."""
+
+    @property
+    def main_duty(self) -> Duty | None:
+        """The duty that the first button opens. An uncalled meeting has nothing to do yet."""
+        if not self.items[0].own:
+            return None
+        return next((duty for duty in self.own if not duty.is_expected), self.own[0])
 
     @property
     def own(self) -> list[Duty]:
@@ -81,16 +92,7 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     late = state.late
     if late and not any(late < duty.due_at < now for duty in own if not duty.is_done_by_vote):
         late = None  # the delay has cost her no deadline
-    entries = [_make_entry(duty, state.names, now, t) for duty in own[:MAX_BUTTONS]]
-    behind = [_lay_out_behind(duties, state, now, t) for duties in state.behind.values()]
-    if state.items[0].own:
-        card = _lay_out_own(own[0], state.names, now, t)
-        entries = entries[1:]
-    else:
-        card = behind.pop(0)
-    entries += [
-        Entry(row.title, note=join_parts(row.context, *row.body.splitlines())) for row in behind
-    ]
+    card, entries = _lay_out_tasks(state, now, t)
     if state.unreached:
         by_hand = _lay_out_unreached(state.unreached, now, t)
         entries += [Entry(by_hand.body, heading=by_hand.title, warns=True), *by_hand.entries]
@@ -116,6 +118,69 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         link=_link_to_all_duties(own, t),
         tells=tuple(_list_mentioned_duties(state, t)),
     )
+
+
+def _lay_out_tasks(state: Reminder, now: datetime, t: Translator) -> tuple[Layout, list[Entry]]:
+    """Lay out the most urgent task as a card, and the others as rows. Each task stands once.
+
+    The units that are behind with one of the reader's own tasks are named with that task.
+    """
+    behind = dict(state.behind)
+    cards = []
+    if not state.items[0].own:
+        first = state.items[0].duty
+        cards.append(_lay_out_behind(behind.pop((first.cluster_id, first.thing)), state, now, t))
+
+    entries = []
+    for duty in state.own[:MAX_BUTTONS]:
+        others = behind.pop((duty.cluster_id, duty.thing), [])
+        also_missing = _name_other_units(duty, others, state, now, t) if others else ""
+        if cards:
+            entry = _make_entry(duty, state.names, now, t)
+            entry = replace(entry, note=join_parts(entry.note, also_missing))
+            entries.append(replace(entry, to="") if duty == state.main_duty else entry)
+        else:
+            card = _lay_out_own(duty, state.names, now, t)
+            cards.append(replace(card, body=join_lines(card.body, also_missing)))
+
+    for duties in behind.values():
+        row = _lay_out_behind(duties, state, now, t)
+        entries.append(Entry(row.title, note=join_parts(row.context, *row.body.splitlines())))
+    return cards[0], entries
+
+
+def _name_other_units(
+    own: Duty, others: Sequence[Duty], state: Reminder, now: datetime, t: Translator
+) -> Markup:
+    """Name the units that also owe the reader's task, with their deadline if that differs."""
+    units = sorted({state.names.units.get(duty.unit_id, "") for duty in others})
+    count = len(units)
+    by_hand = state.unreached.people[:PEOPLE_SHOWN] if state.unreached else ()
+    is_listed_below = set(units) <= {unit for _, unit in by_hand}
+    if is_listed_below or isinstance(t, PublicTranslator):  # a notification names no other unit
+        missing = t.n("Also missing: %(count)s unit.", "Also missing: %(count)s units.", count)
+    elif count > MAX_UNITS_NAMED:
+        named = ", ".join(units[:MAX_UNITS_NAMED])
+        more = count - MAX_UNITS_NAMED
+        missing = t("Also missing: %(units)s and %(more)s more.", units=named, more=more)
+    else:
+        missing = t("Also missing: %(units)s.", units=t.joined(units))
+
+    if all(duty.key in state.just_reminded for duty in others):
+        reminded = t.n("It has just been reminded.", "They have just been reminded.", count)
+        missing = Markup(" ").join((missing, reminded))
+    has_other_deadline = all(duty.due_at != own.due_at for duty in others)
+    return join_parts(
+        missing, format_duty_deadline(others[0], now, t) if has_other_deadline else ""
+    )
+
+
+def render_meeting_reminder(duty: Duty, sender: str, now: datetime, t: Translator) -> Screen:
+    """Remind of one meeting, by order of an office."""
+    card = _lay_out_own(duty, NO_NAMES, now, t)
+    body = join_lines(card.body, t("This reminder is from the %(office)s.", office=sender))
+    link = make_duty_button(duty, NO_NAMES, t, first=not duty.is_expected)
+    return compose(replace(card, body=body), ((link,),))
 
 
 def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layout:
@@ -293,23 +358,14 @@ def _lay_out_behind(
     names = state.names
     units = sorted({names.units.get(other.unit_id, "") for other in duties})
     count = len(units)
-    listed = join_unit_names(units, t)
-    if any((own.cluster_id, own.thing) == (duty.cluster_id, duty.thing) for own in state.own):
-        unit_list = t.n(
-            "%(count)s other unit has not finished: %(units)s",
-            "%(count)s other units have not finished: %(units)s",
-            count,
-            units=listed,
-        )
-    else:
-        unit_list = t.n(
-            "%(count)s unit has not finished: %(units)s",
-            "%(count)s units have not finished: %(units)s",
-            count,
-            units=listed,
-        )
+    unit_list = t.n(
+        "%(count)s unit has not finished: %(units)s",
+        "%(count)s units have not finished: %(units)s",
+        count,
+        units=join_unit_names(units, t),
+    )
     return Layout(
-        t("Some units have not finished: %(what)s", what=name_shared_duty(duty, t)),
+        t("Units to follow up: %(what)s", what=name_shared_duty(duty, t)),
         context=names.clusters.get(duty.cluster_id, ""),
         body=join_lines(
             join_parts(format_duty_deadline(duty, now, t), unit_list),
@@ -329,8 +385,8 @@ def join_unit_names(units: Sequence[str], t: Translator) -> str:
 
 def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[Button, ...]]:
     duties = [duty for duty in state.own if not duty.is_expected]
-    if state.items[0].own:
-        yield (make_duty_button((duties or state.own)[0], state.names, t, first=bool(duties)),)
+    if state.main_duty:
+        yield (make_duty_button(state.main_duty, state.names, t, first=bool(duties)),)
     if state.behind:
         duty = next(iter(state.behind.values()))[0]
         style = "" if state.items[0].own else "primary"

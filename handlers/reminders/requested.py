@@ -18,6 +18,7 @@ from handlers.reminders.duty_view import (
     make_duty_button,
     name_shared_duty,
 )
+from handlers.reminders.meeting_reminder import name_meeting
 from handlers.reminders.reminders_view import format_snoozed
 from handlers.reminders.timing_view import name_offset, name_rhythm, say_how_to_stop
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
@@ -126,6 +127,12 @@ def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
 def describe_addressees(turn: Turn, addressees: Addressees) -> Markup:
     """Say which units a scheduled reminder is for, and of which duties it reminds them."""
     t = turn.t
+    if addressees.meeting:
+        meeting = name_meeting(turn, addressees.cluster, addressees.meeting)
+        if not meeting:
+            return t("No unit is left to remind.")
+        return t("To all units, about the meeting: %(meeting)s", meeting=meeting)
+
     names = join_unit_names(turn, addressees.units)
     if not (addressees.things or addressees.matter):
         return t("To: %(names)s", names=names or t("all units"))
@@ -308,6 +315,8 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     t = turn.t
     units = params["reminded"]
     duties = _name_duties(turn, params["cluster"], params["things"]).striptags() if units else ""
+    if units and "of_meeting" in params:
+        duties = name_meeting(turn, params["cluster"], params["of_meeting"]).striptags()
     title = _name_reminder(turn, datetime.fromisoformat(params["promised"]))
     body = describe_outcome(turn, params["cluster"], params["text"] or duties, units)
     if units is None and "is_late" in params:

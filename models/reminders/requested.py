@@ -55,6 +55,8 @@ class Addressees:
     """If given, only the units that still owe one of these `Duty.thing`s are reminded."""
     matter: Matter | None = None
     """If given, the `things` are whatever is owed in this matter when the reminder is due."""
+    meeting: str = ""
+    """If given, all units are reminded of the meeting with this `Duty.thing`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +79,13 @@ def read_addressees(letter: Letter) -> Addressees:
     """Return the addressees that a letter of the kind `UNITS_REMINDER` stores."""
     params = letter.params
     matter = Matter(params["matter"]) if "matter" in params else None
-    return Addressees(params["cluster"], tuple(params["units"]), tuple(params["things"]), matter)
+    return Addressees(
+        cluster=params["cluster"],
+        units=tuple(params["units"]),
+        things=tuple(params["things"]),
+        matter=matter,
+        meeting=params.get("of_meeting", ""),
+    )
 
 
 def read_timing(letter: Letter) -> Timing | None:

@@ -36,7 +36,7 @@ DATED = """
     period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
     calendar-question opening-planned conference-cancelled
-    own-reminder units-reminder absence backup-restored ballot-again
+    own-reminder units-reminder absence backup-restored ballot-again meeting-reminder
 """
 """The letters that tell of a deadline or a meeting."""
 UNDATED = """
@@ -99,6 +99,7 @@ UNQUEUED = {
     "meeting": [
         (2, "invitation-soon meeting-cancelled-soon meeting-observed-soon meeting-papers", MEETING),
         (2, "delegate-released delegate-votes", {**MEETING, "name": "Lê Thị Cúc"}),
+        (2, "meeting-reminder", {**MEETING, "cluster": 1, "of_meeting": "meeting:1", "by": "head"}),
         (2, "meeting-changed-soon", {**MEETING, "was": "", "changed": ["place"]}),
     ],
     "honours": [(3, "honours-added", {"proposals": [1]})],

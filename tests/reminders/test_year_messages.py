@@ -135,5 +135,5 @@ def test_the_head_is_not_asked_to_urge_or_excuse_her_own_unit(year):
     messages = year.read("head", "telegram")
     [appraisal] = [one for one in messages if f"{one.at:%d/%m}" == "25/11"]
 
-    assert "2 đơn vị khác chưa hoàn thành: Cục Quản lý thị trường và STC" in appraisal.text
+    assert "Cũng chưa hoàn thành: Cục Quản lý thị trường và STC." in appraisal.text
     assert [one.text for one in messages if "Xin vắng" in one.buttons] == []

@@ -46,6 +46,8 @@ class ReminderRequest:
     """It has words, and names neither its writer nor units."""
     left_out: str = ""
     """The further times of a request that names several."""
+    names_no_task: bool = False
+    """It is for all units, and says neither what they are to do nor what they have not done."""
 
 
 _ME = (
@@ -88,6 +90,7 @@ _MISSING = (
     r"^(?:(?:mà|nếu|đến|tới|lúc|khi|đó|đấy|ấy|vẫn|còn|nào|ai|đơn vị|,|who|that|if they|still) )*"
     r"(?:chưa|thiếu|nợ|chậm|còn lại|hasnt|havent|ha(?:s|ve) not)"
 )
+_BEHIND = "late|missing|behind|outstanding|remaining|pending|submit|submitted"
 _EXCEPTION = "^(?:, )?(?:(?:ngoại )?trừ(?! điểm)|except|apart from|but (?:not|xunit))"
 _MATTERS = {
     Matter.BALLOT: r"bỏ phiếu|biểu quyết|bình chọn|bầu|(?:to |the )?voted?",
@@ -226,7 +229,9 @@ def _read_worded(worded: WordedReminder) -> ReminderRequest | None:
     units = tuple(order.list_values(UNIT))
     if worded.is_for_units and (units or order.find(f"{_EVERYBODY}|all|every|cluster")):
         request = _address_units(order.cut(0, 0), when, message)
-        return replace(request, units=units, leftovers=leftovers)
+        is_narrowed = bool(units or order.find("|".join((*_MATTERS.values(), _BEHIND))))
+        names_no_task = request.names_no_task and not is_narrowed
+        return replace(request, units=units, leftovers=leftovers, names_no_task=names_no_task)
 
     is_own = bool(order.find(_ASKS_FOR_ME)) and not (worded.is_for_units or units)
     return ReminderRequest(
@@ -552,7 +557,8 @@ def _address_units(addressed: Sentence, when: Sentence, words: Sentence) -> Remi
         words = words.cut(words.locate(clause)[1])
     matter = next((key for key, pattern in _MATTERS.items() if owed.find(pattern)), Matter.ANY)
     if is_bare and (is_missing or matter is not Matter.REPORT):
-        return ReminderRequest(when, "", True, tuple(units), matter)
+        names_no_task = not (units or words.drop(_CLOSING).tokens)
+        return ReminderRequest(when, "", True, tuple(units), matter, names_no_task=names_no_task)
     return ReminderRequest(
         when, _quote_words(words), True, tuple(units), matter if is_missing else None
     )

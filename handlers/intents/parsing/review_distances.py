@@ -34,7 +34,8 @@ _NAME = (
     r"(?:(?P<half>(?:sơ kết|tổng kết(?= (?:6|sáu) tháng))(?: (?:6|sáu) tháng(?: đầu)?| giữa)?"
     r"|(?:họp|hội nghị) giữa năm|mid ?year)|tổng kết(?: cuối)?|(?:họp|hội nghị) cuối năm|year end)"
     r"(?! quý| tháng| tuần| phong trào| năm (?:sau|tới|học))"
-    r"(?: (?:review|conference|thi đua|(?:của )?(?:cụm|khối)))*"
+    r"(?: (?:review|conference|meeting|thi đua|(?:của )?(?:cụm|khối)))*"
+    r"(?P<english_deadline>(?: submission)? deadline)?"
     r"(?: năm(?: nay)?(?! ngày))?(?: (?P<year>20[0-9]{2}))?"
 )
 _DAYS_IN = {"ngay": 1, "hom": 1, "day": 1, "tuan": 7, "week": 7, "thang": 30, "month": 30}
@@ -85,7 +86,7 @@ def mark_other_distances(timed: Sentence) -> Sentence:
 
 
 def _read_name(match: re.Match[str]) -> ReviewDistance:
-    if match["deadline"]:
+    if match["deadline"] or match["english_deadline"]:
         step = YearStep.MID_REPORT if match["half"] else YearStep.YEAR_REPORT
     else:
         step = YearStep.MID_REVIEW if match["half"] else YearStep.YEAR_REVIEW

@@ -1,6 +1,7 @@
 """Schedule, cancel and carry out the reminders that people ask for."""
 
 import json
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
@@ -12,10 +13,11 @@ from models.announcements.actions import ToSend, send_announcement
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
-from models.people.outbox import enqueue_letter_at
+from models.people.outbox import enqueue_daytime_letters, enqueue_letter_at
 from models.people.queries.members import member_units
 from models.people.tables import Office
 from models.reminders.actions.schedules import enqueue_manual_reminder
+from models.reminders.meeting_reminders import find_people_reminded_at, list_meeting_duties
 from models.reminders.queries import load_snapshot
 from models.reminders.refusals import ReminderNotPending, TooManyReminders
 from models.reminders.requested import (
@@ -73,7 +75,7 @@ def schedule_units_reminder(
     Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, DateInPast, TooManyReminders.
     """
     access.require(me, addressees.cluster, get_needed_right(text))
-    if text or not (addressees.things or addressees.matter):
+    if text or not (addressees.things or addressees.matter or addressees.meeting):
         text = many_lines(text, LONGEST_TEXT)
     addressees = replace(addressees, units=tuple(sorted(addressees.units)))
     if standing := _find_standing(session, me, text, addressees, timing, now):
@@ -87,6 +89,8 @@ def schedule_units_reminder(
     }
     if addressees.matter:
         params["matter"] = addressees.matter.value
+    if addressees.meeting:
+        params["of_meeting"] = addressees.meeting
     return _enqueue_promised(session, me, "units-reminder", at, now, params, timing)
 
 
@@ -166,9 +170,54 @@ def carry_out_units_reminder(session: Session, letter: Letter, now: datetime) ->
     addressees = read_addressees(letter)
     text = letter.params["text"]
     units = None
-    if access.may(me, addressees.cluster, get_needed_right(text)):
+    may_remind = access.may(me, addressees.cluster, get_needed_right(text))
+    if may_remind and addressees.meeting:
+        units = _remind_of_meeting(session, me, letter, now)
+    elif may_remind:
         units = remind_units(session, me, addressees, text, f"scheduled:{letter.id}", now)
     letter.params = {**letter.params, "reminded": units}
+
+
+def _remind_of_meeting(session: Session, me: Actor, letter: Letter, now: datetime) -> list[int]:
+    """Remind all units of the meeting that a due letter names, and return them.
+
+    The asker has her receipt instead, and whom the schedule reminds at that moment has enough.
+    """
+    addressees = read_addressees(letter)
+    cluster_id = addressees.cluster
+    duties = list_meeting_duties(session, cluster_id, addressees.meeting, now)
+    if not duties:
+        return []
+
+    units = sorted(duty.unit_id for duty in duties)
+    book = load_snapshot(session, cluster_id, now)
+    promised = datetime.fromisoformat(letter.params["promised"])
+    informed = {me.person_id, *find_people_reminded_at(book, duties[0], promised)}
+    people = {person.person_id for person in book.people if person.unit_id in units}
+    enqueue_daytime_letters(
+        session,
+        now,
+        "meeting-reminder",
+        f"scheduled:{letter.id}",
+        people - informed,
+        cluster=cluster_id,
+        of_meeting=addressees.meeting,
+        meeting=0 if duties[0].is_expected else int(duties[0].ref),
+        by=_find_office(me, cluster_id).value,
+    )
+    _log_reminder(session, me, cluster_id, units, now)
+    return units
+
+
+def _find_office(me: Actor, cluster_id: int) -> Office:
+    return Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY
+
+
+def _log_reminder(
+    session: Session, me: Actor, cluster_id: int, units: Iterable[int], now: datetime
+) -> None:
+    facts = {"units": sorted(units)}
+    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "reminded", now, new=facts)
 
 
 def remind_units(
@@ -187,14 +236,13 @@ def remind_units(
         owing = {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
         # A unit that has left may still owe a sheet, but gets no announcements.
         units = owing & units if text else owing.intersection(addressees.units or owing)
-        by = Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY
+        by = _find_office(me, cluster_id)
         for person in book.people:
             if person.unit_id in units and not text:  # her words replace the standard ones
                 enqueue_manual_reminder(
                     session, person, cluster_id, addressees.things, stamp, now, by
                 )
-    facts = {"units": sorted(units)}
-    log_action(session, me, cluster_id, f"cluster:{cluster_id}", "reminded", now, new=facts)
+    _log_reminder(session, me, cluster_id, units, now)
     if units and text:
         draft = ToSend(stamp, text, units=frozenset(units))
         send_announcement(session, me, cluster_id, draft, now)

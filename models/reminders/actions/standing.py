@@ -13,6 +13,7 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.queries.members import office_people
 from models.reminders.actions.requested import carry_out_units_reminder
+from models.reminders.meeting_reminders import list_meeting_duties
 from models.reminders.requested import (
     REQUESTED_KINDS,
     UNDATED,
@@ -149,8 +150,10 @@ def _pass_on(letter: Letter, owner: int | None) -> None:
 
 
 def _is_nothing_owed(session: Session, series: Letter, now: datetime) -> bool:
-    """Say whether a series is only for the units that are behind, and none is."""
+    """Say whether a series is for units that are behind and none is, or for a past meeting."""
     addressees = read_addressees(series)
+    if addressees.meeting:
+        return not list_meeting_duties(session, addressees.cluster, addressees.meeting, now)
     if addressees.matter is None:
         return False
     return not list_owed_things(session, addressees.cluster, addressees.matter, now)

@@ -4,6 +4,7 @@ The invitations may have gone on paper. These duties ask for no answer, so they 
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from sqlmodel import Session
@@ -15,6 +16,7 @@ from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.coming_meetings import list_meetings_to_call, list_running_years
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.current_review import list_nearby_years
@@ -71,16 +73,36 @@ def _list_for_year(records: YearRecords, year: int, now: datetime) -> Iterator[D
         code = state.step.value
         set_at = next((x.set_at for x in records.dates if (x.year, x.code) == (year, code)), None)
         for unit_id in calendar.units:
-            yield Duty(
-                kind=DutyKind.MEETING,
-                thing=f"conference:{year}:{code}",
-                ref=f"{year}:{code}",
-                cluster_id=calendar.cluster_id,
-                unit_id=unit_id,
-                due_at=state.starts_at,
-                until=state.starts_at,
-                about={"year": year, "conference": code, "at": state.at},
-                since=None if state.is_suggested else set_at,
-                is_suggested=state.is_suggested,
-                is_hosting=unit_id in hosts,
-            )
+            duty = make_conference_duty(calendar, state, unit_id, is_hosting=unit_id in hosts)
+            yield duty if state.is_suggested else replace(duty, since=set_at)
+
+
+def make_conference_subject(year: int, step: YearStep) -> str:
+    """Return the `Duty.thing` of a conference that nobody has called."""
+    return f"conference:{year}:{step.value}"
+
+
+def read_conference_subject(thing: str) -> tuple[int, YearStep] | None:
+    """Return the year and step that `make_conference_subject` was given; None for other things."""
+    kind, *rest = thing.split(":")
+    return (int(rest[0]), YearStep(rest[1])) if kind == "conference" else None
+
+
+def make_conference_duty(
+    calendar: YearCalendar, state: StepState, unit_id: int, *, is_hosting: bool
+) -> Duty:
+    """Build a unit's duty to attend a conference that nobody has called."""
+    year = calendar.year
+    code = state.step.value
+    return Duty(
+        kind=DutyKind.MEETING,
+        thing=make_conference_subject(year, state.step),
+        ref=f"{year}:{code}",
+        cluster_id=calendar.cluster_id,
+        unit_id=unit_id,
+        due_at=state.starts_at,
+        until=state.starts_at,
+        about={"year": year, "conference": code, "at": state.at},
+        is_suggested=state.is_suggested,
+        is_hosting=is_hosting,
+    )

@@ -70,6 +70,12 @@ def list_duties(
     return [duty for row in rows for duty in _duties(row)]
 
 
+def list_invited_units(session: Session, cluster_id: int, now: datetime) -> list[Duty]:
+    """List a duty to attend for each unit that is invited to a coming meeting, whatever it said."""
+    rows = fetch_prepared(session, _INVITED, clusters=[cluster_id], now=now, today=local_date(now))
+    return [_meeting(row) for row in rows]
+
+
 def _duties(row: Row[Any]) -> list[Duty]:
     duties = []
     has_come = row.came_at is not None and is_roll_current(row.came_at, row.starts_at)

@@ -111,10 +111,19 @@ def _waits_for_scoring(survey: Survey, calendar: YearCalendar, state: StepState)
     return bool(records.criteria) and PERIOD_OF[state.step] in scored
 
 
+def _find_time_told(survey: Survey, calendar: YearCalendar, state: StepState) -> datetime:
+    """Return when the units last heard of a report. The opening of self-scoring names it."""
+    periods = survey.records_by_cluster[calendar.cluster_id].periods
+    openings: list[datetime] = [
+        row.opened_at for row in periods if state.link and row.id == state.link.ref
+    ]
+    start = _find_start(state)
+    return max(start, calendar.planned_at or start, *openings)
+
+
 def _duty(survey: Survey, calendar: YearCalendar, state: StepState, unit_id: int) -> Duty:
     year = calendar.year
     code = PERIOD_OF[state.step]
-    start = _find_start(state)
     return Duty(
         kind=DutyKind.DOCUMENT,
         thing=make_duty_subject(year, code),
@@ -124,7 +133,7 @@ def _duty(survey: Survey, calendar: YearCalendar, state: StepState, unit_id: int
         due_at=state.at,
         until=state.at + STILL_ASKED,
         about={"report": code.value, "code": state.step.value, "year": year},
-        since=max(calendar.planned_at or start, start),
+        since=_find_time_told(survey, calendar, state),
         is_suggested=state.is_suggested,
         reminder_days=() if _waits_for_scoring(survey, calendar, state) else None,
     )

@@ -22,6 +22,8 @@ JUST_TOLD = timedelta(hours=12)
 """No default reminder is sent this soon after a duty arose, because everybody was just told."""
 JUST_TOLD_IF_CALM = timedelta(days=2)
 """The same for a calm step, whose deadline is far off."""
+FAR_OFF_DAYS = 7
+"""A report's step counts as calm this many days ahead, like that of the sheet that it goes with."""
 DAYS_AFTER_ACCEPTING = 3
 """For so long after it has accepted an invitation, a unit gets only the meeting's last reminder."""
 
@@ -92,7 +94,8 @@ def _drop_needless_times(
 
 
 def _is_just_told(duty: Duty, slot: ReminderTime) -> bool:
-    pause = JUST_TOLD_IF_CALM if slot.tone is Tone.CALM else JUST_TOLD
+    is_far_off = slot.tone is Tone.CALM or (duty.is_report and slot.days >= FAR_OFF_DAYS)
+    pause = JUST_TOLD_IF_CALM if is_far_off else JUST_TOLD
     return duty.since is not None and slot.at < duty.since + pause
 
 

@@ -201,10 +201,26 @@ def find_latest_reminders(
     return moments
 
 
+def find_just_reminded(
+    books: Iterable[ReminderSnapshot], items: Iterable[ReminderItem], now: datetime
+) -> frozenset[str]:
+    """Return the keys of the items whose step has come within `LATE`, and notifies their unit."""
+    by_cluster = {book.cluster_id: book for book in books}
+    return frozenset(
+        item.duty.key
+        for item in items
+        if now - LATE <= item.slot.at <= now
+        and _notifies_unit(by_cluster[item.duty.cluster_id], item.duty, item.slot)
+    )
+
+
+def _notifies_unit(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool:
+    return any(own and person.has_notifications for person, own in book.addressed(duty, slot))
+
+
 def is_unreached(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool:
     """Return whether that slot of a member's duty notifies nobody of the unit."""
-    told = (person for person, own in book.addressed(duty, slot) if own)
-    is_notified = any(person.has_notifications for person in told)
+    is_notified = _notifies_unit(book, duty, slot)
     return duty.is_members and not is_notified and duty.unit_id not in book.stranded
 
 

@@ -210,6 +210,7 @@ _PARTS = {
         (col(Period.voted_version) == Period.version).label("is_voted"),  # for scripts
         _APPROVALS.exists().label("is_approved"),
         Period.opened_by,
+        Period.opened_at,
         Period.due_at,
         Period.grace_days,
         Period.late_until,
