@@ -17,7 +17,8 @@ GENERAL_CODE = ("bot/page", "bot/sending", "bot/turns", "bot/zalo", "handlers/in
 OF_ONE_SUBJECT = (
     "bot/page/vote_echoes.py",
     "bot/turns/zalo_chat/ballot_replies.py",
-    "bot/turns/zalo_chat/meeting_",
+    "bot/turns/zalo_chat/meeting_questions.py",
+    "bot/turns/zalo_chat/meeting_summary.py",
     "bot/turns/zalo_chat/notification_text.py",
     "handlers/intents/answering",
     "handlers/intents/commands",
