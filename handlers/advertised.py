@@ -1,4 +1,4 @@
-"""The slash commands. A row here puts one into help, Telegram's menus, the groups and routing.
+"""The slash commands. A row here puts one into Telegram's menus, the groups and routing.
 
 Each row has one handler, which is registered with `@on.slash_command(*ROW.names)`.
 
@@ -85,7 +85,7 @@ SUBMIT = Advertised(
 RESULTS = Advertised(
     "ketqua",
     "results",
-    N_("See the voting results"),
+    N_("The latest vote and the ranking"),
     aliases=("result",),
     request="ket qua",
     in_group=GroupQuestion.RESULTS,
@@ -120,8 +120,8 @@ STATUS = Advertised(
     english_request="status",
 )
 START = Advertised("start", "start", N_("What to do now"))
-TASKS = Advertised("tasks", "tasks", N_("Your unit's to-do list"))
-LANGUAGE = Advertised("language", "language", N_("Vietnamese or English"), aliases=("ngonngu",))
+TASKS = Advertised("tasks", "tasks", N_("What your unit still has to do"))
+LANGUAGE = Advertised("language", "language", N_("Tiếng Việt or English"), aliases=("ngonngu",))
 SETTINGS = Advertised("settings", "settings", N_("Your name, notifications and current cluster"))
 HELP = Advertised("help", "help", N_("How to use the bot"), in_group=GroupQuestion.HELP)
 

@@ -151,11 +151,13 @@ class Layout:
     """The page puts the question above the body, which could push it off a small screen."""
     confirms_list: bool = False
     """The main action answers for all entries, so it stands below them and is not pinned."""
+    keeps_list: bool = False
+    """A chat's text lists the entries even where their buttons could say it all."""
 
     @property
     def lists_by_buttons(self) -> bool:
         """Whether a chat's buttons can say the whole list, so that its text need not."""
-        return all(
+        return not self.keeps_list and all(
             entry.to
             and not (entry.heading and position)
             and len(entry.to_text().striptags()) <= _BUTTON_WIDTH

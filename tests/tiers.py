@@ -25,7 +25,7 @@ QUICK = {
     "reminders/rules": "*",
     "scoring/rules": """
         appraiser_replies clauses evidence filled_table final_points item_matching periods ranking
-        sheet_shortcuts typed_points verdict visibility
+        sheet_shortcuts typed_figures typed_points verdict visibility
     """,
     "scoring/sheets": "submission",
     "voting/casting": "ballot",
@@ -102,7 +102,7 @@ CI = {
         "scoring/attachments": "file_targets",
         "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",
-        "scoring/sheets": "both_ways sheet",
+        "scoring/sheets": "both_ways figure_lists sheet",
         "voting/deciding": "awaited_sheets",
         "zalo": "counted_faults zalo_sheet",
     },
@@ -111,6 +111,7 @@ CI = {
         "bot": "scheduler supervisor",
         "bot/sending": "delivery outbox",
         "notifications": "quiet_hours",
+        "scoring/periods": "last_sheet",
         "reminders": "reminding_edges",
         "shared": "calendar past_days working_days years",
         "year": "current_review expected_dates",

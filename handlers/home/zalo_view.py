@@ -8,7 +8,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.formatting import bold
-from handlers.home.help_view import explain_main_jobs, explain_other_commands, link_guides
+from handlers.home.help_view import explain_main_jobs, link_guides
 from handlers.i18n import Translator
 from handlers.reply_words import Word, name_order
 from handlers.route import pack, url_of
@@ -144,7 +144,7 @@ def point_to_page(
     listed = ", ".join(names[:FEW]) + ("…" if len(names) > FEW else "")
     what = listed or t("Documents to print")
     if url:
-        return t("📄 In the web app (%(what)s): %(page)s", what=what, page=url)
+        return t("📄 %(what)s: in the web app, at %(page)s", what=what, page=url)
     if is_due:
         return join_lines(f"📄 {what}", _explain_detour(seat, t))
     if seat and has_right(seat, Right.PREPARE):
@@ -276,7 +276,6 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
                 "• Nothing goes to other people until you send the word that a message asks for, "
                 "such as SEND."
             ),
-            t("• Answer several items at once, one per line: the code, “=” and the result"),
             t("• Send a photo as evidence, captioned with the code of its item"),
             t("• After submitting, send photos of the signed sheet"),
             t(
@@ -285,7 +284,6 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
             ),
             page and t("• Send “sign in” to get a code for the web app."),
         ),
-        explain_other_commands(seat, t),
         page and join_lines(t("Secret ballots and documents are in the web app:"), page),
         not page and t("Print documents on the computer that runs the bot."),
         link_guides(seat, page, t),

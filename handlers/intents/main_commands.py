@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers import advertised, on
+from handlers.formatting import format_deadline
 from handlers.home.home import show_home
 from handlers.intents.answering.stage_answers import describe_opening, describe_stage
 from handlers.intents.commands import confirmation
@@ -11,6 +12,8 @@ from handlers.intents.facts import Facts
 from handlers.intents.replies import render_route
 from handlers.intents.reply_view import render_reply
 from handlers.route import pack
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.submitting.submission_view import name_sheet
 from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
 from models.reminders.queries import own_duties
@@ -19,8 +22,8 @@ from models.shared.duties import DutyKind
 
 @on.slash_command(*advertised.SCORE.names)
 def open_own_sheet(turn: Turn) -> Screen:
-    """Serve `/tucham` and CHẤM. In Zalo the sheet's overview would only cost a message."""
-    return _show_own_sheet(turn, "sheet.next" if turn.by_zalo else "sheet.show")
+    """Serve `/tucham` and CHẤM: the first unfinished part, or the check if none is left."""
+    return _show_own_sheet(turn, "sheet.next")
 
 
 @on.slash_command(*advertised.SUBMIT.names)
@@ -38,13 +41,22 @@ def _show_own_sheet(turn: Turn, route: str) -> Screen:
     is_between_periods = facts.latest is None or (facts.fixed and sheet_id == facts.sheet)
     opening = facts.find_target("open_period") if is_between_periods else None
     if sheet_id and not opening:
-        return render_route(turn, pack(route, sheet_id))
+        return _name_sheet_above_item(turn, render_route(turn, pack(route, sheet_id)), sheet_id)
 
     ways = [facts.make_button(opening)] if opening else []
     if sheet_id:
         ways.append(button(turn.t("Our sheet"), "sheet.show", sheet_id))
     sentence = join_lines(turn.t("You have no sheet to fill in."), describe_stage(facts))
     return render_reply(sentence, ways, turn.t, route="ask.offer")
+
+
+def _name_sheet_above_item(turn: Turn, screen: Screen, sheet_id: int) -> Screen:
+    """Say which sheet a command has opened, where it begins with a single item's question."""
+    if turn.by_zalo or screen.layout is None or screen.layout.kind != "question":
+        return screen
+    status = load_sheet(turn, sheet_id).status
+    due = format_deadline(status.due_at, turn.now, turn.t)
+    return screen.with_notice(join_lines(name_sheet(status, turn.t), due))
 
 
 def _choose_sheet(facts: Facts) -> int | None:

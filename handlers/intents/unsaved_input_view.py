@@ -38,7 +38,7 @@ def say_not_saved(turn: Turn, screen: Screen, name: Markup) -> Screen:
 
 def say_order_not_kept(turn: Turn, screen: Screen, name: Markup) -> Screen:
     """Add to a screen that an order was left. A warning would seem to refuse her new request."""
-    return _add_sentence(turn, screen, turn.t("I have not kept %(input)s.", input=name))
+    return _add_sentence(turn, screen, turn.t("I have dropped %(input)s.", input=name))
 
 
 def say_draft_is_dropped(t: Translator) -> Markup:

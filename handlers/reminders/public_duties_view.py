@@ -1,7 +1,7 @@
 """What the members owe, as the cluster's group reads it: from the bot, or pasted by the head."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 
 from markupsafe import Markup
@@ -27,6 +27,8 @@ class PublicDuties:
     """The short names of all member units, and of any former one that has a duty."""
     page: str
     """The address of the page, if others can open it."""
+    submitted: Mapping[str, tuple[int, int]] = field(default_factory=dict)
+    """How many units have submitted their sheets, and of how many, by `Duty.thing`."""
 
 
 def describe_public_duties(public: PublicDuties, now: datetime, t: Translator) -> Markup:
@@ -60,7 +62,14 @@ def _describe_task(
             units=", ".join(shorten_names(names, room)),
         )
     title = bold(Markup("🔔 {}").format(name_shared_duty(duties[0], t)))
-    return join_lines(title, format_duty_deadline(duties[0], now, t), missing)
+    done, units = public.submitted.get(duties[0].thing, (0, 0))
+    progress = done and t.n(
+        "%(count)s of %(all)s units has submitted.",
+        "%(count)s of %(all)s units have submitted.",
+        done,
+        all=units,
+    )
+    return join_lines(title, format_duty_deadline(duties[0], now, t), progress, missing)
 
 
 def _find_shared_route(duty: Duty) -> str:

@@ -4,6 +4,7 @@ It also decides whether that is saved at once. A sentence about an item is read 
 `handlers/intents/readers/sheet`.
 """
 
+from handlers.sheet_messages.figure_lists import find_figures_destination
 from handlers.sheet_messages.files import find_file_destination
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
 from handlers.sheet_messages.pastes import find_paste_destination
@@ -18,5 +19,8 @@ def find_destination(turn: Turn, shown: ShownScreen, message: str | SentFile) ->
     """
     if isinstance(message, SentFile):
         return find_file_destination(turn, shown, message)
-    paste = find_paste_destination(turn, shown, message)
-    return paste or find_text_destination(turn, shown, message)
+    return (
+        find_figures_destination(turn, shown, message)
+        or find_paste_destination(turn, shown, message)
+        or find_text_destination(turn, shown, message)
+    )

@@ -148,7 +148,7 @@ async def test_the_check_before_opening_outlasts_questions_and_remarks(stage):
 
     await head.send("nộp trễ thì sao")
 
-    assert "ở dòng “Cho nộp muộn”" in head.card
+    assert "ở dòng về bảng nộp muộn" in head.card
 
 
 async def test_a_further_place_is_added_to_the_new_time(stage):

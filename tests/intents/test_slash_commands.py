@@ -38,9 +38,9 @@ async def test_commands_do_what_they_say(stage):
     head, member = await stage.head(), await stage.joins("Cục Hải quan")
 
     for phone, command, words in [
-        (member, "/tucham", "Bảng tự chấm điểm"),
-        (member, "/score", "Bảng tự chấm điểm"),
-        (member, "/tu_cham", "Bảng tự chấm điểm"),
+        (member, "/tucham", "Tổng kết năm 2026 · Cục Hải quan"),
+        (member, "/score", "Tổng kết năm 2026 · Cục Hải quan"),
+        (member, "/tu_cham", "Tổng kết năm 2026 · Cục Hải quan"),
         (head, "/nhacviec", "nộp bảng?"),
         (head, "/nhacviec Hải quan", "Hải quan"),
         (member, "/nop", "Kiểm tra trước khi nộp"),
@@ -73,15 +73,26 @@ async def test_a_stranger_is_asked_for_her_invitation(stage):
     assert "nhập mã tham gia" in stranger.card
 
 
-async def test_help_and_the_menu_begin_with_the_three_main_jobs(stage):
-    head = await stage.head()
-    await head.send("/help")
+async def test_help_names_the_everyday_commands_of_each_role(stage):
+    head, member = await stage.head(), await stage.joins("Cục Hải quan")
+    for phone in (head, member):
+        await phone.send("/help")
 
-    lines = [line for line in head.card.splitlines() if line][1:4]
-    assert [line.partition(":")[0] for line in lines] == ["Tự chấm điểm", "Biểu quyết", "Nhắc việc"]
+    everyday = ["tucham", "nop", "ketqua", "lichnhac", "tasks", "language"]
+    assert re.findall(r"/(\w+)", member.card) == everyday
+    assert re.findall(r"/(\w+)", head.card) == [
+        *everyday,
+        "modot",
+        "tiendo",
+        "nhacviec",
+        "bieuquyet",
+    ]
+
+
+def test_the_menu_begins_with_the_three_main_jobs():
     names = [name for name, _ in list_commands(translator("vi"))]
+
     assert names[:3] == ["tucham", "bieuquyet", "nhacviec"]
-    assert {"help", *re.findall(r"/(\w+)", head.card)} == set(names)
 
 
 @pytest.mark.parametrize("command", ADVERTISED, ids=lambda command: command.en)
@@ -118,9 +129,8 @@ async def test_english_readers_are_told_the_english_names(stage):
     english = translator("en")
     help_text = explain_main_jobs(actor(await stage.head()).seat, english).striptags()
 
-    names = ["score", "submit", "vote", "results", "reminders", "remind"]
-    assert re.findall(r"/(\w+)", help_text) == names
-    assert {name for name, _ in list_commands(english)[:6]} == set(names)
+    everyday = ["score", "submit", "results", "reminders", "tasks", "language"]
+    assert re.findall(r"/(\w+)", help_text) == [*everyday, "open", "status", "remind", "vote"]
 
 
 async def test_without_a_period_the_commands_say_what_there_is(stage):
@@ -162,7 +172,7 @@ async def test_the_language_is_chosen_by_its_command(stage):
     await member.tap("English")
     await member.send("/help")
 
-    assert "/deadline: When the self-assessment is due" in member.card
+    assert "/score: Fill in your self-assessment" in member.card
 
 
 async def test_in_zalo_the_language_is_chosen_by_a_letter(stage):
@@ -174,7 +184,7 @@ async def test_in_zalo_the_language_is_chosen_by_a_letter(stage):
     await chat.send("/help")
 
     assert settings.endswith("Send a number or a letter to choose.")
-    assert "/deadline: When the self-assessment is due" in chat.last
+    assert "/score: Fill in your self-assessment" in chat.last
 
 
 async def test_once_the_latest_sheet_is_in_an_older_one_that_is_owed_is_opened(stage):

@@ -189,7 +189,7 @@ units: [Water Board, Port Authority, City Library, Fire Service, Parks Office]
         await person.phone.tap(label)
 
     async def submit(self, person, points):
-        await self.act(person, "/score", points, "/submit", "[Submit]")
+        await self.act(person, "/score", points, "[Submit]")
 
 
 class ZaloReview(PlainReview):
@@ -240,4 +240,4 @@ units: [Sở Tài chính, Sở Tư pháp, Sở Nội vụ, Sở Xây dựng, S�
         await person.choose(label)
 
     async def submit(self, person, points):
-        await self.act(person, "/tucham", points, "/nop", "NỘP")
+        await self.act(person, "/tucham", points, "NỘP")

@@ -55,7 +55,7 @@ UNDATED = """
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
-    head-lost successor-waits began-anew honours-added
+    head-lost successor-waits began-anew honours-added sheets-complete
 """
 """The letters that need not name a date."""
 

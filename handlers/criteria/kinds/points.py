@@ -1,6 +1,7 @@
 """Cho điểm: points given freely, from none to the maximum."""
 
 from decimal import Decimal
+from math import ceil
 
 from markupsafe import Markup
 
@@ -27,10 +28,11 @@ from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.sheets.sheet import ItemState
-from models.shared.points import round_points
+from models.shared.points import ZERO
 
 SINGLE = 5
-"""Up to here each whole number of points has its button; above it, each quarter of the most."""
+"""An item of up to so many points goes down by halves, and a larger one by whole points."""
+_LOWER_OFFERS = 3
 
 
 class PointsView(KindView):
@@ -81,10 +83,9 @@ def _read_points(cell: WorkbookCell, item: Item) -> Answer:
 
 
 def _list_quick_points(most: Decimal) -> list[Decimal]:
-    """List the points that get a button, from all to none."""
+    """List the points that get a button: all, the next few below, and none."""
     if most == UNCAPPED:
-        most = Decimal(SINGLE)
-    if most <= SINGLE and not most % 1:
-        return [Decimal(points) for points in range(int(most), -1, -1)]
-    quarters = [round_points(most * quarter / 4) for quarter in (4, 3, 2, 1, 0)]
-    return sorted(set(quarters), reverse=True)
+        return [Decimal(points) for points in range(SINGLE, -1, -1)]
+    step = Decimal("0.5") if most <= SINGLE else Decimal(1)
+    lower = (step * (ceil(most / step) - count) for count in range(1, _LOWER_OFFERS + 1))
+    return sorted({most, *(points for points in lower if points > 0), ZERO}, reverse=True)

@@ -48,6 +48,7 @@ from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import end_of_day
 from models.shared.period_days import find_period_days
+from models.shared.points import ZERO
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind
 from models.year.queries.calendar import planned_due
@@ -238,7 +239,7 @@ def preview_period(
     due_at: datetime,
     grace_days: int | None = None,
 ) -> Screen:
-    """Show the terms of the period to be opened, and the message that everybody will get."""
+    """Show the terms of the period to be opened, and how many units will be told."""
     access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
     if grace_days is None:
         grace_days = _propose_grace_days(turn, cluster_id, year, code, due_at)
@@ -262,6 +263,8 @@ def preview_period(
     people = list_review_speakers(turn.session, cluster_id, turn.today)
     told = {x.person_id for x in people if x.reachable and x.unit_id in (None, *units)}
     joined = {person.unit_id for person in people if person.joined}
+    reached = {person.unit_id for person in people if person.reachable}
+    table = get_cached_table(turn.session, criteria.id, criteria.content_hash).table
     plan = view.PeriodPlan(
         cluster_id=cluster_id,
         cluster_name=access.seat_in(turn.me, cluster_id).cluster_name,
@@ -277,6 +280,9 @@ def preview_period(
         people=len(told),
         missing=tuple(names[unit_id][1] for unit_id in units if unit_id not in joined),
         is_head=access.may(turn.me, cluster_id, Right.MANAGE, year),
+        items=len(table.standard_codes),
+        points=sum((part.max for part in table.sections), ZERO),
+        unreached=len({*units} - reached),
     )
     warning = _warn_of_deadline(turn, plan, due_at, plan.closes_at)
     return view.render_preview(plan, turn.now, turn.t, warning)
@@ -319,7 +325,9 @@ def open_period(
     period = latest_period(turn.session, cluster_id)
     if period is None:
         raise UnknownButton
-    return view.render_opened(read_period_state(turn, period), turn.t)
+    state = read_period_state(turn, period)
+    _, sheet_id = _adapt_to_reader(turn, state)
+    return view.render_opened(state, turn.t, sheet_id)
 
 
 def _load_period(turn: Turn, period_id: int, right: Right | None = Right.RUN) -> PeriodState:
@@ -386,9 +394,10 @@ def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int 
 
 @on.letter("opened")
 def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Announce that the period is open, unless it is over by now."""
+    """Announce that the period is open, unless it is over by now, or the reader has a receipt."""
     period = _load_period(turn, params["period"], right=None)
-    if period.over:
+    has_receipt = params.get("is_own") and params.get("author")
+    if period.over or has_receipt:
         return None
     period, sheet_id = _adapt_to_reader(turn, period)
     return view.render_opened_letter(period, sheet_id, turn.t, turn.now)

@@ -29,7 +29,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     shorten_names,
     to_plain_text,
 )
@@ -62,6 +61,11 @@ class PeriodPlan:
     """Units of which nobody has joined yet."""
     is_head: bool = True
     """False for the deputy, who can neither invite nor change the criteria."""
+    items: int = 0
+    points: Decimal = Decimal(0)
+    """The standard points of the table's `items`."""
+    unreached: int = 0
+    """How many of the units have nobody whom a message reaches."""
 
 
 CHOICES = 8
@@ -288,28 +292,16 @@ def render_added_up(period: PeriodState, t: Translator) -> Screen:
 def render_preview(
     plan: PeriodPlan, now: datetime, t: Translator, warning: Markup = NO_WORDS
 ) -> Screen:
-    """Show the terms of the period; each leads to its change. The announcement is folded."""
-    name = period_name(plan.code, plan.year, t)
+    """Show the terms of the period; each leads to its change."""
     args = (plan.cluster_id, plan.year, plan.code.value, plan.due_at)
     late = describe_late_terms(plan.late_per_day, plan.late_cap, plan.closes_at, plan.grace_days, t)
     unjoined = plan.missing and t(
         "Nobody has joined yet from: %(units)s. You can still invite them after opening.",
         units=t.joined(plan.missing),
     )
-    grace = t("Grace period in days: %(days)s", days=plan.grace_days)
     change = t("Change it")
-    recipients = t.n(
-        "%(units)s units; %(count)s person will receive this message:",
-        "%(units)s units; %(count)s people will receive this message:",
-        plan.people,
-        units=plan.units,
-    )
-    announcement = join_paragraphs(
-        format_period_announcement(plan.cluster_name, name, plan.due_at, t, now), late
-    )
     layout = Layout(
-        t("Please check before opening"),
-        context=name,
+        t("Open self-scoring for %(period)s?", period=period_name(plan.code, plan.year, t)),
         entries=(
             *list_warnings(warning, action=t("Another date"), to=pack("period.due", *args[:3])),
             Entry(
@@ -319,10 +311,10 @@ def render_preview(
                 short=t("Change the deadline"),
             ),
             Entry(
-                grace,
-                note=late,
+                late,
                 to=pack("period.preview", *args, _cycle_grace_days(plan.grace_days)),
                 action=change,
+                short=t("Late sheets: %(days)s days", days=plan.grace_days),
             ),
             _describe_criteria(plan, pack("criteria.show", *args[:2]) if plan.is_head else "", t),
             *list_warnings(
@@ -331,7 +323,7 @@ def render_preview(
                 to=pack("people.show", plan.cluster_id) if plan.is_head else "",
             ),
         ),
-        details=Details(t("The announcement"), join_lines(recipients, announcement)),
+        footnote=_say_who_is_told(plan, t),
     )
     start = button(t("✅ Open the period"), "period.open", *args, plan.grace_days, style="primary")
     return compose(
@@ -344,9 +336,21 @@ def render_preview(
 
 def _describe_criteria(plan: PeriodPlan, to: str, t: Translator) -> Entry:
     label = t("Criteria table")
-    if plan.criteria_title.startswith(label):  # as the default title does
-        return Entry(plan.criteria_title, to=to)
-    return Entry(label, note=plan.criteria_title, to=to)
+    size = t.n(
+        "Criteria table: %(count)s item, %(points)s points",
+        "Criteria table: %(count)s items, %(points)s points",
+        plan.items,
+        points=t.points(plan.points),
+    )
+    has_default_title = plan.criteria_title.startswith(label)
+    return Entry(size, note="" if has_default_title else plan.criteria_title, to=to, short=label)
+
+
+def _say_who_is_told(plan: PeriodPlan, t: Translator) -> Markup:
+    if not plan.unreached:
+        return t("All %(all)s units will be told.", all=plan.units)
+    told = plan.units - plan.unreached
+    return t("%(told)s of %(all)s units will be told.", told=told, all=plan.units)
 
 
 def _cycle_grace_days(days: int) -> int:
@@ -357,13 +361,16 @@ def _cycle_grace_days(days: int) -> int:
 def describe_late_terms(
     per_day: Decimal, cap: Decimal, closes_at: datetime, grace_days: int, t: Translator
 ) -> Markup:
-    """Say what a late sheet costs, from when none is accepted, and what a missing one means."""
-    unranked = t("Units that do not submit a sheet are not ranked.")
+    """Say until when a late sheet is taken, what it costs, and what a missing one means."""
+    when = t.moment(closes_at)
     if not grace_days:
-        return join_lines(t("Sheets will not be accepted after the deadline."), unranked)
-    cost = describe_late_cost(per_day, cap, t)
-    cutoff = t("Sheets will not be accepted after %(when)s.", when=t.moment(closes_at))
-    return join_lines(cost, cutoff, unranked)
+        sentences = [t("Sheets will not be accepted after the deadline.")]
+    elif per_day:
+        cost = describe_late_cost(per_day, cap, t)
+        sentences = [t("Late sheets are taken until %(when)s.", when=when), cost]
+    else:
+        sentences = [t("Late sheets are taken until %(when)s, without a penalty.", when=when)]
+    return Markup(" ").join([*sentences, t("A unit without a sheet is not ranked.")])
 
 
 def format_period_announcement(
@@ -388,9 +395,10 @@ def _list_deadline(due_at: datetime, t: Translator) -> Entry:
     return Entry(t("Submit by"), t.moment(due_at))
 
 
-def render_opened(period: PeriodState, t: Translator) -> Screen:
-    """Confirm to the head that the period is open."""
-    return _render_receipt(t("Self-scoring is open"), period, t)
+def render_opened(period: PeriodState, t: Translator, sheet_id: int | None = None) -> Screen:
+    """Confirm to the head that the period is open, and lead to her own unit's sheet."""
+    own = None if sheet_id is None else button(t("📋 Start self-scoring"), "sheet.next", sheet_id)
+    return _render_receipt(t("Self-scoring is open"), period, t, own)
 
 
 def render_deadline_moved(period: PeriodState, t: Translator) -> Screen:
@@ -398,12 +406,15 @@ def render_deadline_moved(period: PeriodState, t: Translator) -> Screen:
     return _render_receipt(t("The deadline has been moved"), period, t)
 
 
-def _render_receipt(title: Markup, period: PeriodState, t: Translator) -> Screen:
+def _render_receipt(
+    title: Markup, period: PeriodState, t: Translator, own: Button | None = None
+) -> Screen:
     entries = (_list_deadline(period.due_at, t),)
     body = t("The units are being notified.")
     layout = lay_out_period(title, period, t, body=body, entries=entries, kind="success")
     board = button(t("📊 Progress board"), "board.show", period.period_id, style="primary")
-    return compose(layout, ((board,), make_home_row(t)), route=board.to)
+    rows = [(step,) for step in (board, own) if step]
+    return compose(layout, (*rows, make_home_row(t)), route=board.to)
 
 
 def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Screen:

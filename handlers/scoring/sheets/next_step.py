@@ -29,6 +29,11 @@ Step = ItemState | PartPage | None
 """An item's question, a list, or the check (None)."""
 
 
+def has_one_part(view: SheetView) -> bool:
+    """Say whether the table is one plain list, whose part needs no heading."""
+    return len(view.loaded.table.parts) == 1
+
+
 def list_extra_parts(view: SheetView) -> list[int]:
     """Return the positions of the bonus and deduction parts in which the unit states anything."""
     table = view.loaded.table

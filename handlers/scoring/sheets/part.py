@@ -35,7 +35,7 @@ from models.shared.refusals import UnknownButton
 def render_step(turn: Turn, sheet: SheetView, step: Step, answered: int = 0) -> Screen:
     """Render a step; `answered` is the number of the item that was answered just before."""
     if isinstance(step, PartPage):
-        return view.render_part(sheet, *step, turn.t, by_zalo=turn.by_zalo)
+        return view.render_part(sheet, *step, turn.t, by_zalo=turn.by_zalo, now=turn.now)
     if step is None:
         return render_checklist(turn, sheet)
     return render_item(turn, sheet, step.item.code, answered)

@@ -2,14 +2,17 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.formatting import (
+    format_deadline,
     format_highest_points,
     format_standard_points,
     format_with_code,
     part_name,
+    period_of,
 )
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
@@ -32,11 +35,13 @@ from handlers.scoring.sheets.next_step import (
     find_first_step,
     find_page,
     find_step_after_page,
+    has_one_part,
     is_extra,
     list_part_items,
     number_page,
     pack_step,
 )
+from handlers.scoring.sheets.typed_example import suggest_typing
 from handlers.screen import (
     NAMES_SHOWN,
     NO_WORDS,
@@ -45,10 +50,12 @@ from handlers.screen import (
     Screen,
     button,
     compose,
+    join_lines,
     shorten_names,
     to_plain_text,
 )
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.sheets.claims import (
     Claim,
@@ -64,12 +71,19 @@ NAMES_IN_ZALO = 600
 NOTE_LENGTH = 70
 NOTE_IN_ZALO = 32
 TITLE_IN_ZALO = 80
+NAME_ON_BUTTON = 32
 
 
 def render_part(
-    view: SheetView, number: int, page: int, t: Translator, *, by_zalo: bool = False
+    view: SheetView,
+    number: int,
+    page: int,
+    t: Translator,
+    *,
+    by_zalo: bool = False,
+    now: datetime | None = None,
 ) -> Screen:
-    """List a page of a part's items; `number` is the part's position.
+    """List a page of a part's items; `number` is the part's position. `now` adds the deadline.
 
     In Zalo a row is opened by its item's number, which leaves the letters to the buttons.
     """
@@ -90,7 +104,9 @@ def render_part(
             if by_zalo
             else _lay_out_part(view, number, t, has_claims=has_claims)
         )
-        layout = replace(layout, footnote=offer_pasting(view, t, takes_files=not by_zalo))
+        if has_one_part(view) or not by_zalo:
+            layout = _name_sheet(layout, view, now, t)
+        layout = replace(layout, footnote=_explain_ways(view, listed.rows, t, by_zalo=by_zalo))
         rows = _offer_part_steps(view, place, listed, claims, t)
     pages = listed.last and t("page %(page)s/%(all)s", page=listed.number + 1, all=listed.last + 1)
     layout = replace(
@@ -105,9 +121,10 @@ def render_part(
     asks = (
         pack("sheet.typed", status.sheet_id, "", batch, 0, "", 0, first) if status.editable else ""
     )
+    back = t("More options") if has_one_part(view) and not by_zalo else t("📋 Sheet")
     return compose(
         layout,
-        (*rows, make_back_row(t, "sheet.show", status.sheet_id, label=t("📋 Sheet"))),
+        (*rows, make_back_row(t, "sheet.show", status.sheet_id, label=back)),
         route=listed.route,
         topic=sheet_topic(status.sheet_id),
         asks=asks,
@@ -125,9 +142,31 @@ def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bo
             all=len(sections),
             max=format_standard_points(sections[number], t),
         ),
-        body=t("Open any item that falls short, then confirm at the end.") if has_claims else "",
         confirms_list=has_claims,
+        keeps_list=has_one_part(view),
         placeholder=t("Ask or type a message…"),
+    )
+
+
+def _name_sheet(layout: Layout, view: SheetView, now: datetime | None, t: Translator) -> Layout:
+    """Add the period, the unit and the deadline. They replace the heading of an only part."""
+    status = view.status
+    name = join_with_dots(period_of(status.period, t), status.unit_name)
+    is_due = status.editable and not status.replaces
+    due = format_deadline(status.due_at, now, t) if now and is_due else ""
+    if has_one_part(view):
+        return replace(layout, title=name, context="", due=due)
+    return replace(layout, body=join_lines(name, due))
+
+
+def _explain_ways(
+    view: SheetView, states: Sequence[ItemState], t: Translator, *, by_zalo: bool
+) -> Markup:
+    """Say how a list is filled in. Zalo, whose lists have a question, says it only at first."""
+    is_needed = view.status.editable and not (by_zalo and view.status.answered)
+    return join_lines(
+        is_needed and suggest_typing(view, states, t, has_buttons=not by_zalo),
+        offer_pasting(view, t, takes_files=not by_zalo),
     )
 
 
@@ -284,22 +323,29 @@ def _list_rows(
     asked_next = {*view.totals.missing} - view.postponed - by_code.keys()
     rows = []
     is_begun = any(state.complete for state in states)
+    fits_buttons = has_one_part(view) and all(len(name) <= NAME_ON_BUTTON for name in names)
     for state, name in zip(states, cut, strict=False):
         code = state.item.code
         tick = "✓ " if state.complete else ""
-        value, note = _describe_row(view, state, by_code.get(code), t)
+        claim = by_code.get(code)
+        value, note = _describe_row(view, state, claim, t)
         if claims and view.goes_by_parts and code in asked_next:
             note = t("you score this next")
         brief = to_plain_text(note, NOTE_IN_ZALO if by_zalo else NOTE_LENGTH)
-        # Among saved rows, one that only shows what it would claim must not pass for saved.
-        waiting = to_plain_text(t("Not saved yet")).lower() if is_begun and code in by_code else ""
+        # A row that only shows what it would claim must not pass for a saved one.
+        waiting = ""
+        if claim and claim.points and claim.points == state.item.max and not by_zalo:
+            value = t("up to %(points)s", points=value)
+        elif claim and is_begun:
+            waiting = to_plain_text(t("Not saved yet")).lower()
+        label = f"{view.loaded.write_row_number(code)}. {tick}{name}"
         row = Entry(
-            f"{view.loaded.write_row_number(code)}. {tick}{name}",
+            label,
             value,
             note=" · ".join(filter(None, (brief, waiting))),
             to="" if by_zalo else pack("sheet.item", view.status.sheet_id, state.number),
             heading=headings.get(code, ""),
-            short=f"{tick}{code}",
+            short=label if fits_buttons else f"{tick}{code}",
             falls_short=_falls_short(view, state),
         )
         rows.append(row)
@@ -366,9 +412,9 @@ def _describe_row(
     elif points < item.max:
         value += f"/{format_standard_points(item, t)}"
     midyear = claim and _recall_midyear(view, state, t, unless=answer)
-    return value, join_with_dots(
-        not is_in_points(item, answer) and format_answer(item, answer, t), midyear
-    )
+    # Beside an item that nobody has answered, “met” would read like her answer.
+    is_self_evident = is_in_points(item, answer) or (claim and item.kind is RuleKind.BINARY)
+    return value, join_with_dots(not is_self_evident and format_answer(item, answer, t), midyear)
 
 
 def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:

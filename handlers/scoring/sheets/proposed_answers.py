@@ -13,7 +13,7 @@ from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import OR, describe_typed_answer
 from handlers.scoring.sheets.item_view import format_answer, is_in_points
-from handlers.scoring.sheets.next_step import PartPage, find_page, list_page_items
+from handlers.scoring.sheets.next_step import PartPage, find_page, has_one_part, list_page_items
 from handlers.screen import Screen, button, compose, shorten_names
 from handlers.turn import Turn
 from models.criteria.rules.answers import Answer, keep_counts
@@ -109,6 +109,8 @@ def _sum_up_part(view: SheetView, answers: Mapping[str, list[Answer]], t: Transl
         adds_up = part.taken_max is None and part.max == sum(item.max for item in part.items)
         if adds_up and None not in points and answers.keys() == {x.code for x in part.items}:
             total = t.points(sum(filter(None, points), Decimal(0)))
+            if has_one_part(view):
+                return t("%(points)s of %(max)s points", points=total, max=t.points(part.max))
             return t("Part %(code)s", code=part.code) + f": {total}/{t.points(part.max)}"
     return ""
 
@@ -118,7 +120,8 @@ def _make_row(
 ) -> Entry:
     item = state.item
     answer = readings[0]
-    label = f"{item.code} {name}"
+    number = f"{view.loaded.write_row_number(item.code)}." if has_one_part(view) else item.code
+    label = f"{number} {name}"
     points = _compute_points(view, state, answer)
     saved = state.answer and t(
         "Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)

@@ -10,6 +10,7 @@ from handlers.scoring.sheets.answer_confirmation import (
     ask_which_figure,
     confirm_doubtful_answer,
 )
+from handlers.scoring.sheets.figure_list import explain_naming_items, propose_figure_list
 from handlers.scoring.sheets.item import find_known_target_of, render_item
 from handlers.scoring.sheets.item_fields import read_item_fields
 from handlers.scoring.sheets.loading import find_meant_item, find_state, get_item_code, load_sheet
@@ -19,12 +20,10 @@ from handlers.scoring.sheets.saving import (
     confirm_and_advance,
     save_count,
 )
-from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.typed_lines import (
     MAX_TYPED_LENGTH,
     save_typed_lines,
 )
-from handlers.scoring.sheets.typed_lines_view import explain_lines
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.refusals import AnswerNotRead, TargetNeeded
@@ -35,6 +34,7 @@ from models.scoring.access import own_sheet
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import UnknownItem
+from models.scoring.rules.typed_figures import split_figure_list
 from models.shared.points import strip_hidden_characters
 from models.shared.refusals import NotANumber, Refusal, UnknownButton
 
@@ -86,7 +86,7 @@ def save_typed_answer(
         beside = int(key) if key and key.isdecimal() else listed
         return omit_known_list(turn, save_typed_lines(turn, sheet_id, pairs, beside), listed)
     if not key:
-        return _open_item(turn, sheet_id, listed)
+        return _read_text_at_list(turn, sheet_id, listed)
     if expected_version is None:
         raise UnknownButton
     if fault:
@@ -105,12 +105,16 @@ def save_typed_answer(
     return omit_known_list(turn, screen, listed)
 
 
-def _open_item(turn: Turn, sheet_id: int, listed: int) -> Screen:
-    """Ask for the item whose number or code was typed at the overview or at a list."""
+def _read_text_at_list(turn: Turn, sheet_id: int, listed: int) -> Screen:
+    """At the overview or a list, read a row of figures back, or open the item that is named."""
+    if figures := split_figure_list(turn.text):
+        return propose_figure_list(turn, sheet_id, figures, listed)
+
     sheet = load_sheet(turn, sheet_id)
     item = find_meant_item(sheet.loaded, _ITEM_WORD.sub("", turn.text).strip(" ."), listed)
-    if item is None and _FIGURES.fullmatch(turn.text) and " " in turn.text.strip() and not listed:
-        return show_sheet(turn, sheet_id).with_notice(explain_lines(sheet, turn.t))
+    has_several = " " in turn.text.strip() or turn.text.count(",") > 1
+    if item is None and _FIGURES.fullmatch(turn.text) and has_several:
+        return explain_naming_items(turn, sheet, listed)
     if item is None:
         raise UnknownItem(turn.text)
 

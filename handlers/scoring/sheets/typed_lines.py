@@ -1,11 +1,13 @@
 """Save several answers at once: lines such as `3=8`, or the page's form of all items."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers import on
+from handlers.i18n import Translator
 from handlers.scoring.sheets import (
     sheet_fields,
 )
@@ -13,11 +15,19 @@ from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.answer_confirmation import ask_for_rest, find_doubts
 from handlers.scoring.sheets.answer_confirmation_view import OR, confirm_answer
 from handlers.scoring.sheets.loading import find_meant_item, find_state, load_sheet
-from handlers.scoring.sheets.next_step import find_page, has_items_to_confirm_together
+from handlers.scoring.sheets.next_step import (
+    find_first_step,
+    find_page,
+    find_step_after_page,
+    has_items_to_confirm_together,
+    is_extra,
+    list_missing,
+)
 from handlers.scoring.sheets.part import confirm_rest, render_step
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.scoring.sheets.saving import confirm_and_advance, save_answer
 from handlers.scoring.sheets.sheet import show_sheet
+from handlers.scoring.sheets.submitting.shortfall_view import names_all_shortfalls
 from handlers.scoring.sheets.typed_lines_view import ask_meaning
 from handlers.scoring.sheets.unsaved_answers import describe_lines
 from handlers.screen import Screen, join_lines, to_plain_text
@@ -27,7 +37,7 @@ from models.criteria.rules import partial_answers
 from models.criteria.rules.answers import IN_POINTS
 from models.criteria.rules.readings import Meaning, list_readings
 from models.scoring.actions.sheets import sheet as act
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
 from models.shared.refusals import Refusal
 
@@ -195,21 +205,43 @@ def save_lines(
         for key, text, refusal in refused[:ERRORS_SHOWN]
     )
     saved_keys = {key for key, _ in pairs} - {key for key, _, _ in refused}
-    open_list = None if is_form else _find_open_list(turn, sheet_id, saved_keys)
-    screen = open_list or show_sheet(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
+    states = [find_state(sheet, key) for key in saved_keys]
+    step = None if is_form else _show_step_after(turn, sheet, states, is_whole=not refused)
+    screen = step or show_sheet(turn, sheet_id)
+    if screen.route.startswith("sheet.check") and names_all_shortfalls(sheet):
+        states = [state for state in states if not _is_plain_points(sheet, state)]
     screen = screen.with_notice(
-        join_lines(confirmation, *_list_receipts(turn, sheet_id, saved_keys), *errors)
+        join_lines(confirmation, *_list_receipts(sheet, states, turn.t), *errors)
     )
     return replace(screen, fields=sheet_fields.mark_refused_fields(screen.fields, refused, turn.t))
 
 
-def _find_open_list(turn: Turn, sheet_id: int, keys: set[str]) -> Screen | None:
-    """Show the list that holds all these items, if its other items wait to be confirmed."""
-    sheet = load_sheet(turn, sheet_id)
-    places = {find_page(sheet, find_state(sheet, key).item.code) for key in keys}
-    if len(places) != 1 or not has_items_to_confirm_together(sheet, place := places.pop()):
+def _show_step_after(
+    turn: Turn, sheet: SheetView, saved: Sequence[ItemState], *, is_whole: bool
+) -> Screen | None:
+    """Show what follows the saved items; None for the overview. `is_whole`: none was refused.
+
+    That is their list while it has items to confirm, the step after that list once it is complete,
+    or the check once nothing is left.
+    """
+    pages = {find_page(sheet, state.item.code) for state in saved}
+    page = pages.pop() if len(pages) == 1 else None
+    if page and has_items_to_confirm_together(sheet, page):
+        return render_step(turn, sheet, page)
+    if not is_whole:
         return None
-    return render_step(turn, sheet, place)
+    if find_first_step(sheet) is None:
+        return replace(render_step(turn, sheet, None), unasked=True)
+    if page and not (is_extra(sheet, page.part_index) or list_missing(sheet, page)):
+        return replace(render_step(turn, sheet, find_step_after_page(sheet, page)), unasked=True)
+    return None
+
+
+def _is_plain_points(sheet: SheetView, state: ItemState) -> bool:
+    """Say whether an item has just the points that were typed, so that it needs no receipt."""
+    is_standard = state.item.code in sheet.loaded.table.standard_codes
+    return is_standard and state.item.is_given and not state.unproven
 
 
 def _point_to_questions(
@@ -231,11 +263,9 @@ def _point_to_questions(
     return reworded
 
 
-def _list_receipts(turn: Turn, sheet_id: int, keys: set[str]) -> list[Markup]:
+def _list_receipts(sheet: SheetView, saved: Sequence[ItemState], t: Translator) -> list[Markup]:
     """Give the points of the saved answers; of a long list, first those that fall short."""
-    sheet = load_sheet(turn, sheet_id)
-    t = turn.t
-    states = sorted((find_state(sheet, key) for key in keys), key=lambda state: state.number)
+    states = sorted(saved, key=lambda state: state.number)
     more = len(states) - COUNTS_SHOWN
     if more > 0:
         states.sort(key=lambda state: state.points == state.item.max)

@@ -61,19 +61,19 @@ async def test_the_head_opens_a_period_by_buttons_after_a_preview(stage):
     head = await choosing(stage)
     await head.tap("thứ Hai 23/11")
 
-    assert "8 đơn vị; 2 người sẽ nhận được tin sau" in head.card
+    assert "Bot sẽ báo cho 2/8 đơn vị." in head.card
     assert "Chưa có người tham gia: Cục Thống kê, Kho bạc Nhà nước," in head.card
     assert "Cục Hải quan" not in head.card.partition("Chưa có người tham gia")[2]
-    assert "Bảng tiêu chí · Tiêu chí chấm điểm thi đua" in head.card
+    assert " điểm · Tiêu chí chấm điểm thi đua" in head.card
     assert "23:59 ngày 23/11/2026 (còn 14 ngày)" in head.card
 
-    preview = head.card
     await head.tap("✅ Mở đợt tự chấm điểm")
     letters = [text for text in member.texts if "Đã mở đợt tự chấm điểm" in text]
 
-    assert "Đã mở đợt tự chấm điểm\nTổng kết năm 2026" in "".join(head.texts)
+    assert "".join(head.texts).count("Đã mở đợt tự chấm điểm\nTổng kết năm 2026") == 1
+    assert "📋 Bắt đầu tự chấm điểm" in head.buttons, "her receipt stands for the letter"
     assert len(letters) == 1
-    assert letters[0] in preview, "what was shown is what they get, word for word"
+    assert "Nhận bảng nộp muộn đến 23:59 ngày 03/12/2026" in letters[0]
     assert len(stage.rows(Sheet)) == 8
 
 
@@ -118,7 +118,7 @@ async def test_a_wrong_date_is_refused_with_a_sentence_and_the_question_stays(st
 
     await head.send("15/11")
 
-    assert "Kiểm tra trước khi mở" in head.card
+    assert "Mở tự chấm điểm Tổng kết năm 2026?" in head.card
     assert not stage.rows(Period)
 
 
@@ -214,7 +214,7 @@ async def test_the_grace_button_goes_round_and_what_it_says_holds(stage):
     head = await choosing(stage)
     await head.send("15/11")
 
-    assert "Sau 23:59 ngày 25/11/2026, không tiếp nhận" in head.card
+    assert "Nhận bảng nộp muộn đến 23:59 ngày 25/11/2026" in head.card
 
     await head.tap("Cho nộp muộn: 10 ngày")
     await head.tap("Cho nộp muộn: 15 ngày")
@@ -418,7 +418,7 @@ async def test_a_school_scores_by_weeks_and_months_come_of_them(stage):
     await open_new(head, "Tuần 1/2026")
     await head.tap("Thường lệ: Chủ nhật 15/11")
 
-    assert "Sau 23:59 ngày 20/11/2026, không tiếp nhận" in head.card
+    assert "Nhận bảng nộp muộn đến 23:59 ngày 20/11/2026" in head.card
 
     await head.tap("✅ Mở đợt tự chấm điểm")
     third = stage.open_period(code=PeriodCode.W3)

@@ -46,7 +46,7 @@ async def test_an_item_that_falls_short_leads_back_to_its_list(either_stage):
     await phone.tap("Hoàn thành tốt")
 
     assert "2.1. ✓ Cơ quan cấp trên trong ngành xếp loại: 50/60" in phone.card
-    assert phone.card.count("chưa lưu") == len(PLAIN_IN_FIRST_PART) - 1
+    assert phone.card.count(": tối đa ") == len(PLAIN_IN_FIRST_PART) - 1
 
     await phone.send("Dạ, các mục còn lại đều đạt tối đa ạ")
 
@@ -176,7 +176,7 @@ async def test_undo_takes_back_the_correction_and_not_the_earlier_confirmation(s
     confirmed, listed = read_answers(stage), f"sheet.part:{sheet_of(phone)}:0"
     await phone.tap_data(listed)
     await phone.tap("Nội dung thi đua 2")
-    await phone.tap("7,5 điểm")
+    await phone.send("7,5")
 
     assert [label for label in phone.buttons if "Hoàn tác" in label] == [
         "Hoàn tác",
@@ -244,7 +244,7 @@ async def test_none_is_remembered_and_a_correction_returns_to_where_it_began(sta
 
     await phone.tap_data(f"sheet.part:{sheet_of(phone)}:0")
     await phone.tap("Nội dung thi đua 2")
-    await phone.tap("7,5 điểm")
+    await phone.send("7,5")
 
     assert "✓ P1.2: 7,5/10" in phone.card
     assert "Phần 1/2" in phone.card

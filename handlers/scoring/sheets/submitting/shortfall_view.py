@@ -6,15 +6,17 @@ from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.layouts import name_item
+from handlers.scoring.layouts import name_item, name_row
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
+from handlers.scoring.sheets.next_step import has_one_part
 from handlers.screen import Screen, compose, to_plain_text
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.points import ZERO
 from models.shared.topic_names import sheet_topic
 
 ITEMS_NAMED = 3
+ITEMS_LISTED = 8
 
 
 def list_scored(view: SheetView) -> list[ItemState]:
@@ -35,9 +37,17 @@ def list_shortfalls(view: SheetView) -> list[ItemState]:
     return sorted(short, key=lambda state: -lost[state.number])
 
 
+def names_all_shortfalls(view: SheetView) -> bool:
+    """Say whether the check gives each item below its maximum a row of its own."""
+    return has_one_part(view) and len(list_shortfalls(view)) <= ITEMS_LISTED
+
+
 def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
-    """Return a row that names the greatest losses and leads to all; none at full marks."""
+    """Return a row for each loss, or one that names the greatest and leads to all."""
     states = list_shortfalls(view)
+    if names_all_shortfalls(view):
+        in_order = sorted(states, key=lambda state: state.number)
+        return tuple(_make_shortfall_row(view, state, t) for state in in_order)
     if not states:
         return ()
     named = [f"{state.item.code} ({_format_points(state, t)})" for state in states[:ITEMS_NAMED]]
@@ -47,6 +57,16 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
         to=pack("sheet.short", view.status.sheet_id),
     )
     return (row,)
+
+
+def _make_shortfall_row(view: SheetView, state: ItemState, t: Translator) -> Entry:
+    return Entry(
+        name_row(view.loaded, state.item, t),
+        _format_points(state, t),
+        to=pack("sheet.item", view.status.sheet_id, state.number, *TO_EDIT),
+        short=t("Change answer") + f" {view.loaded.write_row_number(state.item.code)}",
+        falls_short=True,
+    )
 
 
 def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:

@@ -17,7 +17,13 @@ from handlers.scoring.period_changes.time_limits_view import format_deadline_day
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.attachments.papers_view import list_paper_rows
 from handlers.scoring.sheets.item_view import format_answer
-from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_parts
+from handlers.scoring.sheets.next_step import (
+    PartPage,
+    find_part_index,
+    has_one_part,
+    list_blank_extra_parts,
+    pack_step,
+)
 from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf
 from handlers.scoring.sheets.submitting.shortfall_view import (
     sum_up_shortfalls,
@@ -236,6 +242,7 @@ def render_checklist(
         context=period_of(status.period, t),
         due=t("%(done)s/%(all)s items", done=status.answered, all=status.countable),
         figure=make_total_figure(view, t),
+        keeps_list=has_one_part(view),
         body=describe_approval(status, t),
         entries=(*list_lateness(view, t), *entries, *list_paper_rows(papers, status, t)),
         footnote=join_lines(
@@ -253,6 +260,8 @@ def render_checklist(
     else:
         steps = _offer_submission(view, t)
     review = make_secondary_button(t("Review the whole sheet"), "sheet.parts", status.sheet_id)
+    if has_one_part(view):
+        review = replace(review, to=pack_step(view, PartPage(0)))
     return compose(
         layout,
         (*steps, (review,), make_back_row(t, "sheet.show", status.sheet_id)),

@@ -29,7 +29,11 @@ from models.scoring.actions.sheets.sheet import (
     write_entry,
 )
 from models.scoring.actions.sheets.sheet_files import Files, set_files
-from models.scoring.actions.sheets.submission import compute_leaders, keep_submission
+from models.scoring.actions.sheets.submission import (
+    announce_last_sheet,
+    compute_leaders,
+    keep_submission,
+)
 from models.scoring.actions.sheets.superseding import (
     note_overwritten_changes,
     read_changed_items,
@@ -144,6 +148,7 @@ def enter_sheet(
         for code, state in view.items.items()
     }
     changed = read_changed_items(session, open_sheet)
+    is_correction = open_sheet.entry is not None
     if open_sheet.entry:
         retire_entry(session, me, open_sheet, entries, view.items, now)
     desk = LockedSheet(
@@ -182,6 +187,8 @@ def enter_sheet(
         sheet=sheet_id,
         number=receipt.number,
     )
+    if not is_correction:
+        announce_last_sheet(session, me, open_sheet.period, now)
     _update_period(session, me, open_sheet, now)
     note_overwritten_changes(session, open_sheet, changed, now)
 

@@ -14,7 +14,12 @@ from sqlmodel import Session, col, func, select
 from models.criteria.rules.points import Totals, late_points
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
-from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
+from models.people.outbox import (
+    enqueue_daytime_letters,
+    enqueue_letters,
+    invalidate_screens,
+    recheck_reminders,
+)
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.period_helpers import (
@@ -27,6 +32,7 @@ from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
 from models.scoring.actions.sheets.superseding import Entries, retire_entry
+from models.scoring.queries.last_sheet import find_last_submission
 from models.scoring.queries.progress_board import period_sheets
 from models.scoring.queries.score_table.compared_points import map_compared_points
 from models.scoring.queries.sheet_deadlines import sheet_due
@@ -131,9 +137,21 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
 
     colleagues = _list_colleagues(session, me, open_sheet, now)
     enqueue_letters(session, now, "receipt", receipt, colleagues, sheet=sheet_id, receipt=receipt)
+    announce_last_sheet(session, me, period, now)
     invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
     return receipt
+
+
+def announce_last_sheet(session: Session, me: Actor, period: Period, now: datetime) -> None:
+    """Tell the heads if no sheet is missing any more. The actor reads that in her receipt."""
+    last = find_last_submission(session, period)
+    if last is None:
+        return
+    heads = sorted({*list_period_heads(session, period, now)} - {me.person_id})
+    enqueue_daytime_letters(
+        session, now, "sheets-complete", last.receipt, heads, period=period.id, receipt=last.receipt
+    )
 
 
 def _announce_replacement(locked: LockedSheet, proxy_id: int) -> None:

@@ -1,0 +1,78 @@
+"""Figures for several items that are typed without equals signs: `46, 30, 18` or `1: 46, 2: 30`."""
+
+from dataclasses import replace
+
+from handlers.route import unpack
+from handlers.scoring.sheets.figure_list import find_listed_page
+from handlers.scoring.sheets.importing.pasting.recognition import is_column
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.next_step import list_page_items
+from handlers.scoring.sheets.part import read_field_numbers
+from handlers.sheet_messages.message import (
+    SHEET_FIELD,
+    Destination,
+    Handling,
+    ShownScreen,
+    is_sheet_field,
+)
+from handlers.sheet_messages.texts import find_text_destination
+from handlers.turn import Turn
+from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
+
+
+def find_figures_destination(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
+    """Decide where such figures go; None for any other text, and for a pasted column."""
+    return _direct_colon_pairs(turn, shown, text) or _direct_bare_list(turn, shown, text)
+
+
+def _direct_colon_pairs(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
+    """Send `1: 46, 2: 30` where `1=46 2=30` would go. One pair alone counts only at the sheet."""
+    is_at_sheet = shown.route.startswith("sheet.")
+    lines = rewrite_colon_pairs(text, is_at_sheet=is_at_sheet)
+    if lines == text or not (is_at_sheet or "\n" in lines):
+        return None
+
+    destination = find_text_destination(turn, shown, lines)
+    if destination is None and is_sheet_field(shown.asks):
+        return Destination(Handling.SAVE, SHEET_FIELD, lines, options=unpack(shown.asks)[1])
+    if destination and destination.handling is Handling.ANSWER:  # which reads the text as typed
+        return replace(destination, handling=Handling.SAVE)
+    return destination
+
+
+def _direct_bare_list(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
+    """Have a bare list read back for the items on screen."""
+    figures = split_figure_list(text)
+    listed = _find_listed_item(shown) if figures else None
+    if listed is None:
+        return None
+
+    sheet = load_sheet(turn, int(unpack(shown.route)[1][0]))
+    if is_column(text, sheet.loaded.table) and not _fills_one_list(sheet, listed, text):
+        return None
+    field_arguments = ("", 0, 0, "", 0, listed)
+    sheet_id = sheet.status.sheet_id
+    return Destination(Handling.PREVIEW, SHEET_FIELD, text, sheet_id, options=field_arguments)
+
+
+def _find_listed_item(shown: ShownScreen) -> int | None:
+    """Return the number of an item in the list on screen, or 0 if it shows the whole sheet.
+
+    None means that the screen is no list of the own sheet.
+    """
+    if shown.route.startswith("sheet.part:") and is_sheet_field(shown.asks):
+        return read_field_numbers(shown.asks)[1]
+    if shown.route.startswith("sheet.again:"):  # she corrects the list that is read back
+        key = shown.kept.get("typed", "").partition("=")[0]
+        return int(key) if key.isdecimal() else None
+    return 0 if shown.route.startswith(("sheet.show:", "sheet.check:")) else None
+
+
+def _fills_one_list(sheet: SheetView, listed: int, text: str) -> bool:
+    """Say whether a column has no empty cell, and fits the list on screen but not the table."""
+    page = find_listed_page(sheet, listed)
+    if page is None or not all(map(str.strip, text.strip().splitlines())):
+        return False
+    count = len(split_figure_list(text))
+    return count == len(list_page_items(sheet, page)) < len(sheet.loaded.table.standard_codes)

@@ -1,0 +1,192 @@
+"""`/score` opens on the criteria, and one message of figures answers them."""
+
+import re
+from decimal import Decimal
+
+import pytest
+
+from bot.files.import_export import import_criteria, read_criteria
+from handlers.criteria.kinds.points import _list_quick_points
+from handlers.i18n import translator
+from models.scoring.tables import Entry, Submission
+from models.shared.dates import local_date
+from tests.criteria.rules.criteria_tables import document_of
+from tests.databases import CLUSTER
+from tests.scoring.sheets.parts_helpers import UNIT, at_first_part
+from tests.scoring.sheets.sheet_helpers import by_parts
+from tests.zalo.zalo_chat_helpers import join_without_page
+
+THREE_ITEMS = "1,Kế hoạch,50\n2,Dự toán,30\n3,Báo cáo,20\n"
+TWO_PARTS = (
+    "I,Nhiệm vụ,75\n1,Kế hoạch,15\n2,Dự toán,15\n3,Tiếp dân,15\n4,Cải cách,15\n5,Đào tạo,15\n"
+    "II,Thi đua,25\n1,Phát động,20\n2,Báo cáo,5\n"
+)
+
+
+def open_scoring(stage, folder, rows):
+    path = folder / "bang.csv"
+    path.write_text(f"TT,Nội dung,Điểm chuẩn\n{rows}", "utf-8")
+    table = read_criteria(path, translator("vi"), local_date(stage.clock()))
+    stage.do(lambda session: import_criteria(session, CLUSTER, table, stage.clock(), adopted=True))
+    by_parts(stage)
+    stage.open_period()
+
+
+async def at_list(stage, folder, rows=THREE_ITEMS):
+    await stage.head()
+    phone = await stage.joins(UNIT)
+    open_scoring(stage, folder, rows)
+    await stage.settle()
+    await phone.send("/score")
+    return phone
+
+
+def read_points(stage):
+    """Return the saved figures by item code."""
+    rows = (row for row in stage.rows(Entry) if row.answer)
+    return {row.code: Decimal(row.answer["actual"]) for row in rows}
+
+
+SAVED = {"I.1": 46, "I.2": 30, "I.3": 18}
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    "text", ["1=46 2=30 3=18", "1: 46, 2: 30, 3: 18", "1:46 2:30 3:18", "/score 1: 46 2: 30 3: 18"]
+)
+async def test_three_items_take_one_message_and_one_press(stage, tmp_path, text):
+    phone = await at_list(stage, tmp_path)
+    assert "1. Kế hoạch: tối đa 50" in phone.card
+    assert "Phần I" not in phone.card
+
+    await phone.send(text)
+    assert "1. Kế hoạch: 46/50\n3. Báo cáo: 18/20" in phone.card
+    await phone.tap("Nộp, tổng 94 điểm")
+
+    assert read_points(stage) == SAVED
+    assert [row.points for row in stage.rows(Submission)] == [94]
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("text", ["46, 30, 18", "46 30 18", "/score 46; 30; 18"])
+async def test_a_bare_list_is_saved_only_after_its_read_back(stage, tmp_path, text):
+    phone = await at_list(stage, tmp_path)
+    await phone.send(text)
+
+    assert "94/100 điểm" in phone.card
+    assert "1. Kế hoạch: 46/50\n2. Dự toán: 30/30\n3. Báo cáo: 18/20" in phone.card
+    assert read_points(stage) == {}
+
+    await phone.tap("lưu")
+
+    assert read_points(stage) == SAVED
+    assert "📤 Nộp, tổng 94 điểm" in phone.buttons
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("46, 30", "gửi 2 số, mà ở đây có 3 mục"),
+        ("46, 30, 8, 5", "gửi 4 số, mà ở đây có 3 mục"),
+        ("18, 46, 20", "46 không hợp với mục 2"),
+        ("46,30,18", "ghi rõ từng mục, ví dụ 1=49 2=29"),
+    ],
+)
+async def test_a_list_that_does_not_fit_offers_nothing_to_save(stage, tmp_path, text, reason):
+    phone = await at_list(stage, tmp_path)
+    await phone.send(text)
+
+    assert reason in phone.card
+    assert not any(phone.data(label).startswith("sheet.sure") for label in phone.buttons)
+    assert read_points(stage) == {}
+
+
+async def test_a_second_list_replaces_the_one_that_is_read_back(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("46, 30, 18")
+    await phone.send("46, 30, 8,5")
+    await phone.tap("lưu")
+
+    assert read_points(stage) == {**SAVED, "I.3": Decimal("8.5")}
+
+
+@pytest.mark.parametrize("separator", [", ", " ", "\n"])
+async def test_a_list_answers_the_part_on_screen(stage, tmp_path, separator):
+    phone = await at_list(stage, tmp_path, TWO_PARTS)
+    await phone.send(separator.join(["15", "14", "13", "12", "11"]))
+    assert "Phần I: 65/75" in phone.card
+
+    await phone.tap("lưu")
+    assert "ví dụ II.1=19 II.2=4,5" in phone.card
+    await phone.send("20, 4,5")
+    await phone.tap("lưu")
+
+    assert [*read_points(stage).values()] == [15, 14, 13, 12, 11, 20, Decimal("4.5")]
+    assert "📤 Nộp, tổng 89,5 điểm" in phone.buttons
+
+
+async def test_a_figure_for_a_percentage_is_asked_about(stage):
+    share = {"unit": "%", "params": {"target": 100}}
+    table = document_of(("I.1", "proportional", 60, share), ("I.2", "points", 40, {}))
+    stage.do(lambda session: import_criteria(session, CLUSTER, table, stage.clock(), adopted=True))
+    phone = await at_first_part(stage)
+    assert "gửi kết quả, ví dụ 1=95% 2=39" in phone.card
+
+    await phone.send("50, 38")
+    assert read_points(stage) == {}
+    await phone.tap("Các số là kết quả")
+
+    assert "📤 Nộp, tổng 68 điểm" in phone.buttons
+
+
+async def test_the_example_of_a_list_with_results_can_be_sent_as_it_is(stage):
+    phone = await at_first_part(stage)
+    example = re.search(r"ví dụ (.+), hoặc", phone.card)[1]
+    await phone.send(example)
+
+    assert len(read_points(stage)) == len(example.split()) > 0
+
+
+@pytest.mark.parametrize(("text", "confirmation"), [("46, 30, 18", "A"), ("1: 46 2: 30 3: 18", "")])
+async def test_zalo_takes_the_same_messages(stage, tmp_path, text, confirmation):
+    _, chat = await join_without_page(stage, "Cục Thuế", UNIT)
+    open_scoring(stage, tmp_path, THREE_ITEMS)
+    await chat.send("chấm")
+    await chat.send(text)
+    if confirmation:
+        assert read_points(stage) == {}
+        await chat.send(confirmation)
+    await chat.send("nộp")
+
+    assert [row.points for row in stage.rows(Submission)] == [94]
+
+
+async def test_an_item_of_the_check_opens_by_its_number_in_zalo(stage, tmp_path):
+    _, chat = await join_without_page(stage, "Cục Thuế", UNIT)
+    open_scoring(stage, tmp_path, THREE_ITEMS)
+    for text in ("chấm", "1=46 2=30 3=18", "3", "19"):
+        await chat.send(text)
+
+    assert read_points(stage) == {**SAVED, "I.3": 19}
+
+
+async def test_score_opens_the_check_once_nothing_is_left(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    await phone.tap("Cả 3 mục")
+    await phone.send("/score")
+
+    assert phone.buttons[0] == "📤 Nộp, tổng 100 điểm"
+
+
+@pytest.mark.parametrize(
+    ("most", "offers"),
+    [
+        ("30", "30 29 28 27 0"),
+        ("7.5", "7.5 7 6 5 0"),
+        ("5", "5 4.5 4 3.5 0"),
+        ("1", "1 0.5 0"),
+        ("0.25", "0.25 0"),
+    ],
+)
+def test_an_item_offers_the_points_just_below_its_maximum(most, offers):
+    assert _list_quick_points(Decimal(most)) == [*map(Decimal, offers.split())]
