@@ -163,7 +163,7 @@ async def test_the_schedule_reminds_the_two_late_units_once_and_nobody_else():
 
 
 async def submit_early(visitor):
-    for text in ("score", "all met", "all met 2"):
+    for text in ("score", "all met"):
         await visitor.helper.zalo.type(text)
     await visitor.helper.zalo.choose_or_send("submit", "sheet.submit")
     assert (await visitor.helper.read_progress()).done == {TourStep.HAND_IN}

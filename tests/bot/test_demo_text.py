@@ -64,7 +64,7 @@ def test_the_command_plays_in_the_language_of_the_setting_and_leaves_nothing_beh
 
     assert (ended.returncode, ended.stderr) == (0, "")
     sent = re.findall(r"→ ([^\[].*)", ended.stdout.partition("══")[2])
-    assert sent[:4] == ["CHẤM", "ĐẠT HẾT", "ĐẠT HẾT 2", "NỘP"]
+    assert sent[:3] == ["CHẤM", "ĐẠT HẾT", "NỘP"]
     assert "1. Hải quan · 100" in ended.stdout.partition("══ Kết quả ══")[2]
     assert list(tmp_path.iterdir()) == []
 

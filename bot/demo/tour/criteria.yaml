@@ -14,10 +14,10 @@ periods:
 
 sections:
   - code: "I"
-    name_vi: "Thực hiện nhiệm vụ"
-    name_en: "The year's work"
+    name_vi: "Các tiêu chí"
+    name_en: "Criteria"
     kind: group
-    max: 60
+    max: 100
     children:
       - {code: "I.1", name_vi: "Hoàn thành kế hoạch năm", name_en: "Annual plan completed", kind: binary, max: 30}
       - {code: "I.2", name_vi: "Nhận hồ sơ trực tuyến", name_en: "Services offered online", kind: binary, max: 15}
@@ -28,15 +28,9 @@ sections:
         max: 15
         violations:
           - {code: late, vi: "Mỗi lần trả lời chậm", en: "Each late answer", points: 3}
-  - code: "II"
-    name_vi: "Công tác thi đua"
-    name_en: "Work in the cluster"
-    kind: group
-    max: 40
-    children:
-      - {code: "II.1", name_vi: "Phát động phong trào thi đua", name_en: "Campaign launched", kind: binary, max: 15}
-      - {code: "II.2", name_vi: "Có sáng kiến được áp dụng", name_en: "An initiative put to use", kind: binary, max: 15}
-      - {code: "II.3", name_vi: "Dự đủ các cuộc họp cụm", name_en: "Every meeting attended", kind: binary, max: 10}
+      - {code: "I.4", name_vi: "Phát động phong trào thi đua", name_en: "Campaign launched", kind: binary, max: 15}
+      - {code: "I.5", name_vi: "Có sáng kiến được áp dụng", name_en: "An initiative put to use", kind: binary, max: 15}
+      - {code: "I.6", name_vi: "Dự đủ các cuộc họp cụm", name_en: "Every meeting attended", kind: binary, max: 10}
 
 grades:
   basis: percent_of_base

@@ -7,8 +7,8 @@ const VIETNAMESE = {
   jobs: ["Bot nhắc theo lịch", "Nộp bảng tự chấm điểm", "Biểu quyết bảng điểm", "Nhận biên bản"],
   steps: {
     remind: "Còn hai đơn vị chưa nộp, hạn là thứ Sáu. Bấm *Sang ngày mai*: đúng 9 giờ, bot tự nhắc họ.",
-    "hand-in": "Trong Zalo, nhắn *CHẤM* để mở bảng, *ĐẠT HẾT* và *ĐẠT HẾT 2* cho hai phần, rồi *NỘP*.",
-    "on-sheet": "Trong Zalo, nhắn *ĐẠT HẾT* và *ĐẠT HẾT 2* cho hai phần, rồi *NỘP*, và xem bảng của cụm trưởng.",
+    "hand-in": "Trong Zalo, nhắn *CHẤM* để mở bảng, *ĐẠT HẾT* để chấm đủ điểm, rồi *NỘP*.",
+    "on-sheet": "Trong Zalo, nhắn *ĐẠT HẾT* để chấm đủ điểm, rồi *NỘP*, và xem bảng của cụm trưởng.",
     meet: "Kho bạc cũng sẽ nộp, rồi các bảng được thẩm định. Bấm *Đến ngày họp*.",
     call: "Cụm đang họp. Trên trang của cụm trưởng, bấm *Mở biểu quyết thông qua bảng điểm*.",
     vote: "Nhắn *P1* trong Zalo, bấm một lựa chọn ở hai nơi còn lại, rồi xem màn chiếu chuyển xanh.",
@@ -52,8 +52,8 @@ const ENGLISH = {
   jobs: ["Get a reminder", "Submit a score sheet", "Vote on the scores", "Get the minutes"],
   steps: {
     remind: "Two score sheets are due on Friday. Press *Skip to tomorrow*, and the bot reminds their units on schedule.",
-    "hand-in": "In Zalo, Vietnam's main chat app, send *SCORE* to open the sheet, *ALL MET* and *ALL MET 2* for its parts, then *SUBMIT*.",
-    "on-sheet": "In Zalo, send *ALL MET* and *ALL MET 2* for the parts, then *SUBMIT*, and watch the head's board.",
+    "hand-in": "In Zalo, Vietnam's main chat app, send *SCORE* to open the sheet, *ALL MET* for full marks, then *SUBMIT*.",
+    "on-sheet": "In Zalo, send *ALL MET* for full marks, then *SUBMIT*, and watch the head's board.",
     meet: "Next, the Treasury submits too, and the sheets are appraised. Press *Skip to the meeting*.",
     call: "The meeting has begun. On the head's page, press *Open the vote on the scores*.",
     vote: "Send *P1* in Zalo, tap a choice on the other two screens, and watch the hall screen turn green.",
