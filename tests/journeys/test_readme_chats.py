@@ -81,9 +81,9 @@ async def join_by_link(stage, code, name):
 
 
 async def submit_in_telegram(phone, points):
-    for text in (ENGLISH.quote("/score"), points, ENGLISH.quote("/submit")):
+    for text in (ENGLISH.quote("/score"), points):
         await phone.send(text)
-    await phone.tap("Submit")
+    await phone.tap(ENGLISH.quote("Submit"))
 
 
 async def test_the_english_steps_end_with_a_ranking_in_telegram(tmp_path, monkeypatch):
@@ -117,8 +117,7 @@ async def test_the_english_steps_end_with_a_ranking_in_telegram(tmp_path, monkey
 
         await submit_in_telegram(member, quote("1=55 2=35"))
         await submit_in_telegram(head, "1=50 2=30")
-        await head.send(quote("/vote"))
-        await head.tap("score table")
+        await head.tap(quote("Vote on the scores"))
         await head.tap(quote("Open the vote"))
         await group.press(member, quote("Agree"))
         await head.tap("Agree")
@@ -176,8 +175,8 @@ async def test_the_vietnamese_steps_end_with_a_ranking_in_zalo(empty_url, tmp_pa
         await head.choose("Tổng kết")
         for text in ("7 ngày nữa", "MỞ"):
             await head.send(text)
-        for person, points in ((head, "1=50 2=30"), (member, "1=55 2=35")):
-            for text in (quote("/tucham"), points, quote("/nop"), "NỘP"):
+        for person, points in ((head, "1=50 2=30"), (member, quote("1=55 2=35"))):
+            for text in (quote("/tucham"), points, quote("NỘP")):
                 await person.send(text)
 
         await head.send(quote("/bieuquyet"))

@@ -74,7 +74,7 @@ async def remind(server, head, member):
 
 async def submit_sheet(reader):
     await reader.open_home()
-    for text in ("/score", "1=55 2=35", "/submit"):
+    for text in ("/score", "1=55 2=35"):
         assert f"`{text}`" in README
         await reader.say(text)
     await reader.press("sheet.submit")
