@@ -195,7 +195,7 @@ def render_secret_ballot_notice(states: Sequence[BallotState], page: str, t: Tra
 def render_ballot_heading(uncast: int, t: Translator) -> Markup:
     """Head a ballot that comes unasked; `uncast` counts it and those that follow."""
     if uncast > 1:
-        return t("🗳 Please vote (%(count)s motions left):", count=uncast)
+        return t("🗳 Please vote (%(count)s votes left):", count=uncast)
     return t("🗳 Please vote:")
 
 

@@ -231,7 +231,7 @@ def _name_ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
         question = to_plain_text(duty.about["question"], QUESTION_SHOWN)
         return t("Vote on “%(question)s”", question=question)
     return t(
-        "Vote on the open motions (%(left)s of %(all)s left)",
+        "Cast your votes (%(left)s of %(all)s left)",
         left=duty.about["left"],
         all=duty.about["all"],
     )

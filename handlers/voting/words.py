@@ -302,7 +302,7 @@ def as_links(*buttons: Button | None) -> Rows:
 
 def list_agenda_and_home_links(session_id: int, t: Translator) -> tuple[Button, ...]:
     """Return the ways back to a session's agenda and home."""
-    return list_ways_back(button(t("◀️ Agenda"), "agenda.show", session_id), t)
+    return list_ways_back(button(t("◀️ List of votes"), "agenda.show", session_id), t)
 
 
 def join_unit_names(units: Sequence[OnRoll], t: Translator) -> str:

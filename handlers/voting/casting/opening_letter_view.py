@@ -27,7 +27,7 @@ def render_opening_letter(
     is_done = all(line.voted for _, line in votes)
     vote = button(t("🗳 Vote"), "ballot.list", states[0].session_id, style="primary")
     if is_done:
-        vote = button(t("🗳 See the motions"), "ballot.list", states[0].session_id)
+        vote = button(t("🗳 See the votes"), "ballot.list", states[0].session_id)
     elif len(list_joint_votes(votes, *votes[0])) == len(votes):  # one ballot paper
         vote = replace(vote, to=pack("ballot.show", votes[0][0].motion_id))
     entries = [
@@ -56,5 +56,5 @@ def render_opening_letter(
 
 def render_ended_letter(title: str, session_id: int, t: Translator) -> Screen:
     """Render the announcement once none of its votes is open any more."""
-    motions = button(t("🗳 See the motions"), "ballot.list", session_id)
+    motions = button(t("🗳 See the votes"), "ballot.list", session_id)
     return compose(Layout(title, status=Status(t("Voting has ended"))), ((motions,),))

@@ -152,7 +152,7 @@ def list_secondary_ballot_buttons(
     state: BallotState, t: Translator, line: RollLine | None = None
 ) -> Rows:
     """Return the secondary actions: what is voted on, what secrecy means, other motions, home."""
-    back = button(t("◀️ All motions"), "ballot.list", state.session_id, 0, role="back")
+    back = button(t("◀️ All votes"), "ballot.list", state.session_id, 0, role="back")
     exits = make_home_row(t) if state.is_quick else (back, home_button(t))
     return (*list_subject_links(state, t, line), exits)
 
@@ -188,7 +188,7 @@ def render_public_ballot(state: BallotState, line: RollLine, t: Translator) -> S
 
 def format_cast_count(done: int, whole: int, t: Translator) -> Markup:
     """Say on how many of their motions the reader has voted."""
-    return t("Motions you have voted on: %(done)s of %(count)s.", done=done, count=whole)
+    return t("Votes you have cast: %(done)s of %(count)s.", done=done, count=whole)
 
 
 def shorten_label(sign: str, words: str, others: Sequence[str] = ()) -> str:
@@ -243,7 +243,7 @@ def render_receipt(
     rows: list[tuple[Button, ...]] = []
     if following := find_next_vote(state, line, votes):
         number = sum(own.voted for _, own in votes) + 1
-        label = t("▶️ Next motion (%(number)s/%(all)s)", number=number, all=len(votes))
+        label = t("▶️ Next vote (%(number)s/%(all)s)", number=number, all=len(votes))
         rows.append(
             (
                 button(
@@ -421,7 +421,7 @@ def render_ballots(
         title,
         body=_describe_progress(states, votes, t),
         entries=tuple([_describe_row(ballot, now, t) for ballot in open_now] or ended),
-        details=Details(t("Closed motions (%(count)s)", count=len(ended)), folded),
+        details=Details(t("Closed votes (%(count)s)", count=len(ended)), folded),
     )
     onward = [
         (button(t("🗳 Vote"), "ballot.show", state.motion_id, style="primary"),)

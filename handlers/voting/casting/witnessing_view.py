@@ -580,7 +580,7 @@ def render_last_call(hands: Sequence[OwnHand], reader: WitnessReader, t: Transla
 
 def render_settled_request(reader: WitnessReader, t: Translator) -> Screen:
     """Return what stands in place of a request for a witness that is no longer needed."""
-    motions = button(t("🗳 See the motions"), "ballot.list", reader.session_id)
+    motions = button(t("🗳 See the votes"), "ballot.list", reader.session_id)
     layout = Layout(t("Named vote"), body=t("There is nothing left for you to confirm."))
     return compose(layout, ((motions,),))
 

@@ -470,7 +470,7 @@ def render_open_votes(
     current_page = select_page(open_now, page, PER_PAGE, "voting.run", session_id)
     ended_count = len(votes) - len(open_now)
     footnote = (
-        t.n("%(count)s motion has ended.", "%(count)s motions have ended.", ended_count)
+        t.n("%(count)s vote has ended.", "%(count)s votes have ended.", ended_count)
         if ended_count
         else ""
     )

@@ -30,8 +30,8 @@ def render_reminder(
     """Remind a voter of the motions that still wait for their unit's vote."""
     layout = Layout(
         t.n(
-            "%(count)s motion is waiting for your vote",
-            "%(count)s motions are waiting for your vote",
+            "%(count)s vote is waiting for you",
+            "%(count)s votes are waiting for you",
             len(votes),
         ),
         context=f"{title} · {cluster}",

@@ -79,17 +79,21 @@ def render_results(
     `ranking` leads to the published score table.
     """
     current_page = select_page(results.results, page, PER_PAGE, "results.list", results.session_id)
+    entries = [_link_result(result, reader, t) for result in current_page.rows]
+    if len(results.results) == 1 and results.results[0].programme_no:
+        # The programme's number tells it from no other vote, and Zalo adds a number of its own.
+        entries = [replace(entries[0], label=_shorten_result_title(results.results[0], t))]
     layout = Layout(
         t("Results: %(title)s", title=results.title),
         body=scores if results.results else t("Nothing has been opened yet."),
-        entries=tuple(_link_result(result, reader, t) for result in current_page.rows),
+        entries=tuple(entries),
         section=results.cluster_name,
     )
     rows = (
         *current_page.turning,
         *make_rows(ranking),
         *_list_export_buttons(results, reader, t),
-        list_ways_back(button(t("◀️ Agenda"), "agenda.show", results.session_id), t),
+        list_ways_back(button(t("◀️ List of votes"), "agenda.show", results.session_id), t),
     )
     table = _tabulate_results(results.results, reader, t)
     route = pack("results.latest", results.session_id) if scores or ranking else current_page.route
@@ -98,10 +102,14 @@ def render_results(
 
 def describe_result(result: Result, t: Translator) -> Entry:
     """Return a result as a row: its number and title, and the outcome in a few words."""
-    title = shorten_title(results_words.format_result_title(result, t), TITLE)
+    title = _shorten_result_title(result, t)
     outcome = to_plain_text(results_words.abbreviate_outcome(result, t), TITLE)
     note = Markup("{}{}").format(bold(outcome), describe_entered_vote_count(result, t))
     return Entry(f"{format_vote_number(result)}. {title}", note=note)
+
+
+def _shorten_result_title(result: Result, t: Translator) -> str:
+    return shorten_title(results_words.format_result_title(result, t), TITLE)
 
 
 def _link_result(result: Result, reader: ResultsReader, t: Translator) -> Entry:
