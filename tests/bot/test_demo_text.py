@@ -43,6 +43,7 @@ async def test_the_readme_quotes_the_english_tour_in_its_order():
     assert "Approval of the 2026 score table\n  │ until 09:00 today" in tour
     assert tour.index("steps 3 to 5") < tour.index("step 6 of 6")
     assert tour.count("agreed and locked") == 2
+    assert "Telegram\n  │ The results have been published" in tour, "a new message, and no edit"
     assert [summary.count(part) for part in ("Passed", "100 points", "recorded as", "http")] == [
         1
     ] * 4

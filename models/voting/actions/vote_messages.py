@@ -168,9 +168,14 @@ def schedule_checkpoint(
 
 
 def make_table_params(*, is_closing: bool) -> dict[str, int]:
-    """Return the parameters with which a meeting's news of the score table edits the last one."""
-    delay = {"notify_within": timedelta()} if is_closing else {}
-    return _count_seconds(edits_within=_RESULT_EDITS_WITHIN, **delay)
+    """Return the parameters with which a meeting's news of the score table is sent.
+
+    It edits the last such news. Only the rank at the closing is a new message, since the earlier
+    one lies above the meeting's ballots by then.
+    """
+    if is_closing:
+        return _count_seconds(notify_within=timedelta())
+    return _count_seconds(edits_within=_RESULT_EDITS_WITHIN)
 
 
 def make_term_params(session: Session, election: Motion, now: datetime) -> dict[str, Any]:
