@@ -8,6 +8,7 @@ from handlers.scoring.sheets.importing.pasting.recognition import is_column
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.next_step import list_page_items
 from handlers.scoring.sheets.part import read_field_numbers
+from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.sheet_messages.message import (
     SHEET_FIELD,
     Destination,
@@ -28,7 +29,7 @@ def find_figures_destination(turn: Turn, shown: ShownScreen, text: str) -> Desti
 
 def _direct_colon_pairs(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
     """Send `1: 46, 2: 30` where `1=46 2=30` would go. One pair alone counts only at the sheet."""
-    is_at_sheet = shown.route.startswith("sheet.")
+    is_at_sheet = is_sheet_step(shown.route)
     lines = rewrite_colon_pairs(text, is_at_sheet=is_at_sheet)
     if lines == text or not (is_at_sheet or "\n" in lines):
         return None

@@ -1,9 +1,13 @@
 """Go through a sheet a part at a time: show its lists, confirm them, and lead to what is open."""
 
+from collections.abc import Sequence
 from dataclasses import replace
+
+from markupsafe import Markup
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.i18n import Translator
 from handlers.reply_words import Word
 from handlers.route import pack, unpack
 from handlers.scoring.layouts import keep_to_notice
@@ -18,6 +22,7 @@ from handlers.scoring.sheets.next_step import (
     find_page,
     find_step_after_item,
     find_step_after_page,
+    has_one_part,
     is_extra,
     list_page_items,
 )
@@ -110,18 +115,25 @@ def confirm_rest(
     if not parts:
         notice = t("⚠️ This part has just changed, so nothing was saved. Please check it again.")
         return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
-    notice = t.n(
-        "✓ Part %(code)s: %(count)s item confirmed.",
-        "✓ Part %(code)s: %(count)s items confirmed.",
-        len(parts),
-        code=", ".join(dict.fromkeys(parts)),
-    )
+    notice = _confirm_batch(sheet, parts, t)
     # As Zalo's first letter, it would be sent by those who only want to go on.
     undo = replace(
         view.offer_undoing_batch(sheet, batch, t), role="link" if turn.by_zalo else "notice"
     )
     screen = render_step(turn, sheet, find_step_after_page(sheet, place))
     return add_follow_ups(screen, ((undo,),)).with_notice(notice)
+
+
+def _confirm_batch(sheet: SheetView, parts: Sequence[str], t: Translator) -> Markup:
+    """Say how many items were confirmed; `parts` has the code of each one's part."""
+    if has_one_part(sheet):
+        return t.n("✓ %(count)s item confirmed.", "✓ %(count)s items confirmed.", len(parts))
+    return t.n(
+        "✓ Part %(code)s: %(count)s item confirmed.",
+        "✓ Part %(code)s: %(count)s items confirmed.",
+        len(parts),
+        code=", ".join(dict.fromkeys(parts)),
+    )
 
 
 @on.act("sheet.unrest", light=True, amends=True)

@@ -22,10 +22,11 @@ def suggest_typing(
     """Say how the open ones of these items are answered; nothing if all have an answer."""
     unanswered = [state for state in states if not state.complete]
     example = write_example(view, unanswered, t)
-    if not example:
-        return t("Choose an item to score it.") if unanswered and has_buttons else Markup()
     if not has_buttons:
-        return t("You can send several items at once, such as %(example)s.", example=example)
+        sentence = t("You can send several items at once, such as %(example)s.", example=example)
+        return sentence if len(example.split()) > 1 else Markup()
+    if not example:
+        return t("Choose an item to score it.") if unanswered else Markup()
     if all(state.item.is_given for state in unanswered):
         return t("Send your points, such as %(example)s, or choose an item.", example=example)
     return t("Send your answers, such as %(example)s, or choose an item.", example=example)
