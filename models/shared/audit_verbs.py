@@ -26,6 +26,7 @@ APPRAISED = "appraised"
 OBJECTED = "objected"
 OBJECTION_DECLINED = "kept"
 OBJECTION_ACCEPTED = "accepted"
+OBJECTION_VOTED = "answered-by-vote"
 
 # Criteria and the score table
 CRITERIA_DRAFTED = "drafted"

@@ -19,7 +19,7 @@ from handlers.scoring.score_table.ranking_view import name_honour_in_sentence
 from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.scoring.score_table.unit_result_view import list_layers
 from handlers.scoring.typed_points_view import store_ruling
-from handlers.screen import Button, Screen, button, compose, join_lines
+from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
@@ -204,6 +204,26 @@ def list_moves(change: ChangeEffect, t: Translator, others: int = OTHERS_SHOWN) 
         yield Entry(t.n("%(count)s more rank changes", "%(count)s more ranks change", more))
     if not moved:
         yield Entry(t("No change in the ranking"))
+
+
+def describe_new_ranks(change: ChangeEffect, t: Translator) -> Markup:
+    """Tell voters which ranks a change would move, best first; nothing if it moves none."""
+    moved = [
+        (old, new)
+        for old, new in change.pair_rows()
+        if (old.rank, old.tied) != (new.rank, new.tied)
+    ]
+    if not (change.before.ranked and moved):
+        return NO_WORDS
+
+    moved.sort(key=lambda pair: pair[1].rank or len(change.after.rows) + 1)
+    moves = [
+        Markup("{} {} → {}").format(old.short_name, _format_rank(old, t), _format_rank(new, t))
+        for old, new in moved[:OTHERS_SHOWN]
+    ]
+    if more := len(moved[OTHERS_SHOWN:]):
+        moves.append(t.n("%(count)s more rank changes", "%(count)s more ranks change", more))
+    return t("If it passes, the ranks change: %(moves)s.", moves=Markup("; ").join(moves))
 
 
 def _list_new_result(change: ChangeEffect, t: Translator) -> list[Entry]:

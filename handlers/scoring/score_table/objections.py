@@ -174,10 +174,7 @@ def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
     """Read the typed answer back, and ask for the points or the reason that it lacks."""
     objection, judged = _load_disputed_item(turn, exchange_id)
     if asks_for_vote(turn.text):
-        notice = turn.t(
-            "Nothing has been sent yet. In a meeting, the chair can put the proposed points to "
-            "the vote."
-        )
+        notice = turn.t("Nothing has been sent yet. The head can put proposed points to the vote.")
         return _prepare_vote(turn, objection, judged.item).with_notice(notice)
     ruling = read_answer(turn, judged, turn.t("Accept the objection").unescape())
     _check_points(judged, ruling)

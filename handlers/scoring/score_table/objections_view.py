@@ -148,7 +148,21 @@ def render_objections(
 def _make_status(objection: Objection, t: Translator) -> Status:
     if objection.waits:
         return Status(t("waiting"), "waiting")
-    return Status(t("accepted"), "good") if objection.accepted else Status(t("points unchanged"))
+    if objection.accepted:
+        return Status(t("accepted"), "good")
+    if objection.voted_points is not None:
+        return Status(t("answered by a vote"))
+    return Status(t("points unchanged"))
+
+
+def _state_voted_points(objection: Objection, t: Translator) -> Markup:
+    """State the points that a vote has given the item; nothing if no passed vote has answered."""
+    if objection.voted_points is None:
+        return NO_WORDS
+    return t(
+        "By the units' vote, this item has %(points)s points.",
+        points=t.points(objection.voted_points),
+    )
 
 
 def render_objection(
@@ -176,7 +190,8 @@ def render_objection(
         entries += filter(None, [name_approval(change, t)])
         decisions = list_decisions(objection, change, t, may_decline=answers)
     if not objection.waits:
-        entries.append(Entry(t("Answer to the objection"), note=objection.answer))
+        answer = join_lines(_state_voted_points(objection, t), objection.answer)
+        entries.append(Entry(t("Answer to the objection"), note=answer))
     layout = replace(
         _lay_out_dispute(objection, item, t),
         status=_make_status(objection, t),
@@ -350,15 +365,16 @@ def render_points_letter(
 
 def render_answer_letter(objection: Objection, t: Translator) -> Screen:
     """Tell the unit that objected what the answer is."""
-    title = (
-        t("Your unit's objection has been accepted")
-        if objection.accepted
-        else t("Your unit's objection has been answered; the points are unchanged")
-    )
+    if objection.accepted:
+        title = t("Your unit's objection has been accepted")
+    elif objection.voted_points is not None:
+        title = t("Your unit's objection has been answered by a vote")
+    else:
+        title = t("Your unit's objection has been answered; the points are unchanged")
     layout = Layout(
         title,
         context=join_with_dots(_name_code(objection, t), objection.unit),
-        body=quote(objection.answer),
+        body=join_lines(_state_voted_points(objection, t), quote(objection.answer)),
     )
     look = button(t("💬 View"), "objections.objection", objection.exchange_id, style="primary")
     return compose(layout, ((look,),))

@@ -98,6 +98,7 @@ def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
         audit_verbs.OBJECTED: t("objected"),
         audit_verbs.OBJECTION_DECLINED: t("answered; points unchanged"),
         audit_verbs.OBJECTION_ACCEPTED: t("accepted the objection"),
+        audit_verbs.OBJECTION_VOTED: t("answered by a vote"),
     }.get(change.verb)
     if text is None:
         layer = {

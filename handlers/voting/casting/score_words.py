@@ -32,7 +32,8 @@ def describe_voted_points(state: BallotState, t: Translator) -> Markup:
     """Describe the one change that is voted on, or those made in the table that is."""
     changes = state.score_changes
     if not changes:
-        return describe_score_motion(state.score_motion, t)
+        change = state.score_motion
+        return join_lines(describe_score_motion(change, t), change and change.new_ranks)
     heading = t.n(
         "%(count)s change since the table was presented:",
         "%(count)s changes since the table was presented:",

@@ -14,7 +14,11 @@ from handlers.scoring.score_table.correcting import (
     record_change,
     weigh_change,
 )
-from handlers.scoring.score_table.correcting_view import ChangeEffect, format_points
+from handlers.scoring.score_table.correcting_view import (
+    ChangeEffect,
+    describe_new_ranks,
+    format_points,
+)
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference.chair import open_step_votes, restart_table_vote
@@ -81,6 +85,7 @@ def open_vote_on_change(
         item_name=name_item(item, t, 200),
         answer_if_declined=t("The units did not pass this change.").unescape(),
         group_title=group_title.unescape(),
+        new_ranks=describe_new_ranks(effect, t).unescape(),
     )
     session_title = name_review_session(review)
     motion = draft_score_motion(turn.session, turn.me, change, title, turn.now, session_title)

@@ -15,7 +15,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import UnitName
 from models.scoring.queries.score_table.changes import ListedChange, list_changes
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period
+from models.scoring.tables import Period, Sheet
 from models.shared.dates import local_date
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
@@ -355,6 +355,15 @@ def _takes_objections(session: Session, motion: Row[Any], now: datetime) -> bool
     return period.stage is Stage.REVIEW and is_in_time
 
 
+def _load_score_motion(session: Session, motion: Row[Any]) -> ScoreMotion | None:
+    """Return a motion's change of points, without its new ranks if the table has moved on."""
+    change = read_score_motion(motion.subject)
+    if change is None or not change.new_ranks:
+        return change
+    period = session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
+    return change if period.version == change.version else change._replace(new_ranks="")
+
+
 def _list_score_changes(
     session: Session, motion: Row[Any], now: datetime
 ) -> tuple[ListedChange, ...]:
@@ -416,7 +425,7 @@ def _read_state(
         replaces_why=motion.replaces_why,
         replaced_title=motion.replaced_title or "",
         replaced_at=motion.replaced_at,
-        score_motion=read_score_motion(motion.subject),
+        score_motion=_load_score_motion(session, motion),
         is_about_scores=step is StepKind.TABLE,
         ranking=tuple(RankedUnit(**unit) for unit in motion.ranking),
         takes_objections=_takes_objections(session, motion, now),

@@ -24,6 +24,8 @@ class ScoreMotion(NamedTuple):
     """The title without the points, which people without a seat must not read yet."""
     version: int = 0
     """The version of the table whose points the title quotes."""
+    new_ranks: str = ""
+    """A sentence on the ranks that the change moves in that version; empty if it moves none."""
 
 
 def read_score_motion(subject: Mapping[str, Any]) -> ScoreMotion | None:

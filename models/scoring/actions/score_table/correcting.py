@@ -1,5 +1,6 @@
 """Change a score that the head cannot change alone: a second office or a vote approves it."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from decimal import Decimal
 
@@ -23,7 +24,7 @@ from models.scoring.queries.score_table.reopening import (
     waiting_reopening,
 )
 from models.scoring.refusals import NoReopening
-from models.scoring.tables import Agreed, Appraisal, Reopening, ScoreChange
+from models.scoring.tables import Agreed, Appraisal, Exchange, Reopening, ScoreChange
 from models.scoring.visibility import build_reader
 from models.shared import audit_verbs
 from models.shared.dates import end_of_day, local_date
@@ -117,17 +118,25 @@ def apply_correction(
 
 
 def make_approved_change(
-    session: Session, me: Actor, opened: OpenSheet, request: Reopening, now: datetime
+    session: Session,
+    me: Actor,
+    opened: OpenSheet,
+    request: Reopening,
+    now: datetime,
+    objections: Sequence[Exchange] = (),
 ) -> ScoreChange | None:
     """Carry out an approved request, and return its change; None if the item stood so already.
 
-    The caller holds the period's lock. Raises what `change_points` does, before any write.
+    `objections` are those that the approving vote answers. The caller holds the period's lock.
+    Raises what `change_points` does, before any write.
     """
     period = opened.period
     asker = load_actor(session, request.by, local_date(now))
     version = period.version
     if period.stage.is_fixed:
         _correct_locked_table(session, me, asker, opened, request, now)
+    elif objections:
+        review.change_by_vote(session, asker, opened, request, objections, now)
     else:
         request.is_before_lock = True
         review.change_under_review(

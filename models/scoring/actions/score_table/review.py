@@ -1,5 +1,6 @@
 """Review the open score table (*thống nhất*): changes, objections, grounds of ineligibility."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
@@ -55,6 +56,7 @@ from models.scoring.tables import (
     ExchangeKind,
     Ineligible,
     Period,
+    Reopening,
     ScoreChange,
     SheetState,
 )
@@ -62,6 +64,7 @@ from models.scoring.visibility import Reader, build_reader
 from models.shared import audit_verbs
 from models.shared.dates import local_date
 from models.shared.points import ZERO
+from models.shared.refusals import Refusal
 from models.shared.text import checked_reason, one_line
 from models.shared.topic_names import cluster_topic, sheet_topic
 
@@ -108,6 +111,50 @@ def change_under_review(
         answer_objection(session, me, objection, opened, reason, now, accepted=True)
     invalidate_score_table_screens(session, opened, me)
     return moved
+
+
+def change_by_vote(
+    session: Session,
+    me: Actor,
+    opened: OpenSheet,
+    voted: Reopening,
+    objections: Sequence[Exchange],
+    now: datetime,
+) -> None:
+    """Change an item as the units have voted, and answer these objections to it.
+
+    An objection is accepted only if the item gets what it asked for. Raises what `change_points`
+    does, before any write.
+    """
+    granted = [x.id for x in objections if _is_granted(session, opened, x, voted)]
+    moved = change_points(
+        session, me, opened, voted.code, voted.typed, voted.why, voted.exchange_id, now
+    )
+
+    has_objected = any(x.unit_id == opened.sheet.unit_id for x in objections)
+    if not has_objected:  # else the answer tells the unit
+        _tell(session, opened, voted.code, moved, voted.why, now)
+    for objection in objections:
+        is_granted = objection.id in granted
+        answer_objection(
+            session, me, objection, opened, voted.why, now, accepted=is_granted, by_vote=True
+        )
+    invalidate_score_table_screens(session, opened, me)
+
+
+def _is_granted(session: Session, opened: OpenSheet, objection: Exchange, voted: Reopening) -> bool:
+    """Tell whether the voted points or result are those that an objection asks for.
+
+    One that names no figure is granted only by a vote that was opened in order to accept it.
+    """
+    if not objection.typed:
+        return objection.id == voted.exchange_id
+    item = get_table_item(session, opened, voted.code)
+    decided = read_change(session, opened, item, voted.typed)
+    try:
+        return read_change(session, opened, item, objection.typed) == decided
+    except Refusal:  # its figure was meant for a sheet that has been replaced since
+        return False
 
 
 def preview_change(
@@ -563,13 +610,20 @@ def answer_objection(
     now: datetime,
     *,
     accepted: bool,
+    by_vote: bool = False,
 ) -> None:
-    """Store an objection's answer and tell its unit. The caller has checked the right."""
+    """Store an objection's answer and tell its unit. The caller has checked the right.
+
+    `by_vote`: a passed vote is the answer, which may have moved the points without accepting it.
+    """
     objection.answer = reason
     objection.accepted = accepted
     objection.answered_by = me.person_id
     objection.answered_at = now
-    verb = audit_verbs.OBJECTION_ACCEPTED if accepted else audit_verbs.OBJECTION_DECLINED
+    if accepted:
+        verb = audit_verbs.OBJECTION_ACCEPTED
+    else:
+        verb = audit_verbs.OBJECTION_VOTED if by_vote else audit_verbs.OBJECTION_DECLINED
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
     people = list_review_people(
         session, open_sheet.period.cluster_id, local_date(now), unit_id=objection.unit_id

@@ -41,6 +41,7 @@ from models.scoring.tables import (
     ExchangeKind,
     Period,
     PeriodCode,
+    ScoreChange,
     Sheet,
     SheetState,
     TableVersion,
@@ -443,6 +444,8 @@ class Objection:
     by_unit_id: int = 0
     typed: str = ""
     """The proposed points or result; empty for none."""
+    voted_points: Decimal | None = None
+    """The item's points by the passed vote that has answered it; None for any other answer."""
 
     @property
     def waits(self) -> bool:
@@ -450,8 +453,19 @@ class Objection:
         return self.accepted is None
 
 
+# A vote answers an objection at the moment of its change, with that change's reason. A sheet that
+# is entered anew empties the reason.
+_VOTED_POINTS = (
+    select_columns(ScoreChange.new_points)
+    .where(col(ScoreChange.sheet_id) == Exchange.sheet_id, col(ScoreChange.code) == Exchange.code)
+    .where(col(ScoreChange.motion_id).is_not(None), col(ScoreChange.at) == Exchange.answered_at)
+    .where((col(ScoreChange.why) == Exchange.answer) | (col(ScoreChange.why) == ""))
+    .order_by(col(ScoreChange.id).desc())
+    .limit(1)
+    .scalar_subquery()
+)
 _OBJECTION = (
-    select_columns(Exchange, Sheet.unit_id, Person.name)
+    select_columns(Exchange, Sheet.unit_id, Person.name, _VOTED_POINTS)
     .join(Sheet, col(Sheet.id) == Exchange.sheet_id)
     .join(Person, col(Person.id) == Exchange.by)
     .where(col(Exchange.kind) == ExchangeKind.OBJECTION)
@@ -471,7 +485,7 @@ def find_objection(session: Session, exchange_id: int, today: date) -> Objection
 
 def _load_objections(session: Session, which: ColumnElement[bool], today: date) -> list[Objection]:
     rows = session.execute(_OBJECTION.where(which).order_by(col(Exchange.id))).all()
-    units = {unit_id for row, owner_id, _ in rows for unit_id in (owner_id, row.unit_id)}
+    units = {unit_id for row, owner_id, *_ in rows for unit_id in (owner_id, row.unit_id)}
     names = unit_names(session, sorted(units), today) if rows else {}
     return [
         Objection(
@@ -482,8 +496,9 @@ def _load_objections(session: Session, which: ColumnElement[bool], today: date) 
             by_unit=names[row.unit_id][1],
             by=author,
             is_about_own_points=row.unit_id == owner_id,
+            voted_points=voted_points,
         )
-        for row, owner_id, author in rows
+        for row, owner_id, author, voted_points in rows
     ]
 
 

@@ -638,6 +638,7 @@ LAYER_OF: dict[str, Layer] = {
     audit_verbs.OBJECTED: Layer.AGREED,
     audit_verbs.OBJECTION_DECLINED: Layer.AGREED,
     audit_verbs.OBJECTION_ACCEPTED: Layer.AGREED,
+    audit_verbs.OBJECTION_VOTED: Layer.AGREED,
 }
 """The layer that each verb of the audit log changes. Other verbs are not in an item's history."""
 

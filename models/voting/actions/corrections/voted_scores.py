@@ -4,7 +4,7 @@ from contextlib import suppress
 from datetime import datetime
 
 from sqlalchemy import delete
-from sqlmodel import Session, select
+from sqlmodel import Session, col, select
 
 from models.people.access import Actor, load_actor
 from models.people.outbox import recheck_reminders
@@ -16,7 +16,7 @@ from models.scoring.actions.stage_changes import drop_request
 from models.scoring.queries.score_table.reopening import waiting_reopening
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Exchange, Reopening, ScoreChange, Sheet
+from models.scoring.tables import Exchange, ExchangeKind, Reopening, ScoreChange, Sheet
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.shared.savepoint import open_savepoint
@@ -62,7 +62,11 @@ def _make_empty_change(
 
 
 def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
-    """Make the change of a counted motion if it has passed, and answer its objection either way."""
+    """Make the change of a counted motion if it has passed, and answer objections.
+
+    A passed vote answers all objections to its item that were waiting when it opened. A failed one
+    answers only the objection for which it was opened.
+    """
     proposed = read_score_motion(motion.subject)
     opened = lock_voted_sheet(session, motion, now)
     if proposed is None or opened is None or not opened.period.stage.is_open:
@@ -79,7 +83,8 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
         # Its result then says that it changed nothing.
         with suppress(Refusal), open_savepoint(session):
             request = _make_request(opened, proposed, chair, now)
-            if made := make_approved_change(session, chair, opened, request, now):
+            answered = _list_voted_objections(session, motion, proposed)
+            if made := make_approved_change(session, chair, opened, request, now, answered):
                 change = made
                 made.motion_id = motion.id
             else:
@@ -89,6 +94,30 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
         answer = proposed.answer_if_declined
         review.answer_objection(session, chair, objection, opened, answer, now, accepted=False)
     session.add(change)
+
+
+def _list_objections(session: Session, proposed: ScoreMotion) -> list[Exchange]:
+    query = select(Exchange).filter_by(
+        kind=ExchangeKind.OBJECTION, sheet_id=proposed.sheet_id, code=proposed.code
+    )
+    return list(session.exec(query.order_by(col(Exchange.id))))
+
+
+def _list_voted_objections(
+    session: Session, motion: Motion, proposed: ScoreMotion
+) -> list[Exchange]:
+    """List the objections that a passed vote answers, in place of any answer given meanwhile."""
+    return [
+        objection
+        for objection in _list_objections(session, proposed)
+        if objection.id == proposed.exchange_id or _was_waiting(objection, motion.opened_at)
+    ]
+
+
+def _was_waiting(objection: Exchange, at: datetime | None) -> bool:
+    if at is None or objection.at > at:
+        return False
+    return objection.answered_at is None or objection.answered_at > at
 
 
 def _make_request(
@@ -108,20 +137,29 @@ def _make_request(
 
 
 def undo_score_motion(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
-    """Take back what an annulled motion has changed; its objection waits again."""
+    """Take back what an annulled motion has changed; the objections it answered wait again."""
     proposed = read_score_motion(motion.subject)
     opened = lock_voted_sheet(session, motion, now)
     if proposed is None or opened is None:
         return
-    for change in session.exec(select(ScoreChange).filter_by(motion_id=motion.id)).all():
+    changes = session.exec(select(ScoreChange).filter_by(motion_id=motion.id)).all()
+    answers = [(change.at, proposed.why) for change in changes]
+    for change in changes:
         if change.version:
             with suppress(UnknownItem):  # the change went with the sheet that had this item
                 undo_change(session, me, opened, change, now)
         session.delete(change)
-    if proposed.exchange_id and opened.period.stage is Stage.REVIEW:
-        objection = session.get_one(Exchange, proposed.exchange_id)
-        objection.answer = ""
-        objection.accepted = None
-        objection.answered_by = objection.answered_at = None
+
+    if opened.period.stage is Stage.REVIEW:
+        for objection in _list_objections(session, proposed):
+            is_answered_by_count = (objection.answered_at, objection.answer) in answers
+            if is_answered_by_count or objection.id == proposed.exchange_id:
+                _reopen_objection(objection)
         recheck_reminders(session, motion.cluster_id, now)
     review.invalidate_score_table_screens(session, opened, me)
+
+
+def _reopen_objection(objection: Exchange) -> None:
+    objection.answer = ""
+    objection.accepted = None
+    objection.answered_by = objection.answered_at = None
