@@ -54,6 +54,7 @@ from bot.zalo.service import (
 )
 from handlers.i18n import set_default_language, translator
 from handlers.intents.preloading import preload_indexes
+from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import AddressKind
 from models.shared.dates import local_date
 
@@ -248,6 +249,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                     store=store,
                     more_routes=list_admin_routes(admin),
                     plain_http=config.allows_plain_http,
+                    has_zalo=any(kind in notifiers for kind in ZALO_KINDS),
                 )
                 try:
                     url = await stack.enter_async_context(

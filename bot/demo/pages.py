@@ -66,6 +66,7 @@ class Pages:
             frame=FRAMED_BY,
             mails=True,
             store=self._store,
+            has_zalo=True,
         ).app()
 
     async def open_for_links(self) -> str:

@@ -70,9 +70,11 @@ class Talk:
         self._follower = TabFollower(database, page, clock)
 
     async def show(self, request: Request) -> Response:
-        """Answer with the screen at this address."""
+        """Answer with the screen at this address; `/s/` is that of the latest screen."""
         route = request.path_params.get("route", "")
-        shown = await self._read(request, lambda screens: screens.open(route))
+        is_bare = "route" not in request.path_params
+        work = Screens.open_start if is_bare else partial(Screens.open, route=route)
+        shown = await self._read(request, work)
         if asked := await self._door.asks_pin(request, {"to": route}):
             return asked
         response = await self._respond(request, shown)

@@ -54,6 +54,7 @@ class Site:
         store: Store | None = None,
         plain_http: bool = False,
         more_routes: Sequence[Route] = (),
+        has_zalo: bool = False,
     ) -> None:
         self._plain_http = plain_http
         self._more_routes = more_routes
@@ -65,7 +66,9 @@ class Site:
         self._clock = clock
         self._address = address
         self._visits = Visits(database, clock)
-        self._door = Door(database, clock, sleep, self._said, self._pressed, mails=mails)
+        self._door = Door(
+            database, clock, sleep, self._said, self._pressed, mails=mails, has_zalo=has_zalo
+        )
         self._reader = PageReader(database, page, clock)
         self._hall = Hall(database, page.changes, clock, sleep)
         self._talk = Talk(database, page, accept, clock, self._door)

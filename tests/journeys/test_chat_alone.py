@@ -144,7 +144,7 @@ async def fetch_minutes_at_pc(stage, head):
     await pc.press(pc.main_button, {"code": re.search(r"\w{4}-\w{4}", head.screen)[0]})
     await pc.choose("Hồ sơ đề nghị")
     await pc.choose("Tải hồ sơ")
-    await pc.open("/")
+    await pc.open("/s/")
     return read_archive(await pc.download(pc.files[0]))[MINUTES]
 
 

@@ -168,8 +168,8 @@ class PagePhone(Phone):
         return self._seen[message_id]
 
     async def look(self):
-        """Load the page."""
-        await self._read(await self.wire.get("/"))
+        """Load the latest screen."""
+        await self._read(await self.wire.get("/s/"))
 
     async def look_if_rung(self):
         """As the page's script does."""

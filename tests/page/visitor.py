@@ -8,6 +8,7 @@ from lxml import html
 
 from bot.page.service import serve_page
 from bot.page.site import Site
+from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import AddressKind
 from tests.page.reading import hidden_fields, label_of, prose_of, record_views
 
@@ -36,6 +37,7 @@ async def served(stage, address="", *, plain_http=False):
         mails=AddressKind.MAIL in stage.notifiers,
         store=stage.store,
         plain_http=plain_http,
+        has_zalo=any(kind in stage.notifiers for kind in ZALO_KINDS),
     )
     async with serve_page(site.app(), stage.page, "127.0.0.1:0") as url:
         yield url
@@ -54,8 +56,9 @@ class Visitor:
         )
         stage.wires.append(self.wire)
 
-    async def look(self, path="/"):
-        return self._read(await self.wire.get(path))
+    async def look(self, path=""):
+        """Open an address; without one, the latest screen of a browser that has signed in."""
+        return self._read(await self.wire.get(path or ("/s/" if self.wire.cookies else "/")))
 
     def _read(self, answer):
         self.answer = answer

@@ -81,6 +81,7 @@ class Door:
         press: Press,
         *,
         mails: bool,
+        has_zalo: bool = False,
     ) -> None:
         self._database = database
         self._clock = clock
@@ -88,6 +89,7 @@ class Door:
         self._press = press
         self._visits = Visits(database, clock)
         self._mails = mails
+        self._has_zalo = has_zalo
         self._rng = SystemRandom()
         self._tries = WrongTries(database, clock, sleep)
 
@@ -118,6 +120,7 @@ class Door:
             typed=typed,
             in_zalo=in_zalo(request),
             was_signed_out=not signed_in and bool(self._visits.token(request)),
+            has_zalo=self._has_zalo,
         )
         response = respond_with_html(page, status)
         remember_language(request, response)

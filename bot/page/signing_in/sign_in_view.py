@@ -22,11 +22,13 @@ def render_code_form(
     typed: str = "",
     in_zalo: bool = False,
     was_signed_out: bool = False,
+    has_zalo: bool = False,
 ) -> str:
     """Render the form that asks for a code. It reveals nothing about clusters or people.
 
     `mails` says whether codes can be sent by e-mail, and `in_zalo` that Zalo's app shows the page.
-    `was_signed_out`: the browser has a cookie that opens nothing any more.
+    `was_signed_out`: the browser has a cookie that opens nothing any more. `has_zalo`: Zalo is
+    connected, so people can get their code there.
     """
     error = wrong and t(
         "This code is not valid. Please check each character, or ask the person who sent it for a "
@@ -42,6 +44,7 @@ def render_code_form(
         typed=typed,
         in_zalo=in_zalo,
         was_signed_out=was_signed_out,
+        has_zalo=has_zalo,
     )
 
 
