@@ -4,17 +4,19 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
+from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
 from handlers.intents.definitions import UNIT, load_intents, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import speaks_of_self
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import HOUR
+from handlers.intents.parsing.dates_and_times import DAY, HOUR
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.voting.deciding.next_step import has_own_decisions
+from models.meetings.tables import MeetingKind
 from models.people.queries.questions_to_head import list_inquiries
 from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
 from models.voting.rules.motion import VotingForm
@@ -48,6 +50,13 @@ _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| v�
 _OF_DECLARATION = r"(?:khai|tự chấm)(?: \w+){0,5} (?:bao nhiêu|mấy|gì|thế nào)"
 _OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|không)"
 _CHANGING_SHEET = "rút|thu hồi|lấy lại|hủy|sửa|chỉnh|bổ sung|nộp lại"
+_ALL_TOTALS = "^(?!.*(?:hạng|rank)).*(?:tổng hợp|điểm|totals?|scores?|points)"
+"""“Bảng tổng hợp”, “điểm của các đơn vị”; not “bảng xếp hạng”."""
+_MOVES_TO = r"(?:chuyển|dời|đổi|lùi|hoãn|moved?|shift(?:ed)?)(?: \S+){0,3} (?:qua|sang|đến|tới|to)"
+_FURTHER_MEETING = (
+    "(?:họp|mời) thêm|thêm (?:một )?(?:cuộc|buổi)|lần (?:2|hai)|chuẩn bị|another|second|prepare"
+)
+"""“Họp chuẩn bị tổng kết” names the conference, but calls another meeting."""
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 
@@ -65,14 +74,18 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
 
 
 def _choose_by_subject(facts: Facts, sentence: Sentence, intent: str) -> str:
-    """Tell the sheet from the report, and a running vote from its result."""
+    """Tell the sheet from the report, a vote from its result, and calling from moving."""
     match intent:
         case "report_deadline" if sentence.find("gửi|nộp") and facts.unsent:
-            return intent if "report" in _list_concepts(sentence) else "deadline"
+            return intent if "report" in list_concepts(sentence) else "deadline"
         case "turnout" | "run_vote" if sentence.find("kiểm phiếu xong|kết quả"):
             return "vote_results" if facts.voted and not facts.votes else intent
         case "ranking" if sentence.find("^results?$") and facts.voted:
             return "vote_results"  # as `/results` does
+        case "ranking" if sentence.find(_ALL_TOTALS) and facts.look_up("scoring"):
+            return "download_table"  # which leads to the totals so far, and not to earlier ranks
+        case "call_meeting" if _moves_called_meeting(facts, sentence):
+            return "change_meeting"
     return intent
 
 
@@ -80,7 +93,7 @@ def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:
     match intent:
         case "inquiries" | "objections" | "object" | "rule_change_vote" | "withdraw":
             return _choose_among_disputes(facts, sentence, intent)
-        case "score" | "hand_in" if "close" in _list_concepts(sentence):
+        case "score" | "hand_in" if "close" in list_concepts(sentence):
             may_close = facts.look_up("run") and facts.look_up("scoring")
             return "next_stage" if may_close and not speaks_of_self(sentence) else intent
         case "score" if facts.look_up("run") and not facts.latest:
@@ -93,16 +106,29 @@ def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:
             is_mine = any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
             intent = "appraise" if is_mine and not grammar.is_question(sentence) else intent
         case "leaders" | "ranking" if sentence.find("lại(?: cả| toàn bộ)? bảng") and facts.unsent:
-            intent = intent if _list_concepts(sentence) & {"rank", "table"} else "score"
+            intent = intent if list_concepts(sentence) & {"rank", "table"} else "score"
         case "next_stage":
             return _choose_vote_or_scores(facts, sentence)
     return intent
 
 
+def _moves_called_meeting(facts: Facts, sentence: Sentence) -> bool:
+    """Say whether a sentence gives a new time to a meeting that is called already.
+
+    A review has one conference, so naming it is enough. Another meeting needs a word for moving.
+    """
+    if not sentence.find(f"{DAY}|{HOUR}") or sentence.find(_FURTHER_MEETING):
+        return False
+    kind = find_meeting_kind(sentence)
+    if kind == MeetingKind.THEMATIC and not sentence.find(_MOVES_TO):
+        return False
+    return facts.find_coming(kind) is not None
+
+
 def speaks_of_voting(sentence: Sentence) -> bool:
     """Say whether a sentence has a word for a vote, other than in a reason that it gives."""
     request = Sentence.read(BECAUSE.split(sentence.typed, maxsplit=1)[0])
-    return bool(request.find(VOTE_VERB)) or "vote" in _list_concepts(request)
+    return bool(request.find(VOTE_VERB)) or "vote" in list_concepts(request)
 
 
 def _orders_vote(facts: Facts, sentence: Sentence, intent: str) -> bool:
@@ -161,7 +187,7 @@ def _choose_among_questions(facts: Facts, sentence: Sentence, intent: str) -> st
 def _choose_among_orders(facts: Facts, sentence: Sentence, intent: str) -> str:
     """Tell looking or handing in from withdrawing, and appraising from returning or reminding."""
     if intent == "remind" and facts.appraises and not sentence.find(UNIT):
-        return intent if _list_concepts(sentence) & _OF_REMINDING else "appraise"
+        return intent if list_concepts(sentence) & _OF_REMINDING else "appraise"
     if intent == "return_sheet" and facts.appraises:
         is_of_points = restores_points(sentence.typed) or returns_points(sentence.typed)
         return "appraise" if is_of_points else intent
@@ -175,19 +201,20 @@ def _choose_among_orders(facts: Facts, sentence: Sentence, intent: str) -> str:
 
 def takes_objection_back(sentence: Sentence) -> bool:
     """Say whether a sentence takes something back that is neither a ballot nor a sheet."""
-    concepts = _list_concepts(sentence)
+    concepts = list_concepts(sentence)
     is_of_objection = "dispute" in concepts or sentence.find("ý kiến")
     return bool(concepts & _TAKING_BACK and is_of_objection) and "vote" not in concepts
 
 
-def _list_concepts(sentence: Sentence) -> set[str]:
+def list_concepts(sentence: Sentence) -> set[str]:
+    """Return the names of the terms of `concepts.toml` that a sentence has."""
     matcher = load_matcher()
     return set(matcher.list_concepts(matcher.split(sentence.typed)))
 
 
 def _choose_vote_or_scores(facts: Facts, sentence: Sentence) -> str:
     """Say whether “chốt” and “công bố” are about a vote or about the period's scores."""
-    concepts = _list_concepts(sentence)
+    concepts = list_concepts(sentence)
     if concepts & _OF_SCORES:
         return "next_stage"
     if facts.votes:
