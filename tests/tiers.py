@@ -120,7 +120,7 @@ CI = {
     "a main journey breaks; the first use runs in a browser": {
         "admin": "beginning",
         "bot": "first_start layer_rules",
-        "intents": "deadline_times opening_requests slash_commands",
+        "intents": "deadline_times opening_requests running_vote slash_commands",
         "scoring/score_table": "published_ranking",
         "journeys": """
             chat_alone english_first_use english_year remote_counts troubled_reviews vote_command

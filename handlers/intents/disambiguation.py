@@ -51,12 +51,12 @@ _OF_DECLARATION = r"(?:khai|tự chấm)(?: \w+){0,5} (?:bao nhiêu|mấy|gì|th
 _OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|không)"
 _CHANGING_SHEET = "rút|thu hồi|lấy lại|hủy|sửa|chỉnh|bổ sung|nộp lại"
 _ALL_TOTALS = "^(?!.*(?:hạng|rank)).*(?:tổng hợp|điểm|totals?|scores?|points)"
-"""“Bảng tổng hợp”, “điểm của các đơn vị”; not “bảng xếp hạng”."""
+"""“Bảng tổng hợp” (the summary table), “all the scores”; not “bảng xếp hạng” (the ranking)."""
 _MOVES_TO = r"(?:chuyển|dời|đổi|lùi|hoãn|moved?|shift(?:ed)?)(?: \S+){0,3} (?:qua|sang|đến|tới|to)"
 _FURTHER_MEETING = (
     "(?:họp|mời) thêm|thêm (?:một )?(?:cuộc|buổi)|lần (?:2|hai)|chuẩn bị|another|second|prepare"
 )
-"""“Họp chuẩn bị tổng kết” names the conference, but calls another meeting."""
+"""“Họp chuẩn bị tổng kết” (meet to prepare the conference) calls another meeting."""
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 

@@ -70,7 +70,7 @@ async def test_a_vote_opened_by_mistake_is_cancelled_from_a_sentence(stage):
 
     await hall.phone.send("mở nhầm biểu quyết, hủy đi")
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN]
-    await hall.tap(hall.phone.buttons[0], "Hủy biểu quyết")
+    await hall.tap("Hủy biểu quyết")
 
     assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
 

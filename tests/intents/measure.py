@@ -37,7 +37,7 @@ from bot.files.import_export import (
     read_criteria,
 )
 from bot.sending.screen_json import restore_buttons
-from bot.turns import routing
+from bot.turns import reading
 from handlers.i18n import translator
 from handlers.intents import conversation
 from handlers.intents.fields import open_field
@@ -288,7 +288,7 @@ async def measure(groups, *, show_all):
     counts = defaultdict(Counter)
     timings = {
         "reading": time_calls([conversation, open_field], "read_message"),
-        "with the reply": time_calls([routing], "interpret_text"),
+        "with the reply": time_calls([reading], "interpret_text"),
     }
     for setting, phrases in groups.items():
         async for phrase, reply, verdict in judge_phrases(phrases, setting):

@@ -395,7 +395,7 @@ async def test_an_order_comes_before_a_remark_on_her_vote(installation):
     restore = installation.take_snapshot()
     for order, reply in (
         ("hủy cuộc biểu quyết này đi vì ghi sai số tiền", "Vì sao hủy biểu quyết này?"),
-        ("thôi không biểu quyết nữa, hủy đi", "Điều hành"),
+        ("thôi không biểu quyết nữa, hủy đi", "Vì sao hủy biểu quyết này?"),
         ("cho tôi xin biên bản kiểm phiếu", "Kết quả bỏ phiếu"),
     ):
         await head.send(order)

@@ -19,6 +19,11 @@ EVERYBODY = (
     r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody"
     r"|(?:all|every|each)(?: the)? (?:unit|member)s?|whole cluster|(?<=for )all"
 )
+COUNTED_UNITS = (
+    "(?:[0-9]+|hai|ba|bốn|two|three|four) (?:remaining |missing |other )?"
+    "(?:đơn vị|cơ quan|bên|xã|phường|trường|viện|sở|phòng|(?:unit|member|commune|school|office)s?)"
+)
+"""Units that an order counts instead of naming them: “2 xã” (2 communes), “3 units”."""
 _UNTIL = "deadline|until|till|before|by|within|closes?|closing|ends?|ending"
 MARKS_DEADLINE = f"trong|hạn|đến|tới|trước|hết|chốt|đóng|kết thúc|{_UNTIL}"
 ABOUT_DEADLINE = (

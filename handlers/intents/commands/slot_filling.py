@@ -11,7 +11,7 @@ from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands import free_text
 from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
-from handlers.intents.commands.free_text import EVERYBODY, Wording
+from handlers.intents.commands.free_text import COUNTED_UNITS, EVERYBODY, Wording
 from handlers.intents.commands.vote_question import (
     list_unused_terms,
     put_options_on_lines,
@@ -170,7 +170,7 @@ def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str
     if command.verb not in (Verb.ANNOUNCE, Verb.QUICK_VOTE):  # which show all of her words
         recognised = list_second_thoughts(frame.text) or recognised
     rest = replace(frame, tokens=tuple(x for x in frame.tokens if x.value is None))
-    used = r"[0-9]\S*|không|đừng" if command.hours else "[0-9]+ (?:đơn vị|bên)|lần [0-9]"
+    used = r"[0-9]\S*|không|đừng" if command.hours else f"{COUNTED_UNITS}|lần [0-9]"
     return find_leftovers(rest.drop(used).drop(_SALUTATION).list_runs(), recognised)
 
 

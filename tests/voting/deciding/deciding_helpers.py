@@ -7,6 +7,7 @@ from models.voting.tables import Motion, MotionState
 from tests.scoring.way import PeriodDriver
 from tests.voting.preparing.agenda_helpers import in_order
 from tests.voting.sessions import SessionDriver
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 WHY = "Đã bổ sung minh chứng"
 
@@ -59,3 +60,13 @@ async def open_table_vote(stage):
     await order_vote(head, "Thông qua", "Mở biểu quyết")
     await stage.later(minutes=2)
     return review
+
+
+async def open_table_vote_in_zalo(stage):
+    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    review = RemoteReview(stage)
+    await notified(stage)
+    for text in ("/bieuquyet", "1", "mở"):
+        await head.send(text)
+    await notified(stage)
+    return head, member, review

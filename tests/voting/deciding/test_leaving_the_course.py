@@ -5,20 +5,10 @@ import pytest
 from models.people.tables import Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.voting.tables import Motion, MotionState
-from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
-from tests.zalo.zalo_chat_helpers import join_without_page, notified
+from tests.voting.deciding.deciding_helpers import RemoteReview, open_table_vote_in_zalo, order_vote
+from tests.zalo.zalo_chat_helpers import notified
 
 OPEN = "Mở biểu quyết"
-
-
-async def open_table_vote_in_zalo(stage):
-    head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
-    review = RemoteReview(stage)
-    await notified(stage)
-    for text in ("/bieuquyet", "1", "mở"):
-        await head.send(text)
-    await notified(stage)
-    return head, member, review
 
 
 async def decide(head, review, *labels, mark="yes"):

@@ -1,7 +1,6 @@
 """Serve the chair's orders that are matched by their exact words, and never guessed.
 
-Examples are “bắt đầu họp” (start the meeting), “giơ tay” (by show of hands) and “kiểm phiếu” (count
-the votes).
+Examples are “bắt đầu họp” (start the meeting) and “giơ tay” (by show of hands).
 """
 
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -15,8 +14,6 @@ from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
 from models.people.queries.members import member_units
 from models.shared.dates import local_date
-from models.voting.queries.open_votes import list_finished_votes, load_vote_board
-from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import MEETING_OF
@@ -26,7 +23,6 @@ _START = (
     "^(?:(?:bắt đầu|khai mạc|tiến hành) (?:(?:cuộc |buổi |phiên )?họp|hội nghị)|khai mạc"
     "|(?:start|begin) (?:the )?(?:meeting|conference))$"
 )
-_COUNT = "^(?:(?:tiến hành )?(?:kiểm|đếm|chốt) phiếu|count(?: the)? (?:votes|ballots))$"
 _MANNERS = {
     Manner.HANDS: "giơ tay|hands",
     Manner.PHONES: "điện thoại|phones?",
@@ -37,16 +33,13 @@ _MANNERS = {
 
 def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Serve one of these orders from the head; None for any other text or writer."""
-    has_nothing_to_lose = place.is_ballot or place.route.startswith("voting.ending_all")
     # In a field, “Khai mạc” (opening) may be a line of the programme.
-    if place.asks or (place.holds_input and not has_nothing_to_lose):
+    if place.asks or (place.holds_input and not place.is_ballot):
         return None
 
     sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
     if sentence.find(_START):
         return _find_todays_meeting(Facts(turn))
-    if sentence.find(_COUNT):
-        return _find_count(Facts(turn), place)
     return _find_manner_button(sentence, place) or _find_nomination(turn, place)
 
 
@@ -64,32 +57,6 @@ def _find_todays_meeting(facts: Facts) -> str | None:
             if not state.done and local_date(state.at) == turn.today:
                 return pack("chair.new", facts.cluster, kind.value)
     return pack("chair.show", facts.chaired) if facts.chaired else None
-
-
-def _find_count(facts: Facts, place: TypingPlace) -> str | None:
-    """Return the route that offers the count, or says what it waits for.
-
-    There is none where the screen's own button counts: on the vote's board, and at a meeting.
-    """
-    turn = facts.turn
-    if not facts.look_up("run") or any(vote.form is VotingForm.PAPER for vote in facts.votes):
-        return None
-
-    boards = [
-        load_vote_board(turn.session, turn.me, vote.motion_id, turn.now) for vote in facts.votes
-    ]
-    ready = [board for board in boards if board.can_end]
-    if not ready:
-        return pack("voting.waiting", boards[0].progress.motion_id) if boards else None
-    if any(board.at_meeting for board in ready):
-        return None
-
-    first = ready[0].progress
-    together = [board.progress for board in ready if board.progress.session_id == first.session_id]
-    if len(list_finished_votes(turn.session, together, turn.now)) > 1:
-        return pack("voting.ending_all", first.session_id)
-    shown = [pack("voting.show", board.progress.motion_id) for board in ready]
-    return None if place.route in shown else shown[0]
 
 
 def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | None:

@@ -1,0 +1,205 @@
+"""While a vote is open, the head runs it in her own words."""
+
+from datetime import timedelta
+from random import Random
+from types import SimpleNamespace
+
+import pytest
+
+from handlers.intents.parsing.dates_and_times import mark_times
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.readers.voting.vote_steps import MAY_ORDER, VoteStep, read_step_order
+from models.shared.messaging_tables import Card
+from models.shared.text import fold_text
+from models.voting.rules.motion import Option, VotingForm
+from models.voting.tables import Motion, MotionState
+from tests.voting.deciding.deciding_helpers import open_table_vote, open_table_vote_in_zalo
+from tests.voting.room import SparseSitting
+from tests.voting.sessions import SessionDriver
+from tests.zalo.vote_helpers import PLAN, REPORT, list_doubted
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
+
+TABLE_VOTE = SimpleNamespace(title="Thông qua bảng điểm năm 2026", options=(), waiting=())
+ORDERS = {
+    VoteStep.CANCEL: (
+        "cuộc biểu quyết này mở sai, hủy giúp tôi",
+        "bỏ cuộc biểu quyết này đi, mai làm lại",
+        "rút lại cuộc biểu quyết này",
+        "hủy biểu quyết bảng điểm vì còn sai",
+        "dừng biểu quyết, hủy đi",
+        "mở nhầm biểu quyết rồi",
+        "call off the vote",
+        "scrap the vote on the scores",
+    ),
+    VoteStep.EXTEND: (
+        "gia hạn biểu quyết thêm 2 ngày",
+        "cho thêm 2 tiếng nữa",
+        "kéo dài thời gian biểu quyết",
+        "nhiều đơn vị bận họp, lùi hạn bỏ phiếu đến 17h thứ sáu",
+        "đừng kiểm phiếu, gia hạn thêm 1 ngày",
+        "give them another day",
+        "keep the vote open until Friday 5pm",
+    ),
+    VoteStep.COUNT: ("đủ rồi, kiểm phiếu luôn đi", "chốt biểu quyết", "close the voting"),
+    VoteStep.REMIND: (
+        "nhắc 2 xã chưa bỏ phiếu",
+        "nhắc mấy đơn vị còn lại giúp chị",
+        "chase the rest",
+    ),
+    VoteStep.SHOW: ("dừng biểu quyết lại", "mai mới đóng biểu quyết", "stop the vote"),
+    None: (
+        "hủy phiếu của tôi",
+        "tôi bỏ phiếu nhầm, hủy giúp tôi",
+        "không đồng ý, hủy đi",
+        "P2, hủy đi",
+        "đừng hủy biểu quyết",
+        "hủy cuộc họp",
+        "cuộc họp mai bận, hủy giúp tôi",
+        "biểu quyết hủy chuyến đi",
+        "gia hạn nộp báo cáo",
+        "thông báo: gia hạn biểu quyết đến mai",
+        "nhắc các đơn vị nộp báo cáo",
+        "tắt nhắc biểu quyết",
+        "biên bản kiểm phiếu",
+        "khi nào kiểm phiếu",
+        "cancel my vote",
+        "start a vote on whether to cancel the trip",
+    ),
+}
+
+
+def read_step(text, vote=TABLE_VOTE):
+    order = read_step_order(mark_times(Sentence.read(text)), [vote])
+    return order and order.step
+
+
+@pytest.mark.parametrize(("step", "text"), [(step, x) for step in ORDERS for x in ORDERS[step]])
+def test_an_order_names_its_step(step, text):
+    assert read_step(text) is step
+    if step:
+        assert Sentence.read(text).find(MAY_ORDER)
+
+
+def test_capitals_missing_diacritics_and_courtesies_change_no_step():
+    rng = Random(1)  # noqa: S311 - repeatable
+    orders = [(step, text) for step in filter(None, ORDERS) for text in ORDERS[step]]
+    for step, text in rng.choices([x for x in orders if not x[1].isascii()], k=60):
+        opening = rng.choice(["", "em ơi ", "dạ, "])
+        polite = opening + text + rng.choice(["", " nhé", " giúp tôi", "."])
+        typed = rng.choice([str, str.upper, fold_text])(polite)
+        assert read_step(typed) is step, typed
+
+
+def test_the_words_of_an_option_are_no_order():
+    vote = SimpleNamespace(title="Chuyến đi?", options=[Option("o1", "Hủy")], waiting=())
+
+    assert (read_step("hủy đi", vote), read_step("hủy biểu quyết", vote)) == (None, VoteStep.CANCEL)
+
+
+def get_route(stage, phone):
+    return stage.rows(Card, chat_id=phone.user_id)[0].route
+
+
+async def test_her_orders_in_zalo_are_read_back_and_leave_her_own_vote_undoubted(stage):
+    head, _, review = await open_table_vote_in_zalo(stage)
+    await head.send("P1")
+    closes_at = review.running[0].closes_at
+
+    assert "Nhắc bỏ phiếu?" in await head.send("nhắc 2 xã chưa bỏ phiếu")
+    assert "Giờ kết thúc mới" in await head.send("gia hạn biểu quyết thêm 2 ngày")
+    assert review.running[0].closes_at == closes_at
+
+    await head.send("chốt")
+    assert review.running[0].closes_at == closes_at + timedelta(days=2)
+    assert "Lý do: Mở nhầm biểu quyết" in await head.send("biểu quyết này mở sai, hủy giúp tôi")
+    assert (list_doubted(stage), len(review.running)) == ([], 1)
+
+
+async def test_at_her_receipt_only_an_order_leaves_her_vote_undoubted(stage):
+    head, member, review = await open_table_vote_in_zalo(stage)
+    await head.send("P1")
+    assert "Vì sao hủy" in await head.send("thôi không biểu quyết nữa, hủy đi")
+    assert list_doubted(stage) == []
+
+    await member.send("P1")
+    assert "Vì sao hủy" not in await member.send("thôi không biểu quyết nữa, hủy đi")
+    assert len(review.running) == 1
+
+
+@pytest.mark.by_page_too
+async def test_each_step_leads_to_its_screen(stage):
+    head = await stage.head()
+    review = await open_table_vote(stage)
+    motion = review.running[0].id
+
+    for text, expected in (
+        ("call off the vote", "Vì sao hủy biểu quyết này?"),
+        ("extend the vote", "17:00 28/11"),
+        ("keep the vote open until Friday 5pm", "17:00 ngày 13/11/2026"),
+        ("cho thêm 2 giờ", "18:00 ngày 10/11/2026"),
+        ("close the voting", "Chưa kiểm phiếu được"),
+        ("stop the vote", "0/8"),
+    ):
+        await head.tap_data(f"ballot.show:{motion}")
+        await head.send(text)
+        assert expected in head.card, text
+
+    review.cast_all(motion, *["yes"] * 8)
+    await head.tap_data(f"voting.show:{motion}")
+    await head.send("đủ rồi, kiểm phiếu luôn đi")
+    assert (get_route(stage, head), len(review.running)) == (f"voting.ending:{motion}", 1)
+
+
+async def test_of_several_votes_she_means_the_one_shown_or_named_or_is_asked(stage):
+    head = await stage.head()
+    sitting = SparseSitting(stage)
+    plan, report = (sitting.add(form=VotingForm.OPEN, title=title) for title in (PLAN, REPORT))
+    sitting.open()
+    await stage.later(minutes=2)
+
+    await head.send("/start")
+    await head.send("hủy biểu quyết")
+    assert "cuộc biểu quyết nào?" in head.card
+    await head.tap(PLAN)
+    assert get_route(stage, head) == f"voting.voiding:{plan}"
+
+    await head.tap_data(f"voting.show:{report}")
+    await head.send("gia hạn biểu quyết")
+    assert get_route(stage, head) == f"voting.more:{report}"
+
+    await head.tap_data(f"voting.show:{report}")
+    await head.send("gia hạn biểu quyết kế hoạch")
+    assert get_route(stage, head) == f"voting.more:{plan}"
+    assert {motion.state for motion in stage.rows(Motion)} == {MotionState.OPEN}
+
+
+@pytest.mark.parametrize("form", [VotingForm.OPEN, VotingForm.SECRET])
+async def test_who_voted_against_leads_to_the_latest_vote_if_that_was_named(stage, form):
+    member, _ = await stage.joins("Kho bạc"), await stage.head()
+    votes = SessionDriver(stage)
+    votes.everybody_joins()
+    motion = votes.add(form=form, title=PLAN)
+    votes.open()
+    votes.cast_all(motion, *["yes"] * 7, "no")
+    votes.close_early(motion)
+    await stage.later(minutes=2)
+
+    for text in ("who voted against?", "ai không đồng ý vậy"):
+        await member.send("/start")
+        await member.send(text)
+        is_at_choices = get_route(stage, member).startswith(f"results.votes:{motion}")
+        assert is_at_choices == (form is VotingForm.OPEN), text
+
+
+async def test_zalo_numbers_the_votes_that_she_may_mean(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    sitting = SparseSitting(stage)
+    for title in (PLAN, REPORT):
+        sitting.add(form=VotingForm.OPEN, title=title)
+    sitting.open()
+    await notified(stage)
+    await head.send("menu")
+
+    assert f"2. {REPORT}" in await head.send("gia hạn biểu quyết thêm 10 phút")
+    read_back = await head.send("2")
+    assert (REPORT in read_back, "Giờ kết thúc mới" in read_back) == (True, True)
