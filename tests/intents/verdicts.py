@@ -62,7 +62,7 @@ ROUTES = {
     "vote": r"ballot\.",
     "vote_result": r"results\.",
     "quiet": r"ask\.command:quiet|settings\.quiet",
-    "export": r"sheet\.downloads|workbook\.|ranking\.show|menu\.papers|meeting\.show|results\.",
+    "export": r"sheet\.downloads|workbook\.|(ranking|board|meeting)\.show|menu\.papers|results\.",
     "contacts": r"ask\.answer:(contacts|offices)|ask\.head|people\.",
     "help": r"help\.show",
     "who_submitted": r"ask\.answer:(late|status|unit)\b|board\.show",
