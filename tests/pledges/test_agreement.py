@@ -32,6 +32,7 @@ def test_lines_and_tables_as_officials_copy_them():
     heading = "STT\tNội dung\tĐơn vị tính\tKế hoạch"
     rows = "1\tChấp hành tốt pháp luật\t\t\r\n2\tTrồng cây\tcây\t500"
     assert read_contents(f"{heading}\r\n{rows}") == bare
+    assert read_contents(f"{heading}\r\n{rows}".replace("\t", "  ")) == bare
     for row in ("Trồng cây\t\t500 cây", "Trồng cây\t500 cây", "2\t\tTrồng cây | 500 cây |"):
         [target] = read_contents(row)
         assert (target.text, target.planned) == ("Trồng cây", "500 cây")

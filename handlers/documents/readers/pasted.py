@@ -9,15 +9,15 @@ from itertools import pairwise
 from handlers.documents.readers.cells import LABEL, NUMBER
 from handlers.documents.readers.legacy_encodings import Decoder, normalize_text
 from handlers.documents.readers.limits import MOST_CHARACTERS, MOST_COLUMNS, MOST_ROWS, check_limit
+from handlers.documents.readers.tabbed_rows import BREAK, make_rows
 from handlers.documents.readers.typed_commas import rejoin_rows
 from models.criteria.rules.transcript.structure.columns import read_headings
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.vocabulary import AT_MOST, NUMBER_COLUMN, POINTS_UNIT
+from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
 
 _QUOTED = re.compile(r'(?<![^\t\n])"((?:[^"]|"")*+)"(?![^\t\n])')
 """Excel quotes a cell of several lines. The csv module would also eat quotes that were typed."""
-_BREAK = "\0"
-"""Stands for a line break inside a cell while the text is split into lines."""
 _POINTS_IN_WORDS = re.compile(rf"[0-9] ?(?:điểm|{POINTS_UNIT.en})\W{{0,3}}$")
 _BY_CHANCE = 0.15
 """Up to this share of the lines of running text end in a number, such as a day or an article."""
@@ -34,15 +34,31 @@ _TIGHT_COMMA = re.compile(r"[^\d\s],\S|,[^\d\s]")
 _DECIMAL_COMMA = re.compile(r"(?<=\d),(?=\d)")
 _ESCAPE = "\x1b"
 _FIGURE_CELL = re.compile(rf"[\W_]*(?:{AT_MOST.en} )?[0-9].{{0,12}}", re.IGNORECASE)
+_UNSPLIT_ROW = re.compile(rf"{LABEL} .* (?:{NUMBER})")
 _TITLE_ROWS = 15
 _CELLS_BEFORE_POINTS = 2
 """A row that is made of loose lines begins with its label and its name."""
+_FULL_ROW = _CELLS_BEFORE_POINTS + 1
 
 
 def split_rows(text: str) -> list[FileRow]:
     """Return the rows and paragraphs of pasted text. Raises TooMuchToRead."""
     check_limit(len(text), MOST_CHARACTERS)
-    text = normalize_text("\n".join(map(Decoder(text).decode, text.splitlines())))
+    return split_decoded(decode_lines(text))
+
+
+def decode_lines(text: str) -> str:
+    """Return a pasted text in today's encoding, with one kind of line break."""
+    return normalize_text("\n".join(map(Decoder(text).decode, text.splitlines())))
+
+
+def split_decoded(text: str, *, is_spaced: bool = False) -> list[FileRow]:
+    """Split what `decode_lines` returns. Raises TooMuchToRead.
+
+    With `is_spaced`, each pair of spaces stands for a tab.
+    """
+    if is_spaced:
+        text = text.replace(SPACED_TAB, "\t")
     lines = [
         line
         for line in _QUOTED.sub(_unquote, text).split("\n")
@@ -50,7 +66,9 @@ def split_rows(text: str) -> list[FileRow]:
     ]
     check_limit(len(lines), MOST_ROWS)
     if sum("\t" in line.strip() for line in lines) > 1:
-        cells = _mend_rows([line.split("\t") for line in lines])
+        tabbed = [tuple(line.split("\t")) for line in lines]
+        check_limit(max(map(len, tabbed)), MOST_COLUMNS)
+        cells = list(map(list, make_rows(tabbed, is_spaced=is_spaced)))
     elif sum("|" in line for line in lines) > 1:
         framed = all(line.lstrip().startswith("|") for line in lines if "|" in line)
         cells = [(line.strip().removeprefix("|") if framed else line).split("|") for line in lines]
@@ -64,9 +82,23 @@ def split_rows(text: str) -> list[FileRow]:
         cells = _split_at_numbers(lines)
     check_limit(max(map(len, cells), default=0), MOST_COLUMNS)
     return [
-        FileRow(tuple(cell.replace(_BREAK, "\n").strip() for cell in row), loose=len(row) == 1)
+        FileRow(tuple(cell.replace(BREAK, "\n").strip() for cell in row), loose=len(row) == 1)
         for row in cells
     ]
+
+
+def split_message(text: str) -> list[FileRow]:
+    """Return the rows of a chat's message, where a pair of spaces may stand for a tab.
+
+    Raises TooMuchToRead.
+    """
+    if not has_spaced_cells(text) or text.count("|") > 1:
+        return split_rows(text)
+    rows = split_decoded(decode_lines(text), is_spaced=True)
+    # A list that was typed has two spaces in some lines and one in others.
+    width = max((len(row.cells) for row in rows), default=0)
+    short = (" ".join(row.cells) for row in rows if len(row.cells) < min(width, _FULL_ROW))
+    return split_rows(text) if any(map(_UNSPLIT_ROW.fullmatch, short)) else rows
 
 
 def _read_csv(text: str) -> list[list[str]]:
@@ -144,28 +176,7 @@ def _has_points(rows: list[list[str]]) -> bool:
 def _unquote(cell: re.Match[str]) -> str:
     if "\t" in cell[1] and "\n" in cell[1]:  # two ditto marks in different rows
         return cell[0]
-    return cell[1].replace('""', '"').replace("\n", _BREAK).replace("\t", " ")
-
-
-def _mend_rows(lines: list[list[str]]) -> list[list[str]]:
-    """Join the lines that together make one full row: Word breaks a row at each paragraph."""
-    widths = Counter(map(len, lines))
-    first_width = next(len(cells) for cells in lines if len(cells) > 1)
-    width = max(first_width, *(length if times > 1 else 0 for length, times in widths.items()))
-    rows: list[list[str]] = []
-    start = 0  # where the unfinished row begins
-    filled = 0  # how many cells it has
-    for cells in lines:
-        fits = filled + len(cells) - 1 <= width and not re.fullmatch(LABEL, cells[0].strip())
-        if 1 < filled < width and fits and cells[0].strip():
-            filled += len(cells) - 1
-        else:
-            start = len(rows)
-            filled = len(cells)
-        rows.append(cells)
-        if filled == width:
-            rows[start:] = [_BREAK.join("\t".join(row) for row in rows[start:]).split("\t")]
-    return rows
+    return cell[1].replace('""', '"').replace("\n", BREAK).replace("\t", " ")
 
 
 def _gather_cells(lines: list[str]) -> list[list[str]]:

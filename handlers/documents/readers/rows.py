@@ -4,7 +4,7 @@ import re
 
 from handlers.documents.readers.legacy_encodings import Decoder, normalize_text
 from handlers.documents.readers.limits import MOST_ROWS, check_limit
-from handlers.documents.readers.pasted import split_rows
+from handlers.documents.readers.pasted import split_message, split_rows
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.vocabulary import is_english
 from models.shared.refusals import FileToSaveAs, PictureNotRead
@@ -18,8 +18,9 @@ _TITLE_LINES = 3
 def read_rows(content: bytes, kind: str) -> list[FileRow]:
     """Return the table rows and paragraphs of a file, in reading order.
 
-    `kind` is an upload's kind, or "txt". Call it in a worker process; each format's libraries are
-    imported only there. Raises the Refusal that says what to send instead.
+    `kind` is an upload's kind, "txt", or "message" for a chat's text. Call it in a worker process;
+    each format's libraries are imported only there. Raises the Refusal that says what to send
+    instead.
     """
     match kind:
         case "docx" | "doc":
@@ -34,6 +35,8 @@ def read_rows(content: bytes, kind: str) -> list[FileRow]:
             rows = read_pdf(content)
         case "txt":
             rows = split_rows(_decode_text(content))
+        case "message":
+            rows = split_message(content.decode())
         case _:
             raise PictureNotRead
     check_limit(sum(any(row.cells) for row in rows), MOST_ROWS)

@@ -9,11 +9,14 @@ from itertools import pairwise
 
 from models.admin.rules.unit_line import OFFICES, find_office, read_personal_name, split_line
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
+from models.shared.spaced_cells import SPACED_TAB, restore_tabs
 from models.shared.text import fold_text, has_hidden, make_spelling_key
 
 Cells = Sequence[str]
 
 _LABEL = re.compile(r"(?:\(?[0-9]{1,3} ?[.)/]|[0-9]{1,3}(?= [^\d\s])|[-–•+*])\s*")
+_LIST_TAB = re.compile(r"(^[0-9]{1,3}[.)]?(?=\t\t)|(?<![^\t])[-–•+*](?=\t[^\W\d]))\t")
+"""Word writes a tab after an automatic number or bullet."""
 _UNIT_HEADING = re.compile(
     r"(?:ten )?(?:cac )?(?:co quan|don vi|thanh vien)(?:[ ,/]+(?:don vi|thanh vien))*|units?"
 )
@@ -82,6 +85,7 @@ class ListedRow:
 def split_pasted(text: str) -> list[Cells]:
     """Split pasted text into rows of cells. A single line is a list with semicolons."""
     lines = [line for line in text.splitlines() if line.strip()]
+    lines = _mend_table(lines)
     if len(lines) == 1 and not _split_counted(_clean(lines[0])):
         lines = lines[0].split(";")
     rows: list[Cells] = []
@@ -93,6 +97,55 @@ def split_pasted(text: str) -> list[Cells]:
             cells = [line]
         rows += [[cell] for cell in cells] if is_list else [cells]
     return rows
+
+
+def _mend_table(lines: list[str]) -> list[str]:
+    """Restore the tabs of a table that came through a chat, and fit its rows to its headings."""
+    restored = restore_tabs("\n".join(lines)).split("\n")
+    rows = [[_clean(cell) for cell in line.split("\t")] for line in restored]
+    first, roles = _find_headings(rows)
+    if not first or len(rows[first - 1]) == 1:
+        return restored if restored != lines and _has_whole_names(rows) else lines
+
+    width = len(rows[first - 1])
+    mended = restored[:first]
+    for line in restored[first:]:
+        lacking = width - 1 - mended[-1].count("\t")
+        if line.startswith("\t") and "\t" in mended[-1] and line.count("\t") == lacking:
+            mended[-1] += line  # an empty paragraph has broken the row
+        elif restored != lines and "\t" not in line:
+            mended.append(_fit_spaced_row(line, width, roles))
+        else:
+            mended.append(_drop_list_tabs(line, width))
+    return mended
+
+
+def _drop_list_tabs(line: str, width: int) -> str:
+    surplus = line.count("\t") + 1 - width
+    return _LIST_TAB.sub(r"\1 ", line, count=surplus) if surplus > 0 else line
+
+
+def _fit_spaced_row(line: str, width: int, roles: Mapping[int, str]) -> str:
+    """Split a row with too many pairs of spaces: the surplus is in a person's or a unit's name."""
+    cells = _drop_list_tabs(line.replace(SPACED_TAB, "\t"), width).split("\t")
+    length = len(cells) - width + 1
+    spans = {role: slice(at, at + length) for at, role in roles.items()}
+    if length > 1:
+        is_in_person = PERSON in spans and read_personal_name(" ".join(cells[spans[PERSON]]))
+        span = spans[PERSON if is_in_person else NAME]
+        cells[span] = [" ".join(cells[span])]
+    return "\t".join(cells)
+
+
+def _has_whole_names(rows: Sequence[Cells]) -> bool:
+    """Say whether rows without headings have a number, a person or an office in a further cell."""
+    split = [row for row in rows if len(row) > 1]
+    return all(
+        any(not _has_letters(cell) or find_office(cell) or read_personal_name(cell) for cell in row)
+        and not any(re.fullmatch(_BODY, cell) or cell[:1].islower() for cell in row)
+        and sum(map(_has_letters, row)) > 1
+        for row in split
+    )
 
 
 def read_units(rows: Sequence[Cells]) -> list[ListedUnit]:

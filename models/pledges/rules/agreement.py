@@ -8,6 +8,7 @@ from datetime import date, datetime
 from models.pledges.refusals import TooManyContents
 from models.shared.dates import local_date
 from models.shared.refusals import NothingTyped
+from models.shared.spaced_cells import has_spaced_cells, restore_tabs
 from models.shared.text import fold_text, one_line, says_something
 from models.year.rules.steps import due_for
 
@@ -58,7 +59,7 @@ def read_contents(typed: str) -> tuple[AgreementItem, ...]:
 
 
 def _contents(typed: str) -> Iterator[AgreementItem]:
-    for line in typed.splitlines():
+    for line in (restore_tabs(typed) if has_spaced_cells(typed) else typed).splitlines():
         if target := _phrased(line.strip()):
             yield target
             continue

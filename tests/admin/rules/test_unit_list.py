@@ -32,6 +32,27 @@ def test_a_list_is_read_in_its_own_shape(text):
     assert [unit.name for unit in read_units(split_pasted(text.format(*NAMES)))] == NAMES
 
 
+@pytest.mark.parametrize("tab", ["\t", "  "])
+@pytest.mark.parametrize(
+    "row", ["2\tSở Y tế\t", "2.\t\tSở Y tế\t", "2\t-\tSở Y tế\t", "2\tSở Y tế\n\t", "2\tSở  Y tế\t"]
+)
+def test_a_table_keeps_its_columns_through_word_and_a_chat(tab, row):
+    text = f"TT\tĐơn vị\tĐại diện\n1\tSở Nội vụ\t\n{row}Lê Văn An\n3\tThanh tra tỉnh\tVũ Thị Hoa"
+    units = read_units(split_pasted(text.replace("\t", tab)))
+
+    assert [(unit.name, unit.person) for unit in units] == [
+        ("Sở Nội vụ", ""),
+        ("Sở Y tế", "Lê Văn An"),
+        ("Thanh tra tỉnh", "Vũ Thị Hoa"),
+    ]
+
+
+def test_two_spaces_in_the_names_of_a_plain_list_separate_nothing():
+    units = read_units(split_pasted("Sở  Y tế\nTrường  Lê Văn Tám\nThanh tra  tỉnh"))
+
+    assert [unit.name for unit in units] == ["Sở Y tế", "Trường Lê Văn Tám", "Thanh tra tỉnh"]
+
+
 @pytest.mark.parametrize("headings", ["", "Đơn vị\tHọ và tên\tVai trò\n"])
 def test_people_and_offices_are_found_with_or_without_headings(headings):
     text = f"{headings}Sở Y tế\tLê Văn An\tPhó Trưởng khối\nSở Tư pháp\t\tTrưởng Khối"

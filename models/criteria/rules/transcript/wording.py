@@ -5,6 +5,7 @@ import unicodedata
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import lru_cache
 
 from models.criteria.rules.transcript.english_rules import find_stated_limit, split_stated_points
 from models.criteria.rules.transcript.vocabulary import (
@@ -181,6 +182,11 @@ def parse_amount(written: str) -> Decimal | None:
 
 def cell_points(cell: str) -> CellAmount | None:
     """Parse a cell of points: 20; 2,5 điểm; tối đa 5; 0 - 5; -2; 1 điểm/lần."""
+    return _parse_cell(cell)
+
+
+@lru_cache(maxsize=4096)
+def _parse_cell(cell: str) -> CellAmount | None:
     text = clean_text(cell.translate(_BRACKETS)).strip(" .*'")
     if span := _SPAN.fullmatch(text):
         high = parse_amount(span[2])
@@ -239,7 +245,7 @@ def own_points(text: str) -> tuple[str, Decimal | None]:
 
 def drop_closing_points(name: str, points: Decimal | None) -> str:
     """Return “Phong trào: 10 điểm” without these points, which a new maximum would make false."""
-    match = re.fullmatch(r"([^:]*\w[^:]*?) ?: ?([0-9][0-9.,]*) ?điểm[.;]?", name)
+    match = re.fullmatch(r"(?=[^:]*\w)([^:]+?) ?: ?([0-9][0-9.,]*) ?điểm[.;]?", name)
     is_own = match and parse_amount(match[2]) == points and not list_point_mentions(match[1])
     return match[1] if match and is_own else name
 
