@@ -1,5 +1,6 @@
 """Pasted tables, which the unit's sheet takes wherever no other question awaits a text."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
@@ -15,6 +16,7 @@ from models.shared.refusals import Refusal
 from models.shared.topic_names import read_topic_id, sheet_topic
 
 _PASTE_HANDLER = "workbook.paste"
+_UNFINISHED_FIGURE = re.compile(r"[0-9][.,]")
 
 
 def find_paste_destination(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
@@ -39,7 +41,17 @@ def _continues_paste(turn: Turn, shown: ShownScreen, text: str) -> bool:
     paste = KeptPaste.load(shown.kept)
     if paste is None or not paste.stretches:
         return False
-    return turn.now.timestamp() < paste.rest_until or recognition.is_fragment(text)
+    if turn.now.timestamp() < paste.rest_until or recognition.is_fragment(text):
+        return True
+    # A lone number, or “1.1 5”, is her own message unless the table has broken off.
+    return recognition.ends_in_figures(text) and _awaits_figures(paste, text)
+
+
+def _awaits_figures(paste: KeptPaste, text: str) -> bool:
+    """Say whether the last piece was cut by the chat or inside a figure, or has come again."""
+    piece = paste.stretches[-1].pieces[-1]
+    was_cut = bool(paste.rest_until and paste.rest_codes)
+    return was_cut or text == piece or bool(_UNFINISHED_FIGURE.search(piece[-2:]))
 
 
 def _find_sheet_of_table(turn: Turn, shown: ShownScreen, text: str) -> int | None:

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 
 from markupsafe import Markup
 
@@ -188,6 +189,32 @@ class ColumnOutOfPlace(Refusal):
     words = (
         "In the pasted column, %(figure)s may not belong to %(code)s, so nothing was saved. "
         "Please paste it together with the items' names."
+    )
+
+
+@dataclass(eq=False)
+class ColumnTotalDiffers(Refusal):
+    written: Decimal
+    added: Decimal
+    words = (
+        "The column's total is %(written)s, but its points add up to %(added)s, so nothing was "
+        "saved. Please check the figures and paste it again."
+    )
+
+
+@dataclass(eq=False)
+class NotOwnColumn(Refusal):
+    heading: str
+    words = (
+        "“%(heading)s” is not the column of self-scores, so nothing was saved. Please paste the "
+        "column “Self-score”."
+    )
+
+
+class ColumnNeeded(Refusal):
+    words = (
+        "It is not clear which of the pasted figures are the self-scores. Please copy only the "
+        "column “Self-score” and paste it here."
     )
 
 

@@ -26,8 +26,11 @@ def send_user_text(
     text: str,
     reply_to: int | None = None,
 ) -> Post:
-    """Send a person's text message, with commands and links marked as Telegram marks them."""
-    body, entities = normalize_entities(text, [])
+    """Send a person's text message, with commands and links marked as Telegram marks them.
+
+    Telegram delivers no tab. Its desktop client, in which people paste tables, sends two spaces.
+    """
+    body, entities = normalize_entities(text.replace("\t", "  "), [])
     if not body:
         raise PlaygroundError(400, "An empty message cannot be sent.")
     content: Json = {"text": body, "entities": entities} if entities else {"text": body}

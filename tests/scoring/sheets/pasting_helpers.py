@@ -29,7 +29,18 @@ FIELDS = (
 )
 SHARED_NAME = "Chế độ thông tin, báo cáo"
 """Each part has an item of this name."""
-SEPARATORS = {"tabs": "\t", "spaces": " ", "lines": "\n"}
+SEPARATORS = {"tabs": "\t", "pairs": "  ", "spaces": " ", "lines": "\n"}
+SHORT_TABLE = """TT\tNội dung\tĐiểm chuẩn\tĐiểm tự chấm
+I\tChuyên môn\t70\t63
+1\tHoàn thành kế hoạch năm\t40\t36
+2\tGiải quyết hồ sơ đúng hạn\t30\t27
+II\tĐoàn thể\t30\t27
+1\tSinh hoạt chi bộ đều đặn\t10\t10
+2\tHoạt động công đoàn cơ sở\t10\t8
+3\tPhong trào văn nghệ, thể thao\t10\t9
+\tTổng cộng\t100\t90"""
+SHORT_CRITERIA = "\n".join(" | ".join(x.split("\t")[:3]) for x in SHORT_TABLE.splitlines()[:-1])
+SHORT_POINTS = {"I.1": 36, "I.2": 27, "II.1": 10, "II.2": 8, "II.3": 9}
 
 
 class Filled(NamedTuple):

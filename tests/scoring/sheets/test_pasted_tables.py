@@ -89,11 +89,10 @@ def test_a_count_beside_an_empty_cell_is_no_score(way):
 
 
 @in_each_way
-def test_two_unnamed_columns_of_points_are_offered(way):
-    filled = read_pieces([write_text([(*row[:4], "1") for row in ROWS[1:]], way)], TABLE).filled
+def test_two_unnamed_columns_of_points_give_none(way):
+    pasted = read_pieces([write_text([(*row[:4], "1") for row in ROWS[1:]], way)], TABLE)
 
-    assert filled.answers == {}
-    assert list(map(list_points, filled.rivals)) == [POINTS, dict.fromkeys(POINTS, 1)]
+    assert (pasted.is_doubtful, pasted.filled.answers, pasted.filled.rivals) == (True, {}, ())
 
 
 @in_each_way

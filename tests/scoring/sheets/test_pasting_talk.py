@@ -114,16 +114,6 @@ async def test_a_column_is_taken_only_if_it_fits(stage):
     assert load_points(stage) == POINTS
 
 
-async def test_she_chooses_between_two_columns_of_points(stage):
-    chat = await call_in_zalo(stage)
-
-    await chat.send(write_text([(*row[:4], "1") for row in ROWS[1:]], "spaces"))
-    await chat.choose("Tự chấm (1)")
-    await chat.send("lưu")
-
-    assert load_points(stage) == POINTS
-
-
 @pytest.mark.by_page_too
 @pytest.mark.parametrize("route", ["home.show", "sheet.show:{}", "sheet.item:{}:1"])
 async def test_pieces_are_previewed_from_any_screen(stage, route):

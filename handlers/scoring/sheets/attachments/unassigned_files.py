@@ -23,6 +23,7 @@ from handlers.scoring.sheets.attachments.unassigned_files_view import (
     NOWHERE,
     FileOrigin,
 )
+from handlers.scoring.sheets.importing.pasting.paste_view import explain_pasting_as_text
 from handlers.scoring.sheets.loading import find_named_item, load_sheet, only_names_item
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
@@ -208,7 +209,17 @@ def _render_question(
         page=page,
         named=named,
         caption=caption,
+        hint="" if caption else _offer_text_for_picture(turn, sheet, files),
     )
+
+
+def _offer_text_for_picture(
+    turn: Turn, sheet: SheetView, files: Sequence[Mapping[str, Any]]
+) -> str:
+    """Say how to paste as text, since a chat may make a picture of Excel's cells."""
+    if turn.by_page or files[-1]["kind"] != "image":
+        return ""
+    return explain_pasting_as_text(sheet, turn.t, by_zalo=turn.by_zalo)
 
 
 def _name_part(file: Mapping[str, Any], sheet_id: int) -> str:

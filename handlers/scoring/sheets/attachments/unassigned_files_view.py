@@ -74,11 +74,12 @@ def ask_item(
     page: int = 0,
     named: Collection[str] = (),
     caption: str = "",
+    hint: str = "",
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 
     They may also be one of the missing `papers`, or the cluster's criteria table. The codes that
-    their `caption` has `named` are offered beside any part.
+    their `caption` has `named` are offered beside any part. A `hint` stands below the list.
     """
     sheet_id = view.status.sheet_id
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
@@ -121,7 +122,7 @@ def ask_item(
         body=_count_files(files, t),
         entries=tuple(entries),
         question=_ask_to_choose(caption, t) if items else "",
-        footnote=_explain_closed_items(view, t, has_open_items=bool(items)),
+        footnote=_explain_closed_items(view, t, has_open_items=bool(items)) or hint,
         section=t("Self-assessment"),
     )
     others = (

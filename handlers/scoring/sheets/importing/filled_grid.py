@@ -4,7 +4,7 @@ Until the points are saved, the file's rows and the corrections are kept with th
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict, replace
+from dataclasses import fields, replace
 from itertools import groupby
 from typing import Any
 
@@ -33,24 +33,37 @@ from handlers.scoring.sheets.importing.filled_table_view import (
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
-from models.criteria.rules.transcript.model import restore_rows
+from models.criteria.rules.transcript.model import FileRow, restore_rows
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.wording import cell_points
 from models.people.queries.logins import list_channels, list_unconfirmed_input
 from models.scoring.rules.filled_table import FilledRow, FilledTable, read_self_scores
-from models.scoring.rules.score_column import NAME, SCORE, SKIP, find_table_starts
+from models.scoring.rules.score_column import (
+    NAME,
+    SCORE,
+    SKIP,
+    find_table_starts,
+    has_chosen_column,
+)
 from models.scoring.rules.totals_only import WHOLE
 from models.shared.refusals import StaleCard, TextTooLong
 
 LONGEST_VALUE = 40
+_ROW_FIELDS = fields(FileRow)
 NEIGHBOURS, MOST_OFFERED = 2, 30
 """A row can be given to the items around its own, and to so many that have no row."""
 
 
 def keep_file(sheet_id: int, table: FilledTable) -> dict[str, Any]:
     """Return what a screen keeps for the grid."""
-    rows = [asdict(row) for row in table.file]
+    rows = list(map(_serialize_row, table.file))
     return {"file": {"sheet": sheet_id, "rows": rows, "corrections": [*table.guessed]}}
+
+
+def _serialize_row(row: FileRow) -> dict[str, Any]:
+    """Leave out the fields that have their defaults: a paste stores all rows with each piece."""
+    values = ((field, getattr(row, field.name)) for field in _ROW_FIELDS)
+    return {field.name: value for field, value in values if value != field.default}
 
 
 def get_kept_file(kept: Mapping[str, Any], sheet_id: int) -> Mapping[str, Any]:
@@ -91,12 +104,25 @@ def correct_file(
     return kept, read_kept_file(kept, sheet_id, table) or before
 
 
-def add_file(turn: Turn, preview: Screen, sheet_id: int, table: CriteriaTable, way: str) -> Screen:
+def add_file(
+    turn: Turn,
+    preview: Screen,
+    sheet_id: int,
+    table: CriteriaTable,
+    way: str,
+    mismatches: int | None = None,
+) -> Screen:
     """Give a preview its file's grid, or in a chat a link to it; if several columns fit, ask first.
 
     The `way`, “workbook” or “proxy”, has the routes `.column`, `.correct` and `.grid`.
+    `mismatches` counts the totals that differ, where more than the file's points will be saved.
     """
-    filled_table = read_kept_file(preview.kept, sheet_id, table)
+    file = get_kept_file(preview.kept, sheet_id)
+    if not file:
+        return preview
+    # Reading takes long, and a chat needs it only while the column is not settled.
+    is_needed = turn.by_page or not has_chosen_column(file["corrections"])
+    filled_table = read_kept_file(preview.kept, sheet_id, table) if is_needed else None
     t = turn.t
     if filled_table and filled_table.rivals:
         labels = (
@@ -108,8 +134,9 @@ def add_file(turn: Turn, preview: Screen, sheet_id: int, table: CriteriaTable, w
         question = compose(layout, (*rows, preview.rows[-1]), route=preview.route)
         return replace(question, topic=preview.topic, takes=preview.takes, kept=preview.kept)
     if filled_table and turn.by_page:
-        return add_grid(preview, filled_table, table, pack(f"{way}.correct", sheet_id), t)
-    if filled_table is None or not turn.page:
+        fills = pack(f"{way}.correct", sheet_id)
+        return add_grid(preview, filled_table, table, fills, t, mismatches)
+    if not turn.page:
         return preview
     needs_code = "page" not in list_channels(turn.session, turn.me.person_id, signed_in=True)
     link = offer_grid_link(turn, pack(f"{way}.grid", sheet_id), needs_code=needs_code)
@@ -117,7 +144,12 @@ def add_file(turn: Turn, preview: Screen, sheet_id: int, table: CriteriaTable, w
 
 
 def add_grid(
-    screen: Screen, filled_table: FilledTable, table: CriteriaTable, fills: str, t: Translator
+    screen: Screen,
+    filled_table: FilledTable,
+    table: CriteriaTable,
+    fills: str,
+    t: Translator,
+    mismatches: int | None = None,
 ) -> Screen:
     """Return the screen with the file's grid, whose changes go to the route `fills`."""
     starts = find_table_starts(filled_table.file)
@@ -135,7 +167,7 @@ def add_grid(
     hint = t("Change the type of a column or row, and the totals update straight away.").unescape()
     points = t.points(sum_points(table, filled_table))
     grid = FileGrid(
-        _describe_status(filled_table, table, t),
+        _describe_status(filled_table, table, mismatches, t),
         f"{describe_use(len(filled) - unused, unused, ignored, t)} {hint}",
         tuple(filter(None, sections)),
         t(
@@ -148,12 +180,14 @@ def add_grid(
     return replace(screen, file_grid=grid, fills=fills)
 
 
-def _describe_status(filled_table: FilledTable, table: CriteriaTable, t: Translator) -> Status:
+def _describe_status(
+    filled_table: FilledTable, table: CriteriaTable, mismatches: int | None, t: Translator
+) -> Status:
     if lost := sum(row.is_lost for row in filled_table.rows.values()):
         words = t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", lost)
         return Status(words.unescape(), "bad")
-    mismatches = describe_mismatched_totals(table, filled_table.answers, filled_table.totals, t)
-    if count := len(list(mismatches)):
+    own = describe_mismatched_totals(table, filled_table.answers, filled_table.totals, t)
+    if count := len(list(own)) if mismatches is None else mismatches:
         words = t.n("%(count)s subtotal does not match", "%(count)s subtotals do not match", count)
         return Status(words.unescape(), "bad")
     if WHOLE not in filled_table.totals or not filled_table.answers:

@@ -10,10 +10,10 @@ from handlers.documents.readers.rows import read_rows
 from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import (
-    describe_mismatched_totals,
     describe_refused_cells,
     describe_unmatched,
 )
+from handlers.scoring.sheets.importing.written_totals import check_totals, keep_totals
 from handlers.turn import Turn, Upload
 from models.criteria.refusals import ResultNeeded
 from models.criteria.rules.answers import Answer
@@ -55,7 +55,16 @@ def sum_points(table: CriteriaTable, filled: FilledTable) -> Decimal:
 def compare_filled_table_to_sheet(
     table: FilledTable, sheet: SheetView, t: Translator
 ) -> tuple[tuple[WorkbookChange, ...], list[tuple[str, Markup]]]:
-    """Return what a unit's filled table changes in its own sheet, and the warnings about it.
+    """Return what a unit's filled table changes in its own sheet, and all warnings about it."""
+    changes, warnings = compare_cells_to_sheet(table, sheet, t)
+    totals = check_totals(keep_totals(sheet, table), sheet, changes, t)
+    return changes, [*warnings, *totals.mismatches]
+
+
+def compare_cells_to_sheet(
+    table: FilledTable, sheet: SheetView, t: Translator
+) -> tuple[tuple[WorkbookChange, ...], list[tuple[str, Markup]]]:
+    """Return what a filled table's cells change in a sheet, and the warnings about single cells.
 
     An empty cell changes nothing, and a result stays where the file has the points that it gives.
     """
@@ -72,8 +81,6 @@ def compare_filled_table_to_sheet(
         note = table.notes.get(code, state.note)
         if answer != state.answer or note != state.note:
             changes.append(WorkbookChange(code, state.answer, answer, state.note, note))
-
-    warnings += describe_mismatched_totals(sheet.loaded.table, table.answers, table.totals, t)
     return tuple(changes), warnings
 
 

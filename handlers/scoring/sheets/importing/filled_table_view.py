@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.screen import join_lines, to_plain_text
 from models.criteria.rules.answers import NOTE_LIMIT, Answer
-from models.criteria.rules.points import sum_sheet
+from models.criteria.rules.points import Sums, sum_sheet
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.totals_only import WHOLE, collapse_parts
@@ -78,11 +78,18 @@ def describe_mismatched_totals(
     t: Translator,
 ) -> Iterator[tuple[str, Markup]]:
     """Yield each written total that the answers do not add up to, with both numbers."""
-    sums = sum_sheet(collapse_parts(table, answers), answers)
+    return compare_totals(sum_sheet(collapse_parts(table, answers), answers), totals, t)
+
+
+def compare_totals(
+    sums: Sums, totals: Mapping[str, Decimal], t: Translator, *, may_omit_extras: bool = True
+) -> Iterator[tuple[str, Markup]]:
+    """Yield each written total that differs from its sum, with both numbers."""
     for code, written in totals.items():
         added = sums.final if code == WHOLE else sums.by_part[code]
         # Many forms put their total above the bonus and the deductions.
-        if written != added and not (code == WHOLE and written == sums.base):
+        omits_extras = may_omit_extras and code == WHOLE and written == sums.base
+        if written != added and not omits_extras:
             yield (
                 code,
                 t(

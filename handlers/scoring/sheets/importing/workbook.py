@@ -25,15 +25,15 @@ from handlers.scoring.sheets.importing.filled_grid import (
     keep_file,
 )
 from handlers.scoring.sheets.importing.filled_table import (
-    compare_filled_table_to_sheet,
+    compare_cells_to_sheet,
     find_workbook,
     list_named_units,
     read_filled_table,
     sum_changed_sheet,
-    sum_points,
 )
 from handlers.scoring.sheets.importing.pasting.kept_paste import PASTE, KeptPaste
 from handlers.scoring.sheets.importing.unexpected_criteria import try_as_criteria
+from handlers.scoring.sheets.importing.written_totals import check_totals, keep_totals
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
@@ -57,7 +57,6 @@ from models.scoring.refusals import (
 )
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.sheet_papers import ORIGINAL
-from models.scoring.rules.totals_only import WHOLE
 from models.shared.refusals import Refusal, StaleCard
 
 
@@ -165,7 +164,8 @@ def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
     if table is None:
         return None
     kept = _serialize_table(turn, sheet, table)
-    if not (kept["changes"] or kept["faults"] or table.rivals):
+    has_warnings = kept["faults"] or check_totals(kept, sheet, (), turn.t).mismatches
+    if not (kept["changes"] or has_warnings or table.rivals):
         if upload.kind in ("xlsx", "txt"):
             raise NoWorkbookChanges
         return None
@@ -195,19 +195,20 @@ def _name_other_unit(turn: Turn, sheet: SheetView, table: FilledTable) -> str:
 
 
 def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[str, Any]:
-    changes, warnings = compare_filled_table_to_sheet(table, sheet, turn.t)
+    changes, warnings = compare_cells_to_sheet(table, sheet, turn.t)
     return _serialize_preview(sheet, Filled(changes, ()), turn) | {
-        "faults": [
-            ["", label, to_plain_text(reason, MAX_REASON_LENGTH)] for label, reason in warnings
-        ],
+        "faults": _serialize_warnings(warnings),
         "total": turn.t.points(sum_changed_sheet(turn, sheet, changes)),
-        "unread": [code for code in sheet.items if code not in table.answers],
         "heading": table.heading,
         "unread_columns": table.unread_columns,
         "lost_notes": table.lost_notes,
         "is_rounded": table.is_rounded,
-        "adds_up": table.totals.get(WHOLE) == sum_points(sheet.loaded.table, table),
+        **keep_totals(sheet, table),
     }
+
+
+def _serialize_warnings(warnings: Sequence[tuple[str, Markup]]) -> list[list[str]]:
+    return [["", label, to_plain_text(reason, MAX_REASON_LENGTH)] for label, reason in warnings]
 
 
 @on.form("workbook.correct")
@@ -348,10 +349,13 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
     kept = turn.kept
     if not _is_current(kept, sheet):
         return _render_expired(turn, sheet)
-    faults = tuple(workbook_view.CellFault(*error) for error in kept["faults"])
+    changes = _list_changes(sheet, kept, "changes")
+    totals = check_totals(kept, sheet, changes, turn.t)
+    errors = (*kept["faults"], *_serialize_warnings(totals.mismatches))
+    faults = tuple(workbook_view.CellFault(*error) for error in errors)
     preview = workbook_view.Preview(
         checksum=kept["stamp"],
-        changes=_list_changes(sheet, kept, "changes"),
+        changes=changes,
         faults=faults,
         both=_list_changes(sheet, kept, "both"),
         total=kept.get("total", ""),
@@ -362,14 +366,15 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
         lost_notes=tuple(kept.get("lost_notes", ())),
         is_rounded=kept.get("is_rounded", False),
         paste=KeptPaste.load(kept),
-        adds_up=kept.get("adds_up", False),
+        adds_up=totals.adds_up,
         corrected=tuple(kept.get("corrections", ())),
     )
     has_grid = turn.by_page and "file" in kept
     screen = workbook_view.render_preview(sheet, preview, page, turn.t, has_grid=has_grid)
     sheet_id = sheet.status.sheet_id
     table = sheet.loaded.table
-    return add_file(turn, replace(screen, kept=kept), sheet_id, table, "workbook")
+    screen = replace(screen, kept=kept)
+    return add_file(turn, screen, sheet_id, table, "workbook", len(totals.mismatches))
 
 
 def _list_changes(

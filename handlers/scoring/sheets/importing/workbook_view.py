@@ -24,6 +24,7 @@ from handlers.scoring.sheets.importing.pasting.paste_view import (
     count_read_items,
     name_open_extras,
     name_open_items,
+    name_staying_answers,
 )
 from handlers.scoring.sheets.item_view import (
     format_answer,
@@ -88,7 +89,7 @@ class Preview:
     paste: KeptPaste | None = None
     """It was pasted, and is no file."""
     adds_up: bool = False
-    """Its points add up to the total that it states."""
+    """The answers that the sheet will have add up to the total that the table states."""
     corrected: tuple[str, ...] = ()
     """The items whose typed answer has replaced the table's."""
 
@@ -147,9 +148,10 @@ def render_preview(
         entries = _list_pasted_changes(view, preview, listed, t)
     else:
         entries = [*_list_errors(preview.faults, t), *_list_changes(view, listed, t)]
-    entries += _list_notes([change for change in preview.changes if change not in listed], t)
+    shown = {change.code for change in listed}
+    entries += _list_notes([change for change in preview.changes if change.code not in shown], t)
     entries += _list_conflicts(view, preview, t)
-    if not preview.paste:  # a paste is often only a part of the table
+    if not preview.paste:  # a paste names them in one line, since it is often only a part
         entries += _list_unchanged(view, preview, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
     pages = current_page.last + 1
@@ -187,6 +189,8 @@ def render_preview(
     if preview.paste:
         title = count_read_items(view.loaded.table, preview.unread, t)
         layout = replace(layout, title=title, body=_describe_paste(view, preview, preview.paste, t))
+        if len(preview.unread) == len(view.items):
+            layout = replace(layout, figure=None)
     rows = (
         *_offer_applying(view, preview, t),
         *current_page.turning,
@@ -208,9 +212,10 @@ def _describe_paste(view: SheetView, preview: Preview, paste: KeptPaste, t: Tran
     is_read = len(preview.unread) < len(view.items)
     return join_lines(
         preview.other_unit and warn_of_other_unit(preview.other_unit, view.status.unit_name, t),
-        preview.adds_up and not preview.corrected and t("The points match the table's total."),
+        preview.adds_up and t("The points match the table's total."),
         is_read and not preview.changes and t("The sheet has these points already."),
-        name_open_items(view, preview.unread, t),
+        name_open_items(view, preview.unread, paste, t),
+        is_read and name_staying_answers(view, preview.unread, t),
         is_read and name_open_extras(view, preview.unread, t),
         bool(cut)
         and t("⚠️ Please check where a message ends: %(items)s.", items=_list_points(view, cut, t)),
@@ -225,7 +230,8 @@ def _list_pasted_changes(
 ) -> list[Entry]:
     """List the warnings and changes. New points share a line, since each piece repeats them."""
     table = view.loaded.table
-    unfinished = {part.code for part in table.sections if not part.codes.isdisjoint(preview.unread)}
+    missing = set(preview.unread).intersection(view.totals.missing)
+    unfinished = {part.code for part in table.sections if not part.codes.isdisjoint(missing)}
     entries = _list_errors([fault for fault in preview.faults if fault.code not in unfinished], t)
     plain = table.standard_codes.difference(preview.corrected, preview.unread)
     new = [change for change in changes if change.code in plain and not change.old]
@@ -236,7 +242,7 @@ def _list_pasted_changes(
                 points, heading="" if start else t("Items that differ from their standard points")
             )
         )
-    others = [change for change in changes if change not in new]
+    others = [change for change in changes if change.code not in plain or change.old]
     return [*entries, *_list_changes(view, others, t), *_list_notes(new, t)]
 
 

@@ -22,6 +22,7 @@ from handlers.scoring.sheets.importing.filled_grid import (
 from handlers.scoring.sheets.importing.filled_table import find_workbook, read_filled_table
 from handlers.scoring.sheets.on_behalf import proxy_view as view
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft, split_typed_points
+from handlers.scoring.sheets.on_behalf.proxy_paste import read_paste_for_unit
 from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
@@ -166,9 +167,9 @@ def enter_typed_points(turn: Turn, sheet_id: int) -> Screen:
     """Put typed totals or item points, or a pasted table, into the draft."""
     opened, draft = open_draft(turn, sheet_id)
     table = _load_table(turn, opened)
-    if "\t" in turn.text and "\n" in turn.text:
-        filled = turn.parse(read_filled_table, turn.text.encode(), "txt", table)
-        return _take_file(turn, opened, draft, keep_file(sheet_id, filled), filled)
+    if filled := read_paste_for_unit(turn, table):
+        kept = keep_file(sheet_id, filled) if filled.file else {}
+        return _take_file(turn, opened, draft, kept, filled)
     draft.take_pairs(table, split_typed_points(table, turn.text), opened.targets, turn.t)
     return _render_draft(turn, opened, draft)
 

@@ -3,67 +3,172 @@
 Only their order says whose the figures are, so they are taken all together or not at all.
 """
 
+import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from decimal import Decimal
 from itertools import pairwise
 
+from handlers.scoring.sheets.importing.pasting.headings import (
+    mentions_self_scores,
+    names_other_column,
+)
 from handlers.scoring.sheets.importing.pasting.rows import FIGURE, read_amount
 from models.criteria.rules.items import compute_item_points, read_points
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
-from models.criteria.rules.transcript.vocabulary import SELF_SCORE_COLUMN
-from models.scoring.refusals import ColumnDoesNotFit, ColumnOutOfPlace
+from models.scoring.refusals import (
+    ColumnDoesNotFit,
+    ColumnOutOfPlace,
+    ColumnTotalDiffers,
+    NotOwnColumn,
+)
 from models.scoring.rules.criterion_names import is_moved
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.totals_only import WHOLE
 from models.shared.points import ZERO
 from models.shared.refusals import Refusal
-from models.shared.text import fold_text
 
 _LONGEST_HEADING = 40
+_LONGEST_GREETING = 150
+_DASHES = ("-", "–", "—")
+"""Excel's accounting format shows 0 as a dash."""
+_ROW_OF_TABLE = re.compile(r"\t|=|\s(?!20[0-9]{2}$)[0-9][0-9.,]*$")
+"""A line that is no greeting, since it has cells or gives a figure."""
+
+Row = Group | Item
 
 
 def split_column(text: str) -> list[str]:
-    """Return the cells of a text that has only figures below its heading; else nothing."""
-    cells = [line.strip() for line in text.splitlines()] if "\n" in text else text.split()
+    """Return the cells of a text that has only figures below a heading or greeting; else none."""
+    return _split_at_first_figure(text)[1]
+
+
+def find_words_above(text: str) -> str:
+    """Return the heading or greeting above a column."""
+    return _split_at_first_figure(text)[0]
+
+
+def _split_at_first_figure(text: str) -> tuple[str, list[str]]:
+    has_lines = "\n" in text
+    cells = [line.strip() for line in text.splitlines()] if has_lines else text.split()
+    cells = ["0" if has_lines and cell in _DASHES else cell for cell in cells]
     start = next((at for at, cell in enumerate(cells) if FIGURE.fullmatch(cell)), len(cells))
-    heading = fold_text(" ".join(cells[:start]))
-    is_heading = len(heading) <= _LONGEST_HEADING and SELF_SCORE_COLUMN.search(heading)
-    if heading and not is_heading:
-        return []
-    return cells[start:] if all(map(FIGURE.fullmatch, filter(None, cells[start:]))) else []
+    words = ("\n" if has_lines else " ").join(filter(None, cells[:start]))
+    is_heading = len(words) <= _LONGEST_HEADING and mentions_self_scores(words)
+    is_greeting = (
+        has_lines
+        and len(words) <= _LONGEST_GREETING
+        and not any(map(_ROW_OF_TABLE.search, cells[:start]))
+    )
+    has_only_figures = all(map(FIGURE.fullmatch, filter(None, cells[start:])))
+    if has_only_figures and (not words or is_heading or is_greeting):
+        return words, cells[start:]
+    return "", []
+
+
+def read_pasted_column(text: str, table: CriteriaTable) -> FilledTable:
+    """Read a text as her column. Raises NotOwnColumn, and what `read_column` raises."""
+    words, cells = _split_at_first_figure(text)
+    if names_other_column(words):
+        raise NotOwnColumn(" ".join(words.split()))
+    return read_column(cells, table)
 
 
 def read_column(cells: Sequence[str], table: CriteriaTable) -> FilledTable:
-    """Give each item its figure. Raises ColumnDoesNotFit and ColumnOutOfPlace."""
+    """Give each item its figure. Raises ColumnDoesNotFit, ColumnOutOfPlace, ColumnTotalDiffers."""
+    try:
+        return _read_without_gaps(cells, table)
+    except (ColumnDoesNotFit, ColumnOutOfPlace, ColumnTotalDiffers):
+        if filled := _read_with_gaps(cells, table):
+            return filled
+        raise
+
+
+def _read_without_gaps(cells: Sequence[str], table: CriteriaTable) -> FilledTable:
+    """Read a column that has a figure for each row, whatever empty lines stand between them."""
     figures = list(filter(None, cells))
     refusal: Refusal = ColumnDoesNotFit(len(figures), len(table.standard_codes))
     readings = []
+    with_wrong_total = []
     for rows in _list_row_orders(table):
         has_total = len(figures) == len(rows) + 1
         if len(figures) != len(rows) and not has_total:
             continue
+        pairs = list(zip(rows, figures, strict=False))
         try:
-            filled = _read_rows(rows, cells, table)
+            filled = _read_rows(pairs, figures[-1] if has_total else "")
+            _check_empty_cells(pairs, cells, table)
         except ColumnOutOfPlace as misfit:
             refusal = misfit if len(figures) == len(table.standard_codes) else refusal
             continue
-        if has_total:
-            filled.totals[WHOLE] = read_amount(figures[-1]) or ZERO
-        if not has_total or filled.totals[WHOLE] == sum_sheet(table, filled.answers).final:
+
+        if _adds_up(filled, table):
             readings.append(filled)
+        elif not _may_be_total(filled.totals[WHOLE], table):
+            continue
+        elif any(isinstance(row, Group) for row in rows):
+            with_wrong_total.append(filled)  # the subtotals vouch for each figure's place
+        else:
+            refusal = ColumnTotalDiffers(filled.totals[WHOLE], _add_up(filled, table))
 
-    if not readings or any(other.answers != readings[0].answers for other in readings):
-        raise refusal
-    return readings[0]
+    if only := _find_only_reading(readings or with_wrong_total):
+        return only
+    raise refusal
 
 
-def _list_row_orders(table: CriteriaTable) -> Iterator[list[Group | Item]]:
+def _read_with_gaps(cells: Sequence[str], table: CriteriaTable) -> FilledTable | None:
+    """Read each empty line as an empty cell; None unless exactly one reading fits.
+
+    A chat strips the empty lines at both ends, so the column may begin and end at any row.
+    """
+    places = [at for at, cell in enumerate(cells) if cell]
+    steps = {below - above for above, below in pairwise(places)}
+    if steps <= {1} or 1 not in steps:  # it has no gap, or the chat has doubled the line breaks
+        return None
+
+    column = cells[places[0] : places[-1] + 1]
+    readings = []
+    whole = []
+    for rows in _list_row_orders(table):
+        for start in range(len(rows) + 2 - len(column)):
+            end = start + len(column)
+            pairs = [(row, cell) for row, cell in zip(rows[start:], column, strict=False) if cell]
+            with suppress(ColumnOutOfPlace):
+                filled = _read_rows(pairs, column[-1] if end > len(rows) else "")
+                if _adds_up(filled, table):
+                    readings.append(filled)
+                    outside = {row.code for row in (*rows[:start], *rows[end:])}
+                    whole += [filled] if table.standard_codes.isdisjoint(outside) else []
+    # A column that is shorter than the table may as well have lost a row in its middle.
+    return whole[0] if whole and _find_only_reading(readings) else None
+
+
+def _find_only_reading(readings: Sequence[FilledTable]) -> FilledTable | None:
+    is_only = readings and all(other.answers == readings[0].answers for other in readings)
+    return readings[0] if is_only else None
+
+
+def _add_up(filled: FilledTable, table: CriteriaTable) -> Decimal:
+    return sum_sheet(table, filled.answers).final
+
+
+def _adds_up(filled: FilledTable, table: CriteriaTable) -> bool:
+    return WHOLE not in filled.totals or filled.totals[WHOLE] == _add_up(filled, table)
+
+
+def _may_be_total(amount: Decimal, table: CriteriaTable) -> bool:
+    """Return whether a last figure is too great to be one more item's points."""
+    return amount > max(item.highest for item in table.items if item.code in table.standard_codes)
+
+
+def _list_row_orders(table: CriteriaTable) -> Iterator[list[Row]]:
     """Yield the rows that a column may fill: with or without subtotals, bonuses and deductions."""
     has_known_order = not any(map(is_moved, table.items))
     for parts in (table.sections, table.parts) if has_known_order else (table.sections,):
         yield [item for part in parts for item in part.items]
-        subtotals_above = list[Group | Item]()
-        subtotals_below = list[Group | Item]()
+        subtotals_above = list[Row]()
+        subtotals_below = list[Row]()
         for part in parts:
             subtotals_above += [part, *part.items]
             subtotals_below += [*part.items, part]
@@ -72,12 +177,9 @@ def _list_row_orders(table: CriteriaTable) -> Iterator[list[Group | Item]]:
         yield list(walk_tree(parts))
 
 
-def _read_rows(
-    rows: Sequence[Group | Item], cells: Sequence[str], table: CriteriaTable
-) -> FilledTable:
-    """Read a figure for each row. Raises ColumnOutOfPlace at the first that cannot be its own."""
-    pairs = list(zip(rows, filter(None, cells), strict=False))
-    filled = FilledTable()
+def _read_rows(pairs: Sequence[tuple[Row, str]], total: str) -> FilledTable:
+    """Read each row's figure. Raises ColumnOutOfPlace at the first that cannot be its own."""
+    filled = FilledTable(totals={WHOLE: read_amount(total) or ZERO} if total else {})
     points = {}
     for row, figure in pairs:
         if isinstance(row, Item):
@@ -90,12 +192,11 @@ def _read_rows(
     for row, figure in pairs:
         if isinstance(row, Group) and abs(row.add_up(points)) != read_amount(figure):
             raise ColumnOutOfPlace(figure, row.code)
-    _check_empty_cells(pairs, cells, table)
     return filled
 
 
 def _check_empty_cells(
-    pairs: Sequence[tuple[Group | Item, str]], cells: Sequence[str], table: CriteriaTable
+    pairs: Sequence[tuple[Row, str]], cells: Sequence[str], table: CriteriaTable
 ) -> None:
     """Raise ColumnOutOfPlace below an empty cell that may be an item's own.
 

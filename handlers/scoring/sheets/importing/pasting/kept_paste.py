@@ -10,13 +10,19 @@ PASTE = "paste"
 
 
 class KeptPaste(NamedTuple):
-    """The pieces so far, and the doubts about them. A column of points has neither."""
+    """The pieces so far, and the doubts about them. A column of points has neither.
+
+    The fields are explained in `PastedTable`.
+    """
 
     stretches: Sequence[Stretch] = ()
     cut_codes: Sequence[str] = ()
     has_remarks: bool = False
     rest_until: float = 0
     """Until this timestamp, any text is the rest of a message that the chat has cut."""
+    rest_codes: Sequence[str] = ()
+    blank_codes: Sequence[str] = ()
+    is_doubtful: bool = False
 
     @classmethod
     def load(cls, kept: Mapping[str, Any]) -> "KeptPaste | None":
@@ -29,4 +35,9 @@ class KeptPaste(NamedTuple):
     def store(self) -> dict[str, Any]:
         """Return what a screen keeps."""
         stretches = [stretch._asdict() for stretch in self.stretches]
-        return {PASTE: {**self._asdict(), "stretches": stretches, "cut_codes": [*self.cut_codes]}}
+        codes = {
+            "cut_codes": [*self.cut_codes],
+            "rest_codes": [*self.rest_codes],
+            "blank_codes": [*self.blank_codes],
+        }
+        return {PASTE: {**self._asdict(), **codes, "stretches": stretches}}

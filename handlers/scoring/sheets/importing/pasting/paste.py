@@ -4,9 +4,9 @@ from datetime import timedelta
 
 from handlers import on
 from handlers.scoring.sheets.importing import workbook
-from handlers.scoring.sheets.importing.pasting.column import read_column, split_column
+from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
-from handlers.scoring.sheets.importing.pasting.reading import read_piece
+from handlers.scoring.sheets.importing.pasting.reading import FULL_MESSAGE, read_piece
 from handlers.scoring.sheets.importing.pasting.recognition import is_column
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Screen
@@ -16,8 +16,6 @@ from models.scoring.refusals import PasteTooLong
 
 MOST_PIECES = 60
 MOST_CHARACTERS = 120_000
-_FULL_MESSAGE = 1_900
-"""A message of so many characters may have been cut by the chat, which sends the rest at once."""
 _REST_WITHIN = timedelta(seconds=3)
 
 
@@ -29,7 +27,7 @@ def preview_paste(turn: Turn, sheet_id: int) -> Screen:
     lock_sheet_for_editing(turn.session, turn.me, sheet_id, turn.now)
     table = sheet.loaded.table
     if is_column(turn.text, table):
-        filled = read_column(split_column(turn.text), table)
+        filled = read_pasted_column(turn.text, table)
         return workbook.preview_pasted_table(turn, sheet, filled, KeptPaste())
 
     earlier = KeptPaste.load(turn.kept) or KeptPaste()
@@ -39,6 +37,14 @@ def preview_paste(turn: Turn, sheet_id: int) -> Screen:
 
     heading = str(turn.t("Self-score"))
     pasted = turn.parse(read_piece, earlier.stretches, turn.text, table, heading)
-    rest_until = (turn.now + _REST_WITHIN).timestamp() if len(turn.text) >= _FULL_MESSAGE else 0
-    paste = KeptPaste(pasted.stretches, pasted.cut_codes, pasted.has_remarks, rest_until)
+    rest_until = (turn.now + _REST_WITHIN).timestamp() if len(turn.text) >= FULL_MESSAGE else 0
+    paste = KeptPaste(
+        pasted.stretches,
+        pasted.cut_codes,
+        pasted.has_remarks,
+        rest_until,
+        pasted.rest_codes,
+        pasted.blank_codes,
+        pasted.is_doubtful,
+    )
     return workbook.preview_pasted_table(turn, sheet, pasted.filled, paste)

@@ -6,11 +6,15 @@ from itertools import groupby
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
 from handlers.screen import to_plain_text
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.refusals import ColumnNeeded
 
 _LIST_SHOWN = 300
+_ANSWERS_SHOWN = 6
+"""More answers are named without their points."""
 
 
 def count_read_items(table: CriteriaTable, unread: Collection[str], t: Translator) -> Markup:
@@ -19,16 +23,57 @@ def count_read_items(table: CriteriaTable, unread: Collection[str], t: Translato
     return t("%(done)s/%(all)s items read", done=len(read), all=len(table.standard_codes))
 
 
-def name_open_items(view: SheetView, unread: Collection[str], t: Translator) -> Markup:
-    """Name the items that have points neither in the paste nor in the sheet; nothing if none."""
-    if len(unread) == len(view.items):
-        return t("No self-scores were found. Paste the rest, or only the column of self-scores.")
+def name_open_items(
+    view: SheetView, unread: Collection[str], paste: KeptPaste, t: Translator
+) -> Markup:
+    """Name the items that have points neither in the paste nor in the sheet; nothing if none.
 
+    The advice depends on the cause: pasting the same table again brings no row that was lost.
+    """
+    if paste.is_doubtful:
+        return ColumnNeeded().said(t)
     missing = set(unread).intersection(view.totals.missing)
+    lost = missing.difference(paste.rest_codes, paste.blank_codes)
+    if len(unread) == len(view.items) and not view.loaded.table.standard_codes <= {
+        *paste.rest_codes
+    }:
+        return t(
+            "No self-scores were found. Please copy only the column “Self-score” and paste it here."
+        )
     if not missing:
         return Markup()
+
     codes = _name_items(view, missing, t)
-    return t("Still missing: %(codes)s. You can paste the rest now.", codes=codes)
+    if lost and paste.stretches:
+        return t(
+            "Still missing: %(codes)s. Please copy only the column “Self-score” and paste it here.",
+            codes=codes,
+        )
+    if missing.intersection(paste.rest_codes).difference(paste.blank_codes):
+        return t("Still missing: %(codes)s. You can paste the rest now.", codes=codes)
+    item = next(state.item for code, state in view.items.items() if code in missing)
+    example = t("%(code)s=%(points)s points", code=item.code, points=t.points(item.max))
+    return t(
+        "Still missing: %(codes)s. Send their points, such as %(example)s.",
+        codes=codes,
+        example=example,
+    )
+
+
+def name_staying_answers(view: SheetView, unread: Collection[str], t: Translator) -> Markup:
+    """Name the saved answers that stay, because the paste has nothing in their place."""
+    staying = {
+        code: state.points for code, state in view.items.items() if code in unread and state.answer
+    }
+    if not staying:
+        return Markup()
+    named = _name_items(view, staying, t)
+    if len(staying) <= _ANSWERS_SHOWN:
+        named = ", ".join(
+            code if points is None else f"{code} ({t.points(points)})"
+            for code, points in staying.items()
+        )
+    return t("Not in the paste, so the saved points stay: %(items)s.", items=named)
 
 
 def name_open_extras(view: SheetView, unread: Collection[str], t: Translator) -> Markup:
@@ -50,6 +95,15 @@ def _name_run(codes: Sequence[str], t: Translator) -> str:
     if not codes[2:]:
         return ", ".join(codes)
     return t("items %(first)s to %(last)s", first=codes[0], last=codes[-1])
+
+
+def explain_pasting_as_text(view: SheetView, t: Translator, *, by_zalo: bool) -> Markup:
+    """Say on an empty sheet what to do if Excel's cells came as a picture; nothing on any other."""
+    if view.status.answered or not view.status.editable:
+        return Markup()
+    if by_zalo:
+        return t("If it is your table from Excel, paste it again and choose “Gửi dạng chữ”.")
+    return t("If it is your table from Excel, paste it again and press Esc to send it as text.")
 
 
 def offer_pasting(view: SheetView, t: Translator, *, takes_files: bool) -> Markup:

@@ -9,6 +9,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from handlers.scoring.sheets.importing.pasting.headings import mentions_self_scores
 from handlers.scoring.sheets.importing.pasting.rows import (
     PastedRow,
     find_usual_width,
@@ -16,12 +17,14 @@ from handlers.scoring.sheets.importing.pasting.rows import (
     split_pasted_rows,
     states_maximum,
 )
-from models.criteria.rules.transcript.vocabulary import SELF_SCORE_COLUMN
 from models.scoring.rules.criterion_names import CriterionNames
+from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
 from models.shared.text import fold_text, is_syllable
 
 _BARE_FIGURES = re.compile(r"[0-9.,\s]+")
 _LINES_AROUND_CUT = 20
+_CONTEXT = 3_000
+"""The characters on each side of a cut by which it is found in the table."""
 _MOST_TABS = 6
 """So many empty cells may have been trimmed at a cut."""
 
@@ -54,7 +57,8 @@ def add_piece(stretches: Sequence[Stretch], piece: str, names: CriterionNames) -
         return list(stretches)
 
     for after in reversed(others):
-        has_criteria = any(row.places for row in split_pasted_rows(after.text, names))
+        rows = split_pasted_rows(_take_beginning(after.text, names), names)
+        has_criteria = any(row.places for row in rows)
         if has_criteria and (joined := _join(new, after, names)):
             others.remove(after)
             return [*others, joined]
@@ -80,7 +84,7 @@ def locate_rows(rows: Sequence[PastedRow], names: CriterionNames) -> dict[int, i
 def _begins_table(rows: Sequence[PastedRow], names: CriterionNames) -> bool:
     """Return whether rows begin with the headings, followed by the table's very first row."""
     start = next((at for at, row in enumerate(rows) if row.places), 0)
-    if not any(_mentions_self_scores(" ".join(row.cells)) for row in rows[:start]):
+    if not any(mentions_self_scores(" ".join(row.cells)) for row in rows[:start]):
         return False
     # A table without parts has got one from the import.
     first_places = (0, 1) if len(names.table.sections) == 1 else (0,)
@@ -104,48 +108,72 @@ def find_last_code(rows: Sequence[PastedRow], names: CriterionNames) -> str:
 
 def _join(before: Stretch, after: Stretch, names: CriterionNames) -> Stretch | None:
     """Return two stretches as one; None if the second does not go on where the first ends."""
-    rows_before = split_pasted_rows(before.text, names)
+    left = _take_end(before.text, names)
+    right = _take_beginning(after.text, names)
+    rows_before = split_pasted_rows(left, names)
     # The rows at the cut may be incomplete, so the criteria are compared beyond them.
     last = [-1, *locate_rows(rows_before[:-1], names).values()][-1]
     if last < 0 and not _is_table_top(rows_before, after):
         return None
-    located_after = locate_rows(split_pasted_rows(after.text, names), names)
+    located_after = locate_rows(split_pasted_rows(right, names), names)
     first = next((place for at, place in located_after.items() if at), len(names.nodes))
     if min(first, located_after.get(0, first)) <= last:
         return None
 
     joined = _concatenate(before, after, names)
-    places = locate_rows(split_pasted_rows(joined.text, names), names).values()
+    around = joined.text[len(before.text) - len(left) :].removesuffix(after.text[len(right) :])
+    places = locate_rows(split_pasted_rows(around, names), names).values()
     between = [place for place in places if last < place < first]
     return joined if all(map(names.is_next, [last, *between], [*between, first])) else None
 
 
+def _take_end(text: str, names: CriterionNames) -> str:
+    """Return a text's last lines, so that a join takes no longer as the table grows."""
+    start = text.rfind("\n", 0, max(len(text) - _CONTEXT, 0)) + 1
+    return text[start:] if start and _has_certain_place(text[start:], names) else text
+
+
+def _take_beginning(text: str, names: CriterionNames) -> str:
+    """Return a text's first lines, so that a join takes no longer as the table grows."""
+    end = text.find("\n", _CONTEXT)
+    return text[:end] if end > 0 and _has_certain_place(text[:end], names) else text
+
+
+def _has_certain_place(text: str, names: CriterionNames) -> bool:
+    """Return whether a row other than a text's first and last says where the text belongs."""
+    return any(locate_rows(split_pasted_rows(text, names)[:-1], names))
+
+
 def _is_table_top(rows: Sequence[PastedRow], after: Stretch) -> bool:
     """Return whether rows without a certain criterion can be what stands above the first one."""
-    return not (any(row.places for row in rows[:-1]) or _mentions_self_scores(after.text))
+    return not (any(row.places for row in rows[:-1]) or mentions_self_scores(after.text))
 
 
 def _concatenate(before: Stretch, after: Stretch, names: CriterionNames) -> Stretch:
     text = before.text + _choose_whitespace(before.text, after.text, names) + after.text
     cut_codes = before.cut_codes + after.cut_codes
     if re.search("[0-9]", before.text[-2:] + after.text[:2]):
-        cut_codes.append(find_last_code(split_pasted_rows(before.text, names), names))
+        rows = split_pasted_rows(_take_end(before.text, names), names)
+        cut_codes.append(find_last_code(rows, names))
     return Stretch(text, before.pieces + after.pieces, cut_codes)
-
-
-def _mentions_self_scores(text: str) -> bool:
-    return bool(SELF_SCORE_COLUMN.search(fold_text(text)))
 
 
 def _choose_whitespace(before: str, after: str, names: CriterionNames) -> str:
     """Return the whitespace that was most likely trimmed between two texts."""
-    left = "\n".join(before.split("\n")[-_LINES_AROUND_CUT:])
+    left = "\n".join(before.rsplit("\n", _LINES_AROUND_CUT)[-_LINES_AROUND_CUT:])
     right = "\n".join(after.split("\n")[:_LINES_AROUND_CUT])
     choices = ["", " ", "\n"] if _is_cut_in_word(left, right) else ["\n", " ", ""]
-    if "\t" in left + right:
+    is_spaced = has_spaced_cells(f"{left}\n{right}")
+    tab = SPACED_TAB if is_spaced else "\t"
+    if tab in left + right:
         for count in range(1, _MOST_TABS + 1):
-            choices += ["\t" * count + "\n", "\t" * count, "\t" * (count - 1) + "\n\t"]
-    return max(choices, key=lambda choice: _rate_rows(left + choice + right, names))
+            choices += [tab * count + "\n", tab * count, tab * (count - 1) + "\n" + tab]
+
+    def rate(choice: str) -> tuple[int, ...]:
+        rows = split_pasted_rows(left + choice + right, names, is_spaced=is_spaced)
+        return _rate_rows(rows, names)
+
+    return max(choices, key=rate)
 
 
 def _is_cut_in_word(left: str, right: str) -> bool:
@@ -153,9 +181,8 @@ def _is_cut_in_word(left: str, right: str) -> bool:
     return bool(re.fullmatch("[0-9.,]+", word)) or is_syllable(fold_text(word).strip(".,;:()"))
 
 
-def _rate_rows(text: str, names: CriterionNames) -> tuple[int, ...]:
-    """Return a key that is the higher, the more a text reads like the rows of the table."""
-    rows = split_pasted_rows(text, names)
+def _rate_rows(rows: Sequence[PastedRow], names: CriterionNames) -> tuple[int, ...]:
+    """Return a key that is the higher, the more rows read like those of the table."""
     width = find_usual_width(rows)
     named = [row for row in rows if row.places]
     whole = rows[:-1] if rows and rows[-1].has_columns else rows  # the last lacks its empty cells
@@ -168,7 +195,7 @@ def _rate_rows(text: str, names: CriterionNames) -> tuple[int, ...]:
         sum(len(row.cells) == width for row in rows if not row.has_columns),
         sum(bool(row.figures and row.cells[1]) for row in rows if not row.has_columns),
         -len(rows),
-        sum(_mentions_self_scores(" ".join(row.cells)) for row in rows if not row.figures),
+        sum(mentions_self_scores(" ".join(row.cells)) for row in rows if not row.figures),
     )
 
 

@@ -2,12 +2,17 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import replace
-from itertools import pairwise
+from decimal import Decimal
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
-from handlers.documents.readers.legacy_encodings import Decoder, normalize_text
+from handlers.documents.readers.pasted import decode_lines
+from handlers.scoring.sheets.importing.pasting.headings import (
+    mentions_self_scores,
+    names_adjustments,
+    names_appraisals,
+)
 from handlers.scoring.sheets.importing.pasting.pieces import (
     Stretch,
     add_piece,
@@ -22,16 +27,22 @@ from handlers.scoring.sheets.importing.pasting.rows import (
     read_amount,
     split_pasted_rows,
 )
-from models.criteria.rules.table import CriteriaTable
+from models.criteria.rules.items import compute_item_points
+from models.criteria.rules.points import sum_sheet
+from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.structure.tables import FileRow
-from models.criteria.rules.transcript.vocabulary import SELF_SCORE_COLUMN
 from models.scoring.refusals import NoSelfScores
 from models.scoring.rules.criterion_names import CriterionNames
 from models.scoring.rules.filled_table import FilledTable, read_self_scores
 from models.scoring.rules.score_column import list_columns
-from models.shared.text import fold_text
+from models.scoring.rules.totals_only import WHOLE
+from models.shared.points import ZERO
 
+FULL_MESSAGE = 1_900
+"""A message of so many characters may have been cut by the chat, which sends the rest at once."""
+_USUAL_SHARE = Decimal("0.7")
+"""No unit takes off so large a share of the standard points, and most give themselves more."""
 _NUMBER_HEADING = "TT"
 _MAXIMA_HEADING = "Điểm chuẩn"
 
@@ -45,11 +56,21 @@ class PastedTable(NamedTuple):
     """The items whose figure may be incomplete, because a message ends in their row."""
     has_remarks: bool = False
     """Words beside the points were not taken."""
+    rest_codes: Sequence[str] = ()
+    """The items from the row at which the text breaks off; none if it reaches the table's end."""
+    blank_codes: Sequence[str] = ()
+    """The items without points whose cell has surely arrived as she left it."""
+    is_doubtful: bool = False
+    """It has points, but no column of them is surely hers."""
+
+
+class _DoubtfulColumnError(Exception):
+    """The rows have points, but no column of them is surely hers."""
 
 
 def clean_piece(text: str) -> str:
-    """Return a pasted text in today's encoding, with one kind of line break."""
-    return normalize_text("\n".join(map(Decoder(text).decode, text.splitlines()))).strip()
+    """Return a pasted text decoded, and trimmed as a chat trims it."""
+    return decode_lines(text).strip()
 
 
 def read_piece(
@@ -65,13 +86,54 @@ def read_piece(
     parts = [split_pasted_rows(stretch.text, names) for stretch in stretches]
     rows = _merge_parts(parts, names)
     filled = FilledTable()
-    with suppress(NoSelfScores):  # a later piece may bring the points
-        filled = read_self_scores(_make_file(rows, names, heading), table)
+    is_doubtful = False
+    try:
+        filled = _read_rows(rows, _list_top_words(parts), names, heading)
+    except _DoubtfulColumnError:
+        is_doubtful = True
 
     cut = {code for stretch in stretches for code in stretch.cut_codes}
-    cut |= {find_last_code(part, names) for part in parts if _may_go_on(part, names)}
-    cut_codes = [code for code in table.codes if code in cut]
-    return PastedTable(filled, stretches, cut_codes, any(row.has_remark for row in rows))
+    if not _is_short_message(stretches):
+        cut |= {find_last_code(part, names) for part in parts if _may_go_on(part, names)}
+    return PastedTable(
+        filled,
+        stretches,
+        cut_codes=[code for code in table.codes if code in cut],
+        has_remarks=any(row.has_remark for row in rows),
+        rest_codes=_list_rest(rows, names),
+        blank_codes=_list_blank_items(rows, filled, names),
+        is_doubtful=is_doubtful,
+    )
+
+
+def _is_short_message(stretches: Sequence[Stretch]) -> bool:
+    """Return whether the whole paste is one message, too short for a chat to have cut it."""
+    pieces = [piece for stretch in stretches for piece in stretch.pieces]
+    return len(pieces) == 1 and len(pieces[0]) < FULL_MESSAGE
+
+
+def _list_rest(rows: Sequence[PastedRow], names: CriterionNames) -> list[str]:
+    """List the items that may still come, with the one in whose row the text may break off."""
+    located = locate_rows(rows, names)
+    last = max(located.values(), default=0)
+    after = rows[max(located, default=0) + 1 :]
+    rest = [node.code for node in names.nodes[last:] if isinstance(node, Item)]
+    has_standard_rest = not names.table.standard_codes.isdisjoint(rest[1:])
+    return rest if has_standard_rest or not any(row.is_total for row in after) else []
+
+
+def _list_blank_items(
+    rows: Sequence[PastedRow], filled: FilledTable, names: CriterionNames
+) -> list[str]:
+    """List the items whose row has all its cells, but no points that can be taken."""
+    width = find_usual_width(rows)
+    whole = {
+        names.nodes[place].code
+        for at, place in locate_rows(rows, names).items()
+        if rows[at].has_columns and len(rows[at].cells) == width
+    }
+    whole.update(code for code, _, _ in filled.refused)
+    return [code for code in names.table.codes if code in whole and code not in filled.answers]
 
 
 def _may_go_on(rows: Sequence[PastedRow], names: CriterionNames) -> bool:
@@ -107,31 +169,87 @@ def _merge_parts(parts: Sequence[list[PastedRow]], names: CriterionNames) -> lis
 def _has_headings(row: PastedRow) -> bool:
     if row.places or row.figures or not (row.has_columns and row.cells[1:]):
         return False
-    return any(SELF_SCORE_COLUMN.search(fold_text(cell)) for cell in row.cells)
+    return any(map(mentions_self_scores, row.cells))
 
 
-def _make_file(rows: Sequence[PastedRow], names: CriterionNames, heading: str) -> list[FileRow]:
-    """Return the rows below headings, without the figures whose column is uncertain."""
+def _list_top_words(parts: Sequence[Sequence[PastedRow]]) -> str:
+    """Return the words above each stretch's first criterion, which hold the headings."""
+    tops = (takewhile(lambda row: not row.places, rows) for rows in parts)
+    return " ".join(cell for top in tops for row in top for cell in row.cells)
+
+
+def _read_rows(
+    rows: Sequence[PastedRow], top_words: str, names: CriterionNames, heading: str
+) -> FilledTable:
+    """Read the rows as a file, without the figures whose column is uncertain.
+
+    Raises _DoubtfulColumnError.
+    """
     width = find_usual_width(rows)
     maxima = _find_maxima_column([row for row in rows if len(row.cells) == width], names)
     # Headings that are cut or merged would stand above the wrong columns.
-    rows = [row for row in rows if len(row.cells) >= width or not _has_headings(row)]
-    rows = [row if _is_aligned(row, width, maxima, names) else _drop_figures(row) for row in rows]
-    file = [FileRow(row.cells, loose=len(row.cells) == 1) for row in rows]
+    widest = max((len(row.cells) for row in rows if row.places), default=0)
+    rows = [row for row in rows if not _has_headings(row) or _spans(row, width, widest)]
+    aligned = [
+        row if _is_aligned(row, width, maxima, names) else _drop_figures(row) for row in rows
+    ]
+    file = [FileRow(row.cells, loose=len(row.cells) == 1) for row in aligned]
     if any(map(_has_headings, rows)):
-        return file
+        return _read_file(file, names.table)
 
     start = next((at for at, row in enumerate(rows) if row.places), 0)
     has_columns = all(row.has_columns for row in rows)
     columns = _list_score_columns(file if has_columns else file[start:], maxima, names)
-    headings = [""] * max([width, *(column + 1 for column in columns)])
-    headings[:1] = [_NUMBER_HEADING]
+    if not columns:
+        return FilledTable()  # a later piece may bring the points
+
+    names_others = names_adjustments(top_words) or names_appraisals(top_words)
+    if columns[1:] or (names_others and not has_columns and widest > width):
+        raise _DoubtfulColumnError
+    headings = _make_headings(max(width, columns[0] + 1), maxima, columns[0], heading)
+    titles = [FileRow((row.text,), loose=True) for row in file[:start]]
+    filled = _read_file([*titles, headings, *file[start:]], names.table)
+    if names_adjustments(top_words) and _may_be_deductions(filled, names.table):
+        raise _DoubtfulColumnError
+    return filled
+
+
+def _spans(headings: PastedRow, width: int, widest: int) -> bool:
+    """Return whether headings have a cell for each column.
+
+    If they have more, the rows' empty ends were trimmed, or else a heading holds two spaces.
+    """
+    count = len(headings.cells)
+    return count >= width and (count <= widest or not headings.is_spaced)
+
+
+def _read_file(file: Sequence[FileRow], table: CriteriaTable) -> FilledTable:
+    try:
+        return read_self_scores(file, table)
+    except NoSelfScores:  # a later piece may bring the points
+        return FilledTable()
+
+
+def _make_headings(width: int, maxima: int | None, scores: int, heading: str) -> FileRow:
+    headings = [_NUMBER_HEADING, *[""] * (width - 1)]
     if maxima:
         headings[maxima] = _MAXIMA_HEADING
-    for number, column in enumerate(columns, 1):
-        headings[column] = f"{heading} ({number})" if columns[1:] else heading
-    titles = [FileRow((row.text,), loose=True) for row in file[:start]]
-    return [*titles, FileRow(tuple(headings)), *file[start:]] if columns else []
+    headings[scores] = heading
+    return FileRow(tuple(headings))
+
+
+def _may_be_deductions(filled: FilledTable, table: CriteriaTable) -> bool:
+    """Return whether a lone column's figures are so low that they may be points taken off."""
+    pairs = [
+        (compute_item_points(item, filled.answers[item.code]).points or ZERO, item.max)
+        for item in table.items
+        if item.code in filled.answers and item.code in table.standard_codes
+    ]
+    if sum(points for points, _ in pairs) < _USUAL_SHARE * sum(most for _, most in pairs):
+        return True
+    # Without a total that agrees, a low figure may have slipped in from the other column.
+    adds_up = filled.totals.get(WHOLE) == sum_sheet(table, filled.answers).final
+    return not adds_up and any(2 * points <= most for points, most in pairs if most)
 
 
 def _find_maxima_column(rows: Sequence[PastedRow], names: CriterionNames) -> int | None:

@@ -1,22 +1,26 @@
 """Split a pasted copy of the cluster's table into rows, with the help of its criteria.
 
-Tabs keep each cell in its column. Where a chat has put spaces or line breaks in their place, empty
-cells are lost, and only the criteria tell a score from the end of a name or the next row's number.
+Tabs keep each cell in its column, and so do the pairs of spaces that Telegram sends for them. With
+single spaces or line breaks in their place, empty cells are lost, and only the criteria tell a
+score from the end of a name or the next row's number.
 """
 
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import cached_property, lru_cache, partial
 from itertools import pairwise, takewhile
 from statistics import multimode
 
 from handlers.documents.readers.cells import BULLET, LABEL
-from handlers.documents.readers.pasted import split_rows
+from handlers.documents.readers.pasted import split_decoded
+from handlers.scoring.sheets.importing.pasting.headings import mentions_self_scores
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.vocabulary import FILLED_TOTAL
 from models.criteria.rules.transcript.wording import cell_points
 from models.scoring.rules.criterion_names import CriterionNames, split_words
+from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
 
 FIGURE = re.compile(r"[-+–]?[0-9]{1,5}(?:[.,][0-9]+)?(?:/[0-9]{1,3})?(?: ?(?:điểm|đ|points?))?")
 FIRST_FIGURE = 2
@@ -24,12 +28,15 @@ FIRST_FIGURE = 2
 _WORD = re.compile(rf"{FIGURE.pattern}(?!\S)|\S+")
 _LABEL = re.compile(rf"{LABEL}|[a-zđ]|{BULLET}")
 _SEPARATED_FIGURE = re.compile(r"[\t|] *[0-9]|[^\d\s][,;][0-9.]+[,;]")
+_NUMBERED_NAME = re.compile(rf"{LABEL}\t+[^\W\d]")
 _MOST_TRIMMED_TABS = 6
+_SAMPLE_LINES = 20
+"""So many lines at each end of a text show how many cells its last row lacks."""
 _MOST_NAME_ENDS = 12
 """So many figures of a line are tried as the end of its name."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class PastedRow:
     """A row's cells, and the places of the criteria that it may stand for."""
 
@@ -41,13 +48,15 @@ class PastedRow:
     """Its empty cells are known. Otherwise it has a number, a name and then only figures."""
     has_remark: bool = False
     """Words behind its figures were left out, since their column is unknown."""
+    is_spaced: bool = False
+    """Its cells were split at pairs of spaces, of which one may stand inside a cell."""
 
-    @property
+    @cached_property
     def figures(self) -> list[Decimal]:
         """The amounts behind its first cell."""
         return [amount for cell in self.cells[1:] if (amount := read_amount(cell)) is not None]
 
-    @property
+    @cached_property
     def is_total(self) -> bool:
         """Whether it is the sum of a part or of the sheet."""
         return not self.places and any(map(_names_total, self.cells[:FIRST_FIGURE]))
@@ -72,24 +81,66 @@ def find_usual_width(rows: Sequence[PastedRow]) -> int:
     return max(multimode(len(row.cells) for row in filled or named), default=0)
 
 
-def split_pasted_rows(text: str, names: CriterionNames) -> list[PastedRow]:
-    """Return the rows and paragraphs of a pasted text. Raises TooMuchToRead."""
+def split_pasted_rows(
+    text: str, names: CriterionNames, *, is_spaced: bool = False
+) -> list[PastedRow]:
+    """Return the rows and paragraphs of a pasted text. Raises TooMuchToRead.
+
+    With `is_spaced`, it is settled that its pairs of spaces are tabs.
+    """
     if _SEPARATED_FIGURE.search(text):
-        return _restore_number_cells([_make_row(cells, names) for cells in _split_cells(text)])
+        return _unname_headings(_split_at_separators(text, names, is_spaced=False))
+    if not (is_spaced or has_spaced_cells(text)):
+        return _unname_headings(_split_without_separators(text, names))
 
-    lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
-    if 4 * sum(bool(FIGURE.fullmatch(line)) for line in lines[1:]) >= len(lines):
-        rows = list(_gather_lines(lines, names))
-    else:
-        rows = [_split_line(line, names) for line in lines]
-    return _join_paragraphs(rows, names)
+    rows = _split_at_separators(text, names, is_spaced=True)
+    if not (is_spaced or _are_regular(rows, names)):
+        # The pairs of spaces may have been typed, or be what is left of empty cells.
+        other = _split_without_separators(text, names)
+        rows = max(rows, other, key=lambda rows: _count_whole_rows(rows, names))
+    return _unname_headings(rows)
 
 
-def _make_row(cells: Sequence[str], names: CriterionNames) -> PastedRow:
+def _are_regular(rows: Sequence[PastedRow], names: CriterionNames) -> bool:
+    """Return whether most rows with digits are criteria, and all have their figures in cells."""
+    scored = list(filter(_may_have_points, rows))
+    are_whole = all(_is_whole(row, names) for row in scored)
+    return are_whole and 2 * _count_whole_rows(scored, names) > len(scored)
+
+
+def _may_have_points(row: PastedRow) -> bool:
+    return bool(re.search("[0-9]", "".join(row.cells[1:] or row.cells)))
+
+
+def _is_whole(row: PastedRow, names: CriterionNames) -> bool:
+    return states_maximum(row, names) if row.places else bool(row.figures)
+
+
+def _count_whole_rows(rows: Sequence[PastedRow], names: CriterionNames) -> int:
+    return sum(bool(row.places and row.figures[1:]) and _is_whole(row, names) for row in rows)
+
+
+def _unname_headings(rows: list[PastedRow]) -> list[PastedRow]:
+    """Take no heading, such as “Điểm trừ”, for the part of the table that has the same name."""
+    start = next((at for at, row in enumerate(rows) if row.places and row.figures), 0)
+    if not any(mentions_self_scores(" ".join(row.cells)) for row in rows[:start]):
+        return rows
+    first = max(rows[start].places)
+    top = (
+        replace(row, places=(), is_exact=False) if row.places and min(row.places) > first else row
+        for row in rows[:start]
+    )
+    return [*top, *rows[start:]]
+
+
+@lru_cache(maxsize=1024)
+def _make_row(
+    cells: tuple[str, ...], names: CriterionNames, *, is_spaced: bool = False
+) -> PastedRow:
     texts = [cell for cell in cells if cell and not _is_bare(cell)]
     exact = next(filter(None, map(names.find_exact, texts)), [])
     places = exact or next(filter(None, map(names.find_alike, texts[:1])), [])
-    return PastedRow(tuple(cells), places, is_exact=bool(exact))
+    return PastedRow(cells, places, is_exact=bool(exact), is_spaced=is_spaced)
 
 
 def _is_bare(text: str) -> bool:
@@ -103,17 +154,24 @@ def _names_total(text: str) -> bool:
 # -- with separators ------------------------------------------------------------------------------
 
 
-def _split_cells(text: str) -> list[tuple[str, ...]]:
-    lines = text.split("\n")
-    if sum("\t" in line.strip() for line in lines) == 1:
-        return [tuple(cell.strip() for cell in line.split("\t")) for line in lines]
+def _split_at_separators(text: str, names: CriterionNames, *, is_spaced: bool) -> list[PastedRow]:
+    split = _split_cells(text, is_spaced=is_spaced)
+    rows = [_make_row(cells, names, is_spaced=is_spaced) for cells in split]
+    return _restore_number_cells(rows)
 
-    rows = split_rows(text)
-    if "\t" in lines[-1] and not _LABEL.fullmatch(lines[-1].partition("\t")[0]):
+
+def _split_cells(text: str, *, is_spaced: bool) -> list[tuple[str, ...]]:
+    tab = SPACED_TAB if is_spaced else "\t"
+    lines = text.split("\n")
+    if sum(tab in line.strip() for line in lines) == 1:
+        return [tuple(cell.strip() for cell in line.split(tab)) for line in lines]
+
+    split = partial(split_decoded, is_spaced=is_spaced)
+    if tab in lines[-1] and not _NUMBERED_NAME.match(lines[-1].replace(tab, "\t")):
         # The paragraphs of the last row are only joined if it gets back its trimmed empty cells.
-        padded = (split_rows(text + "\t" * count) for count in range(1, _MOST_TRIMMED_TABS))
-        rows = min(rows, *padded, key=len)
-    return [row.cells for row in rows]
+        end = "\n".join(lines[:_SAMPLE_LINES] + lines[_SAMPLE_LINES:][-_SAMPLE_LINES:])
+        text += min((tab * n for n in range(_MOST_TRIMMED_TABS)), key=lambda x: len(split(end + x)))
+    return [row.cells for row in split(text)]
 
 
 def _restore_number_cells(rows: Sequence[PastedRow]) -> list[PastedRow]:
@@ -135,6 +193,16 @@ def _begins_with_words(row: PastedRow) -> bool:
 # -- with spaces ----------------------------------------------------------------------------------
 
 
+def _split_without_separators(text: str, names: CriterionNames) -> list[PastedRow]:
+    lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
+    if 4 * sum(bool(FIGURE.fullmatch(line)) for line in lines[1:]) >= len(lines):
+        rows = list(_gather_lines(lines, names))
+    else:
+        rows = [_split_line(line, names) for line in lines]
+    return _join_paragraphs(rows, names)
+
+
+@lru_cache(maxsize=256)
 def _split_line(line: str, names: CriterionNames) -> PastedRow:
     """Split a line such as “1.2 Đề án 06 10 8” into its number, its name and its figures."""
     # Before bare figures, “2 điểm” is part of the name.
