@@ -9,6 +9,7 @@ These parts measure this checkout and, with --other, another one in the same run
     conference  opening a vote for 30 phones, and casting
     compare     200 simultaneous votes, also beside the baseline (an echo bot as durable as ours)
     growth      pasting a column and "all remaining hands", at ten times the size
+    pastes      a table that is pasted into a chat in 6 and in 60 pieces
     home        the statements and processor time of the demo's heaviest home screens
     start       the first answer, the first typed request and the demo's first step
 
@@ -35,6 +36,7 @@ from tests.bench import (
     home,
     pages,
     pair,
+    pastes,
     programs,
     province,
     report,
@@ -65,6 +67,7 @@ COMPARING = (
     "conference",
     "compare",
     "growth",
+    "pastes",
     "home",
     "start",
 )
@@ -287,6 +290,8 @@ def compare_checkouts(chosen, checkouts, kinds, folder):
         home.run(checkouts, folder, rounds=rounds)
     elif chosen.part == "growth":
         growth.run(checkouts, quick=chosen.quick)
+    elif chosen.part == "pastes":
+        pastes.run(checkouts, rounds=chosen.rounds or pastes.ROUNDS)
     elif chosen.part == "start":
         first_use.run(checkouts, folder, rounds=chosen.rounds or first_use.ROUNDS)
     elif chosen.part == "rush":
@@ -339,7 +344,7 @@ def main():
     options.add_argument(
         "--rounds",
         type=parse_count,
-        help="compare, conference, home, rush (5; with --quick, 2), start (3), province (1)",
+        help="compare, conference, home, rush (5; --quick: 2), start, pastes (3), province (1)",
     )
     options.add_argument(
         "--clusters", type=parse_count, help="province, failover (200), rush (50): how many"

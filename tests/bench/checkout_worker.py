@@ -24,13 +24,14 @@ from bot.database import Database
 from bot.files.import_export import import_cluster, import_criteria
 from bot.files.store import Store
 from bot.playground.telegram.state import World
+from handlers.turn import Turn
 from models.people import access
 from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.scoring.actions.period import open_period
 from models.scoring.tables import PeriodCode, Sheet
 from models.shared.dates import end_of_day, local_date
-from models.shared.messaging_tables import Letter, LetterState, Mark
+from models.shared.messaging_tables import Card, Letter, LetterState, Mark
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.rules.motion import YES, VotingForm
 from models.voting.tables import OpenVote
@@ -207,6 +208,32 @@ def press_home(url, chat, now, times):
         for _ in range(3):
             desk.take("/start")
         return [measure_work(desk.database, partial(desk.take, "home.show")) for _ in range(times)]
+
+
+class TypingDesk(Desk):
+    """A desk that sends texts instead of pressing buttons."""
+
+    def _raw(self, data):
+        raw = super()._raw("/start")
+        raw["message"] |= {"text": data, "message_id": self._updates}
+        return raw
+
+
+def paste_table(url, table, pieces):
+    """Return the work of previewing each piece. It is read here, to count that time too."""
+    with (
+        closing(TypingDesk(url)) as desk,
+        patch.object(Turn, "parse", lambda _, function, *args: function(*args)),
+    ):
+        fill(desk.database, 1, table=table)
+        desk.take("/start")
+        desk.take("TT  Nội dung  Điểm tự chấm\n1  Thử  1")  # compiles the statements
+        desk.take("/start")
+        work = measure_work(desk.database, lambda: list(map(desk.take, pieces)))
+        kept = desk.database.do(lambda session: session.get_one(Card, desk.person).kept)
+    if kept["unread"]:
+        raise RuntimeError(f"{len(kept['unread'])} items were not read")
+    return work
 
 
 def serve():
