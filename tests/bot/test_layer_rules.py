@@ -25,7 +25,7 @@ OF_ONE_SUBJECT = (
     "handlers/intents/readers",
 )
 """These serve one feature each, and so may know its routes."""
-MOST_ROUTE_TESTS = 55
+MOST_ROUTE_TESTS = 52
 """Lower this when you remove one. For a new question, declare a trait or name the question."""
 
 
