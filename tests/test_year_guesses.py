@@ -15,6 +15,8 @@ MAY_READ_DATES = {
     "handlers/documents/readers/excel.py",
     "handlers/i18n.py",
     "handlers/intents/parsing/dates_and_times.py",
+    "handlers/reminders/overview_view.py:_Wording",
+    "handlers/reminders/overview_view.py:_join_days",
     "models/scoring/actions/sheets/proxy.py:preview_sheet",
     "models/scoring/rules/evidence.py",
     "models/shared/dates.py",

@@ -150,14 +150,10 @@ def propose_reminding(turn: Turn) -> Screen:
 
 @on.slash_command(*advertised.REMINDERS.names)
 def show_reminders(turn: Turn) -> Screen:
-    """Serve `/lichnhac`: an office sees the cluster's reminders; others see their own."""
+    """Serve `/lichnhac`: show all that the reader will be sent, or has ordered."""
     if not _is_in_cluster(turn):
         return show_home(turn)
-    facts = Facts(turn)
-    route = (
-        pack("reminders.plan", facts.cluster) if facts.look_up("remind") else "reminders.pending"
-    )
-    return render_route(turn, route)
+    return render_route(turn, pack("reminders.plan", turn.seat.cluster_id))
 
 
 def _is_former_member(turn: Turn) -> bool:

@@ -6,11 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.autopilot.view import describe_next_opening
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status, warn
-from handlers.navigation import make_back_row, make_home_row
+from handlers.navigation import make_back_row
 from handlers.paging import select_page
 from handlers.reminders.duty_view import Names, name_shared_duty
 from handlers.reminders.reminders_view import (
@@ -18,7 +17,7 @@ from handlers.reminders.reminders_view import (
     join_unit_names,
     render_reminder,
 )
-from handlers.reminders.schedules_view import format_step_day, format_tone
+from handlers.reminders.schedules_view import format_duty_kind, format_step_day
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -26,10 +25,9 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    to_plain_text,
+    to_uncut_text,
 )
 from handlers.year.layout_parts import join_parts
-from models.autopilot.queries.reviews import Review
 from models.people.tables import Office
 from models.reminders.plan import PlanState, ReminderScope, SlotState
 from models.reminders.rules.plan import Planned, hash_duty_subject
@@ -39,7 +37,7 @@ from models.shared.duties import Duty
 # -- reminder plan --------------------------------------------------------------------------------
 
 
-PER_PAGE = 5
+PER_PAGE = 6
 MAX_LABEL_LENGTH = 40
 """How many characters a phone shows on a button of full width."""
 _SOMEBODY = 0
@@ -52,56 +50,45 @@ def format_moment(at: datetime, now: datetime, t: Translator) -> Markup:
 
 
 def render_reminder_plan(
-    state: PlanState, page: int, now: datetime, t: Translator, reviews: Sequence[Review] = ()
+    state: PlanState, page: int, now: datetime, t: Translator, requested: Sequence[Entry] = ()
 ) -> Screen:
-    """Render a page of the planned reminders, and say when the next self-scoring opens."""
-    desk = state.desk
-    current = select_page(state.planned, page, PER_PAGE, "reminders.plan", desk.cluster_id)
-    summary = (
-        t("Units that finish in the meantime will not be reminded.")
-        if current.rows
-        else t("No reminders are planned, because nothing is due.")
-    )
+    """Render a page of the planned reminders, below the rows of the `requested` ones."""
+    planned = (_make_entry(reminder, state.desk, now, t) for reminder in state.planned)
+    return render_reminder_list(state.desk.cluster_id, [*requested, *planned], page, t)
+
+
+def render_reminder_list(
+    cluster_id: int, entries: Sequence[Entry], page: int, t: Translator
+) -> Screen:
+    """Render a page of single reminders, from which the reader picks one."""
+    current = select_page(entries, page, PER_PAGE, "reminders.list", cluster_id)
     layout = Layout(
-        t("Upcoming reminders"),
-        context=desk.cluster_name,
-        body=join_lines(describe_next_opening(reviews, t), summary),
-        entries=tuple(_make_entry(planned, desk, now, t) for planned in current.rows),
+        t("Which reminder?"),
+        body="" if entries else t("No reminders are planned."),
+        entries=tuple(current.rows),
+        section=t("Upcoming reminders"),
     )
-    steps = button(t("Reminder schedule"), "ladders.list", desk.cluster_id, role="menu")
-    group_route = "zalo.show" if desk.may_run else "zalo.text"
-    zalo = button(t("Zalo group"), group_route, desk.cluster_id, role="menu")
-    rows = (*current.turning, (steps, zalo), make_home_row(t))
+    rows = (*current.turning, make_back_row(t, "reminders.plan", cluster_id))
     return compose(layout, rows, route=current.route)
 
 
 def _make_entry(planned: Planned, desk: ReminderScope, now: datetime, t: Translator) -> Entry:
-    what = name_shared_duty(planned.duties[0], t)
-    reach = "" if planned.held else _format_reach(planned, t)
+    duty = planned.duties[0]
+    what = name_shared_duty(duty, t)
+    label = join_parts(t.short_date(planned.at), what)
+    if len(to_uncut_text(label)) > MAX_LABEL_LENGTH:
+        label = join_parts(t.short_date(planned.at), format_duty_kind(duty.kind, t))
     return Entry(
         format_moment(planned.at, now, t),
         status=_describe_hold(planned, t),
-        note=join_parts(what, _format_step_and_tone(planned, t), reach),
+        note=what,
         to=pack("reminders.slot", *_list_payload_args(desk, planned)),
-        short=to_plain_text(
-            Markup("{} · {}").format(t.short_date(planned.at), what), MAX_LABEL_LENGTH
-        ),
+        short=label,
     )
 
 
 def _describe_hold(planned: Planned, t: Translator) -> Status | None:
     return Status(t("Skipped"), "waiting") if planned.held else None
-
-
-def _format_step_and_tone(planned: Planned, t: Translator) -> Markup:
-    days = format_step_day(planned.days, planned.duties[0].kind, t)
-    return Markup("{} · {}").format(days, format_tone(planned.slot.tone, t))
-
-
-def _format_reach(planned: Planned, t: Translator) -> Markup:
-    people = t.n("%(count)s recipient", "%(count)s recipients", planned.people)
-    units = t.n("concerns %(count)s unit", "concerns %(count)s units", len(planned.units))
-    return Markup("{} · {}").format(people, units)
 
 
 def _list_payload_args(desk: ReminderScope, planned: Planned) -> tuple[object, ...]:
@@ -118,7 +105,8 @@ def render_planned_reminder(state: SlotState, now: datetime, t: Translator) -> S
     layout = Layout(
         t("Reminder at %(when)s", when=format_moment(planned.at, now, t)),
         context=join_lines(
-            name_shared_duty(planned.duties[0], t), _format_step_and_tone(planned, t)
+            name_shared_duty(planned.duties[0], t),
+            format_step_day(planned.days, planned.duties[0].kind, t),
         ),
         status=_describe_hold(planned, t),
         entries=tuple(_list_recipients(state, t)),
@@ -185,11 +173,12 @@ def _make_change_rows(state: SlotState, t: Translator) -> Iterable[tuple[Button,
         return
     planned = state.planned
     args = _list_payload_args(state.desk, planned)
-    yield (button(t("📨 Remind now"), "reminders.now", *args, style="primary"),)
+    if state.is_due_now:
+        yield (button(t("📨 Remind now"), "reminders.now", *args, style="primary"),)
     if planned.held:
-        yield (button(t("Restore this reminder"), "reminders.release", *args, role="link"),)
+        yield (button(t("Restore this reminder"), "reminders.release", *args),)
     else:
-        yield (button(t("Skip this reminder"), "reminders.hold", *args, role="link"),)
+        yield (button(t("Skip this reminder"), "reminders.hold", *args),)
 
 
 # -- notices -------------------------------------------------------------------------------------

@@ -391,7 +391,7 @@ def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[
         duty = next(iter(state.behind.values()))[0]
         style = "" if state.items[0].own else "primary"
         label = t("See and remind the units")
-        yield (button(label, "reminders.plan", duty.cluster_id, style=style),)
+        yield (button(label, "reminders.list", duty.cluster_id, style=style),)
     ends = (
         (t("⏰ In 3 hours"), "hours", now + timedelta(hours=SNOOZE_HOURS)),
         (t("⏰ Tomorrow morning"), "morning", find_next_morning(now, ZONE.key)),
@@ -440,5 +440,5 @@ def render_own_duties(
         body="" if duties or request_ids else nothing,
         entries=(*requests, *(_make_entry(duty, names, now, t) for duty in current.rows)),
     )
-    pending = (button(t("Scheduled reminders"), "reminders.pending", role="link"),)
+    pending = (button(t("Upcoming reminders"), "reminders.pending", role="link"),)
     return compose(layout, (*current.turning, pending, make_home_row(t)), route="reminders.mine")

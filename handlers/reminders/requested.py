@@ -9,9 +9,8 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.formatting import quote
-from handlers.layout import Entry, Layout
+from handlers.layout import Layout
 from handlers.navigation import home_button, make_home_row
-from handlers.people.reminder_link import list_schedule_links
 from handlers.reminders.duty_view import (
     NO_NAMES,
     format_duty_deadline,
@@ -37,8 +36,6 @@ from models.reminders.requested import (
     Addressees,
     Matter,
     PendingReminder,
-    list_delivered_words,
-    list_pending_reminders,
 )
 from models.reminders.rules.timing import Rhythm, Timing, restore_timing
 from models.shared.dates import days_between
@@ -115,7 +112,7 @@ def say_if_words_are_linked(turn: Turn, addressees: Addressees) -> str:
 
 def make_list_button(turn: Turn) -> Button:
     """Make the button that opens the person's reminders."""
-    return button(turn.t("Scheduled reminders"), "reminders.pending")
+    return button(turn.t("Upcoming reminders"), "reminders.pending")
 
 
 def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
@@ -213,55 +210,20 @@ def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup
     )
 
 
-def _describe_matter(turn: Turn, reminder: PendingReminder) -> str:
+def describe_matter(turn: Turn, reminder: PendingReminder) -> str:
+    """Say what a waiting reminder is about and whom it is for, to a person who may cancel it."""
     if reminder.is_snooze:
         return turn.t("To-do list")
     whom = describe_addressees(turn, reminder.addressees) if reminder.addressees else ""
     timing = _name_timing(turn, reminder.timing) if reminder.timing else ""
-    return join_parts(to_plain_text(reminder.text, 100), timing, whom)
-
-
-@on.show("reminders.pending")
-def show_pending_reminders(turn: Turn) -> Screen:
-    """List the words of the latest reminders, and the pending ones, which a press cancels."""
-    t = turn.t
-    entries = list[Entry]()
-    rows = list[tuple[Button]]()
-    delivered = (
-        join_lines(t("✅ Reminded at %(when)s:", when=format_reminder_time(turn, at)), quote(text))
-        for at, text in list_delivered_words(turn.session, turn.me.person_id, turn.now)
-    )
-    for reminder in list_pending_reminders(turn.session, turn.me.person_id, turn.now):
-        when = format_reminder_time(turn, reminder.at)
-        matter = _describe_matter(turn, reminder)
-        label = t("Cancel %(when)s: %(what)s", when=when, what=to_plain_text(matter, 24))
-        cancel = button(label, "reminders.cancel", reminder.letter_id)
-        if turn.by_page:
-            entries.append(Entry(when, note=matter, to=cancel.to, action=t("Cancel the reminder")))
-        else:  # a chat would show the row as a button that does not say what it does
-            entries.append(Entry(when, note=matter))
-            rows.append((cancel,))
-    layout = Layout(
-        t("Scheduled reminders"),
-        body=join_lines(
-            not entries and t("You have no scheduled reminders of your own."), *delivered
-        ),
-        entries=tuple(entries),
-        footnote=t(
-            "To add one, write for example “remind me Friday 15:00 to get the signature”. You can "
-            "have up to %(most)s.",
-            most=act.MOST_PENDING,
-        ),
-    )
-    rows += [(link,) for link in list_schedule_links(turn)]
-    return compose(layout, (*rows, make_home_row(t)), route="reminders.pending")
+    return join_parts(to_plain_text(reminder.text, 100), timing, to_plain_text(whom, 150))
 
 
 @on.act("reminders.cancel", idempotent=True, light=True)
 def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
     """Cancel one of the person's reminders. A list would give its letter in Zalo to the next."""
     reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)
-    what = _describe_matter(turn, reminder)
+    what = describe_matter(turn, reminder)
     if reminder.at == UNDATED:
         notice = turn.t("✅ The reminder is cancelled: %(what)s", what=what)
     else:

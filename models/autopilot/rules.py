@@ -31,6 +31,12 @@ def is_active_time(now: datetime) -> bool:
     return is_working(local_date(now)) and to_local_time(now).hour in ACTIVE_HOURS
 
 
+def find_next_run(now: datetime) -> datetime:
+    """Return the next working morning, on which the calendar does its daily work."""
+    morning = at_hour(working_day_from(local_date(now)))
+    return morning if morning > now else at_hour(working_days_after(local_date(now), 1))
+
+
 def find_morning_before(at: datetime, span: timedelta) -> datetime:
     """Return the morning of the last working day that lies at least `span` before a moment."""
     return at_hour(working_day_by(local_date(at - span)))

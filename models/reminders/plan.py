@@ -1,7 +1,7 @@
 """Load the head's views of reminders: those planned, and their wording."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from sqlmodel import Session
@@ -10,6 +10,7 @@ from models.people import access
 from models.people.access import Actor, Right, may
 from models.people.queries.members import unit_names
 from models.people.tables import ClusterKind
+from models.reminders.forecast import load_forecast
 from models.reminders.queries import load_reminder_schedules, load_snapshot
 from models.reminders.rules.plan import (
     Planned,
@@ -54,6 +55,8 @@ class SlotState:
     """The units that also have the duty, but nobody who can be reached."""
     reader_unit: int
     items: Sequence[ReminderItem]
+    is_due_now: bool = True
+    """Whether the units have the duty already, so that they can be reminded of it at once."""
 
 
 def load_reminder_scope(session: Session, me: Actor, cluster_id: int) -> ReminderScope:
@@ -77,15 +80,27 @@ def list_changed_schedules(session: Session, cluster_id: int) -> frozenset[DutyK
 def plan_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> PlanState:
     """Load all planned reminders of the cluster."""
     at = load_reminder_scope(session, me, cluster_id)
-    return PlanState(at, plan_reminders(load_snapshot(session, cluster_id, now), now))
+    return PlanState(at, plan_reminders(load_forecast(session, cluster_id, now), now))
 
 
 def list_next_times(
     session: Session, cluster_id: int, kind: DutyKind, now: datetime
 ) -> list[datetime]:
     """List when the reminders of one kind of duty will be sent, in order."""
-    planned = plan_reminders(load_snapshot(session, cluster_id, now), now)
-    return sorted({x.at for x in planned if x.duties[0].kind is kind and not x.held})
+    schedule = load_reminder_schedule(session, cluster_id, kind)
+    return sorted({x.at for x in plan_with_schedule(session, cluster_id, kind, schedule, now)})
+
+
+def plan_with_schedule(
+    session: Session, cluster_id: int, kind: DutyKind, schedule: ReminderSchedule, now: datetime
+) -> list[Planned]:
+    """List the reminders that one kind of duty would get if the cluster had this schedule."""
+    forecast = load_forecast(session, cluster_id, now)
+    schedules = {**forecast.schedules, kind: schedule}
+    if schedule == USUAL[kind]:  # it would not be stored
+        del schedules[kind]
+    planned = plan_reminders(replace(forecast, schedules=schedules), now)
+    return [x for x in planned if x.duties[0].kind is kind and not x.held]
 
 
 def slot_state(
@@ -93,12 +108,13 @@ def slot_state(
 ) -> SlotState:
     """Load one planned reminder; raise ReminderGone if it is not planned."""
     where = load_reminder_scope(session, me, cluster_id)
-    book = load_snapshot(session, cluster_id, now)
+    book = load_forecast(session, cluster_id, now)
     reminder = require_planned_reminder(book, at, thing_mark, now)
     reader, items = pick_example_recipient(book, reminder)
     lost = list_unreachable_units(book, reminder.thing)
     units = {*reminder.units, *lost, reader.unit_id, *(item.duty.unit_id for item in items)}
     names = _short_names(session, units, now)
+    open_duties = load_snapshot(session, cluster_id, now).duties
     return SlotState(
         desk=where,
         planned=reminder,
@@ -106,6 +122,7 @@ def slot_state(
         unheard=lost,
         reader_unit=reader.unit_id,
         items=items,
+        is_due_now=any(duty.thing == reminder.thing for duty in open_duties),
     )
 
 

@@ -114,16 +114,31 @@ def list_pending_reminders(
         .order_by(col(Letter.not_before), col(Letter.id))
     ).all()
     return [
-        PendingReminder(
-            letter.id,
-            letter.not_before,
-            letter.params.get("text", ""),
-            read_addressees(letter) if letter.kind == UNITS_REMINDER else None,
-            read_timing(letter),
-        )
+        _read_pending(letter)
         for letter in letters
         if "reminded" not in letter.params and _may_cancel(session, person_id, letter, now)
     ]
+
+
+def list_units_reminders(session: Session, cluster_id: int, now: datetime) -> list[PendingReminder]:
+    """List the reminders that anybody has scheduled for a cluster's units, the nearest first."""
+    letters = session.exec(
+        select(Letter)
+        .where(IS_WAITING, col(Letter.not_before) > now, Letter.kind == UNITS_REMINDER)
+        .where(col(Letter.params)["cluster"].as_integer() == cluster_id)
+        .order_by(col(Letter.not_before), col(Letter.id))
+    )
+    return [_read_pending(letter) for letter in letters if "reminded" not in letter.params]
+
+
+def _read_pending(letter: Letter) -> PendingReminder:
+    return PendingReminder(
+        letter.id,
+        letter.not_before,
+        letter.params.get("text", ""),
+        read_addressees(letter) if letter.kind == UNITS_REMINDER else None,
+        read_timing(letter),
+    )
 
 
 def find_next_requested_time(session: Session, now: datetime) -> datetime | None:
@@ -143,11 +158,12 @@ def _may_cancel(session: Session, person_id: int, letter: Letter, now: datetime)
 
 def list_owed_things(session: Session, cluster_id: int, matter: Matter, now: datetime) -> list[str]:
     """List the `Duty.thing`s that members owe in a matter, and can still be reminded of."""
-    duties = [
-        duty
-        for duty in list_all_duties(session, [cluster_id], now)
-        if duty.is_members and now <= (duty.quiet_after or now)
-    ]
+    return select_owed_things(list_all_duties(session, [cluster_id], now), matter, now)
+
+
+def select_owed_things(open_duties: Iterable[Duty], matter: Matter, now: datetime) -> list[str]:
+    """Return what `list_owed_things` lists if these are the duties that are open at `now`."""
+    duties = [duty for duty in open_duties if duty.is_members and now <= (duty.quiet_after or now)]
     # People also call the sheet a report.
     fallbacks = {Matter.ANY: [Matter.SHEET, *Matter], Matter.REPORT: [matter, Matter.SHEET]}
     for wanted in fallbacks.get(matter, [matter]):

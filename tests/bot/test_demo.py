@@ -118,7 +118,7 @@ async def the_heads_home_card_leads_to_the_whole_year(played):
         ("Cuộc họp", "Họp trù bị bình xét thi đua năm 2026 · ⏳ 3/8 đơn vị đã trả lời"),
         ("Thông báo", "4/8 đơn vị đã xác nhận"),
         ("Phong trào", "Thi đua cao điểm quý IV"),
-        ("Lịch nhắc", "09:00 thứ Năm 12/11"),
+        ("Lịch nhắc", "Hạn nộp bảng 15/11 · Nhắc ngày 12"),
     ):
         await head.seeks(label)
         assert text in head.card

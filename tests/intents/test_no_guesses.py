@@ -153,8 +153,8 @@ async def test_a_reminder_is_not_set_for_a_stranger_or_against_second_thoughts(s
     await head.send("thôi, 10h mai hãy nhắc tôi")
     await head.send("lời nhắc của tôi")
 
-    assert "10:00" in head.card
-    assert "09:00" not in head.card
+    assert head.card.count("“gọi điện”") == 1
+    assert "10:00 thứ Ba 10/11 · “gọi điện”" in head.card
 
 
 async def test_a_denial_is_asked_for_its_points(stage, document):

@@ -4,6 +4,7 @@ import re
 from datetime import datetime, timedelta
 
 from bot.files import import_export
+from bot.jobs.calendar_run import CalendarJob
 from bot.playground.zalo.bot_platform import BOT_NAME
 from handlers.i18n import translator
 from models.people.actions.bulk_invitations import Whom, invite_people
@@ -12,6 +13,7 @@ from tests.bot.group_helpers import Group
 from tests.journeys.people_helpers import READING, TelegramUser, ZaloUser
 from tests.journeys.transcript_helpers import Transcript, record_telegram, record_zalo
 from tests.journeys.year_helpers import wait_for_news
+from tests.reminders.reminding_helpers import find_next_work
 from tests.zalo.zalo_bot_helpers import sees
 
 POINTS = ("1=47 2=28 3=20", "1=46 2=30 3=18", "1=50 2=29 3=18", "1=44 2=27 3=19", "1=45 2=26 3=17")
@@ -22,6 +24,9 @@ WAKING_HOURS = (7, 9, 14, 16, 20)
 
 def in_2027(day, month, hour, minute=0):
     return datetime(2027, month, day, hour, minute, tzinfo=ZONE)
+
+
+YEAR_END_MEETING = in_2027(22, 12, 8)
 
 
 class PlainReview:
@@ -92,7 +97,7 @@ class PlainReview:
     async def submit_sheets(self):
         """Let one unit submit at once, three after a reminder, and the last on the last day."""
         head, prompt, third, fourth, late = zip(self.people, POINTS, strict=True)
-        await self.act(self.prompt_member, self.help)
+        await self.act(self.prompt_member, self.help, self.reminders)
         await self.submit(*prompt)
         await self.wait_until(in_2027(25, 5, 10, 30))
         for person, points in (third, head, fourth):
@@ -134,6 +139,25 @@ class PlainReview:
         await self.cast_votes(is_reminder_needed=is_reminder_needed)
         await self.count_and_publish()
 
+    async def move_reminders(self):
+        """Let the head date the year-end review at her reminders' card, and move their days."""
+        await self.act(self.head, self.reminders, *self.dating)
+        await self.act(self.head, self.reminders, *self.moving_reminders)
+        await self.act(self.late_member, self.reminders)
+
+    async def wait_through_year_end(self):
+        """Let the bot work alone, up to the year-end meeting. Days without work are skipped."""
+        stage = self.stage
+        calendar_job = CalendarJob(stage.database, stage.clock)
+        morning = to_local_time(stage.clock()).replace(hour=8, minute=0, second=0)
+        while (morning := morning + timedelta(days=1)) < YEAR_END_MEETING:
+            while (at := stage.do(find_next_work)) < morning:
+                stage.clock.set(max(at, stage.clock()))
+                await stage.later(seconds=1)
+                await stage.later(seconds=45)
+            stage.clock.set(morning)
+            await calendar_job.run_calendars()
+
     def write_transcript(self):
         return self.transcript.write(
             {
@@ -158,6 +182,9 @@ units: [Water Board, Port Authority, City Library, Fire Service, Parks Office]
 """
     table = "No,Criterion,Points\n1,Plan fulfilled,50\n2,Budget kept,30\n3,Reports on time,20\n"
     help = "/help"
+    reminders = "/reminders"
+    dating = ("[Set the year-end date]", "22/12/2027", "[Use these deadlines]")
+    moving_reminders = ("10 and 2 days before, at 14:00", "[Save]")
     opening = ("/open", "[Mid-year review]", "[31 May]", "[Open the period]")
     opening_the_vote = ("/vote", "[Approval of]", "[Open the vote]")
     agreeing = "[Agree]"
@@ -208,6 +235,9 @@ units: [Sở Tài chính, Sở Tư pháp, Sở Nội vụ, Sở Xây dựng, S�
         "3,Báo cáo đúng hạn,20\n"
     )
     help = "/help"
+    reminders = "/lichnhac"
+    dating = ("[Chọn ngày tổng kết]", "22/12/2027", "[Dùng các thời hạn này]")
+    moving_reminders = ("trước 10 và 2 ngày, lúc 14h", "LƯU")
     opening = ("/modot", "[Sơ kết]", "[31/05]", "MỞ")
     opening_the_vote = ("/bieuquyet", "[Thông qua bảng điểm]", "[Mở biểu quyết]")
     agreeing = "P1"

@@ -35,6 +35,8 @@ async def test_a_plain_review_reads_as_approved(chat, empty_url, tmp_path, monke
     approved = Path(__file__).with_name(f"{chat}_plain_review.txt")
     async with prepare_review(chat, empty_url, tmp_path, monkeypatch) as review:
         await review.play()
+        await review.move_reminders()
+        await review.wait_through_year_end()
     transcript = review.write_transcript()
     if os.environ.get("APPROVE"):
         approved.write_text(transcript, "utf-8")

@@ -36,7 +36,6 @@ def list_routes(phone):
         "remind the units 10 days and 2 days before the deadline",
         "remind me tomorrow to call Lan",
         "move the reminders to Monday and Thursday at 14:00",
-        "my reminders",
         "quiet hours",
         "đừng nhắn tôi sau 22h",
     ],
@@ -67,14 +66,13 @@ async def test_a_change_of_the_hour_is_not_taken_for_quiet_hours(head):
     assert "quiet" not in "\n".join([head.card, *head.buttons])
 
 
-async def test_a_member_is_led_only_to_her_own_reminders(stage):
+async def test_the_help_leads_a_member_to_her_card(stage):
     member = await stage.joins("Kho bạc")
     await member.send("/help")
     assert "/lichnhac" in member.card
 
     await member.send("/lichnhac")
-    assert "Lời nhắc đã hẹn" in member.card
-    assert PLAN not in list_routes(member)
+    assert "Dự kiến họp ngày 15/01/2027" in member.card
 
 
 @pytest.mark.in_ci
@@ -84,7 +82,7 @@ async def test_the_head_moves_days_and_hour_and_the_reminder_comes_then(stage, h
     assert "/reminders" in head.card
 
     await head.send("/reminders")
-    for label in ("Reminder schedule", "Self-assessments", "Change the days"):
+    for label in ("Days and time", "Change the days"):
         await head.tap(label)
     await head.send("11, 10 and 2")
     assert "Next reminders: 09:00 Tue 10 Nov, 09:00 Wed 11 Nov, 09:00 Thu 19 Nov," in head.card
@@ -102,6 +100,7 @@ async def test_the_head_moves_days_and_hour_and_the_reminder_comes_then(stage, h
 
 async def test_the_receipt_leaves_out_days_that_are_past_or_skipped(head):
     await head.send("/reminders")
+    await head.tap("Skip, send or cancel")
     await head.tap("18 Nov")
     await head.tap("Skip this reminder")
     await presses(head, "ladders.after:1:sheet:0")
@@ -122,7 +121,7 @@ async def test_in_zalo_a_bare_number_is_the_hour(stage):
     chat = await (await start(stage)).join("Cục Thuế")
     stage.open_period(days=12)
     await stage.later(minutes=5)
-    for text in ("/lichnhac", "các mốc nhắc", "bảng tự chấm điểm", "đổi giờ nhắc", "8"):
+    for text in ("/lichnhac", "đổi ngày, giờ nhắc", "đổi giờ nhắc", "8"):
         await chat.send(text)
 
     assert "Các lần nhắc tới: 08:00 thứ Sáu 13/11" in chat.last

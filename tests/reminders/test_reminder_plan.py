@@ -17,7 +17,7 @@ from tests.scoring.way import PeriodDriver
 
 
 async def to_plan(stage, phone):
-    await presses(phone, f"reminders.plan:{cluster_id(stage)}")
+    await presses(phone, f"reminders.list:{cluster_id(stage)}")
 
 
 @remembered_conversation
@@ -34,15 +34,13 @@ async def test_the_head_sees_what_will_go_out_when_and_to_whom(stage):
     head, _ = await begun(stage)
 
     assert "09:00 thứ Hai 16/11 · Bảng tự chấm điểm Tổng kết năm 2026" in head.card
-    assert "Trước hạn 7 ngày · nhẹ nhàng, không chuông · 3 người nhận" in head.card
-    assert "đơn vị hoàn thành trước thì không được nhắc nữa" in head.card
     assert max(map(len, head.buttons)) <= 40
 
     stage.open_period(DUE_IN + 21, code=PeriodCode.MID_YEAR)  # more than a page holds
     await to_plan(stage, head)
     await head.tap("▶️")
 
-    assert "Quá hạn" in head.card
+    assert "Sơ kết 6 tháng" in head.card
 
     await head.tap("◀️")
     await head.tap("16/11")
@@ -58,15 +56,9 @@ async def test_a_person_who_finishes_is_not_planned_for_any_more(stage):
     head, _ = await begun(stage)
     await submits(stage, "Kho bạc")
     await to_plan(stage, head)
+    await head.tap("16/11")
 
-    assert "2 người nhận" in head.card
-
-
-async def test_where_nothing_is_owed_nothing_is_planned(stage):
-    head = await stage.head()
-    await to_plan(stage, head)
-
-    assert "Hiện không có lần nhắc nào" in head.card
+    assert "Gửi 2 người" in head.card
 
 
 async def test_a_held_back_reminder_is_sent_only_if_it_is_released(either_stage):

@@ -218,7 +218,7 @@ async def test_the_secretary_reads_and_only_the_head_changes(stage):
         assert "⚠️" in secretary.card
 
     member = await stage.joins("Cục Hải quan")
-    for route in (f"ladders.list:{here}", f"reminders.plan:{here}"):
+    for route in (f"ladders.list:{here}", f"ladders.show:{here}:sheet"):
         await presses(member, route)
         assert "⚠️" in member.card
     assert not stage.rows(ScheduleSetting)

@@ -47,7 +47,7 @@ async def test_own_words_come_back_once_after_a_restart_even_at_night(either_sta
 
     await member.send("lời nhắc của tôi")
 
-    assert "đang hẹn.\n✅ Đã nhắc lúc 22:01 thứ Sáu 13/11" in member.card
+    assert "✅ Đã nhắc lúc 22:01 thứ Sáu 13/11" in member.card
 
     await member.send("sáng mai nhắc lại")
 
@@ -64,7 +64,9 @@ async def test_past_time_and_missing_words_are_asked_for_and_the_list_cancels(st
     await member.send("đóng dấu")
     await member.send("dời lời nhắc đóng dấu sang 7h30")
     await member.send("cho xem lịch nhắc")
-    await member.tap("Hủy 07:30 thứ Ba 10/11: đóng dấu")
+    assert "07:30 thứ Ba 10/11 · “đóng dấu”" in member.card
+    await member.tap("Hủy một lời nhắc")
+    await member.tap("Hủy lời nhắc 07:30 thứ Ba 10/11")
     await until(stage, 10, 8)
 
     assert list_own_reminders(member) == []
@@ -178,8 +180,9 @@ async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_verb(sta
     assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("nhắc")
 
     await head.send("lời nhắc của tôi")
+    await head.choose("Giữ lại, gửi ngay, hủy")
 
-    assert "Đã hủy" in await head.choose("Hủy 08:00")
+    assert "Đã hủy" in await head.choose("Hủy lời nhắc 08:00")
 
 
 @pytest.mark.telegram
@@ -212,6 +215,7 @@ async def test_only_a_clearly_named_reminder_is_cancelled(stage):
     await member.send("thôi khỏi nhắc vụ con dấu nữa")
     assert "Đã hủy" in member.card
     await member.send("toi da hen nhung gi")
+    await member.tap("Hủy một lời nhắc")
     await member.tap("06:00")
     assert not stage.rows(Letter, kind="own-reminder", state=LetterState.WAITING)
 

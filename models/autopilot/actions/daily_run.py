@@ -17,6 +17,7 @@ from models.autopilot.queries.reviews import (
     Review,
     find_unused_period,
     list_running_calendars,
+    make_pause_key,
 )
 from models.autopilot.rules import DAYS_TO_REPLY, NOTICE
 from models.autopilot.tables import CalendarNotice
@@ -100,7 +101,7 @@ def _pause_after_unused_period(review: Review) -> bool:
     session = review.session
     cluster_id = review.calendar.cluster_id
     unused = find_unused_period(session, cluster_id)
-    if unused is None or not claim_notice(session, cluster_id, f"unused:{unused.id}", review.now):
+    if unused is None or not claim_notice(session, cluster_id, make_pause_key(unused), review.now):
         return False
 
     session.get_one(Cluster, cluster_id).opening_mode = OpeningMode.UNDECIDED

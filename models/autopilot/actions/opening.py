@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.autopilot.queries.criteria import find_standing_table
-from models.autopilot.queries.reviews import Review, find_last_review_period
+from models.autopilot.queries.reviews import Review, find_last_grace_days
 from models.autopilot.rules import propose_postponement
 from models.autopilot.tables import CalendarNotice
 from models.criteria.actions import add_version, adopt_version
@@ -16,7 +16,7 @@ from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import office_people
 from models.people.tables import Office
-from models.scoring.actions.period import DEFAULT_GRACE_DAYS, create_period
+from models.scoring.actions.period import create_period
 from models.scoring.refusals import PeriodExists
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
@@ -140,9 +140,7 @@ def open_scoring(review: Review) -> None:
     session = review.session
     calendar = review.calendar
     due_at = review.sheets.at
-    last = find_last_review_period(session, calendar.cluster_id)
-    usual_days = last.grace_days if last else DEFAULT_GRACE_DAYS
-    grace_days = calendar.reviews[review.code].fit_grace_days(due_at, usual_days)
+    grace_days = review.fit_grace_days(find_last_grace_days(session, calendar.cluster_id))
 
     keep_last_table(session, calendar.cluster_id, calendar.year, review.now)
     create_period(

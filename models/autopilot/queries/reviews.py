@@ -23,6 +23,7 @@ from models.criteria.queries import find_previous_adopted_table, get_cached_tabl
 from models.criteria.tables import CriteriaSet
 from models.people.tables import OpeningMode
 from models.scoring.queries.period import find_cancelled, is_self_scored
+from models.scoring.queries.sheet_deadlines import USUAL_GRACE_DAYS, accepted_until
 from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import days_between, local_date
 from models.voting.queries.voted_criteria import is_rejected
@@ -112,10 +113,14 @@ class Review:
         return self.calendar.is_ahead(self.conference.step, self.now)
 
     @property
+    def near_at(self) -> datetime:
+        """When the calendar begins to prepare it, and first asks the head for what is missing."""
+        return find_morning_before(min(self.sheets.at, self.conference.at), ASKED_AHEAD)
+
+    @property
     def is_near(self) -> bool:
         """Whether it is time to prepare it."""
-        first_date = min(self.sheets.at, self.conference.at)
-        return self.is_ahead and self.now >= find_morning_before(first_date, ASKED_AHEAD)
+        return self.is_ahead and self.now >= self.near_at
 
     @cached_property
     def table(self) -> CriteriaSet | None:
@@ -169,6 +174,10 @@ class Review:
         if not self.is_near or self.sheets.source is DateSource.USUAL:
             return False
         return self.awaits_opening and self.table is not None and self.possible_opening is None
+
+    def fit_grace_days(self, last_days: int) -> int:
+        """Return how many of the last period's days for late sheets fit before the conference."""
+        return self.calendar.reviews[self.code].fit_grace_days(self.sheets.at, last_days)
 
     def _find_planned_opening(self) -> datetime:
         usual = find_morning_before(self.sheets.at, UNITS_SCORE)
@@ -266,6 +275,12 @@ def find_last_review_period(session: Session, cluster_id: int) -> Period | None:
     return session.exec(query.order_by(col(Period.id).desc())).first()
 
 
+def find_last_grace_days(session: Session, cluster_id: int) -> int:
+    """Return the days for late sheets that the last review had, or else the default."""
+    last = find_last_review_period(session, cluster_id)
+    return last.grace_days if last else USUAL_GRACE_DAYS
+
+
 def find_unused_period(session: Session, cluster_id: int) -> Period | None:
     """Return the last review's period if no unit has handed in a sheet in it."""
     period = find_last_review_period(session, cluster_id)
@@ -275,3 +290,22 @@ def find_unused_period(session: Session, cluster_id: int) -> Period | None:
         Sheet.period_id == period.id, Sheet.state != SheetState.DRAFT
     )
     return None if session.exec(handed_in).first() else period
+
+
+def make_pause_key(unused: Period) -> str:
+    """Return the key under which the calendar notes that it has paused after an unused period."""
+    return f"unused:{unused.id}"
+
+
+def will_pause_opening(session: Session, cluster_id: int, now: datetime) -> bool:
+    """Say whether the head will be asked before the next opening, as the last one stayed unused.
+
+    A period that still takes sheets is expected to get some.
+    """
+    unused = find_unused_period(session, cluster_id)
+    if unused is None:
+        return False
+    if session.get(CalendarNotice, (cluster_id, make_pause_key(unused))) is not None:
+        return False
+    closes_at = accepted_until(unused.due_at, unused.grace_days, unused.late_until)
+    return unused.closed_at is not None or now > closes_at

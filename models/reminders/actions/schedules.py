@@ -18,6 +18,8 @@ from models.people.outbox import (
 )
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Office, Person
+from models.reminders.duties.scoring import list_thing_names
+from models.reminders.forecast import load_forecast
 from models.reminders.queries import load_snapshot, own_duties
 from models.reminders.refusals import ReminderAlreadySent, SnoozeOver
 from models.reminders.requested import PUT_OFF, find_waiting_snooze, list_duties_to_snooze
@@ -146,7 +148,7 @@ def hold_reminder(
     if at <= now:
         raise ReminderAlreadySent(at)
     reminder = require_planned_reminder(
-        load_snapshot(session, cluster_id, now), at, thing_mark, now
+        load_forecast(session, cluster_id, now), at, thing_mark, now
     )
     if insert_new(
         session,
@@ -171,10 +173,12 @@ def release_reminder(
     """
     access.require(me, cluster_id, Right.RUN)
     reminder = require_planned_reminder(
-        load_snapshot(session, cluster_id, now), at, thing_mark, now
+        load_forecast(session, cluster_id, now), at, thing_mark, now
     )
-    row = session.get(ReminderHold, (cluster_id, reminder.thing, at))
-    if row is not None:
+    for thing in list_thing_names(reminder.duties[0]):
+        row = session.get(ReminderHold, (cluster_id, thing, at))
+        if row is None:
+            continue
         session.delete(row)
         hold = {"thing": reminder.thing, "slot": at.isoformat()}
         note_change(session, me, cluster_id, "reminder released", now, new=hold)

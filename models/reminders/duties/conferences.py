@@ -49,6 +49,14 @@ def list_uncalled_conferences(
     ]
 
 
+def list_coming_conferences(session: Session, cluster_id: int, now: datetime) -> list[Duty]:
+    """List the same duties for one cluster, however far ahead the conferences are."""
+    today = local_date(now)
+    records = load_records(session, [cluster_id], list_nearby_years(today), today)
+    years = list_running_years(records, today)
+    return [duty for year in years for duty in _list_for_year(records, year, now)]
+
+
 def _choose_horizon(schedules: Schedules) -> timedelta:
     usual = USUAL[DutyKind.MEETING]
     earliest = max((*usual.days, *schedules.get(DutyKind.MEETING, usual).days))

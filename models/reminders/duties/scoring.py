@@ -109,6 +109,18 @@ def list_duties(
     return duties
 
 
+def name_unopened_sheets(year: int, code: str) -> str:
+    """Return the `Duty.thing` of a period's sheets while the period has no id yet."""
+    return f"sheet:{year}:{code}"
+
+
+def list_thing_names(duty: Duty) -> set[str]:
+    """Return the values of `Duty.thing` under which a duty's reminders may have been skipped."""
+    if duty.has_progress and not duty.is_for_early_items and duty.kind is DutyKind.SHEET:
+        return {duty.thing, name_unopened_sheets(duty.about["year"], duty.about["code"])}
+    return {duty.thing}
+
+
 def _list_sheet_duties(
     session: Session, cluster_ids: Sequence[int], now: datetime
 ) -> Iterator[Duty]:

@@ -3,14 +3,14 @@
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from enum import StrEnum
 from functools import lru_cache
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from models.people.rules.quiet_hours import local_moment, skip_quiet_hours
-from models.reminders.refusals import ScheduleEmpty, ScheduleLimits
+from models.reminders.refusals import NotAReminderHour, ScheduleEmpty, ScheduleLimits
 from models.shared.dates import days_between, working_day_by, working_day_from
 from models.shared.duties import DutyKind
 from models.shared.refusals import StaleCard, UnknownButton
@@ -169,7 +169,7 @@ def list_reminder_times(
 
     A step before or on the deadline's day is dropped if it cannot come before the deadline.
     """
-    by_moment = {time.at: time for time in _compute_times(schedule, due_at, ZoneInfo(zone))}
+    by_moment = {step.at: step for step in _compute_times(schedule, due_at, ZoneInfo(zone))}
     return tuple(by_moment[at] for at in sorted(by_moment))
 
 
@@ -317,6 +317,13 @@ def read_days(text: str) -> tuple[int, ...]:
     if len(days) > MOST_STEPS or days[0] > LONGEST_AHEAD:
         raise ScheduleLimits(MOST_STEPS, LONGEST_AHEAD)
     return tuple(days)
+
+
+def require_reminder_hour(at: time | None) -> int:
+    """Return the hour of a typed time. Raises NotAReminderHour unless a schedule can have it."""
+    if at is None or at.minute or not EARLIEST_HOUR <= at.hour <= LATEST_HOUR:
+        raise NotAReminderHour(EARLIEST_HOUR, LATEST_HOUR)
+    return at.hour
 
 
 def with_days(schedule: ReminderSchedule, days: Collection[int]) -> ReminderSchedule:

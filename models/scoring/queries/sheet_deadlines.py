@@ -9,6 +9,9 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import end_of_day, local_date
 
+USUAL_GRACE_DAYS = 10
+"""For how many days late sheets are taken, unless the head chooses otherwise."""
+
 
 def sheet_due(sheet: Sheet, period: Period) -> datetime:
     """Return the period's deadline, or the sheet's own if that is later.

@@ -211,7 +211,7 @@ OPEN = {
     *("home.show", "help.show", "join.decline", "group.status", "personal.show", "personal.file"),
     "settings.languages",
     *("settings.show", "settings.name", "settings.quiet", "settings.zone", "ways.show"),
-    *("join.done", "join.again", "reminders.pending"),
+    *("join.done", "join.again", "reminders.pending", "reminders.plan", "reminders.list"),
     *("bells.show", "bells.device", "join.next", "ask.offer", "ask.guide", "reminders.mine"),
     *("section.scoring", "section.more", "settings.seats"),
     *("section.sheet", "section.meeting", "section.results", "section.papers"),  # all show home

@@ -1,0 +1,107 @@
+"""Read new days or a new hour for a schedule, which the head types at the card of her reminders.
+
+For example “10 and 2 days before, at 14:00”, “nhắc trước 10 và 2 ngày” or “8h sáng”.
+"""
+
+import re
+from dataclasses import replace
+from datetime import time
+
+from handlers.deadlines import read_time_of_day
+from handlers.intents.current_screen import TypingPlace
+from handlers.intents.parsing.sentence import Sentence
+from handlers.reminders.overview import get_selected_cluster
+from handlers.reminders.schedule_change import PROPOSAL_ROUTE, ScheduleChange, propose_change
+from handlers.route import unpack
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.people import access
+from models.people.access import Right
+from models.reminders.rules.schedule import read_days, require_reminder_hour
+from models.shared.duties import DutyKind
+from models.shared.refusals import Refusal
+
+_PLACES = ("reminders.plan:", "reminders.pending", f"{PROPOSAL_ROUTE}:")
+_LONGEST = 100
+_MEETING = re.compile(r"\b(?:meetings?|h[oọ]p|h[oộ]i ngh[iị])\b", re.IGNORECASE)
+_ORDER_WORD = (
+    "(?:đổi|chuyển|sửa|giờ|ngày|lịch|nhắc|sang|thành|change|move|set|the|remind|reminders?|time|to)"
+)
+_ORDER = f"^{_ORDER_WORD}(?: {_ORDER_WORD})*"
+"""Takes “đổi giờ nhắc sang”. It leaves the “tôi” of “nhắc tôi”, which asks for her own reminder."""
+_UNITS = "^(?:(?:các )?đơn vị|cả cụm|cả khối|(?:all )?units|everyone)"
+_HOUR_AFTER_AT = re.compile(r"(?:at|l[uú]c) ([0-9]{1,2})", re.IGNORECASE)
+_NUMBER_OR_WEEKS = re.compile(r"\b(?:[0-9]+|weeks?|tu[aầ]n)\b", re.IGNORECASE)
+
+
+def serve_schedule_change(turn: Turn, place: TypingPlace) -> Screen | None:
+    """Read a typed change back; None for any other text, screen or reader.
+
+    Raises ScheduleLimits, NotAReminderHour.
+    """
+    if not place.route.startswith(_PLACES) or len(turn.text) > _LONGEST:
+        return None
+    name, args = unpack(place.route)
+    cluster_id = int(args[0]) if args else get_selected_cluster(turn)
+    if not access.may(turn.me, cluster_id, Right.RUN):
+        return None
+    parts = _read_days_and_time(turn.text)
+    if parts is None:
+        return None
+
+    change = ScheduleChange(DutyKind.SHEET)
+    if name == PROPOSAL_ROUTE:  # a further text corrects the read-back, or adds its other half
+        change = ScheduleChange.unpack(DutyKind(args[1]), args[2], int(args[3]))
+    if _MEETING.search(turn.text) and change.kind is not DutyKind.MEETING:
+        change = ScheduleChange(DutyKind.MEETING)
+
+    days, at = parts
+    if days:
+        change = replace(change, days=read_days(days))
+    if at:
+        change = replace(change, hour=require_reminder_hour(at))
+    _, packed_days, hour = change.args
+    return propose_change(turn, cluster_id, change.kind, packed_days, hour)
+
+
+def _read_days_and_time(text: str) -> tuple[str, time | None] | None:
+    """Find the days and the time in a text that may begin with an order, and name a meeting."""
+    words = Sentence.read(text).drop(_ORDER)
+    parts = _split_days_and_time(_MEETING.sub(" ", words.drop(_UNITS).typed))
+    if parts and words.find(_UNITS):
+        # “Remind the units 10 days before the deadline” asks for one more reminder.
+        has_several_days = len(re.findall("[0-9]+", parts[0])) > 1
+        return parts if has_several_days else None
+    return parts
+
+
+def _split_days_and_time(text: str) -> tuple[str, time | None] | None:
+    """Split a text into a list of days and a time, in either order; None if it holds more."""
+    if _is_list_of_days(text):
+        return text, None
+
+    words = text.split()
+    for count in range(len(words)):
+        first = " ".join(words[:count])
+        second = " ".join(words[count:])
+        for days, hour in ((first, second), (second, first)):
+            if (not days or _is_list_of_days(days)) and (at := _read_time(hour)):
+                return days, at
+    return None
+
+
+def _is_list_of_days(text: str) -> bool:
+    """Say whether a text is meant as a list of days, even if `read_days` refuses its numbers."""
+    try:
+        read_days(_NUMBER_OR_WEEKS.sub("1", text))
+    except Refusal:
+        return False
+    return True
+
+
+def _read_time(text: str) -> time | None:
+    """Read a time of day. A bare number is none, since it counts days here."""
+    text = text.strip(" ,.;")
+    if hour := _HOUR_AFTER_AT.fullmatch(text):
+        return read_time_of_day(hour[1])
+    return None if not text or text.isdecimal() else read_time_of_day(text)
