@@ -25,7 +25,7 @@ TABLE = (
     ("1", "Tổ chức phong trào thi đua", "15"),
     ("", "Tổng cộng", "100"),
 )
-CLAIMS_FIFTEEN = r"[^✓]*Tổ chức phong trào thi đua 15\b"
+CLAIMS_FIFTEEN = r"[^✓]*Tổ chức phong trào thi đua tối đa 15\b"
 """The row of that table's last item, while it has no answer."""
 MID_YEAR_DAY = "23/07"
 ACHIEVEMENTS = "Các đơn vị đã xây dựng 12 mô hình thi đua mới."
