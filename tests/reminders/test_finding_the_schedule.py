@@ -46,6 +46,13 @@ async def test_a_reply_about_reminders_leads_to_the_schedule(head, text):
     assert PLAN in list_routes(head)
 
 
+async def test_the_request_for_an_exact_day_leads_to_the_schedule(head):
+    await head.send("nhắc tôi trước 10 ngày")
+
+    assert "I need an exact day" in head.card
+    assert list_routes(head).count(PLAN) == 1
+
+
 async def test_the_question_for_the_addressee_says_what_is_left_out(head):
     await head.send("move the reminders to Monday and Thursday at 14:00")
 
