@@ -11,9 +11,10 @@ from handlers.route import pack
 from handlers.screen import Screen, compose, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_call import render_call
+from handlers.voting.casting.choice import BallotPaper
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
-from models.voting.queries.ballot import BallotState, ballot_state
+from models.voting.queries.ballot import BallotState, RollLine, ballot_state
 
 
 def render_reminder_with_ballot(turn: Turn, state: view.Reminder) -> Screen:
@@ -38,8 +39,8 @@ def _put_ballot_last(
     turn: Turn, state: view.Reminder, reminder: Screen, duty: Duty, ballot: BallotState
 ) -> Screen:
     t = turn.t
-    heading = _ask_for_vote(turn, duty.due_at)
-    call = render_call(turn, ballot, heading)
+    heading = ask_to_vote_by(turn, duty.due_at)
+    call = render_call(turn, _leave_out_objections(ballot), heading)
     layout = call.layout or Layout("", body=call.text)
     remarks = join_lines(
         _name_other_units(turn, state, duty),
@@ -63,7 +64,20 @@ def _put_ballot_last(
     return screen.with_notice(join_paragraphs(_describe_other_duties(turn, state, duty), heading))
 
 
-def _ask_for_vote(turn: Turn, closes_at: datetime) -> Markup:
+def render_reminded_ballot(turn: Turn, ballot: BallotState, line: RollLine) -> Screen:
+    """Render a reminder's ballot for a chat without buttons. Its heading gives the deadline."""
+    paper = BallotPaper(turn, _leave_out_objections(ballot), line).choosing()
+    layout = replace(paper.layout or Layout("", body=paper.text), due="")
+    return replace(paper, text=layout.to_text(), layout=layout)
+
+
+def _leave_out_objections(ballot: BallotState) -> BallotState:
+    """Return a ballot that does not mention objections: a reminder asks only for the vote."""
+    return replace(ballot, takes_objections=False)
+
+
+def ask_to_vote_by(turn: Turn, closes_at: datetime) -> Markup:
+    """Word the first line of a vote's reminder."""
     t = turn.t
     if local_date(closes_at) == turn.today:
         return t("🔔 Please vote by %(time)s today", time=t.time(closes_at))

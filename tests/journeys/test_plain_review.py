@@ -42,3 +42,13 @@ async def test_a_plain_review_reads_as_approved(chat, empty_url, tmp_path, monke
         approved.write_text(transcript, "utf-8")
 
     assert transcript == approved.read_text("utf-8")
+
+
+@pytest.mark.parametrize("chat", CHATS)
+async def test_a_vote_without_a_reminder_is_three_messages(chat, empty_url, tmp_path, monkeypatch):
+    async with prepare_review(chat, empty_url, tmp_path, monkeypatch) as review:
+        await review.play(is_reminder_needed=False)
+
+    chats = review.address(review.prompt_member), review.group_address
+    counts = [len(review.transcript.list_unasked(x, review.vote_opened_at)) for x in chats]
+    assert counts == [3, 3]

@@ -69,11 +69,11 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
         title = format_title(votes[0].group_title or votes[0].title, votes[0].round, t)
         stopped = join_lines(title, explain_restored_vote(t))
         return Screen(join_paragraphs(stopped, ending)) if is_card else None
+    is_reminder = "seq" not in params
+    objections = not is_reminder and _invite_objections(turn, votes)
     shows_turnout = is_card or any(vote.voted for vote in votes)
     text = join_paragraphs(
-        join_lines(
-            view.describe_call(votes, _choose_size(turn), t), _invite_objections(turn, votes)
-        ),
+        join_lines(view.describe_call(votes, _choose_size(turn), t), objections),
         shows_turnout and view.describe_turnout(votes, t),
         not is_in_telegram(turn) and _say_where_to_vote(turn, votes),
         ending,

@@ -108,8 +108,9 @@ async def test_the_reminder_is_the_ballot_and_the_clock_tells_an_absent_head(sta
     await vote.wait_for_reminder()
     [reminder] = vote.member_reads.texts
     assert SCORE in reminder
-    assert "16:00" in reminder
-    assert "nêu ý kiến" not in reminder
+    assert reminder.startswith("🔔 Mời biểu quyết trước 16:00 hôm nay")
+    for text in (reminder, *vote.group_reads.texts):
+        assert "ý kiến" not in text.replace("Không có ý kiến", "")
 
     await vote.choose(vote.member, "Đồng ý")
     assert "nhắc" not in vote.member_reads.texts[-1].lower()
