@@ -99,7 +99,7 @@ def describe_recorded_result(head: ChainHead | None, today: date, t: Translator)
 
 def _format_mark(head: ChainHead, today: date, t: Translator) -> str:
     """Name the year beside a checkpoint if its reader would look in another year's record."""
-    if head.year == today.year:
+    if head.year == t.year_kind.year_of(today):
         return head.mark
     return t("%(mark)s (record of %(year)s)", mark=head.mark, year=head.year)
 
