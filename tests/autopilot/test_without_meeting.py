@@ -262,7 +262,7 @@ async def test_the_dossier_is_expected_after_a_vote_that_came_late(stage):
     assert local_date(duty.due_at) == date(2027, 3, 10)
 
 
-def test_a_unit_that_has_voted_on_the_table_is_not_reminded_to_comment(either_stage):
+def test_no_unit_is_reminded_to_object_during_the_vote_nor_after_its_own(either_stage):
     stage = either_stage
     review = Review(stage)
     motion = review.open_vote()
@@ -270,7 +270,11 @@ def test_a_unit_that_has_voted_on_the_table_is_not_reminded_to_comment(either_st
     def list_reminded():
         return {x.unit_id for x in stage.do(lambda s: list_running_rights(s, [1], stage.clock()))}
 
-    before = list_reminded()
-    review.cast(motion, "Kho bạc", "yes")
+    assert list_reminded() == set()
 
-    assert before - list_reminded() == {review.unit("Kho bạc")}
+    review.cast_all(motion, *(None if "Kho bạc" in name else "no" for _, name in review.units()))
+    opened_at = stage.clock()
+    review.count_by_clock(motion)
+    stage.clock.set(opened_at)  # the time for objections may have ended with the vote
+
+    assert list_reminded() == {review.unit("Kho bạc")}
