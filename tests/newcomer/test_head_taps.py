@@ -23,7 +23,7 @@ async def let_others_act(cluster):
     for member in members:
         await member.run_errands(is_in_meeting=True)
     await cluster.stage.later(seconds=5)
-    await head.browser.open("/")
+    await head.browser.open("/s/")
 
 
 async def prepare(cluster):
