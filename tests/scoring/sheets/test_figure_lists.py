@@ -10,6 +10,7 @@ from handlers.criteria.kinds.points import _list_quick_points
 from handlers.i18n import translator
 from models.scoring.tables import Entry, Submission
 from models.shared.dates import local_date
+from tests.criteria.own_tables import word_file
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER
 from tests.scoring.sheets.parts_helpers import UNIT, at_first_part
@@ -168,6 +169,20 @@ async def test_an_item_of_the_check_opens_by_its_number_in_zalo(stage, tmp_path)
         await chat.send(text)
 
     assert read_points(stage) == {**SAVED, "I.3": 19}
+
+
+async def test_the_list_takes_her_word_table_as_it_says(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    rows = [
+        ("TT", "Nội dung", "Điểm chuẩn", "Điểm tự chấm"),
+        ("1", "Kế hoạch", "50", "46"),
+        ("2", "Dự toán", "30", "30"),
+        ("3", "Báo cáo", "20", "18"),
+    ]
+    await phone.send_file("tu-cham.docx", word_file(rows))
+    await phone.tap(phone.buttons[0])
+
+    assert read_points(stage) == SAVED
 
 
 async def test_score_opens_the_check_once_nothing_is_left(stage, tmp_path):

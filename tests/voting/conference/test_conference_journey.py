@@ -135,10 +135,10 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
         "Dự trữ": 10,
         "deputy": 9 + count_new_cards(phones["deputy"]),
         "named substitute": 8 + count_new_cards(phones["named substitute"]),
-        "his leader": 5,
+        "his leader": 6,
         "unannounced substitute": 9 + count_new_cards(phones["unannounced substitute"]),
-        "her leader": 7,
-        "absent leader": 6,
+        "her leader": 8,
+        "absent leader": 7,
     }
     assert chair.taps == 25
     assert chair.waits == {"roll call": 1, "ballots": 1, "witness": 1}
