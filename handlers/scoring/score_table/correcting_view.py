@@ -333,7 +333,7 @@ def preview_request(change: ChangeEffect, ruling: Ruling, t: Translator) -> Scre
 def preview_motion(
     change: ChangeEffect, ruling: Ruling, until: datetime | None, t: Translator
 ) -> Screen:
-    """Read back the vote on a change; `until` is its deadline outside a meeting."""
+    """Read back the vote on a change; `until` is the deadline of a remote vote."""
     terms = join_lines(
         t("The points change only if the units agree."),
         until and t("Open until %(time)s %(day)s.", time=t.time(until), day=t.day(until)),

@@ -99,7 +99,7 @@ class StepContext:
 
     @cached_property
     def open_motions(self) -> list[Motion]:
-        """The step's open votes; without any, those on its decision that were opened from afar."""
+        """The step's open votes; without any, the remote votes on its decision."""
         if self.step.open_motions or self.step.state is not StepProgress.PENDING:
             return self.step.open_motions
         if self.step.kind.value not in list(Decision):

@@ -231,7 +231,7 @@ def preview_revote(turn: Turn, motion_id: int, name: str = "count", choice: str 
 
 @on.show("revote.remote")
 def preview_remote_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Screen:
-    """Show the new vote as one from afar, on the day of its review's meeting."""
+    """Show the new vote as a remote one, on the day of its review's meeting."""
     return preview_revote(amend_ordered_terms(turn, is_remote=True), motion_id, name, choice)
 
 
@@ -244,7 +244,7 @@ def take_typed_reason(turn: Turn, motion_id: int, name: str = "count", choice: s
 
 
 def _find_awaited_roll(vote: EarlierVote) -> Meeting | None:
-    """Find the meeting whose roll comes before the new vote, unless that is to be from afar."""
+    """Find the meeting whose roll comes before the new vote, unless that vote is to be remote."""
     turn = vote.turn
     if get_ordered_terms(turn).is_remote:
         return None

@@ -92,7 +92,7 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
 
 
 def offer_ending_without_deputy(turn: Turn, review: ReviewState) -> Button | None:
-    """Return the button to publishing, if only the deputy is still to be elected from afar."""
+    """Return the button to publishing, if only the remote vote on the deputy is left."""
     period = review.period
     if review.meeting or period is None or period.stage is not Stage.LOCKED:
         return None

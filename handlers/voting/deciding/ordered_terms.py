@@ -36,7 +36,7 @@ class OrderedTerms(NamedTuple):
     elections: Sequence[str] = ()
     """The kinds of election whose offices she has named."""
     is_remote: bool = False
-    """She has chosen to vote from afar, although a meeting is called for today."""
+    """She has chosen a remote vote, although a meeting is called for today."""
     change: Sequence[Any] = ()
     """The fields of an `OrderedChange`."""
     majority: str = ""

@@ -163,7 +163,7 @@ def read_honours_back(turn: Turn, cluster_id: int, year: int) -> Screen:
 def choose_remote_vote(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
 ) -> Screen:
-    """Read a decision back as a vote from afar, on the day of the review's meeting."""
+    """Read a decision back as a remote vote, on the day of the review's meeting."""
     turn = amend_ordered_terms(turn, is_remote=True)
     return show_decision(turn, cluster_id, year, code, decision)
 

@@ -58,7 +58,7 @@ from models.voting.tables import MotionState
 
 _ROOM_FOR_TITLES = 1000
 _WORKING_DAYS = (1, 2, 3)
-"""The deadlines on offer outside a meeting."""
+"""The deadlines on offer for a remote vote."""
 
 
 def render_waiting(

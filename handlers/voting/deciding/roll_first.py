@@ -38,7 +38,7 @@ def ask_roll(turn: Turn, meeting_id: int, route: str, remote_route: str) -> Scre
 def ask_roll_for_agenda(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen | None:
     """Ask for the roll if one of the planned motions is a decision that waits for it."""
     chosen = plan.list_chosen(state)
-    # Motions whose own rules need the roll cannot be voted on from afar, as their preview says.
+    # Motions whose own rules need the roll cannot be voted on remotely, as their preview says.
     if plan.is_remote or state.at_meeting or needs_roll_call(state, chosen):
         return None
 
@@ -80,7 +80,7 @@ def _has_usual_rules(turn: Turn, motion: Motion, year: int) -> bool:
 
 
 def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Screen:
-    """Ask who is absent, as the chair's screen does, and offer to vote from afar instead."""
+    """Ask who is absent, as the chair's screen does, and offer a remote vote instead."""
     t = turn.t
     context = load_meeting_step(turn, meeting_id, StepKind.ROLL)
     panel = render_roll_call_panel(context)

@@ -118,7 +118,7 @@ def preview_motions_to_open(turn: Turn, session_id: int) -> Screen:
 
 @on.show("voting.remote")
 def preview_remote_opening(turn: Turn, session_id: int) -> Screen:
-    """Show the planned motions as votes from afar, on the day of their review's meeting."""
+    """Show the planned motions as remote votes, on the day of their review's meeting."""
     state = _load_opening(turn, session_id)
     return _render_preview(turn, state, replace(_load_plan(turn, state), is_remote=True))
 

@@ -23,7 +23,7 @@ class OpeningPlan:
     usual: bool = False
     """Nobody has chosen a time, so the default applies, which depends on the roll call."""
     is_remote: bool = False
-    """She has chosen to vote from afar, although a meeting is called for today."""
+    """She has chosen a remote vote, although a meeting is called for today."""
     by_hands: bool = False
     """She has called for a show of hands."""
 

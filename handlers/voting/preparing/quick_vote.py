@@ -62,7 +62,7 @@ from models.voting.rules.quick_vote import (
 from models.voting.rules.stated_terms import split_off_terms
 
 _WORKING_DAYS = (1, 3)
-"""The deadlines on offer outside a meeting."""
+"""The deadlines on offer for a remote vote."""
 
 
 def may_ask_question(turn: Turn, cluster_id: int) -> bool:

@@ -45,7 +45,7 @@ from models.voting.rules.stated_terms import (
 AT_MEETING: tuple[int, ...] = (5, 10, 30)
 """The minutes on offer; the middle one is preselected."""
 REMOTE = (60, 24 * 60, 3 * 24 * 60)
-"""Outside a meeting only the first is offered, beside the ends of working days."""
+"""For a remote vote only the first is offered, beside the ends of working days."""
 DURATIONS = range(5, 7 * 24 * 60 + 1)
 """The minutes that can be typed with the question."""
 MAJORITIES = (

@@ -1,4 +1,4 @@
-"""Choose the honour planned for a unit, and put honours to the vote outside a meeting."""
+"""Choose the honour planned for a unit, and put honours to a remote vote."""
 
 from collections.abc import Sequence
 from datetime import datetime

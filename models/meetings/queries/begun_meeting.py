@@ -73,7 +73,7 @@ def _has_turned_to_vote(session: Session, meeting: Meeting) -> bool:
 
 
 def _has_vote_ended(session: Session, meeting: Meeting, hours: tuple[datetime, datetime]) -> bool:
-    """Say whether a vote from afar that may decide the meeting's year has ended in these hours."""
+    """Say whether a remote vote that may decide the meeting's year has ended in these hours."""
     votes = select(_MOTION.c.session_id).where(
         _MOTION.c.session_id == _SESSION.c.id,
         _SESSION.c.year == meeting.year,

@@ -67,7 +67,7 @@ class ReviewState:
     period: Period | None
     """None if the units were not scored here."""
     meeting: Meeting | None
-    """The meeting at which it is being decided; None while the units vote from afar."""
+    """The meeting at which it is being decided; None while the units vote remotely."""
     known_approval: TableApproval | None = None
     """The result of `find_approval`, from a caller that has read it and changes nothing."""
 

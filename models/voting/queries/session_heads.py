@@ -37,7 +37,7 @@ def find_session_rights_year(session: Session, agenda: ReviewSession) -> int | N
 def belongs_to_meeting(agenda: ReviewSession, meeting: ChairedMeeting) -> bool:
     """Say whether a session is that of a meeting which the deputy chairs.
 
-    The votes on its review that were opened from afar count too, since the hall waits for them.
+    The remote votes on its review count too, since the hall waits for them.
     """
     if agenda.meeting_id is not None:
         return agenda.meeting_id == meeting.meeting_id

@@ -1,4 +1,4 @@
-"""When a vote outside a meeting closes, unless the head names a time."""
+"""When a remote vote closes, unless the head names a time."""
 
 from datetime import UTC, datetime, time
 

@@ -1,4 +1,4 @@
-"""From the last sheet to the published result, in the hall or from afar."""
+"""From the last sheet to the published result, in the hall or by remote votes."""
 
 from datetime import timedelta
 

@@ -11,7 +11,7 @@ QUESTION = Question(Matter.FUND)
 
 
 async def ask(review):
-    """Only the head's unit can open a vote from afar."""
+    """Only the head's unit can open a remote vote."""
     head = review.head
     if review.chair is not head or len(review.list_joined_members()) < review.rules.quorum:
         return

@@ -1,4 +1,4 @@
-"""A question whose deadline outlasts the meeting's day is a vote from afar."""
+"""A question whose deadline outlasts the meeting's day is a remote vote."""
 
 from datetime import timedelta
 

@@ -24,7 +24,7 @@ from tests.voting.sessions import SessionDriver
 
 WHY = "Hội nghị thống nhất theo biên bản"
 FIVE_AGAINST = (None, None, None, *["no"] * 5)
-"""The head and two others keep silent, which leaves a vote from afar without its quorum."""
+"""The head and two others keep silent, which leaves a remote vote without its quorum."""
 
 
 class Review(SessionDriver):

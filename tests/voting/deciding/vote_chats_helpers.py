@@ -1,4 +1,4 @@
-"""The chats of a head, a member and their group, while the scores are voted on from afar."""
+"""The chats of a head, a member and their group, while the scores are voted on remotely."""
 
 import re
 from collections.abc import Callable

@@ -143,7 +143,7 @@ def tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
 def _ensure_remote_session(
     session: Session, me: Actor, earlier: Motion, attempts: list[Motion], title: str, now: datetime
 ) -> int:
-    """Return the session of an earlier attempt outside a meeting, or make one."""
+    """Return the session of an earlier remote vote on the matter, or make one."""
     for attempt in attempts:
         review = session.get_one(ReviewSession, attempt.session_id)
         if review.meeting_id is None and review.dropped_at is None:

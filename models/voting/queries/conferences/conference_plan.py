@@ -164,10 +164,10 @@ def _load_review_step(session: Session, review: ReviewState, decision: Decision)
 
 
 def find_remote_tie(session: Session, review: ReviewState, decision: Decision) -> Step | None:
-    """Find a matter's votes from afar, if a count during the meeting has left one undecided.
+    """Find a matter's remote votes, if a count during the meeting has left one undecided.
 
     The meeting decides anew what was undecided before it began, and so does a deputy in the chair,
-    who cannot open a vote from afar.
+    who cannot open a remote vote.
     """
     meeting = review.meeting
     if meeting is None or meeting.roll_opened_at is None or meeting.acting_unit_id:

@@ -1,4 +1,4 @@
-"""The votes that were opened from afar, and ended at a meeting."""
+"""The remote votes that ended at a meeting."""
 
 from datetime import datetime
 
@@ -39,7 +39,7 @@ def list_votes_ended_at(
 def list_shortened_remote_votes(
     session: Session, meeting: Meeting, until: datetime | None
 ) -> list[Motion]:
-    """List the votes from afar that a meeting has cut short, and that have ended by `until`."""
+    """List the remote votes that a meeting has cut short, and that have ended by `until`."""
     return [
         motion
         for motion in list_shortened_votes(session, meeting.id)

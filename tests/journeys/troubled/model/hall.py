@@ -22,7 +22,7 @@ def name_delegate(unit):
 
 
 class Hall:
-    """The meeting is held only if it begins with a quorum; otherwise the units vote from afar."""
+    """The meeting is held only if it begins with a quorum; otherwise the units vote remotely."""
 
     def __init__(self, story, members, rules):
         self.members = members
