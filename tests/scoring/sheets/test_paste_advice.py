@@ -9,6 +9,7 @@ from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.documents import sample_files
 from tests.scoring.sheets.filled_tables import open_own_table
 from tests.scoring.sheets.pasting_helpers import SHORT_CRITERIA, SHORT_POINTS, SHORT_TABLE
+from tests.stage import EVERYBODY
 from tests.zalo.zalo_chat_helpers import answered, join_without_page, notified
 
 UNIT = "Kho bạc"
@@ -57,6 +58,20 @@ async def test_a_table_with_deductions_gives_her_points(stage):
     unit = await open_sheet(stage)
 
     await unit.send(add_deductions("\t"))
+    assert MATCHES in unit.card
+
+    await unit.tap("Lưu 5 mục")
+    assert load_points(stage) == SHORT_POINTS
+
+
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+@pytest.mark.parametrize("separator", ["\t", " "], ids=["tabs", "spaces"])
+@pytest.mark.parametrize("words", ["rất dài ", "12 345 6"], ids=["words", "digits"])
+async def test_the_page_reads_a_table_with_a_cell_of_108000_characters(stage, separator, words):
+    unit = await open_sheet(stage)
+    table = SHORT_TABLE.replace("\nII\t", f"\n\t{words * 13_500}\t\t\nII\t")
+
+    await unit.send(table.replace("\t", separator))
     assert MATCHES in unit.card
 
     await unit.tap("Lưu 5 mục")
@@ -178,14 +193,15 @@ async def test_the_head_pastes_a_units_table_or_is_asked_for_its_column(stage):
 
 
 @pytest.mark.telegram
-async def test_only_an_empty_sheet_says_how_to_paste_a_picture_as_text(stage):
+@pytest.mark.parametrize("caption", ["", "Bảng điểm của Kho bạc"])
+async def test_only_an_empty_sheet_says_how_to_paste_a_picture_as_text(stage, caption):
     unit = await open_sheet(stage)
 
-    await unit.send_photo(sample_files.picture())
+    await unit.send_photo(sample_files.picture(), caption=caption)
     assert "Esc để gửi dạng chữ" in unit.card
 
     await unit.tap("Không phải minh chứng")
     await unit.send("I.1=36 điểm")
     await unit.send("/menu")
-    await unit.send_photo(sample_files.picture())
+    await unit.send_photo(sample_files.picture(), caption=caption)
     assert "dạng chữ" not in unit.card

@@ -209,7 +209,7 @@ def _render_question(
         page=page,
         named=named,
         caption=caption,
-        hint="" if caption else _offer_text_for_picture(turn, sheet, files),
+        hint=_offer_text_for_picture(turn, sheet, files),
     )
 
 
