@@ -5,7 +5,7 @@ reply, a notification or a redraw. `bot/turns/input_guard.py` decides what the r
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from datetime import date
 from typing import Any
 
@@ -71,6 +71,10 @@ class WaitingInput:
         shared_keys = (self.kept.keys() & screen.kept.keys()) - RETURN_KEYS
         return any(self.kept[key] != screen.kept[key] for key in shared_keys)
 
+    def store(self) -> dict[str, Any]:
+        """Return its fields by name. `asdict` would copy each value of a long table."""
+        return {each.name: getattr(self, each.name) for each in fields(self)}
+
     def give_up(self) -> "WaitingInput":
         """Return what is needed to tell its writer that it was not saved."""
         if self.is_spent:
@@ -115,7 +119,7 @@ def store_waiting(card: Card, inputs: Sequence[WaitingInput]) -> None:
     others = [draft for draft in card.drafts or () if "input" not in draft]
     newest = [waiting for waiting in inputs if waiting.is_kept][-MOST_WAITING:]
     stored = (waiting if waiting in newest else waiting.give_up() for waiting in inputs)
-    drafts = [*others, *({"input": asdict(waiting)} for waiting in stored)] or None
+    drafts = [*others, *({"input": waiting.store()} for waiting in stored)] or None
     if drafts != card.drafts:  # even an equal value would be written
         card.drafts = drafts
 

@@ -7,7 +7,7 @@ SPACED_TAB = "  "
 _FIGURE = r"[-+–]?[0-9]{1,5}(?:[.,][0-9]{1,16})?(?:/[0-9]{1,3})?(?: ?(?:điểm|đ|points?))?"
 _FIGURE_CELL = re.compile(rf"(?<=[^:=]  ){_FIGURE}(?:  | ?$)")
 _CLOSING_FIGURE = re.compile(rf"(?<![^ ]){_FIGURE}$")
-_GAP = re.compile(r" {2,}")
+_GAP = re.compile(r"  +")
 
 
 def has_spaced_cells(text: str) -> bool:

@@ -16,7 +16,7 @@ from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.vocabulary import AT_MOST, NUMBER_COLUMN, POINTS_UNIT
 from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
 
-_QUOTED = re.compile(r'(?<![^\t\n])"((?:[^"]|"")*+)"(?![^\t\n])')
+_QUOTED = re.compile(r'"(?<![^\t\n]")((?:[^"]|"")*+)"(?![^\t\n])')
 """Excel quotes a cell of several lines. The csv module would also eat quotes that were typed."""
 _POINTS_IN_WORDS = re.compile(rf"[0-9] ?(?:điểm|{POINTS_UNIT.en})\W{{0,3}}$")
 _BY_CHANCE = 0.15

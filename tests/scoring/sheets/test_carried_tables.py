@@ -182,6 +182,15 @@ def test_one_long_cell_is_read():
     assert list_points(read_pieces([text], TABLE).filled) == SHORT_POINTS
 
 
+@pytest.mark.parametrize("separator", ["\t", "  ", " "])
+def test_a_long_run_of_figures_gives_its_item_no_points(separator):
+    text = SHORT_TABLE.replace("\t36", "\t" + "1 " * 54_000, 1).replace("\t", separator)
+
+    points = list_points(read_pieces([text], TABLE).filled)
+
+    assert points == {code: value for code, value in SHORT_POINTS.items() if code != "I.1"}
+
+
 # -- her column alone -----------------------------------------------------------------------------
 
 

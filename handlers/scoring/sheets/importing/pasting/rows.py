@@ -14,6 +14,7 @@ from itertools import pairwise, takewhile
 from statistics import multimode
 
 from handlers.documents.readers.cells import BULLET, LABEL
+from handlers.documents.readers.limits import MOST_COLUMNS
 from handlers.documents.readers.pasted import split_decoded
 from handlers.scoring.sheets.importing.pasting.headings import mentions_self_scores
 from models.criteria.rules.transcript.structure.columns import get_cell
@@ -27,13 +28,17 @@ FIRST_FIGURE = 2
 """The column of the first figure in a row that had no separators: after its number and its name."""
 _WORD = re.compile(rf"{FIGURE.pattern}(?!\S)|\S+")
 _LABEL = re.compile(rf"{LABEL}|[a-zđ]|{BULLET}")
-_SEPARATED_FIGURE = re.compile(r"[\t|] *[0-9]|[^\d\s][,;][0-9.]+[,;]")
+_FIGURE_AFTER_TAB = re.compile(r"[\t|] *[0-9]")
+_FIGURE_IN_CSV = re.compile(r"[,;](?<=[^\d\s].)[0-9.]+[,;]")
+"""It looks behind for the word, since a search that begins at a separator is far quicker."""
 _NUMBERED_NAME = re.compile(rf"{LABEL}\t+[^\W\d]")
 _MOST_TRIMMED_TABS = 6
 _SAMPLE_LINES = 20
 """So many lines at each end of a text show how many cells its last row lacks."""
 _MOST_NAME_ENDS = 12
 """So many figures of a line are tried as the end of its name."""
+_MOST_NAME_WORDS = 1_000
+"""No criterion's name is so long, and comparing such a text with the names is slow."""
 
 
 @dataclass(frozen=True)
@@ -88,7 +93,7 @@ def split_pasted_rows(
 
     With `is_spaced`, it is settled that its pairs of spaces are tabs.
     """
-    if _SEPARATED_FIGURE.search(text):
+    if _FIGURE_AFTER_TAB.search(text) or _FIGURE_IN_CSV.search(text):
         return _unname_headings(_split_at_separators(text, names, is_spaced=False))
     if not (is_spaced or has_spaced_cells(text)):
         return _unname_headings(_split_without_separators(text, names))
@@ -137,6 +142,8 @@ def _unname_headings(rows: list[PastedRow]) -> list[PastedRow]:
 def _make_row(
     cells: tuple[str, ...], names: CriterionNames, *, is_spaced: bool = False
 ) -> PastedRow:
+    # A long run of figures would make thousands of columns, each of which is tried as hers.
+    cells = cells[:MOST_COLUMNS]
     texts = [cell for cell in cells if cell and not _is_bare(cell)]
     exact = next(filter(None, map(names.find_exact, texts)), [])
     places = exact or next(filter(None, map(names.find_alike, texts[:1])), [])
@@ -222,6 +229,8 @@ def _find_name_end(words: Sequence[str], names: CriterionNames) -> int:
     closing = len(words) - len(list(takewhile(FIGURE.fullmatch, reversed(words))))
     ends = [at for at, word in enumerate(words) if at and FIGURE.fullmatch(word)]
     for end in reversed([*ends[-_MOST_NAME_ENDS:], len(words)]):
+        if end > _MOST_NAME_WORDS:
+            continue
         name = " ".join(words[:end])
         # Names are compared without the points that close them, as in “Báo cáo 10 điểm”.
         if names.find_exact(name) and " " not in words[end - 1]:
