@@ -27,3 +27,5 @@ class Upload:
     caption: str = field(default="", repr=False)
     is_of_album: bool = False
     """It was sent together with other files."""
+    album: str = ""
+    """The id that it shares with those files. Zalo's first photo has it before others follow."""

@@ -84,4 +84,5 @@ def describe_file(file: FileRef) -> SentFile:
         is_of_album=bool(file.album),
         is_late=file.is_late,
         interrupted_handler=file.interrupted_handler,
+        album=file.album or file.possible_album,
     )

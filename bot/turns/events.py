@@ -40,6 +40,8 @@ class FileRef:
     """It was sent before the chat's present screen could be read."""
     interrupted_handler: str = ""
     """The route that awaited a file when news took the place of its screen."""
+    possible_album: str = ""
+    """In Zalo, the id that further photos will have as their `album` if they follow at once."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -42,7 +42,7 @@ def deliver_upload(
 
     Its content may still show that it is a filled table, of this unit or of another.
     """
-    upload = replace(turn.require_upload(), is_of_album=file.is_of_album)
+    upload = replace(turn.require_upload(), is_of_album=file.is_of_album, album=file.album)
     route = shown.takes
     if destination:
         route = destination.route

@@ -1,4 +1,4 @@
-"""Pasted tables, which the unit's sheet takes wherever no other question awaits a text."""
+"""Pasted tables, which the unit's sheet takes wherever no other question could want them."""
 
 import re
 from collections.abc import Mapping
@@ -9,7 +9,9 @@ from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.importing.pasting import recognition
 from handlers.scoring.sheets.importing.pasting.kept_paste import PASTE, KeptPaste
 from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.sheet_routes import asks_for_item_of_file
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
+from handlers.screen import Screen
 from handlers.sheet_messages.message import Destination, Handling, ShownScreen, is_sheet_field
 from handlers.turn import Turn
 from models.shared.refusals import Refusal
@@ -21,7 +23,7 @@ _UNFINISHED_FIGURE = re.compile(r"[0-9][.,]")
 
 def find_paste_destination(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
     """Give a table, or a piece of one, to its sheet's preview; None for any other text."""
-    if shown.asks and not is_sheet_field(shown.asks):
+    if shown.asks and not (is_sheet_field(shown.asks) or asks_for_item_of_file(shown.asks)):
         return None
     goes_on = _continues_paste(turn, shown, text)
     if not (goes_on or recognition.may_be_table(text)):
@@ -34,6 +36,16 @@ def find_paste_destination(turn: Turn, shown: ShownScreen, text: str) -> Destina
         return None
     earlier = _find_earlier_paste(shown, sheet_id)
     return Destination(Handling.PREVIEW, _PASTE_HANDLER, text, sheet_id, kept=earlier)
+
+
+def needs_visible_reply(turn: Turn, reply: Screen) -> bool:
+    """Say whether a paste's preview must be sent again, should a text have left it unchanged.
+
+    It need not be for the further pieces of a long table, which she has sent as one message.
+    """
+    earlier = KeptPaste.load(turn.kept)
+    is_further_piece = earlier is not None and turn.now.timestamp() < earlier.rest_until
+    return PASTE in reply.kept and not is_further_piece
 
 
 def _continues_paste(turn: Turn, shown: ShownScreen, text: str) -> bool:

@@ -54,7 +54,7 @@ def return_to_question(
     if file is None:
         reply = _keep_following(shown, reply)
     elif file.is_of_album and not turn.by_zalo:
-        reply = _confirm_rest_of_album(turn, reply)
+        reply = _confirm_rest_of_album(turn, reply, file.album)
     if turn.by_page:
         return reply
 
@@ -79,7 +79,7 @@ def return_to_question(
     )
 
 
-def _confirm_rest_of_album(turn: Turn, reply: Screen) -> Screen:
+def _confirm_rest_of_album(turn: Turn, reply: Screen, album: str) -> Screen:
     """Repeat the receipts that an album has had for other items, since this reply replaces them.
 
     Zalo needs none of this: it sends all of an album's receipts as one message.
@@ -87,7 +87,7 @@ def _confirm_rest_of_album(turn: Turn, reply: Screen) -> Screen:
     sheet_id = read_topic_id(reply.topic, sheet_topic)
     if sheet_id is None:
         return reply
-    codes = list_album_codes(turn, sheet_id)
+    codes = list_album_codes(turn, sheet_id, album)
     earlier = codes[:-1] if reply.notice else codes
     if not earlier:
         return reply

@@ -1,5 +1,7 @@
 """A clerk who has pasted her points sends photos, and says in her own words what they show."""
 
+from datetime import timedelta
+
 import pytest
 
 from models.scoring.tables import Submission
@@ -17,6 +19,7 @@ from tests.journeys.sheet_talk_helpers import (
 )
 
 WHICH_ITEM = "minh chứng cho nội dung nào?"
+COLUMN = "10\n5\n5\n2\n5\n4\n5\n20\n20\n19"
 
 
 @pytest.fixture
@@ -28,15 +31,15 @@ async def installation(empty_url, tmp_path, monkeypatch):
 async def fill_sheet(installation, user):
     """Return a clerk who has pasted and saved her column, and so has no item on screen."""
     _, clerk = await open_scoring(installation, user, COMMUNE_TABLE)
-    await send(clerk, "/tucham", "10\n5\n5\n2\n5\n4\n5\n20\n20\n19")
+    await send(clerk, "/tucham", COLUMN)
     await (clerk.send("lưu") if user is ZaloUser else clerk.choose("Lưu"))
     return clerk
 
 
-async def send_together(clerk, *captions):
-    """Send one new picture for each caption, all at once."""
+async def send_together(clerk, *captions, pause=READING):
+    """Send one new picture for each caption, all at once, after a pause."""
     installation = clerk.installation
-    installation.stage.clock.advance(READING)
+    installation.stage.clock.advance(pause)
     clerk.pictures = getattr(clerk, "pictures", 0) + len(captions)
     for position, caption in enumerate(captions):
         content = picture(size=(100 + clerk.pictures - position, 50))
@@ -153,12 +156,99 @@ async def test_moving_and_removing_take_only_the_photos_of_their_receipt(install
     restore = installation.take_snapshot()
     await clerk.choose("Xóa 2 tệp")
     assert list_proved(installation) == ["I.4"]
+    assert "Đã xóa 2 tệp." in clerk.screen
     restore()
+
+    await clerk.choose("Chuyển ảnh sang mục khác (cả 2)")
+    assert "I.4 · 2 tệp vừa gửi" in clerk.screen
+    await clerk.send("rác thải")
+    assert list_proved(installation) == ["I.4", "I.7", "I.7"]
+    assert "Đã chuyển 2 tệp sang I.7. Thu gom rác thải sinh hoạt." in clerk.screen
+
+    await clerk.choose("Chuyển ảnh sang I.4 (cả 2)")
+    assert list_proved(installation) == ["I.4"] * 3
+
+
+@pytest.mark.in_ci
+@in_both_chats
+async def test_a_photo_that_follows_a_receipt_at_once_is_moved_alone(installation, user):
+    clerk = await fill_sheet(installation, user)
+    await send_together(clerk, "OCOP")
+    await send_together(clerk, "", pause=timedelta())
 
     await clerk.choose("Chuyển ảnh")
     await clerk.send("rác thải")
-    assert list_proved(installation) == ["I.4", "I.7", "I.7"]
-    assert "sang I.7. Thu gom rác thải sinh hoạt." in clerk.screen
+
+    assert list_proved(installation) == ["I.4", "I.7"]
+    assert "Đã chuyển minh chứng sang I.7." in clerk.screen
+
+
+async def test_in_telegram_a_slow_album_stays_together(installation):
+    clerk = await fill_sheet(installation, TelegramUser)
+    for width, caption in ((60, ""), (61, "OCOP"), (62, "")):
+        await clerk.phone.send_photo(picture(size=(width, 50)), caption, "album")
+        await installation.stage.later(seconds=20)
+    assert list_proved(installation) == ["I.4"] * 3
+
+    await clerk.choose("Xóa 3 tệp")
+    assert list_proved(installation) == []
+
+
+@in_both_chats
+async def test_a_sentence_about_a_wrong_item_is_told_where_the_photo_still_is(installation, user):
+    clerk = await fill_sheet(installation, user)
+    await send_together(clerk, "OCOP")
+
+    await clerk.send("nhầm rồi, ảnh vừa rồi là của mục rác thải")
+    assert clerk.screen.startswith(
+        "Bot chưa lưu thêm hay chuyển gì. Minh chứng vừa gửi vẫn ở mục I.4."
+    )
+
+    await clerk.choose("Chuyển ảnh sang I.7")
+    assert list_proved(installation) == ["I.7"]
+
+
+@in_both_chats
+async def test_a_documents_title_stays_at_the_open_item_and_is_moved_alone(installation, user):
+    clerk = await fill_sheet(installation, user)
+    await clerk.send("gửi minh chứng cho mục I.6")
+    await send_together(clerk, "")
+    await send_together(clerk, "Báo cáo 6 tháng gửi khối trưởng", pause=timedelta())
+    assert list_proved(installation) == ["I.6", "I.6"]
+
+    await clerk.choose("Chuyển ảnh sang mục khác")
+    await clerk.send("I.7")
+    assert list_proved(installation) == ["I.6", "I.7"]
+
+
+@pytest.mark.in_ci
+@in_both_chats
+async def test_her_column_is_previewed_while_its_picture_waits(installation, user):
+    _, clerk = await open_scoring(installation, user, COMMUNE_TABLE)
+    await clerk.go_home()
+    await send_together(clerk, "Em gửi bảng điểm tự chấm ạ")
+
+    await clerk.send("đây là bảng điểm tự chấm, không phải minh chứng")
+    assert clerk.screen.startswith("Câu này chưa rõ là mục nào")
+
+    await clerk.send(f"Điểm tự chấm\n{COLUMN}")
+    assert "Đã đọc 10/10 mục" in clerk.screen
+    assert "Chưa lưu 1 tệp" in clerk.screen
+    assert read_points(installation) == {}
+
+    await (clerk.send("lưu") if user is ZaloUser else clerk.choose("Lưu 10"))
+    assert len(read_points(installation)) == 10
+    assert list_proved(installation) == []
+    assert WHICH_ITEM in clerk.screen
+
+    restore = installation.take_snapshot()
+    await clerk.send("I.7")
+    assert list_proved(installation) == ["I.7"]
+    restore()
+
+    await clerk.choose("Không phải minh chứng")
+    assert list_proved(installation) == []
+    assert "1 tệp" not in clerk.screen
 
 
 @in_both_chats

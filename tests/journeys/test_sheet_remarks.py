@@ -18,7 +18,7 @@ from tests.journeys.year_helpers import let_days_pass, wait_for_news
 from tests.zalo.reading_helpers import find_key
 
 SAVED = {"I.4": 2, "I.6": 4}
-NOTHING_SAVED = "Bot chưa lưu gì."
+NOTHING_SAVED = "Bot chưa lưu thêm hay chuyển gì. Minh chứng vừa gửi vẫn ở mục I.6."
 
 
 @pytest.fixture

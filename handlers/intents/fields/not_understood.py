@@ -7,6 +7,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.reply_view import add_reply
 from handlers.route import pack, unpack
 from handlers.scoring.appraising.appraised_item_view import offer_as_reason
+from handlers.scoring.sheets.sheet_routes import asks_for_item_of_file
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.criteria.refusals import AnswerNotRead, UnknownLevel, YesOrNoNeeded
@@ -41,6 +42,8 @@ def reply_to_unread(turn: Turn, place: TypingPlace, *, is_asked: bool) -> Screen
     name, args = unpack(place.asks)
     if name == "appraisal.typed" and args[1:2] not in ((), ("0",)):
         return offer_as_reason(screen, turn.text, t)
+    if asks_for_item_of_file(place.asks):
+        return screen.with_notice(t("It is not clear which item you mean, so nothing was changed."))
     sentence = t("The result in that message was not clear, so nothing was saved.")
     if not place.is_at_item:
         return screen.with_notice(sentence)

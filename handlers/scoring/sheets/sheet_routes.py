@@ -18,3 +18,8 @@ def is_own_sheet_route(route: str) -> bool:
     """
     is_around_sheet = route.startswith(_AROUND_SHEET)
     return is_sheet_step(route) or (is_around_sheet and get_route_name(route) not in _FOR_REVIEWERS)
+
+
+def asks_for_item_of_file(asks: str) -> bool:
+    """Say whether a screen's field takes the item under which a file is to be filed."""
+    return get_route_name(asks) in ("filing.typed", "evidence.moved")

@@ -23,7 +23,7 @@ async def send_pages_after_an_answer(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
     for page in PAGES[:2]:
-        await phone.send_photo(page)
+        await phone.send_photo(page, album="pages")
     return phone
 
 
@@ -34,13 +34,26 @@ async def test_all_pages_move_to_the_item_that_was_asked_and_back(stage):
     assert "Đã nhận minh chứng cho I.1.1" in phone.card
 
     await phone.tap("Chuyển ảnh sang I.1.2")
+
+    assert list_codes(stage) == ["I.1.2"] * 2
+
+    await phone.tap("Chuyển ảnh sang I.1.1")
+
+    assert list_codes(stage) == ["I.1.1"] * 2
+
+
+@pytest.mark.by_page_too
+async def test_a_later_page_follows_those_that_were_moved_and_moves_back_alone(stage):
+    phone = await send_pages_after_an_answer(stage)
+    await phone.tap("Chuyển ảnh sang I.1.2")
+    await stage.later(seconds=10)
     await phone.send_photo(PAGES[2])
 
     assert list_codes(stage) == ["I.1.2"] * 3
 
     await phone.tap("Chuyển ảnh sang I.1.1")
 
-    assert list_codes(stage) == ["I.1.1"] * 3
+    assert list_codes(stage) == ["I.1.1", "I.1.2", "I.1.2"]
 
 
 async def test_only_what_was_just_sent_is_removed(either_stage):
@@ -48,10 +61,10 @@ async def test_only_what_was_just_sent_is_removed(either_stage):
     await phone.send_photo(PAGES[0])
     await phone.tap("Xong, chấm mục này")
     await phone.tap("95%")
-    await phone.send_photo(PAGES[1])
+    await phone.send_photo(PAGES[1], album="pages")
     colleague = await at_evidence(either_stage, 1, role=Role.OFFICER)
     await colleague.send("https://bao.vn/tin")
-    await phone.send_photo(PAGES[2])
+    await phone.send_photo(PAGES[2], album="pages")
     await phone.tap("Xóa 2 tệp vừa gửi")
     first, _, link, _ = either_stage.rows(Evidence)
 
@@ -63,7 +76,7 @@ async def test_only_what_was_just_sent_is_removed(either_stage):
 async def test_pages_move_together_to_an_item_that_is_typed(stage):
     phone = await at_evidence(stage, 1)
     for page in PAGES[:2]:
-        await phone.send_photo(page)
+        await phone.send_photo(page, album="pages")
     await phone.tap("Chuyển ảnh sang mục khác")
     await phone.send("B.4")
 

@@ -91,6 +91,47 @@ async def test_a_doubtful_column_saves_nothing_and_her_own_then_works(stage, sep
     assert load_points(stage) == SHORT_POINTS
 
 
+@pytest.mark.telegram
+async def test_a_second_paste_that_fails_alike_is_answered_by_a_new_message(stage):
+    unit = await open_sheet(stage)
+    await unit.send(add_deductions(" "))
+    first_reply = unit.card_id
+
+    await unit.send(add_deductions(" "))
+
+    assert unit.card_id > first_reply
+    assert ASKS_FOR_COLUMN in unit.card
+
+
+async def test_in_zalo_a_second_paste_that_fails_alike_is_answered_too(stage):
+    chat = await open_in_zalo(stage)
+    await chat.send(add_deductions(" "))
+
+    assert ASKS_FOR_COLUMN in await chat.send(add_deductions(" "))
+
+
+async def test_in_zalo_a_table_is_previewed_while_its_picture_waits(stage):
+    chat = await open_in_zalo(stage)
+    await chat.send("menu")
+    assert "minh chứng cho nội dung nào?" in await chat.send("", sample_files.picture())
+
+    reply = await chat.send(SHORT_TABLE)
+
+    assert MATCHES in reply
+    assert "Chưa lưu 1 tệp" in reply
+
+
+@pytest.mark.by_page_too
+async def test_a_table_is_previewed_while_its_picture_waits(stage):
+    unit = await open_sheet(stage)
+    await unit.send_photo(sample_files.picture())
+
+    await unit.send(SHORT_TABLE)
+
+    assert MATCHES in unit.card
+    assert "Chưa lưu 1 tệp" in unit.card
+
+
 @pytest.mark.parametrize(
     ("text", "advice"),
     [

@@ -21,13 +21,14 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.attachments.evidence import offer_moving_to
-from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER
+from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_last_sent
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Button, Screen, button, to_plain_text
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
 from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.table import Item
+from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.rules.item_mentions import (
     asks_for_evidence,
     asks_to_open_item,
@@ -74,7 +75,7 @@ def serve_item_beside_evidence(turn: Turn, place: TypingPlace) -> Reply | None:
         return None
     question = _link_question(item, pack("sheet.item", *args, *TO_EDIT), turn.t)
     evidence = [link for link in request.offers if link.to == pack("evidence.show", *args)]
-    return _offer(turn, place, [question, *evidence, *offer_moving_to(turn, sheet, item.code)])
+    return _offer(turn, place, sheet, item, [question, *evidence])
 
 
 def _find_only_item(text: str, table: Loaded) -> Item | None:
@@ -105,7 +106,7 @@ def offer_instead_of_opening(
         return None
 
     link = opening.link if is_evidence else _link_question(item, opening.link.to, turn.t)
-    return _offer(turn, place, [link, *offer_moving_to(turn, sheet, item.code)])
+    return _offer(turn, place, sheet, item, [link])
 
 
 def _mentions(turn: Turn, item: Item) -> bool:
@@ -123,9 +124,20 @@ def _link_question(item: Item, route: str, t: Translator) -> Button:
     return Button(to_plain_text(t("Open %(code)s %(name)s", code=item.code, name=name)), route)
 
 
-def _offer(turn: Turn, place: TypingPlace, offers: list[Button]) -> Screen:
-    """Say that nothing was saved, above her screen if that awaits anything."""
+def _offer(
+    turn: Turn, place: TypingPlace, sheet: SheetView, item: Item, links: list[Button]
+) -> Screen:
+    """Say that nothing was saved, above her screen if that awaits anything.
+
+    If she has just sent evidence, say where it is, and offer to move it to the item.
+    """
     sentence = turn.t("Nothing was saved from that message.")
+    if sent := list_last_sent(turn, sheet.status.sheet_id):
+        sentence = turn.t(
+            "Nothing more was saved or moved. The evidence just sent is still at %(code)s.",
+            code=sent[0].code,
+        )
+    offers = [*links, *offer_moving_to(turn, sheet, item.code)]
     if not (place.asks or place.holds_input or place.awaits_file):
         return render_reply(sentence, offers, turn.t, route="ask.offer")
     screen = add_reply(place.redraw(), sentence, offers)

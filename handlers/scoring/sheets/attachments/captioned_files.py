@@ -4,9 +4,9 @@ from handlers import on
 from handlers.scoring.sheets.attachments import evidence, unassigned_files
 from handlers.scoring.sheets.attachments.file_targets import list_wanted_papers
 from handlers.scoring.sheets.attachments.last_sent import (
-    ALBUM_GAP,
     FOLLOWING_HANDLER,
     await_following_file,
+    list_album,
     list_last_sent,
 )
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
@@ -51,17 +51,22 @@ def attach_to_named_item(
     code = get_item_code(sheet, number)
     waiting = unassigned_files.get_held_files(turn.kept, sheet_id)
     followers = []
-    if turn.require_upload().is_of_album and sheet.status.editable:
+    upload = turn.require_upload()
+    if upload.is_of_album and sheet.status.editable:
         followers = [x for x in _list_followers(turn, sheet_id, placed_id) if x.code != code]
         for piece in followers:
-            act.move_evidence(turn.session, turn.me, piece.evidence_id, code, turn.now)
+            act.move_evidence(
+                turn.session, turn.me, piece.evidence_id, code, turn.now, upload.album
+            )
         waiting = unassigned_files.attach_waiting_album(turn, sheet_id, code)
 
     receipt = _attach(turn, sheet_id, number, may_answer=may_answer)
     if followers and turn.by_zalo:  # where the same message holds their own receipt
-        origin = followers[0].code
-        moved = turn.t(
-            "✓ As its caption says, the whole album is now here, and not at %(code)s.", code=origin
+        moved = turn.t.n(
+            "✓ As its caption says, %(count)s photo before it has been moved here from %(code)s.",
+            "✓ As its caption says, %(count)s photos before it have been moved here from %(code)s.",
+            len(followers),
+            code=followers[0].code,
         )
         receipt = receipt.extend_notice(moved)
     receipt = await_following_file(turn, receipt, may_answer=may_answer)
@@ -103,6 +108,6 @@ def _attach(turn: Turn, sheet_id: int, number: int, other: int = 0, *, may_answe
 
 def _list_followers(turn: Turn, sheet_id: int, placed_id: int) -> list[Piece]:
     """List the upload's album so far, if all of it has only followed the piece `placed_id`."""
-    album = list_last_sent(turn, sheet_id) if placed_id else []
-    is_same_album = album and turn.now - album[-1].at < ALBUM_GAP
-    return album if is_same_album and album[0].evidence_id > placed_id else []
+    sent = list_last_sent(turn, sheet_id) if placed_id else []
+    is_same_album = sent and sent[-1] in list_album(turn, sheet_id, turn.require_upload().album)
+    return sent if is_same_album and sent[0].evidence_id > placed_id else []

@@ -1,7 +1,6 @@
 """Evidence for a sheet's items: the unit adds, describes and removes it, and reviewers see it."""
 
 from dataclasses import replace
-from datetime import timedelta
 
 from handlers import on
 from handlers.arguments import PageNumber
@@ -16,6 +15,7 @@ from handlers.scoring.sheets.attachments import evidence_words
 from handlers.scoring.sheets.attachments.last_sent import (
     await_following_file,
     find_misplaced,
+    list_album,
     list_last_sent,
 )
 from handlers.scoring.sheets.attachments.sheet_files import attach_signed_copy
@@ -71,12 +71,12 @@ from models.shared.refusals import UnknownButton
 
 LAST_PAGE = 999
 """Stands for the last page of any list, which holds the newest evidence."""
-ALBUM_ARRIVES_WITHIN = timedelta(minutes=1)
 
 
 def convert_upload(upload: Upload) -> act.NewEvidence:
     """Convert an uploaded file to the evidence that the actions take."""
-    return act.NewEvidence(EvidenceKind(upload.kind), upload.sha256, upload.name, upload.size)
+    kind = EvidenceKind(upload.kind)
+    return act.NewEvidence(kind, upload.sha256, upload.name, upload.size, album=upload.album)
 
 
 # -- the unit's sheet -------------------------------------------------------------------------
@@ -179,10 +179,9 @@ def attach_file(
 def _was_just_answered_by_caption(turn: Turn, sheet: SheetView, attached: act.Attached) -> bool:
     """Say whether an item's answer has come with an earlier file of the same album."""
     answered_at = sheet.items[attached.code].at
-    if answered_at is None or turn.now - answered_at > ALBUM_ARRIVES_WITHIN:
-        return False
-    pieces = list_evidence_pieces(turn.session, sheet.status.sheet_id, attached.code)
-    return any(x.at == answered_at and x.evidence_id != attached.evidence_id for x in pieces)
+    album = list_album(turn, sheet.status.sheet_id, turn.require_upload().album)
+    earlier = (x for x in album if x.evidence_id != attached.evidence_id)
+    return any(x.code == attached.code and x.at == answered_at for x in earlier)
 
 
 def _answer_with_file(
@@ -359,9 +358,10 @@ def confirm_removal(turn: Turn, evidence_id: int) -> Screen:
 def remove_evidence(turn: Turn, evidence_id: int, first_id: int = 0) -> Screen:
     """Remove a piece, and those that the person sent before it from `first_id` on."""
     piece = _load_piece(turn, evidence_id)
-    for piece_id in act.list_sent_together(turn.session, turn.me, first_id, evidence_id):
+    piece_ids = act.list_sent_together(turn.session, turn.me, first_id, evidence_id)
+    for piece_id in piece_ids:
         act.remove_evidence(turn.session, turn.me, piece_id, turn.now)
-    notice = turn.t("🗑 The evidence has been removed.")
+    notice = evidence_words.confirm_removed(len(piece_ids), turn.t)
     return _render_list(turn, piece.sheet_id, piece.code).with_notice(
         notice, NoticeCue.EVIDENCE_CHANGED
     )
@@ -399,7 +399,8 @@ def ask_item_to_move_evidence_to(turn: Turn, evidence_id: int, first_id: int = 0
     """Ask to which item a piece is to move, with those sent before it from `first_id` on."""
     piece = _load_piece(turn, evidence_id)
     sheet = _load_sheet_of(turn, piece)[1]
-    return view.ask_item_to_move_evidence_to(sheet, piece, turn.t, first_id)
+    count = len(act.list_sent_together(turn.session, turn.me, first_id, evidence_id))
+    return view.ask_item_to_move_evidence_to(sheet, piece, turn.t, first_id, count)
 
 
 def _names_item(turn: Turn, evidence_id: int) -> bool:
@@ -418,10 +419,11 @@ def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int
         if pressed
         else find_named_item(sheet.loaded, turn.text, *listed)
     )
-    for piece_id in act.list_sent_together(turn.session, turn.me, first_id, evidence_id):
-        act.move_evidence(turn.session, turn.me, piece_id, item.code, turn.now)
-    name = evidence_words.name_proven_item(item, turn.t)
-    notice = turn.t("✓ The evidence has been moved to %(item)s.", item=name)
+    piece_ids = act.list_sent_together(turn.session, turn.me, first_id, evidence_id)
+    album = f"moved:{evidence_id}"  # so that they can be moved back together
+    for piece_id in piece_ids:
+        act.move_evidence(turn.session, turn.me, piece_id, item.code, turn.now, album)
+    notice = evidence_words.confirm_moved(item, len(piece_ids), turn.t)
     origin = sheet.items[piece.code].number
     screen = _render_list(turn, piece.sheet_id, item.code, other=origin)
     return await_following_file(turn, screen.with_notice(notice, NoticeCue.EVIDENCE_CHANGED))

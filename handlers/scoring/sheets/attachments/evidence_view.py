@@ -216,12 +216,13 @@ def offer_move(view: SheetView, pieces: Sequence[Piece], number: int, t: Transla
     """Offer to move pieces that were sent together to an item; with `number` 0, to any other."""
     first_id = pieces[0].evidence_id
     last_id = pieces[-1].evidence_id
-    if item := view.loaded.item_by_number(number):
-        label = _name_move(pieces, t, item.code)
-        if len(pieces) > 1:  # she may be thinking of the last one alone
-            label = t("%(move)s (all %(count)s)", move=label, count=len(pieces))
+    item = view.loaded.item_by_number(number)
+    label = _name_move(pieces, t, item.code if item else "")
+    if len(pieces) > 1:  # she may be thinking of the last one alone
+        label = t("%(move)s (all %(count)s)", move=label, count=len(pieces))
+    if item:
         return button(label, "evidence.move", last_id, number, first_id)
-    return button(_name_move(pieces, t), "evidence.where", last_id, first_id)
+    return button(label, "evidence.where", last_id, first_id)
 
 
 def _name_move(pieces: Sequence[Piece], t: Translator, code: str = "") -> Markup:
@@ -392,9 +393,9 @@ def list_destinations(view: SheetView, piece: Piece) -> list[ItemState]:
 
 
 def ask_item_to_move_evidence_to(
-    view: SheetView, piece: Piece, t: Translator, first_id: int = 0
+    view: SheetView, piece: Piece, t: Translator, first_id: int = 0, count: int = 1
 ) -> Screen:
-    """Ask to which item a piece is to move."""
+    """Ask to which item a piece is to move, or the `count` pieces from `first_id` up to it."""
     entries = tuple(
         Entry(
             to_plain_text(format_with_code(state.item, t), 2 * MAX_NAME_LENGTH),
@@ -402,8 +403,8 @@ def ask_item_to_move_evidence_to(
         )
         for state in list_destinations(view, piece)
     )
-    is_single = first_id in (0, piece.evidence_id)
-    name = to_plain_text(name_evidence(piece) if is_single else t("all just sent"), MAX_NAME_LENGTH)
+    moving = t("the %(count)s files just sent", count=count) if count > 1 else name_evidence(piece)
+    name = to_plain_text(moving, MAX_NAME_LENGTH)
     layout = Layout(
         _name_move([piece], t),
         context=f"{piece.code} · {name}",

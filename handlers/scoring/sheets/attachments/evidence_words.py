@@ -125,3 +125,18 @@ def name_proven_item(item: Item, t: Translator) -> str:
 def confirm_received(item: Item, t: Translator) -> Markup:
     """Say under which item a file or link has been filed."""
     return t("✅ Received as evidence for %(item)s.", item=name_proven_item(item, t))
+
+
+def confirm_moved(item: Item, count: int, t: Translator) -> Markup:
+    """Say where evidence has been moved, and how many files if they are several."""
+    name = name_proven_item(item, t)
+    if count > 1:
+        return t("✓ %(count)s files have been moved to %(item)s.", count=count, item=name)
+    return t("✓ The evidence has been moved to %(item)s.", item=name)
+
+
+def confirm_removed(count: int, t: Translator) -> Markup:
+    """Say that evidence has been removed, and how many files if they are several."""
+    if count > 1:
+        return t("🗑 %(count)s files have been removed.", count=count)
+    return t("🗑 The evidence has been removed.")

@@ -1,41 +1,62 @@
 """The evidence that a person has sent last: one receipt covers it, and more may follow it."""
 
-from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from handlers.route import get_route_name, pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.scoring.queries.sheets.evidence import Piece, list_evidence_pieces, list_just_sent
+from models.scoring.queries.sheets.evidence import (
+    Piece,
+    find_recent_albums,
+    list_evidence_pieces,
+    list_just_sent,
+)
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.rules.captions import list_caption_items
 
-ALBUM_GAP = timedelta(seconds=5)
-"""Files that arrive closer than this were sent together: nobody picks another photo so quickly."""
+PAGE_ALBUM_GAP = timedelta(seconds=5)
+"""A browser sends the files of one choice singly and without an id, at most this far apart."""
 FOLLOWING_HANDLER = "evidence.follow"
 """Takes a file for an item that only an earlier file has brought up."""
-
-
-def find_album_start(moments: Sequence[datetime]) -> int:
-    """Return the position of the first file that was sent together with the last one."""
-    start = max(len(moments) - 1, 0)
-    while start and moments[start] - moments[start - 1] < ALBUM_GAP:
-        start -= 1
-    return start
 
 
 def list_last_sent(turn: Turn, sheet_id: int) -> list[Piece]:
     """List the pieces of the person's last receipt, unless she has gone on with the sheet since."""
     sent = list_just_sent(turn.session, turn.me.person_id, sheet_id, turn.now)
-    return sent[find_album_start([piece.at for piece in sent]) :]
+    if not sent[1:]:
+        return sent
+    if turn.by_page:
+        return _list_chosen_together(sent)
+
+    albums = find_recent_albums(turn.session, turn.me.person_id, sheet_id, turn.now)
+    album = albums.get(sent[-1].evidence_id)
+    return [x for x in sent if albums.get(x.evidence_id) == album] if album else sent[-1:]
 
 
-def list_album_codes(turn: Turn, sheet_id: int) -> list[str]:
-    """List the items under which the album that is now arriving has been filed, the latest last."""
+def _list_chosen_together(pieces: list[Piece]) -> list[Piece]:
+    """List the pieces that a browser has sent in one go with the last one."""
+    start = len(pieces) - 1
+    while start and pieces[start].at - pieces[start - 1].at < PAGE_ALBUM_GAP:
+        start -= 1
+    return pieces[start:]
+
+
+def list_album(turn: Turn, sheet_id: int, album: str) -> list[Piece]:
+    """List what has been filed of the album that is now arriving, under any item."""
+    if not album:
+        sent = list_last_sent(turn, sheet_id) if turn.by_page else []
+        return sent if sent and turn.now - sent[-1].at < PAGE_ALBUM_GAP else []
+
+    albums = find_recent_albums(turn.session, turn.me.person_id, sheet_id, turn.now)
     pieces = list_evidence_pieces(turn.session, sheet_id)
-    start = find_album_start([*(piece.at for piece in pieces), turn.now])
-    latest_first = dict.fromkeys(piece.code for piece in reversed(pieces[start:]))
+    return [piece for piece in pieces if albums.get(piece.evidence_id) == album]
+
+
+def list_album_codes(turn: Turn, sheet_id: int, album: str) -> list[str]:
+    """List the items under which an album has been filed, the latest last."""
+    pieces = list_album(turn, sheet_id, album)
+    latest_first = dict.fromkeys(piece.code for piece in reversed(pieces))
     return [*reversed(latest_first)]
 
 

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, replace
-from datetime import datetime
 from typing import Any
 
 from handlers import on
@@ -17,7 +16,7 @@ from handlers.scoring.sheets.attachments.file_targets import (
     list_wanted_papers,
     takes_signed_copy,
 )
-from handlers.scoring.sheets.attachments.last_sent import await_following_file, find_album_start
+from handlers.scoring.sheets.attachments.last_sent import await_following_file
 from handlers.scoring.sheets.attachments.unassigned_files_view import (
     CRITERIA_ROWS,
     NOWHERE,
@@ -116,7 +115,7 @@ def keep_upload_and_ask_item(
         "name": upload.name,
         "size": upload.size,
         "caption": upload.caption,
-        "at": turn.now.isoformat(),
+        "album": upload.album,
     }
     if criteria_rows:
         file[CRITERIA_ROWS] = [asdict(row) for row in criteria_rows]
@@ -145,19 +144,19 @@ def attach_waiting_album(turn: Turn, sheet_id: int, code: str) -> HeldFiles:
     Files whose album has a caption of its own stay with that.
     """
     files = get_held_files(turn.kept, sheet_id)
-    moments = [datetime.fromisoformat(file["at"]) for file in files if "at" in file]
-    count = len(moments) - find_album_start([*moments, turn.now])
-    album = files[len(files) - count :]
-    if _find_subject(album):
+    album = turn.require_upload().album
+    of_album = tuple(file for file in files if file.get("album") == album)
+    if _find_subject(of_album):
         return files
-    for file in album:
-        piece = _convert_held_file(file)
+    for file in of_album:
+        piece = _convert_held_file(file, album)
         act.attach_file(turn.session, turn.me, sheet_id, code, piece, file["caption"], turn.now)
-    return files[: len(files) - count]
+    return tuple(file for file in files if file not in of_album)
 
 
-def _convert_held_file(file: Mapping[str, Any]) -> NewEvidence:
-    return NewEvidence(EvidenceKind(file["kind"]), file["sha256"], file["name"], file["size"])
+def _convert_held_file(file: Mapping[str, Any], album: str) -> NewEvidence:
+    kind = EvidenceKind(file["kind"])
+    return NewEvidence(kind, file["sha256"], file["name"], file["size"], album=album)
 
 
 def ask_below_receipt(turn: Turn, sheet_id: int, waiting: HeldFiles, receipt: Screen) -> Screen:
@@ -293,9 +292,11 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     is_late = not sheet.takes_evidence(code)
     if is_late and code not in find_questioned_items(turn, sheet):
         raise explain_closed_sheet(sheet.status)
+    # One receipt confirms them all, however they were sent.
+    album = files[-1].get("album") or f"filed:{files[-1]['sha256']}"
     attached = None
     for file in files:
-        piece = _convert_held_file(file)
+        piece = _convert_held_file(file, album)
         caption = file["caption"]
         if is_late:
             explain.attach_explanation_evidence(

@@ -54,6 +54,8 @@ class NewEvidence:
     name: str = ""
     size: int = 0
     url: str = ""
+    album: str = ""
+    """An id that is shared by all the evidence which one receipt confirms; empty if it is alone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,7 +185,8 @@ def add_evidence(
         if given.kind is EvidenceKind.LINK
         else audit_verbs.EVIDENCE_ATTACHED
     )
-    _note(session, me, open_sheet, row, verb, now, new=_kept(row))
+    album = {"album": given.album} if given.album else {}
+    _note(session, me, open_sheet, row, verb, now, new=_kept(row) | album)
     if not later:
         _to_be_seen_again(session, open_sheet, code, now)
     return _attached(row, new=True)
@@ -263,17 +266,17 @@ def remove_evidence(session: Session, me: Actor, evidence_id: int, now: datetime
 
 
 def move_evidence(
-    session: Session, me: Actor, evidence_id: int, code: str, now: datetime
+    session: Session, me: Actor, evidence_id: int, code: str, now: datetime, album: str = ""
 ) -> Attached:
     """Move evidence, with its decision and caption, to another item of its sheet.
 
-    It is attached there and removed here, so that both items' history and points follow. Who may,
-    when, and what is raised: as `attach_file` and `remove_evidence`.
+    It is attached there and removed here, so that both items' history and points follow. There it
+    belongs to `album`. Who may, when, and what is raised: as `attach_file` and `remove_evidence`.
     """
     _, _, row = _open(session, me, evidence_id, now)
     if row.code == code:
         return _attached(row, new=False)
-    given = NewEvidence(row.kind, row.sha256, row.name, row.size, row.url)
+    given = NewEvidence(row.kind, row.sha256, row.name, row.size, row.url, album)
     moved = attach_file(session, me, row.sheet_id, code, given, row.caption or "", now)
     if row.doc_on is not None:
         describe_evidence(

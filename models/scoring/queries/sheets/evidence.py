@@ -198,6 +198,19 @@ def list_just_sent(session: Session, person_id: int, sheet_id: int, now: datetim
     return [piece for piece in pieces if piece.evidence_id in ids]
 
 
+def find_recent_albums(
+    session: Session, person_id: int, sheet_id: int, now: datetime
+) -> dict[int, str]:
+    """Map the ids of the evidence that a person has just sent in albums to their album's id."""
+    query = select_columns(Audit.new).where(
+        col(Audit.thing) == f"sheet:{sheet_id}",
+        col(Audit.person_id) == person_id,
+        col(Audit.at) > now - JUST_SENT,
+        col(Audit.verb).in_((audit_verbs.EVIDENCE_ATTACHED, audit_verbs.EVIDENCE_LINKED)),
+    )
+    return {new["evidence"]: new["album"] for new in session.scalars(query) if "album" in new}
+
+
 def find_evidence_piece(session: Session, evidence_id: int) -> Piece | None:
     """Return one piece of evidence, or None if it is unknown or removed."""
     return next(iter(_read(session, _PIECES.where(col(Evidence.id) == evidence_id))), None)
