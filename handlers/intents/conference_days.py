@@ -3,7 +3,9 @@
 from datetime import timedelta
 
 from handlers.intents.commands.command import Command, Verb
+from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.facts import Facts
+from handlers.intents.parsing.sentence import Sentence
 from handlers.screen import Button, button
 from handlers.year.review_deadlines_view import make_dating_button
 from models.meetings.queries.meeting_year import choose_meeting_year
@@ -16,6 +18,7 @@ from models.year.queries.named_reviews import (
     find_review_to_move,
 )
 from models.year.queries.open_conferences import YearConference, list_open_conferences
+from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import YearStep
 
 
@@ -36,6 +39,13 @@ def link_conference_day(facts: Facts, command: Command) -> Button | None:
         at = planned.at + timedelta(days=command.days)
         return button(label, "schedule.which", facts.cluster, at)
     return button(label, "schedule.day", facts.cluster)
+
+
+def link_review_question(facts: Facts, sentence: Sentence, label: str) -> Button | None:
+    """Return the button that asks for the day of the review that “chọn ngày tổng kết” names."""
+    kind = find_meeting_kind(sentence)
+    code = next((code for code, review in REVIEW_OF.items() if review.kind == kind), None)
+    return button(label, "schedule.day", facts.cluster, code.value) if code else None
 
 
 def _link_named_day(facts: Facts, command: Command, step: YearStep) -> Button | None:

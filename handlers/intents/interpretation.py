@@ -9,7 +9,7 @@ from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command
 from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.slot_filling import read_command
-from handlers.intents.conference_days import link_conference_day
+from handlers.intents.conference_days import link_conference_day, link_review_question
 from handlers.intents.definitions import ITEM, UNIT, IntentTarget, load_intents
 from handlers.intents.disambiguation import takes_objection_back
 from handlers.intents.facts import RIGHTS, Facts
@@ -223,6 +223,8 @@ def _offer_target(
     ):
         link, unused = named
         return replace(plain, offers=(link,), is_sure=True, unused=tuple(unused))
+    if intent == "schedule" and link is not guide:
+        link = link_review_question(facts, sentence, link.label) or link
     if link.to.startswith("sheet.item") and sentence.find(_EDITS_ITEM):
         link = button(link.label, *link.to.split(":"), *TO_EDIT)
     dictated = _quote_after_item(sentence) if link.to.startswith(_DICTATED_TO) else ""

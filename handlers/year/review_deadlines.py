@@ -1,8 +1,9 @@
 """The head gives the day of a conference, and adopts the deadlines proposed for it."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from handlers import on
@@ -17,17 +18,20 @@ from models.meetings.rules import read_start
 from models.people import access
 from models.people.access import Right
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date, parse_moment, to_local_time
-from models.shared.refusals import UnknownButton
+from models.shared.dates import local_date, parse_day, parse_moment, to_local_time
+from models.shared.refusals import Refusal, UnknownButton
 from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_rows import load_records
-from models.year.queries.named_reviews import load_review_date
+from models.year.queries.named_reviews import find_coming_review, load_review_date
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.scored_periods import map_derived_periods
 from models.year.refusals import ConferenceTooSoon
-from models.year.rules.steps import YearStep
+from models.year.rules.steps import YearStep, at_hour
+
+_NEAR_PLAN = timedelta(days=92)
+"""A day without its year is taken for next year's if that is this near to the planned day."""
 
 
 def parse_review_code(code: str) -> PeriodCode:
@@ -41,10 +45,14 @@ def parse_review_code(code: str) -> PeriodCode:
 def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 0) -> Screen:
     """Ask the head for the day of a conference: of the review that is named, or of any."""
     _require_head(turn, cluster_id)
-    screen = view.ask_conference_day(cluster_id, turn.t)
     if not code:
-        return screen
-    route = pack("schedule.day", cluster_id, parse_review_code(code).value, year)
+        return view.ask_conference_day(cluster_id, turn.t)
+
+    review = parse_review_code(code)
+    conference = YearConference(year, REVIEW_OF[review].conference)
+    name = view.name_with_year(conference, turn.t) if year else conference.step.said(turn.t)
+    screen = view.ask_conference_day(cluster_id, turn.t, name)
+    route = pack("schedule.day", cluster_id, review.value, year)
     return replace(screen, route=route, asks=route)
 
 
@@ -60,16 +68,44 @@ def take_conference_day(
     _require_head(turn, cluster_id)
     text = rewrite_start(turn.text, turn.now)
     day = local_date(parse_moment(text, turn.now))
-    if code and year:
-        conference = YearConference(year, REVIEW_OF[parse_review_code(code)].conference)
+    if code:
+        step = REVIEW_OF[parse_review_code(code)].conference
+        conference = YearConference(year or _find_review_year(turn, cluster_id, step, day), step)
     else:
         conference = list_open_conferences(turn.session, cluster_id, day, turn.now)[0]
+
     planned = load_review_date(turn.session, cluster_id, *conference, turn.now)
-    start = read_start(text, turn.now, to_local_time(planned.at).time())
+    earliest = find_earliest_start(turn, text, local_date(planned.at)) if code else turn.now
+    start = read_start(text, earliest, to_local_time(planned.at).time())
     at = start.replace(second=0)  # a button holds whole minutes
     if code:
-        return show_proposed_deadlines(turn, cluster_id, code, at, year, is_changed)
+        return show_proposed_deadlines(turn, cluster_id, code, at, conference.year, is_changed)
     return ask_which_conference(turn, cluster_id, at)
+
+
+def _find_review_year(turn: Turn, cluster_id: int, step: YearStep, day: date) -> int:
+    """Return the year whose review can be held on a day, or else that of the coming one."""
+    for conference in list_open_conferences(turn.session, cluster_id, day, turn.now):
+        if conference.step is step:
+            return conference.year
+    return find_coming_review(turn.session, cluster_id, step, turn.now).year
+
+
+def find_earliest_start(turn: Turn, text: str, planned: date) -> datetime:
+    """Return the moment from which a typed day is looked for.
+
+    In January, “14/1” for a year-end meeting that is planned for next January is in next January.
+    """
+    first_day = planned - _NEAR_PLAN
+    if first_day <= turn.today:
+        return turn.now
+
+    with suppress(Refusal):
+        day = parse_day(text, turn.today, days_back=(turn.today - first_day).days)
+        is_a_year_later = day != local_date(parse_moment(text, turn.now))
+        if is_a_year_later and day <= planned + _NEAR_PLAN:
+            return at_hour(first_day, time())
+    return turn.now
 
 
 @on.show("schedule.which")

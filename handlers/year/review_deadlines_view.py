@@ -22,10 +22,11 @@ from models.year.rules.review_deadlines import Milestone, Schedule, ScheduleProp
 from models.year.rules.steps import YearStep
 
 
-def ask_conference_day(cluster_id: int, t: Translator) -> Screen:
-    """Ask the head for the day of the conference."""
+def ask_conference_day(cluster_id: int, t: Translator, name: str = "") -> Screen:
+    """Ask the head for the day of a conference, which has a name if she has chosen one."""
     layout = Layout(
         t("Meeting date"),
+        context=name,
         question=t(
             "When is the meeting? Type a date, such as 07/01 or 07/01 14:00, and the bot will "
             "suggest the deadlines leading up to it."
