@@ -98,3 +98,11 @@ def read_time_of_day(text: str) -> time | None:
     if when is None or when.find(_OF_DAYS) or len(when.list_values(HOUR)) != 1:
         return None
     return choose_hour(when, time())
+
+
+def read_part_of_day(text: str) -> time | None:
+    """Read `buổi chiều` or `in the morning` as its usual hour, which the caller must read back."""
+    when = read_time_alone(text) if len(text) <= LONGEST else None
+    if when is None or when.find(f"{_OF_DAYS}|{HOUR}") or len(when.list_values(PART)) != 1:
+        return None
+    return choose_hour(when, time())

@@ -16,7 +16,6 @@ MAY_READ_DATES = {
     "handlers/i18n.py",
     "handlers/intents/parsing/dates_and_times.py",
     "handlers/reminders/overview_view.py:_Wording",
-    "handlers/reminders/overview_view.py:_join_days",
     "models/scoring/actions/sheets/proxy.py:preview_sheet",
     "models/scoring/rules/evidence.py",
     "models/shared/dates.py",

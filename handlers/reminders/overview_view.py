@@ -12,6 +12,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_home_row
 from handlers.reminders.duty_view import name_shared_duty
+from handlers.reminders.schedules_view import list_schedule_hours, name_schedule_days
 from handlers.reminders.timing_view import name_rhythm
 from handlers.route import pack
 from handlers.screen import (
@@ -35,6 +36,7 @@ from models.reminders.overview import (
     TaskOutlook,
 )
 from models.reminders.requested import UNDATED, Addressees, PendingReminder
+from models.reminders.rules.schedule import USUAL
 from models.reminders.rules.timing import Rhythm
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
@@ -61,6 +63,14 @@ class CardExtras:
 
 
 @dataclass(frozen=True, slots=True)
+class _Line:
+    """A line below the reviews, with the time of its first reminder."""
+
+    at: datetime
+    entry: Entry
+
+
+@dataclass(frozen=True, slots=True)
 class _Wording:
     """Words the lines of one card."""
 
@@ -68,12 +78,26 @@ class _Wording:
     now: datetime
     t: Translator
     shared_time: str
-    """The hour of all the card's lines; empty if each line has to give its own."""
+    """The hour of all the card's lines and schedules; empty if each line has to give its own."""
 
     def format_date(self, at: datetime) -> str:
-        """Format a review's date, with its year unless that is the present one."""
+        """Format a date, with its year unless that is the present one."""
         is_this_year = local_date(at).year == local_date(self.now).year
         return self.t.short_date(at) if is_this_year else self.t.date(at)
+
+    def join_days(self, moments: Sequence[datetime], usual_time: str) -> str:
+        """List days as in “24, 28 and 31 May”. One at another hour says so."""
+        t = self.t
+        days = []
+        for at, following in zip(moments, (*moments[1:], None), strict=False):
+            day = local_date(at)
+            if t.time(at) != usual_time:
+                days.append(f"{self.format_date(at)} ({t.time(at)})")
+            elif following and local_date(following).replace(day=1) == day.replace(day=1):
+                days.append(t.pick(f"{day.day:02}", str(day.day)))
+            else:
+                days.append(self.format_date(at))
+        return t.joined(days)
 
     def list_reminders(
         self, reminders: Sequence[ComingReminder], due_at: datetime | None = None
@@ -88,8 +112,8 @@ class _Wording:
 
         days = Markup("; ").join(
             collect(
-                bool(in_time) and t("on %(days)s", days=_join_days(in_time, usual_time, t)),
-                bool(late) and t("if late, on %(days)s", days=_join_days(late, usual_time, t)),
+                bool(in_time) and t("on %(days)s", days=self.join_days(in_time, usual_time)),
+                bool(late) and t("if late, on %(days)s", days=self.join_days(late, usual_time)),
             )
         )
         if not sent:
@@ -106,7 +130,7 @@ class _Wording:
             )
         if not skipped:
             return line
-        skipped_days = t.joined(map(t.short_date, skipped))
+        skipped_days = t.joined(map(self.format_date, skipped))
         return t("%(reminders)s; skipped: %(days)s", reminders=line, days=skipped_days)
 
 
@@ -118,8 +142,8 @@ def render_overview(
     reviews = [entry for review in overview.reviews for entry in _lay_out_review(review, wording)]
     requested = sorted((*overview.ordered, *overview.ordered_by_others), key=lambda x: x.at)
     others = [
-        *(_lay_out_requested(reminder, extras.unit_names, wording) for reminder in requested),
-        *(_lay_out_task(task, wording) for task in overview.tasks),
+        *(_Line(x.at, _lay_out_requested(x, extras.unit_names, wording)) for x in requested),
+        *(_Line(task.reminders[0].at, _lay_out_task(task, wording)) for task in overview.tasks),
     ]
     layout = Layout(
         t("Upcoming reminders"),
@@ -142,13 +166,13 @@ def _fits(layout: Layout, extras: CardExtras) -> bool:
 def _add_lines(
     layout: Layout,
     reviews: Sequence[Entry],
-    others: Sequence[Entry],
+    others: Sequence[_Line],
     extras: CardExtras,
     t: Translator,
 ) -> Layout:
-    """Add the reviews, and as many of the other lines as fit."""
+    """Add the reviews, and the first of the other lines that fit, in the order of their dates."""
     for count in range(len(others), -1, -1):
-        shown = list(others[:count])
+        shown = [line.entry for line in sorted(others[:count], key=lambda line: line.at)]
         if left_out := len(others) - count:
             shown.append(Entry(t.n("And %(count)s more", "And %(count)s more", left_out)))
         filled = replace(layout, entries=(*reviews, *group(t("Also") if reviews else "", shown)))
@@ -191,7 +215,23 @@ def _write_footnote(wording: _Wording) -> Markup:
         hint = t("To change those for sheets, write for example: 10 and 2 days before, at 14:00")
     else:
         hint = t("To add your own, write for example: remind me Friday 15:00 to get the signature")
-    return join_lines(Markup(" ").join(sentences), hint)
+    return join_lines(*_describe_chosen_schedules(overview, t), Markup(" ").join(sentences), hint)
+
+
+def _describe_chosen_schedules(overview: ReminderOverview, t: Translator) -> Iterator[Markup]:
+    """State the cluster's own days and hours, which no line shows while nothing is due."""
+    if not overview.is_of_cluster:  # a member may get only some of their reminders
+        return
+
+    for kind, schedule in overview.schedules.items():
+        if schedule == USUAL[kind]:
+            continue
+        when = name_schedule_days(kind, schedule.days, t)
+        hours = t.joined(list_schedule_hours(schedule))
+        if kind is DutyKind.MEETING:
+            yield t("Chosen for meetings: %(when)s, at %(hours)s.", when=when, hours=hours)
+        else:
+            yield t("Chosen for sheets: %(when)s, at %(hours)s.", when=when, hours=hours)
 
 
 # -- days and hours --------------------------------------------------------------------------------
@@ -217,21 +257,8 @@ def _find_usual_time(moments: Sequence[datetime], t: Translator) -> str:
 
 def _find_shared_time(overview: ReminderOverview, t: Translator) -> str:
     times = {_find_usual_time(_list_sent(line), t) for line in _list_lines(overview)} - {""}
-    return times.pop() if len(times) == 1 else ""
-
-
-def _join_days(moments: Sequence[datetime], usual_time: str, t: Translator) -> str:
-    """List days as in “24, 28 and 31 May”. One at another hour says so."""
-    days = []
-    for at, following in zip(moments, (*moments[1:], None), strict=False):
-        day = local_date(at)
-        if t.time(at) != usual_time:
-            days.append(f"{t.short_date(day)} ({t.time(at)})")
-        elif following and local_date(following).month == day.month:
-            days.append(t.pick(f"{day.day:02}", str(day.day)))
-        else:
-            days.append(t.short_date(day))
-    return t.joined(days)
+    scheduled = {hour for x in overview.schedules.values() for hour in list_schedule_hours(x)}
+    return times.pop() if len(times) == 1 and scheduled <= times else ""
 
 
 # -- lines -----------------------------------------------------------------------------------------

@@ -12,6 +12,7 @@ from handlers.layout import Layout
 from handlers.navigation import make_back_row
 from handlers.reminders.overview import show_overview
 from handlers.reminders.plan_view import format_moment
+from handlers.reminders.schedules_view import list_schedule_hours, name_schedule_days
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -96,27 +97,11 @@ def save_change(turn: Turn, cluster_id: int, kind: DutyKind, days: str, hour: in
 
 
 def _ask_about_schedule(kind: DutyKind, schedule: ReminderSchedule, t: Translator) -> Markup:
-    when = _name_days(kind, schedule.days, t)
-    hours = t.joined(dict.fromkeys(f"{step.hour:02}:00" for step in schedule.steps))
+    when = name_schedule_days(kind, schedule.days, t)
+    hours = t.joined(list_schedule_hours(schedule))
     if kind is DutyKind.MEETING:
         return t("Remind the units of meetings %(when)s, at %(hours)s?", when=when, hours=hours)
     return t("Remind the units of their sheets %(when)s, at %(hours)s?", when=when, hours=hours)
-
-
-def _name_days(kind: DutyKind, days: Sequence[int], t: Translator) -> Markup:
-    """Name a schedule's days: “10 and 2 days before each deadline, and on the day itself”."""
-    is_meeting = kind is DutyKind.MEETING
-    before = [count for count in days if count]
-    if not before:
-        return t("on the day of the meeting") if is_meeting else t("on the day of the deadline")
-
-    numbers = t.joined(map(str, before))
-    span = t("1 day") if before == [1] else t("%(numbers)s days", numbers=numbers)
-    if is_meeting:
-        name = t("%(span)s before each", span=span)
-    else:
-        name = t("%(span)s before each deadline", span=span)
-    return t("%(days)s and on the day itself", days=name) if 0 in days else name
 
 
 def _describe_next(planned: Sequence[Planned], now: datetime, t: Translator) -> Markup:

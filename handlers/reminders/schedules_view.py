@@ -1,6 +1,6 @@
 """Screens of the reminder schedules: for each kind of duty, the steps that remind of it."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from markupsafe import Markup
@@ -72,6 +72,27 @@ def format_step_day(days: int, kind: DutyKind, t: Translator) -> Markup:
     if not days:
         return t("On the day of the deadline")
     return t.n("%(count)s day before the deadline", "%(count)s days before the deadline", days)
+
+
+def name_schedule_days(kind: DutyKind, days: Sequence[int], t: Translator) -> Markup:
+    """Name a schedule's days: “10 and 2 days before each deadline, and on the day itself”."""
+    is_meeting = kind is DutyKind.MEETING
+    before = [count for count in days if count]
+    if not before:
+        return t("on the day of the meeting") if is_meeting else t("on the day of the deadline")
+
+    numbers = t.joined(map(str, before))
+    span = t("1 day") if before == [1] else t("%(numbers)s days", numbers=numbers)
+    if is_meeting:
+        name = t("%(span)s before each", span=span)
+    else:
+        name = t("%(span)s before each deadline", span=span)
+    return t("%(days)s and on the day itself", days=name) if 0 in days else name
+
+
+def list_schedule_hours(schedule: ReminderSchedule) -> list[str]:
+    """List the hours of a schedule's steps, each once."""
+    return list(dict.fromkeys(f"{step.hour:02}:00" for step in schedule.steps))
 
 
 def format_audience(audience: Audience, kind: ClusterKind, t: Translator) -> Markup:
@@ -186,6 +207,9 @@ def render_reminder_schedule(state: ScheduleState, t: Translator) -> Screen:
         if may_run
         else t("Only the head of the cluster can change this schedule.")
     )
+    if state.kind is DutyKind.SHEET and state.schedule.after_days:
+        ending = t("Reminders end when late sheets are no longer accepted.")
+        footnote = join_lines(ending, footnote)
     layout = Layout(
         _format_title(state, t),
         context=state.desk.cluster_name,

@@ -5,7 +5,7 @@ The head and the secretary see those of the whole cluster. Anybody else sees tho
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
 
@@ -26,6 +26,7 @@ from models.reminders.requested import (
     select_owed_things,
 )
 from models.reminders.rules.plan import Planned, ReminderSnapshot, plan_reminders
+from models.reminders.rules.schedule import USUAL, ReminderSchedule
 from models.reminders.rules.timing import Rhythm
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
@@ -117,6 +118,8 @@ class ReminderOverview:
     is_calendar_stopped: bool = False
     officers_get_more: bool = False
     """Whether she leads a unit whose officers are also reminded on other days."""
+    schedules: Mapping[DutyKind, ReminderSchedule] = field(default_factory=dict)
+    """The cluster's schedules for sheets and meetings, which hold even while nothing is due."""
 
 
 def load_reminder_overview(
@@ -160,6 +163,10 @@ def load_reminder_overview(
         in_vain=frozenset(x.letter_id for x in for_units if not _will_reach(session, x, forecast)),
         is_calendar_stopped=any(not review.calendar.reminds_of_reviews for review in running),
         officers_get_more=not is_of_cluster and _skips_leader(me, forecast, of_units),
+        schedules={
+            kind: forecast.schedules.get(kind, USUAL[kind])
+            for kind in (DutyKind.SHEET, DutyKind.MEETING)
+        },
     )
 
 

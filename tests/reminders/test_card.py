@@ -1,10 +1,13 @@
 """The card of `/reminders`: the year, what will not happen, and days that are typed at it."""
 
+import re
 from datetime import date, time, timedelta
 
 import pytest
 
 from bot.turns.zalo_chat.text_menu import LONGEST
+from handlers.intents.parsing.reminders import asks_for_list
+from handlers.intents.parsing.sentence import Sentence
 from models.people.tables import Membership, OpeningMode, Role, ScoringScope, Unit, UnitName
 from models.reminders.actions.requested import schedule_units_reminder
 from models.reminders.plan import load_reminder_schedule
@@ -58,12 +61,12 @@ def load_schedule(stage, kind=DutyKind.SHEET):
 @pytest.mark.in_ci
 async def test_it_shows_the_reminders_of_a_period_that_will_open_by_itself(head):
     assert f"{SHEETS} · {USUAL_DAYS}" in head.card
-    assert "Họp ngày 13/01/2027 · Nhắc ngày 06 và 12/01" in head.card
+    assert "Họp ngày 13/01/2027 · Nhắc ngày 06 và 12/01/2027" in head.card
     assert "Bot nhắc lúc 09:00." in head.card
     assert head.buttons == [
         "Đổi ngày, giờ nhắc",
         "Các mốc nhắc khác",
-        "Giữ lại, gửi ngay, hủy một lần nhắc",
+        "Bỏ qua, gửi ngay, hủy một lần nhắc",
         "🏠 Trang chính",
     ]
 
@@ -74,7 +77,7 @@ async def test_a_review_without_a_date_says_so_and_offers_to_set_it(stage):
     await head.send("/lichnhac")
 
     assert "Chưa chọn ngày nên bot chưa nhắc nộp bảng · Ngày 18/10 bot sẽ hỏi" in head.card
-    assert "Dự kiến họp ngày 14/01/2028 · Nhắc ngày 07 và 13/01" in head.card
+    assert "Dự kiến họp ngày 14/01/2028 · Nhắc ngày 07 và 13/01/2028" in head.card
 
     await head.tap("Chọn ngày tổng kết")
     await head.send("12/01/2028")
@@ -176,6 +179,115 @@ async def test_released_buttons_of_both_lists_lead_to_it(head):
         assert SHEETS in head.card
 
 
+async def test_a_question_when_somebody_is_reminded_opens_it(stage, head):
+    member = await stage.joins("Kho bạc")
+    questions = [
+        (member, "khi nào tôi bị nhắc nộp bảng?"),
+        (member, "bao gio toi duoc nhac"),
+        (member, "bot sẽ nhắc tôi vào lúc nào?"),
+        (member, "when will I be reminded?"),
+        (head, "Năm nay khi nào các đơn vị được nhắc vậy?"),
+        (head, "khi nào nhắc các đơn vị?"),
+        (head, "when do the units get their reminders?"),
+    ]
+    wrong = {}
+    for phone, text in questions:
+        await phone.send("/start")
+        await phone.send(text)
+        if SHEETS not in phone.card:
+            wrong[text] = phone.card[:120]
+
+    assert wrong == {}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "khi nào có điểm thì nhắc tôi",
+        "khi nào được thì nhắc tôi",
+        "8h mai nhắc tôi hỏi khi nào họp",
+        "nhắc tôi lúc nào cũng được",
+        "when the vote opens remind me",
+    ],
+)
+def test_a_request_with_a_condition_is_no_such_question(text):
+    assert not asks_for_list(Sentence.read(text))
+
+
+# -- a cluster that begins in January --------------------------------------------------------------
+
+
+@pytest.fixture
+async def new_head(stage):
+    """It is Monday 4 January 2027, and neither review of that year has a date."""
+    stage.clock.advance(at_hour(date(2027, 1, 4)) - stage.clock())
+    head = await stage.head()
+    change_cluster(stage, features="")
+    await presses(head, "beginning.set:1:calendar-2027-start")
+    await head.send("/lichnhac")
+    assert "2026" not in head.card
+    return head
+
+
+async def test_chosen_days_show_while_no_sheet_is_due(stage, new_head):
+    member = await stage.joins("Kho bạc")
+    await new_head.send("trước 10 và 2 ngày, lúc 2 giờ chiều")
+    await new_head.tap("Lưu")
+    await member.send("/lichnhac")
+
+    assert "Đã chọn: nhắc nộp bảng trước hạn 10 và 2 ngày, lúc 14:00." in new_head.card
+    for phone in (new_head, member):
+        assert "Dự kiến họp ngày 09/07 · Nhắc lúc 09:00 ngày 02 và 08/07" in phone.card
+        assert "Bot nhắc lúc" not in phone.card
+
+
+async def test_the_other_reminders_stand_in_order_and_with_their_years(stage, new_head):
+    set_conference(stage, date(2027, 7, 9), PeriodCode.MID_YEAR)
+    set_conference(stage, date(2028, 1, 21))
+    schedule_for_units(stage, Addressees(1), "mang dấu", date(2028, 1, 14))
+    await new_head.send("/lichnhac")
+
+    others = new_head.card.partition("Các lời nhắc khác")[2]
+    assert re.findall(r"\d\d/[\d/]+", others) == ["08/03", "25/06", "07/01/2028", "14/01/2028"]
+
+
+@pytest.mark.parametrize(
+    ("screen", "text", "start"),
+    [
+        ("/lichnhac", "14/1", "08:00 thứ Sáu 14/01/2028"),
+        ("/lichnhac", "14h ngày 17/12", "14:00 thứ Sáu 17/12/2027"),
+        ("/settings", "14/1 14:00", "14:00 thứ Sáu 14/01/2028"),
+        ("/settings", "14/01/2028", "08:00 thứ Sáu 14/01/2028"),
+    ],
+)
+async def test_the_review_that_she_has_chosen_gets_the_typed_day(new_head, screen, text, start):
+    await new_head.send(screen)
+    await new_head.send("chọn ngày tổng kết")
+    assert "Hội nghị tổng kết" in new_head.card
+
+    await new_head.send(text)
+    assert "Các thời hạn: Tổng kết năm 2027" in new_head.card
+    assert f"Hội nghị tổng kết: {start}" in new_head.card
+
+
+async def test_the_calendar_reads_the_day_of_that_review_alike(new_head):
+    await presses(new_head, "calendar.move:1:2027:year_review")
+    await new_head.send("21/1")
+
+    assert "21/01/2028" in new_head.card
+
+
+async def test_an_overdue_year_end_keeps_its_year(stage):
+    head = await stage.head()
+    stage.open_period()
+    stage.clock.advance(at_hour(date(2027, 1, 20)) - stage.clock())
+    for text in ("/settings", "chọn ngày tổng kết", "26/2"):
+        await head.send(text)
+
+    assert "Các thời hạn: Tổng kết năm 2026" in head.card
+    assert "26/02/2027" in head.card
+
+
 # -- requested reminders ---------------------------------------------------------------------------
 
 
@@ -267,7 +379,7 @@ async def test_with_sixty_units_and_ten_reminders_it_is_one_message_in_zalo(stag
 @pytest.mark.parametrize("is_restored", [False, True])
 async def test_a_reminder_is_skipped_before_its_period_opens(stage, head, is_restored):
     member = await stage.joins("Kho bạc")
-    await head.tap("Giữ lại, gửi ngay")
+    await head.tap("Bỏ qua, gửi ngay")
     await head.tap("14/12")
     assert "📨 Nhắc ngay" not in head.buttons
 
@@ -275,10 +387,10 @@ async def test_a_reminder_is_skipped_before_its_period_opens(stage, head, is_res
     await run_on(stage, 2026, 11, 30)
     await run_on(stage, 2026, 12, 7)
     await head.send("/lichnhac")
-    assert "Nhắc ngày 18 và 21/12; nếu trễ hạn: 22 và 23/12; đang giữ lại: 14/12" in head.card
+    assert "Nhắc ngày 18 và 21/12; nếu trễ hạn: 22 và 23/12; sẽ bỏ qua: 14/12" in head.card
 
     if is_restored:
-        for label in ("Giữ lại, gửi ngay", "14/12", "Bỏ giữ lại"):
+        for label in ("Bỏ qua, gửi ngay", "14/12", "Bỏ giữ lại"):
             await head.tap(label)
         assert not stage.rows(ReminderHold)
     await until(stage, 14, 9, month=12)
@@ -304,7 +416,7 @@ async def test_typed_days_and_hour_are_read_back_and_then_saved(stage, head):
     await head.tap("Save")
 
     assert "Reminders at 14:00 on 11 and 18 Dec;" in head.card
-    assert "Reminders at 09:00 on 6 and 12 Jan" in head.card
+    assert "Reminders at 09:00 on 6 and 12 Jan 2027" in head.card
     assert load_schedule(stage) == ((10, 2), {14})
 
 
@@ -321,6 +433,15 @@ READ_BACKS = {
     "change the reminder time to 8am": "vào đúng ngày đó, lúc 08:00?",
     "3 days before the meeting": "dự họp trước ngày họp 3 ngày, lúc 09:00?",
     "trước hội nghị 5 và 1 ngày": "dự họp trước ngày họp 5 và 1 ngày, lúc 09:00?",
+    "nhắc trước 10 ngày và 2 ngày, vào buổi chiều nhé": "trước hạn 10 và 2 ngày, lúc 14:00?",
+    "trước 10 và 2 ngày, buổi chiều": "trước hạn 10 và 2 ngày, lúc 14:00?",
+    "nhắc họp trước 7 và 1 ngày, lúc 14h": "trước ngày họp 7 và 1 ngày, lúc 14:00?",
+    "doi lich nhac thanh truoc 7 va 3 ngay luc 3h": "trước hạn 7 và 3 ngày, lúc 15:00?",
+    "remind 10 days and 2 days before, in the afternoon please": "10 và 2 ngày, lúc 14:00?",
+    "10 and 2 days before, afternoon": "trước hạn 10 và 2 ngày, lúc 14:00?",
+    "meeting reminders 7 and 1 days before, at 2pm": "trước ngày họp 7 và 1 ngày, lúc 14:00?",
+    "remind of meetings 7 and 1 days before, at 14:00": "trước ngày họp 7 và 1 ngày, lúc 14:00?",
+    "change the reminder schedule to 7 and 3 days before at 3": "hạn 7 và 3 ngày, lúc 15:00?",
     "90 days before": "⚠️ Đồng chí nhập",
     "trước 1 tuần": "⚠️ Đồng chí nhập",
     "14:30": "từ 7:00 đến 20:00",
@@ -340,6 +461,44 @@ async def test_each_wording_is_read_back_or_refused_and_saves_nothing(stage, hea
 
     assert wrong == {}
     assert not stage.rows(ScheduleSetting)
+
+
+@pytest.mark.parametrize(
+    ("route", "text", "read_back"),
+    [
+        (
+            "ladders.show:1:meeting",
+            "nhắc họp trước 7 và 1 ngày, lúc 14h",
+            "họp 7 và 1 ngày, lúc 14",
+        ),
+        ("ladders.show:1:meeting", "trước 5 ngày", "trước ngày họp 5 ngày, lúc 09:00?"),
+        ("ladders.show:1:sheet", "trước 5 ngày", "trước hạn 5 ngày, lúc 09:00?"),
+        (
+            "home.show",
+            "doi lich nhac thanh truoc 7 va 3 ngay luc 3h",
+            "hạn 7 và 3 ngày, lúc 15:00?",
+        ),
+    ],
+)
+async def test_a_change_is_also_read_back_beside_the_card(stage, head, route, text, read_back):
+    await presses(head, route)
+    await head.send(text)
+
+    assert read_back in head.card
+    assert not stage.rows(ScheduleSetting)
+
+
+async def test_the_question_for_the_hour_saves_no_part_of_the_day(stage, head):
+    await presses(head, "ladders.hours:1:sheet")
+    await head.send("buổi chiều")
+
+    assert not stage.rows(ScheduleSetting)
+
+
+async def test_the_schedule_says_that_late_reminders_end_with_late_sheets(head):
+    await head.tap("Đổi ngày, giờ nhắc")
+
+    assert "Hết thời gian nhận nộp muộn thì bot thôi nhắc." in head.card
 
 
 async def test_the_last_typed_day_reaches_a_leader_who_has_an_officer(stage, head):

@@ -88,7 +88,7 @@ FIRST_DAY = date(2027, 4, 26)
 LAST_DAY = date(2028, 1, 20)
 UNASKED = ("remind", "own-reminder", "announcement", "meeting-reminder")
 """The kinds of letter in which a member is reminded."""
-DAY = re.compile(r"(\d\d)(?:/(\d\d))?(?: \((\d\d:\d\d)\))?")
+DAY = re.compile(r"(\d\d)(?:/(\d\d))?(?:/\d{4})?(?: \((\d\d:\d\d)\))?")
 REQUESTED = re.compile(r"(\d\d:\d\d) (?:thứ \w+|Chủ nhật) (\d\d)/(\d\d)")
 
 
@@ -98,7 +98,7 @@ def read_card(text):
     shown = {(int(month), int(day), at) for at, day, month in REQUESTED.findall(text)}
     for line_time, days in re.findall(r"· Nhắc (?:lúc (\S+) )?(.*)", text):
         month = 0
-        for day, own_month, own_time in reversed(DAY.findall(days.partition("đang giữ lại")[0])):
+        for day, own_month, own_time in reversed(DAY.findall(days.partition("sẽ bỏ qua")[0])):
             month = int(own_month or month)
             shown.add((month, int(day), own_time or line_time or shared[1]))
     return shown

@@ -180,7 +180,7 @@ async def test_the_head_in_zalo_is_asked_for_the_time_and_confirms_by_a_verb(sta
     assert "Đã hẹn gửi lời nhắc lúc 08:00 thứ Ba 17/11" in await head.send("nhắc")
 
     await head.send("lời nhắc của tôi")
-    await head.choose("Giữ lại, gửi ngay, hủy")
+    await head.choose("Bỏ qua, gửi ngay, hủy")
 
     assert "Đã hủy" in await head.choose("Hủy lời nhắc 08:00")
 

@@ -168,6 +168,16 @@ _AT_ONCE = r"(?:(?:ngay|luôn|gấp) )?(?:ngay|luôn|gấp|bây giờ)"
 _GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: tiếp| nốt| sau)?|tiếp tục"
 _CANCEL = r"hủy|xóa|bỏ|cancel|delete|(?:dừng|ngừng|tắt)(?= lời nhắc)"
 _MOVE = r"đổi|dời|lùi|chuyển|hoãn|sửa"
+_WHEN = r"(?:vào )?(?:những )?(?:(?:khi|lúc|ngày|hôm) nào|bao giờ|(?:lúc )?mấy giờ)"
+_PARTY = rf"(?:{_ME}|{_EVERYBODY}|bot|hệ thống)"
+_WILL_REMIND = rf"(?:{_PARTY} )?(?:(?:sẽ|mới|lại) )*(?:được |bị )?nhắc"
+_ASKS_WHEN_REMINDED = (
+    rf"^(?:(?:{_OPENING}|năm nay|vậy|thế|hỏi) ){{0,5}}"
+    rf"(?:(?:{_PARTY} )?{_WHEN}(?: thì)? {_WILL_REMIND}"
+    rf"|{_WILL_REMIND}(?: {_PARTY})?(?: nộp(?: bảng)?|(?: dự)? họp)? {_WHEN}(?: vậy| thế| ạ| \?)*$"
+    r"|(?:when|what time) (?:will|do|does|am|is|are)(?: \S+){0,4} remind(?:ed|ers?)?)"
+)
+"""It leaves out a condition, as in “khi nào có điểm thì nhắc tôi” (remind me once it is scored)."""
 
 
 def read_reminder_request(
@@ -622,9 +632,10 @@ def asks_to_cancel(sentence: Sentence) -> bool:
 
 
 def asks_for_list(sentence: Sentence) -> bool:
-    """Say whether a sentence asks which reminders its writer has scheduled."""
+    """Say whether a sentence asks which reminders are scheduled, or when somebody gets one."""
     return bool(
-        sentence.find(
+        sentence.find(_ASKS_WHEN_REMINDED)
+        or sentence.find(
             rf"(?:{_NOUN})(?: nào)? (?:của (?:{_ME})|(?:(?:{_ME}) )?(?:đã|đang) (?:hẹn|đặt|chờ))"
             r"|(?:xem|danh sách|liệt kê|có|còn|những)(?: \S+){0,2} (?:lời nhắc|hẹn nhắc|nhắc hẹn)"
             r"|(?:đã|đang) (?:hẹn|đặt)(?: \S+){0,2} nhắc|^(?:my |list )+reminders|^lời nhắc$"

@@ -7,12 +7,12 @@ import re
 from dataclasses import replace
 from datetime import time
 
-from handlers.deadlines import read_time_of_day
+from handlers.deadlines import read_part_of_day, read_time_of_day
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.parsing.sentence import Sentence
 from handlers.reminders.overview import get_selected_cluster
 from handlers.reminders.schedule_change import PROPOSAL_ROUTE, ScheduleChange, propose_change
-from handlers.route import unpack
+from handlers.route import is_home, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people import access
@@ -22,10 +22,13 @@ from models.shared.duties import DutyKind
 from models.shared.refusals import Refusal
 
 _PLACES = ("reminders.plan:", "reminders.pending", f"{PROPOSAL_ROUTE}:")
+_SCHEDULE_SCREEN = re.compile(r"ladders\.show:[0-9]+:(?P<kind>sheet|meeting)")
+_NAMES_SCHEDULE = "(?:lịch nhắc|reminder schedule) (?:thành|sang|to) .*(?:trước|before)"
 _LONGEST = 100
 _MEETING = re.compile(r"\b(?:meetings?|h[oọ]p|h[oộ]i ngh[iị])\b", re.IGNORECASE)
 _ORDER_WORD = (
-    "(?:đổi|chuyển|sửa|giờ|ngày|lịch|nhắc|sang|thành|change|move|set|the|remind|reminders?|time|to)"
+    "(?:đổi|chuyển|sửa|giờ|ngày|lịch|nhắc|sang|thành|change|move|set|the|remind|reminders?|time|to"
+    "|schedule|of|about|for|meeting(?= reminder))"
 )
 _ORDER = f"^{_ORDER_WORD}(?: {_ORDER_WORD})*"
 """Takes “đổi giờ nhắc sang”. It leaves the “tôi” of “nhắc tôi”, which asks for her own reminder."""
@@ -39,17 +42,24 @@ def serve_schedule_change(turn: Turn, place: TypingPlace) -> Screen | None:
 
     Raises ScheduleLimits, NotAReminderHour.
     """
-    if not place.route.startswith(_PLACES) or len(turn.text) > _LONGEST:
+    if len(turn.text) > _LONGEST:
         return None
+    schedule_screen = _SCHEDULE_SCREEN.fullmatch(place.route)
+    is_at_reminders = bool(schedule_screen) or place.route.startswith(_PLACES)
+    if not (is_at_reminders or _is_order_at_home(turn, place)):
+        return None
+
     name, args = unpack(place.route)
-    cluster_id = int(args[0]) if args else get_selected_cluster(turn)
+    cluster_id = int(args[0]) if is_at_reminders and args else get_selected_cluster(turn)
     if not access.may(turn.me, cluster_id, Right.RUN):
         return None
     parts = _read_days_and_time(turn.text)
     if parts is None:
         return None
 
-    change = ScheduleChange(DutyKind.SHEET)
+    change = ScheduleChange(
+        DutyKind(schedule_screen["kind"]) if schedule_screen else DutyKind.SHEET
+    )
     if name == PROPOSAL_ROUTE:  # a further text corrects the read-back, or adds its other half
         change = ScheduleChange.unpack(DutyKind(args[1]), args[2], int(args[3]))
     if _MEETING.search(turn.text) and change.kind is not DutyKind.MEETING:
@@ -62,6 +72,13 @@ def serve_schedule_change(turn: Turn, place: TypingPlace) -> Screen | None:
         change = replace(change, hour=require_reminder_hour(at))
     _, packed_days, hour = change.args
     return propose_change(turn, cluster_id, change.kind, packed_days, hour)
+
+
+def _is_order_at_home(turn: Turn, place: TypingPlace) -> bool:
+    """Say whether a member's text at home names the schedule, and so needs no card above it."""
+    if not (is_home(place.route) and turn.me.seats):
+        return False
+    return bool(Sentence.read(turn.text).find(_NAMES_SCHEDULE))
 
 
 def _read_days_and_time(text: str) -> tuple[str, time | None] | None:
@@ -100,8 +117,10 @@ def _is_list_of_days(text: str) -> bool:
 
 
 def _read_time(text: str) -> time | None:
-    """Read a time of day. A bare number is none, since it counts days here."""
+    """Read a time or a part of the day. A bare number is none, since it counts days here."""
     text = text.strip(" ,.;")
     if hour := _HOUR_AFTER_AT.fullmatch(text):
         return read_time_of_day(hour[1])
-    return None if not text or text.isdecimal() else read_time_of_day(text)
+    if not text or text.isdecimal():
+        return None
+    return read_time_of_day(text) or read_part_of_day(text)
