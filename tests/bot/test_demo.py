@@ -302,7 +302,7 @@ async def others_need_no_telegram(stage):
     by_zalo = await phone(stage, "không dùng Telegram", "tin qua Zalo ·")
     for column in (by_office, by_zalo):
         await column.get_by_test_id("arrivals-tab").click()
-        await expect(column.get_by_test_id("arrivals")).to_contain_text("nhắn /tucham")
+        await expect(column.get_by_test_id("arrivals")).to_contain_text("/tucham: Tự chấm điểm")
         await column.get_by_role("textbox").fill("Xin hỏi hạn nộp?")
         await column.get_by_role("textbox").press("Enter")
         arrivals = column.get_by_test_id("arrivals")
