@@ -132,6 +132,7 @@ CI = {
             absent_words architecture catalogs docs docs_labels guards release_check tiers
             year_guesses
         """,
+        "intents": "guides",
         "web": "new_scripts",
     },
 }
