@@ -92,7 +92,7 @@ async def test_the_year_end_follows_an_unpublished_first_term(empty_url, tmp_pat
         assert head.screen.startswith("Mở đợt tự chấm điểm")
         assert head.is_offered("Công bố kết quả")
         await head.send("/nhacviec")
-        assert "29/04 bot sẽ mở" in head.screen
+        assert "Mở tự chấm ngày 29/04" in head.screen
 
         await mornings.live_through(date(2027, 5, 5))
         first_term, year_end = stage.rows(Period)

@@ -174,7 +174,7 @@ async def test_the_help_names_what_a_head_may_only_to_a_head(stage):
         phone = await stage.joins(unit)
         await phone.seeks("Hướng dẫn")
 
-        assert ("Cụm trưởng" in phone.card) == shown
+        assert ("/modot" in phone.card) == shown
 
 
 async def test_own_quiet_hours_are_shown_beside_the_presets_while_they_hold(stage):

@@ -548,5 +548,4 @@ async def test_inside_zalo_the_entry_page_says_first_how_to_get_in_from_there(st
         inside = (await wire.get("/vao", headers={"User-Agent": "Zalo android/1"})).text
 
     assert inside.index("<b>đăng nhập</b>") < inside.index("<form")
-    assert "<b>đăng nhập</b>" not in outside[: outside.index("<form")]
-    assert "<b>đăng nhập</b>" in outside
+    assert "<b>đăng nhập</b>" not in outside, "no Zalo is connected here"
