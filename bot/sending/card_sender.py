@@ -88,7 +88,7 @@ class CardSender:
         self._failures: dict[int, int] = {}
 
     def deliver(self, delivery: CardDelivery) -> asyncio.Task[None]:
-        """Queue a card; the returned task ends when the chat shows it or a newer version."""
+        """Queue a card. The task ends when it or a newer version was sent, or sending failed."""
         waiting = self._waiting.get(delivery.chat_id)
         if waiting is None or waiting.wanted < delivery.wanted:
             self._waiting[delivery.chat_id] = delivery

@@ -221,7 +221,10 @@ def describe_matter(turn: Turn, reminder: PendingReminder) -> str:
 
 @on.act("reminders.cancel", idempotent=True, light=True)
 def cancel_reminder(turn: Turn, letter_id: int) -> Screen:
-    """Cancel one of the person's reminders. A list would give its letter in Zalo to the next."""
+    """Cancel one of the person's reminders, and answer with a receipt instead of the list.
+
+    In Zalo the next reminder would take over this one's reply letter, and a repeat would cancel it.
+    """
     reminder = act.cancel_reminder(turn.session, turn.me, letter_id, turn.now)
     what = describe_matter(turn, reminder)
     if reminder.at == UNDATED:

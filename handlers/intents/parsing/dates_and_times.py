@@ -1,4 +1,4 @@
-"""Find days, hours and durations in a sentence; `models.shared.dates` says what they mean."""
+"""Find days, hours and durations in a sentence. `models.shared.dates` turns them into moments."""
 
 import re
 from datetime import date, datetime, time, timedelta
