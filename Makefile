@@ -40,7 +40,7 @@ FEATURES := practices movements announcements consultation pledges reports meeti
 CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record $(FEATURES))
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-text run install test test-ci test-all test-slow test-install test-windows pages release-check bench screenshots lint lock words intents migration clean
+.PHONY: help demo demo-text run install test test-ci test-all test-slow test-install test-windows pages replay release-check bench screenshots lint lock words intents migration clean
 
 help: ## this list
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 15
@@ -85,6 +85,10 @@ test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine
 pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page
 	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
 
+replay: $(VENV)/.dev ## what the conversations say differently in another checkout (OTHER=../old SUBJECT=zalo)
+	$(if $(OTHER),,$(error Name the other checkout: make replay OTHER=../old))
+	$(BIN)/python -m tests.replay "$(OTHER)" $(SUBJECT:%=tests/%)
+
 release-check: $(VENV)/.dev ## every check that has not yet passed at this commit (PARTS="lint slips")
 	$(BIN)/python -m tests.release_check $(PARTS)
 
@@ -117,7 +121,7 @@ lock: ## resolve the dependencies anew (needs uv); what tests add bounds what ru
 	$(LOCK) --group training -o tests/intents/training/requirements.lock
 
 clean: ## remove what the targets made
-	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis .guards .release .wine
+	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis .guards .release .replay .wine
 	find bot handlers models tests -name __pycache__ -prune -exec rm -r {} +
 
 $(VENV)/bin/python:

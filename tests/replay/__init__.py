@@ -1,0 +1,1 @@
+"""The replay: the conversation tests run on two checkouts, and what differs is printed."""
