@@ -1,9 +1,9 @@
 """What a route declares about input that awaits confirmation; `bot/turns` enforces it."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Concatenate
+from typing import Any, Concatenate
 
 from markupsafe import Markup
 
@@ -39,6 +39,8 @@ class UnsavedInput:
     """The sheets or tasks whose conclusion it holds up. Their routes take this id first."""
     is_kept: bool = True
     """False if it is only right at this moment. Once it has left the screen, it is dropped."""
+    drop_parts: Callable[[Collection[str]], dict[str, Any]] | None = None
+    """Returns what its screen keeps without these parts. None if it is only saved as a whole."""
 
 
 Describer = Callable[Concatenate[Turn, ...], UnsavedInput | None]

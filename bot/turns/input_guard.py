@@ -21,6 +21,7 @@ from bot.turns.waiting_inputs import (
     InputWaits,
     WaitingInput,
     describe_input,
+    drop_overtaken,
     find_kept,
     find_waiting,
     load_waiting,
@@ -128,7 +129,10 @@ class _InputGuard:
         return held
 
     def _drop_outdated(self, inputs: list[WaitingInput], reply: Screen) -> None:
-        """End the inputs that cannot be saved any more, or whose items were answered anew."""
+        """End the inputs that cannot be saved any more, or whose items were answered anew.
+
+        If only some of its items were, an input keeps the others.
+        """
         for waiting in inputs:
             unsaved = describe_input(self._turn, waiting.route, waiting.kept)
             if unsaved is None:
@@ -137,6 +141,8 @@ class _InputGuard:
                 self._inputs.remove(waiting)
                 if not reply.notice_tone.confirms:  # so the newer answer is a colleague's
                     self._lost.append(waiting)
+            elif waiting.list_overtaken_parts(unsaved):
+                self._inputs[self._inputs.index(waiting)] = drop_overtaken(self._turn, waiting)
 
     def _ends_order(self, reply: Screen, *, has_new_input: bool) -> bool:
         """Say whether she has completed, replaced or withdrawn the order that was on screen."""

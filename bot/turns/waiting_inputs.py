@@ -59,10 +59,14 @@ class WaitingInput:
             return False
         return any(unpack(route)[1][:1] == (str(work_id),) for work_id in self.work_ids)
 
+    def list_overtaken_parts(self, present: UnsavedInput) -> list[str]:
+        """List the things that it would change, and that have changed since it was entered."""
+        versions = self.parts.items()
+        return [part for part, version in versions if present.parts.get(part, version) != version]
+
     def is_overtaken(self, present: UnsavedInput) -> bool:
         """Say whether everything that it would change has changed since it was entered."""
-        versions = self.parts.items()
-        return all(present.parts.get(part, version) != version for part, version in versions)
+        return len(self.list_overtaken_parts(present)) == len(self.parts)
 
     def is_replaced_on(self, screen: Screen) -> bool:
         """Say whether a screen leads to this input's route with newer input of the same kind."""
@@ -140,9 +144,18 @@ def shows_waiting_input(turn: Turn, card: Card) -> bool:
 
 
 def find_resumed_input(turn: Turn, card: Card, pressed: str) -> Mapping[str, Any] | None:
-    """Return what was kept with the input to which a button leads back; else None."""
-    waiting = find_kept(load_waiting(turn, card), pressed)
-    return waiting.kept if waiting else None
+    """Return what was kept with the input to which a button leads back; else None.
+
+    Whatever has been answered anew since, also in another chat, is dropped from it for good.
+    """
+    inputs = load_waiting(turn, card)
+    waiting = find_kept(inputs, pressed)
+    if waiting is None:
+        return None
+
+    resumed = drop_overtaken(turn, waiting)
+    store_waiting(card, [resumed if each is waiting else each for each in inputs])
+    return resumed.kept
 
 
 def end_input_by_press(turn: Turn, card: Card, pressed: str) -> None:
@@ -172,16 +185,28 @@ def check_nothing_waits(turn: Turn, card: Card, pressed: str) -> None:
     if get_route_name(pressed) not in CONCLUDING:
         return
     inputs = [*_take_from_other_chats(turn, card, pressed), *load_waiting(turn, card)]
-    inputs = [_give_up_if_overtaken(turn, x) if x.blocks(pressed) else x for x in inputs]
+    inputs = [drop_overtaken(turn, x) if x.blocks(pressed) else x for x in inputs]
     store_waiting(card, inputs)
     if any(waiting.blocks(pressed) for waiting in inputs):
         raise InputWaits(pressed)
 
 
-def _give_up_if_overtaken(turn: Turn, waiting: WaitingInput) -> WaitingInput:
-    """Give up input that would only overwrite newer values, so that it holds nothing up."""
+def drop_overtaken(turn: Turn, waiting: WaitingInput) -> WaitingInput:
+    """Return input without what would overwrite newer values; give it up if that is all of it."""
     present = describe_input(turn, waiting.route, waiting.kept)
-    return waiting.give_up() if present and waiting.is_overtaken(present) else waiting
+    if present is None:
+        return waiting
+    if waiting.is_overtaken(present):
+        return waiting.give_up()
+
+    overtaken = waiting.list_overtaken_parts(present)
+    if not (overtaken and present.drop_parts):
+        return waiting
+    kept = present.drop_parts(overtaken)
+    rest = describe_input(turn, waiting.route, kept)
+    if rest is None:
+        return waiting.give_up()
+    return replace(waiting, kept=kept, name=str(rest.name), parts=dict(rest.parts))
 
 
 def _take_from_other_chats(turn: Turn, card: Card, pressed: str) -> list[WaitingInput]:

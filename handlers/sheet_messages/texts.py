@@ -10,6 +10,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.route import HOME, is_ballot_route, is_home, unpack
 from handlers.scoring.sheets.attachments import file_targets
+from handlers.scoring.sheets.proposed_answers import is_proposed_list
 from handlers.scoring.sheets.sheet_routes import is_own_sheet_route
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.sheet_messages.message import (
@@ -70,7 +71,8 @@ def _direct_lines_to_sheet(turn: Turn, shown: ShownScreen, text: str) -> Destina
     Further answers join those that are read back, which would otherwise be lost.
     """
     proposed = _list_proposed_answers(turn, shown)
-    has_own_reader = is_sheet_field(shown.asks) or shown.route.startswith("workbook.preview")
+    is_preview = shown.route.startswith("workbook.preview") or is_proposed_list(shown.route)
+    has_own_reader = is_sheet_field(shown.asks) or is_preview
     may_be_secret = is_ballot_route(shown.route) and not turn.by_zalo
     if (has_own_reader and not proposed) or may_be_secret:
         return None

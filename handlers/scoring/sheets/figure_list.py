@@ -55,7 +55,7 @@ def propose_figure_list(turn: Turn, sheet_id: int, figures: Sequence[str], liste
     readings = {}
     for state, figure in zip(states, figures, strict=True):
         try:
-            readings[state.number] = OR.join(_list_valid_readings(state, figure))
+            readings[state.number] = OR.join(list_valid_readings(state, figure))
         except Refusal as refusal:
             number = sheet.loaded.write_row_number(state.item.code)
             misfit = t(
@@ -80,7 +80,7 @@ def explain_naming_items(turn: Turn, sheet: SheetView, listed: int) -> Screen:
     return render_step(turn, sheet, page).with_notice(notice or explain_lines(sheet, turn.t))
 
 
-def _list_valid_readings(state: ItemState, figure: str) -> list[str]:
+def list_valid_readings(state: ItemState, figure: str) -> list[str]:
     """Return what a figure can mean for an item: its result, its points or both. Raises Refusal."""
     readings = list_readings(state.item, figure, state.target)
     valid = [reading for reading in readings if is_answer(state.item, reading, state.target)]

@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.formatting import format_standard_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-from handlers.route import pack
+from handlers.route import pack, unpack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import OR, describe_typed_answer
 from handlers.scoring.sheets.item_view import format_answer, is_in_points
@@ -44,6 +44,11 @@ class ProposedAnswers(NamedTuple):
         """Return what a screen stores."""
         lines = "\n".join(f"{number}={text}" for number, text in self.figures.items())
         return {"typed": lines, "rest": [*self.rest]} if self.rest else {"typed": lines}
+
+
+def is_proposed_list(route: str) -> bool:
+    """Say whether a route is that of the screen which `propose_answers` returns."""
+    return route.startswith("sheet.again:") and unpack(route)[1][1:2] == ("1",)
 
 
 def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -> Screen | None:

@@ -159,6 +159,10 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
     follow_ups = answer_confirmation_view.offer_follow_ups(
         sheet, saved.code, turn.t, by_page=turn.by_page
     )
+    if step is None and not (turn.by_page or turn.by_zalo):
+        # The check has its own button for an item that falls short.
+        shown = {link.to for link in screen.buttons}
+        follow_ups = tuple(tuple(x for x in row if x.to not in shown) for row in follow_ups)
     return add_follow_ups(screen, follow_ups).with_notice(confirmation)
 
 

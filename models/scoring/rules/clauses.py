@@ -58,7 +58,7 @@ _CITATION = re.compile(r"^theo |\bcan cu |\bso [0-9]+(?:[/-]\w| ngay )")
 _ASIDE = (
     rf"(?:\w+ )?{FIGURE} so với.*|(?:không|ko) phải(?: là)? {FIGURE}|, (?:[^\W\d]+ ){{3,}}{NAME}"
     r"|[^,]*trừ [0-9][^,]*(?=,? (?:vậy |nên )?còn [0-9])"
-    r"|\b(?:from|out of|instead of"
+    r"|\b(?:from|out of|instead of|not"
     r"|từ|thay vì|tự chấm|đang|tối đa|trên|năm (?:ngoái|trước)|số|tháng|quý|đến|tới|hết"
     rf"|(?<!điểm )(?<!% )ngày)(?: là| được| đạt| có)? {FIGURE}"
 )

@@ -8,6 +8,7 @@ import pytest
 from bot.files.import_export import import_criteria, read_criteria
 from handlers.criteria.kinds.points import _list_quick_points
 from handlers.i18n import translator
+from models.people.tables import Role
 from models.scoring.tables import Entry, Submission
 from models.shared.dates import local_date
 from tests.criteria.own_tables import word_file
@@ -109,6 +110,83 @@ async def test_a_second_list_replaces_the_one_that_is_read_back(stage, tmp_path)
     await phone.tap("lưu")
 
     assert read_points(stage) == {**SAVED, "I.3": Decimal("8.5")}
+
+
+CORRECTIONS = ("3=19", "3: 19", "sorry item 3 is 19 not 18", "mục 3 là 19 không phải 18")
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("text", CORRECTIONS)
+async def test_a_correction_changes_the_list_that_is_read_back(stage, tmp_path, text):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("46 30 18")
+    await phone.send(text)
+    assert "1. Kế hoạch: 46/50\n2. Dự toán: 30/30\n3. Báo cáo: 19/20" in phone.card
+    assert read_points(stage) == {}
+
+    await phone.tap("lưu")
+
+    assert read_points(stage) == {**SAVED, "I.3": 19}
+
+
+@pytest.mark.parametrize("text", CORRECTIONS)
+async def test_zalo_takes_the_same_corrections(stage, tmp_path, text):
+    _, chat = await join_without_page(stage, "Cục Thuế", UNIT)
+    open_scoring(stage, tmp_path, THREE_ITEMS)
+    for message in ("chấm", "46 30 18", text):
+        await chat.send(message)
+    assert read_points(stage) == {}
+
+    await chat.send("A")
+
+    assert read_points(stage) == {**SAVED, "I.3": 19}
+
+
+async def test_a_correction_that_does_not_fit_leaves_the_list_as_it_was(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("46 30 18")
+    await phone.send("1=40 3=21")
+    assert "vượt mức tối đa" in phone.card
+
+    await phone.tap("lưu")
+
+    assert read_points(stage) == SAVED
+
+
+@pytest.mark.in_ci
+async def test_a_list_that_was_left_unsaved_spares_a_later_answer(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    for text in ("46 30 18", "/start", "/score", "3=19"):
+        await phone.send(text)
+    assert "Chưa lưu câu trả lời cho mục I.1, I.2." in phone.card
+
+    await phone.tap("Xem lại phần chưa lưu")
+    await phone.tap("Đúng, lưu lại")
+
+    assert read_points(stage) == {**SAVED, "I.3": 19}
+
+
+async def test_a_list_that_was_left_unsaved_spares_an_answer_from_another_chat(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("46 30 18")
+    await phone.send("/start")
+    colleague = await stage.joins(UNIT, Role.OFFICER)
+    await colleague.send("/score")
+    await colleague.send("3=19")
+
+    await phone.tap("Xem lại phần chưa lưu")
+    await phone.tap("Đúng, lưu lại")
+
+    assert read_points(stage) == {**SAVED, "I.3": 19}
+
+
+@pytest.mark.parametrize(("points", "label"), [(18, "Sửa 3"), (20, "Sửa I.3")])
+async def test_the_check_has_one_button_to_change_the_last_answer(stage, tmp_path, points, label):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("1=50 2=30")
+    await phone.send(f"3={points}")
+
+    assert [x for x in phone.buttons if phone.data(x).startswith("sheet.item")] == [label]
 
 
 @pytest.mark.parametrize("separator", [", ", " ", "\n"])

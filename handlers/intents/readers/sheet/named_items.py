@@ -29,7 +29,11 @@ from handlers.scoring.sheets.answer_confirmation import propose_answer
 from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT, make_remark_key
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import WHOLE_SHEET, PartPage, find_page, list_part_items
-from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
+from handlers.scoring.sheets.proposed_answers import (
+    ProposedAnswers,
+    is_proposed_list,
+    propose_answers,
+)
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.screen import Button, button, to_plain_text
 from handlers.turn import Turn
@@ -284,7 +288,7 @@ def _may_cite_document(turn: Turn, place: TypingPlace) -> bool:
 def _load_pending(turn: Turn, place: TypingPlace, *, is_rejected: bool) -> ProposedAnswers:
     """Return the proposed answers on screen, to which the new text's answers are added."""
     name, args = unpack(place.route) if place.route else ("", ())
-    if name == "sheet.again" and args[1:2] == ("1",):
+    if is_proposed_list(place.route):
         return ProposedAnswers.load(turn)
     if name == PROPOSING and OR not in args[2] and args[3:4] != ("1",) and not is_rejected:
         return ProposedAnswers({int(args[1]): args[2]})

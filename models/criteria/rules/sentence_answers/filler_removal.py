@@ -104,6 +104,8 @@ _DENIED = compile_rewrites(
         (r"chu (?:khong|chua)(?: phai)? [^,]*", " "),
         # Example: “có 3 thôi, không phải 4” (there are only 3, not 4).
         (r"(?<=[0-9] )(?:thoi |, )*khong phai [0-9.]+%?$", " "),
+        # Example: “it is 8, not 7”.
+        (r"(?<=[0-9%] )(?:, )?not [0-9.]+%?$", " "),
         # Example: “không phải 85% mà là 95%” (it is not 85% but 95%).
         (r"khong phai [^,]*?(?: ,)? ma(?: la)?", " "),
         # Example: “không phải 4 đâu, 3 thôi” (it is not 4, only 3).
