@@ -6,7 +6,7 @@ of two neighbouring things she means.
 
 from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
-from handlers.intents.definitions import UNIT, load_intents, load_matcher
+from handlers.intents.definitions import ITEM, UNIT, load_intents, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import speaks_of_self
 from handlers.intents.parsing import grammar
@@ -93,6 +93,8 @@ def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:
     match intent:
         case "inquiries" | "objections" | "object" | "rule_change_vote" | "withdraw":
             return _choose_among_disputes(facts, sentence, intent)
+        case "appraise" if _disputes_points(facts, sentence):
+            intent = "object"
         case "score" | "hand_in" if "close" in list_concepts(sentence):
             may_close = facts.look_up("run") and facts.look_up("scoring")
             return "next_stage" if may_close and not speaks_of_self(sentence) else intent
@@ -110,6 +112,14 @@ def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:
         case "next_stage":
             return _choose_vote_or_scores(facts, sentence)
     return intent
+
+
+def _disputes_points(facts: Facts, sentence: Sentence) -> bool:
+    """Say whether a member who cannot change the open table says what an item should get."""
+    if not facts.look_up("review") or facts.look_up("run") or facts.appraises:
+        return False
+    names_item = sentence.find(ITEM) or find_item_subject(facts, sentence)
+    return bool(names_item or "dispute" in list_concepts(sentence))
 
 
 def _moves_called_meeting(facts: Facts, sentence: Sentence) -> bool:

@@ -150,6 +150,61 @@ async def test_each_step_leads_to_its_screen(stage):
     assert (get_route(stage, head), len(review.running)) == (f"voting.ending:{motion}", 1)
 
 
+@pytest.mark.parametrize(
+    ("language", "text"), [("en", "count now please"), ("vi", "kiểm phiếu ngay")]
+)
+async def test_words_like_the_count_s_label_lead_to_its_read_back(stage, language, text):
+    head = await stage.head()
+    review = await open_table_vote(stage)
+    motion = review.running[0].id
+    review.cast_all(motion, *["yes"] * 8)
+    await head.tap_data(f"settings.language:{language}")
+    await head.tap_data(f"voting.show:{motion}")
+    await head.send(text)
+
+    assert (get_route(stage, head), len(review.running)) == (f"voting.ending:{motion}", 1)
+
+
+async def test_a_lone_vote_has_a_whole_label_and_says_what_it_holds_up(stage):
+    head = await stage.head()
+    review = await open_table_vote(stage)
+    motion = review.running[0]
+    await head.tap_data(f"voting.run:{motion.session_id}")
+    assert head.data("Xem biểu quyết") == f"voting.show:{motion.id}"
+
+    await head.tap_data("decide.list:1")
+    await head.tap("Điểm của một đơn vị")
+    assert "kiểm phiếu hoặc hủy lượt biểu quyết đó trước" in head.card
+
+
+OBJECTIONS = (
+    "I object, Hải quan's item 3 should be 7, they only had two initiatives",
+    "Hải quan item 3 should be 7",
+    "Tôi phản đối, mục 3 của Hải quan phải là 7 vì chỉ có hai sáng kiến",
+)
+
+
+@pytest.mark.parametrize("text", OBJECTIONS)
+async def test_a_member_s_words_on_another_unit_s_item_are_an_objection(stage, text):
+    member = await stage.joins("Kho bạc")
+    await open_table_vote(stage)
+    await member.send("/start")
+    await member.send(text)
+
+    assert "Về điểm của Cục Hải quan" in member.card
+    assert "I.1.3" in member.card
+    assert member.buttons[0] == "Gửi ý kiến"
+
+
+@pytest.mark.parametrize("text", OBJECTIONS)
+async def test_zalo_leads_the_same_words_to_an_objection(stage, text):
+    _, member, _ = await open_table_vote_in_zalo(stage)
+    await member.send("menu")
+    reply = await member.send(text)
+
+    assert "Về điểm của Cục Hải quan" in reply
+
+
 async def test_of_several_votes_she_means_the_one_shown_or_named_or_is_asked(stage):
     head = await stage.head()
     sitting = SparseSitting(stage)

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers.layout import Layout
+from handlers.screen import join_lines
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.deciding.words import explain_waiting
 from models.people.access import Right
@@ -16,7 +17,7 @@ def render_waiting_panel(context: StepContext, layout: Layout) -> Panel:
         return Panel(layout)
 
     reason = context.turn.t("Not ready for a vote: %(reason)s.", reason=waiting.reason)
-    layout = replace(layout, body=reason)
     if not context.may(Right.RUN):
-        return Panel(layout)
+        return Panel(replace(layout, body=reason))
+    layout = replace(layout, body=join_lines(reason, waiting.advice))
     return Panel(layout, waiting.remedy, tuple(waiting.alternatives))

@@ -67,7 +67,9 @@ def render_waiting(
     """Say what a decision waits for, and lead there."""
     layout = Layout(
         name,
-        body=t("Not ready for a vote: %(reason)s.", reason=waiting.reason),
+        body=join_lines(
+            t("Not ready for a vote: %(reason)s.", reason=waiting.reason), waiting.advice
+        ),
         section=t("Open a vote"),
     )
     rows = (

@@ -32,6 +32,8 @@ class Waiting(NamedTuple):
     reason: Markup
     remedy: Button
     alternatives: Sequence[Button] = ()
+    advice: Markup | None = None
+    """What the head has to do, if the button does not say it."""
 
 
 def name_decision(turn: Turn, review: ReviewState, decision: Decision) -> Markup:
@@ -61,9 +63,11 @@ def explain_waiting(turn: Turn, review: ReviewState, decision: Decision) -> Wait
     if obstacle is Obstacle.OPEN_VOTE and (
         vote := find_running_vote(turn.session, review, decision)
     ):
-        is_other = decision is not classify_decision(vote)
-        reason = t("another vote is still open") if is_other else t("being voted on")
-        return Waiting(reason, button(t("See the vote"), "voting.follow", vote.id))
+        link = button(t("See the vote"), "voting.follow", vote.id)
+        if decision is classify_decision(vote):
+            return Waiting(t("being voted on"), link)
+        advice = t("Count or cancel that vote first.")
+        return Waiting(t("another vote is still open"), link, advice=advice)
 
     if obstacle is Obstacle.AWAITED_SHEETS and review.period:
         remedy, *alternatives = list_ways_to_sheets(turn, review.period)

@@ -478,7 +478,9 @@ def render_open_votes(
         t("Votes in progress"),
         context=title,
         body="" if open_now else t("No votes are open in this session."),
-        entries=tuple(_render_entry(vote, now, t) for vote in current_page.rows),
+        entries=tuple(
+            _render_entry(vote, now, t, is_lone=len(open_now) == 1) for vote in current_page.rows
+        ),
         footnote=footnote,
     )
     cast = button(t("🗳 Vote"), "ballot.list", session_id, style="" if to_end else "primary")
@@ -514,9 +516,11 @@ def offer_finished_votes(session_id: int, count: int, t: Translator) -> Button:
     return button(label, "voting.ending_all", session_id, style="primary")
 
 
-def _render_entry(vote: VoteProgress, now: datetime, t: Translator) -> Entry:
+def _render_entry(vote: VoteProgress, now: datetime, t: Translator, *, is_lone: bool) -> Entry:
     title = format_numbered_title(vote, vote.title, vote.round, t, TITLE)
-    entry = Entry(title, to=pack("voting.show", vote.motion_id), short=to_plain_text(title, LABEL))
+    is_too_long = len(to_plain_text(title)) > LABEL
+    label = t("See the vote") if is_lone and is_too_long else to_plain_text(title, LABEL)
+    entry = Entry(title, to=pack("voting.show", vote.motion_id), short=label)
     if vote.form is VotingForm.PAPER:
         return replace(entry, note=name_form_in_sentence(vote.form, t))
     until = format_deadline(vote.closes_at, now, t)

@@ -221,9 +221,8 @@ def _lead_to_route(turn: Turn, name: str, votes: Sequence[VoteProgress]) -> Repl
 
 
 def _is_label(turn: Turn, place: TypingPlace) -> bool:
-    """Say whether a text has only words of one of the screen's acts."""
-    words = set(extract_meaningful_words(turn.text))
-    return any(words <= set(extract_meaningful_words(label)) for label in place.choices)
+    """Say whether a text is the whole label of one of the screen's acts."""
+    return extract_meaningful_words(turn.text) in map(extract_meaningful_words, place.choices)
 
 
 def _list_one_per_opening(votes: Sequence[VoteProgress]) -> list[VoteProgress]:
