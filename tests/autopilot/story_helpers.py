@@ -263,6 +263,7 @@ class Life(PeriodDriver):
             await person.choose("Nộp")
             assert "Mã tiếp nhận" in person.screen
             await self.stage.settle()
+            await self.mornings.send_notifications()  # the head may hear of the last sheet
 
         answer = re.search("đã họp chưa|Chưa có kết quả bầu", news)
         if answer:

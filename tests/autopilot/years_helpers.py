@@ -98,6 +98,11 @@ class Mornings:
             return
         with self.listen():
             await self.stage.app.settle()
+        await self.send_notifications()
+
+    async def send_notifications(self):
+        """Let the minute pass for which a notification gathers letters."""
+        with self.listen():
             self.stage.clock.advance(timedelta(minutes=1))
             await self.stage.app.settle()
 
