@@ -191,6 +191,12 @@ def test_a_number_or_level_that_is_not_the_result_is_left_alone(table, code, tex
             "2 1",
             id="violations",
         ),
+        pytest.param(
+            "III.3",
+            "tham gia đủ 4 buổi, báo cáo chậm một lần thì trừ bao nhiêu",
+            "0 1",
+            id="attended all",
+        ),
         pytest.param("I.4", "đứng thứ 20 thì sao", "2", id="rank"),
     ],
 )

@@ -104,7 +104,7 @@ _DENIED = compile_rewrites(
         (r"chu (?:khong|chua)(?: phai)? [^,]*", " "),
         # Example: “có 3 thôi, không phải 4” (there are only 3, not 4).
         (r"(?<=[0-9] )(?:thoi |, )*khong phai [0-9.]+%?$", " "),
-        # Example: “it is 8, not 7”.
+        # Example: “it is 8, not 7” (in English).
         (r"(?<=[0-9%] )(?:, )?not [0-9.]+%?$", " "),
         # Example: “không phải 85% mà là 95%” (it is not 85% but 95%).
         (r"khong phai [^,]*?(?: ,)? ma(?: la)?", " "),
@@ -117,7 +117,7 @@ _DENIED = compile_rewrites(
 _QUESTION = compile_rewrites(
     (
         # Example: “giả sử đạt 90%” (suppose that we reach 90%).
-        (r"gia su|gia du|vi du|neu nhu|neu ma|neu|lo nhu|lo ma|cho hoi", " "),
+        (r"gia su|(?<!tham )gia du|vi du|neu nhu|neu ma|neu|lo nhu|lo ma|cho hoi", " "),
         # Example: “đạt 90% thì được mấy điểm” (how many points does 90% get).
         (
             (
