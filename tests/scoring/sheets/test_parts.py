@@ -176,7 +176,7 @@ async def test_undo_takes_back_the_correction_and_not_the_earlier_confirmation(s
     confirmed, listed = read_answers(stage), f"sheet.part:{sheet_of(phone)}:0"
     await phone.tap_data(listed)
     await phone.tap("Nội dung thi đua 2")
-    await phone.send("7,5")
+    await phone.tap("8 điểm")
 
     assert [label for label in phone.buttons if "Hoàn tác" in label] == [
         "Hoàn tác",
@@ -244,14 +244,14 @@ async def test_none_is_remembered_and_a_correction_returns_to_where_it_began(sta
 
     await phone.tap_data(f"sheet.part:{sheet_of(phone)}:0")
     await phone.tap("Nội dung thi đua 2")
-    await phone.send("7,5")
+    await phone.tap("8 điểm")
 
-    assert "✓ P1.2: 7,5/10" in phone.card
+    assert "✓ P1.2: 8/10" in phone.card
     assert "Phần 1/2" in phone.card
 
     await phone.tap("Kiểm tra và nộp")
 
-    assert phone.points == "37,5"
+    assert phone.points == "38"
 
 
 @pytest.mark.parametrize(("says_none", "shown"), [(True, "không có"), (False, "chưa chấm")])
