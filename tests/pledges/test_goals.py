@@ -12,6 +12,7 @@ from models.pledges.rules.goal import (
     compute_percent_done,
     parse_planned_figure,
     read_standing,
+    read_verdict,
 )
 from models.pledges.tables import GoalReport
 from models.reports.tables import UnitReport
@@ -183,6 +184,11 @@ async def test_progress_is_asked_again_for_the_next_scoring(stage):
 
 
 ANSWERS = [("rồi", True), ("chưa", False), ("xong rồi ạ", True), ("not yet", False), ("xong", True)]
+
+
+@pytest.mark.parametrize("text", ["đã báo cáo rồi", "báo cáo xong"])
+def test_having_reported_is_no_verdict_on_a_target(text):
+    assert read_verdict(text) is None
 
 
 def list_verdicts(stage):

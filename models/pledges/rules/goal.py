@@ -32,7 +32,7 @@ _TIMES = {
 }
 _AT_MOST = re.compile(r"[<≤]|\b(?:duoi|khong qua|khong vuot|toi da|giam|it hon|nho hon)\b")
 _YEAR = re.compile(r"\bnăm +20[0-9]{2}\b", re.IGNORECASE)
-_BEFORE_VERDICT = r"(?:(?:da|vang|thua|bao cao|van) )*"
+_BEFORE_VERDICT = r"(?:(?:da|vang|thua|van) )*"
 _AFTER_VERDICT = r"(?: (?:a|nhe|nha))*"
 _REACHED = re.compile(
     rf"{_BEFORE_VERDICT}(?:(?:(?:lam )?xong|hoan thanh|dat)(?: roi)?|roi|yes|done){_AFTER_VERDICT}"
