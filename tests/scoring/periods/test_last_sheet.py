@@ -2,6 +2,9 @@
 
 from datetime import timedelta
 
+import pytest
+
+from tests.scoring.sheets.proxy_helpers import Absent
 from tests.scoring.sheets.submission_helpers import submits
 from tests.scoring.way import PeriodDriver
 
@@ -42,6 +45,19 @@ async def test_her_own_last_sheet_is_told_in_its_receipt(stage):
     assert NEWS in head.card
     assert head.buttons[:2] == ["Biểu quyết bảng điểm", "Thẩm định trước"]
     assert count_news(head) == 1
+
+
+@pytest.mark.parametrize("is_last", [True, False])
+async def test_a_sheet_that_she_enters_for_a_unit_is_told_in_its_receipt(stage, is_last):
+    head = await stage.head()
+    way = Absent(stage)
+    way.submit_all(but=(way.place,) if is_last else (way.place, way.place - 1))
+    await way.type_in("950")
+
+    await head.tap("Lưu")
+
+    assert "950 điểm" in head.card
+    assert count_news(head) == int(is_last)
 
 
 async def test_at_night_the_news_waits_and_is_told_once(stage):

@@ -18,9 +18,10 @@ from handlers.scoring.sheets.batch.files import (
 )
 from handlers.scoring.sheets.importing.filled_table_view import warn_of_other_unit
 from handlers.scoring.sheets.on_behalf.proxy import show_units
+from handlers.scoring.sheets.submitting.last_sheet import say_entry_was_last
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
-from handlers.screen import Screen
+from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
 from models.people.refusals import NotForYou
@@ -192,7 +193,7 @@ def save_batch(turn: Turn, period_id: int, checksum: str) -> Screen:
         else:
             left.append(file)
 
-    receipt = view.write_receipt(outcomes, turn.t)
+    receipt = join_lines(view.write_receipt(outcomes, turn.t), say_entry_was_last(turn, period_id))
     if left:
         return _render_list(turn, period, left).with_notice(receipt)
     for file in files:

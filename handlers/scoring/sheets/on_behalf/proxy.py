@@ -23,6 +23,7 @@ from handlers.scoring.sheets.importing.filled_table import find_workbook, read_f
 from handlers.scoring.sheets.on_behalf import proxy_view as view
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft, split_typed_points
 from handlers.scoring.sheets.on_behalf.proxy_paste import read_paste_for_unit
+from handlers.scoring.sheets.submitting.last_sheet import say_entry_was_last
 from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
@@ -278,7 +279,8 @@ def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.", unit=opened.unit_name, points=points
     )
-    return show_units(turn, opened.sheet.period_id).with_notice(notice)
+    news = say_entry_was_last(turn, opened.sheet.period_id)
+    return show_units(turn, opened.sheet.period_id).with_notice(join_lines(notice, news))
 
 
 @on.show("proxy.drop")

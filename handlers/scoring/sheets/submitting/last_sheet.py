@@ -42,6 +42,14 @@ def add_last_sheet_news(turn: Turn, receipt: Screen, period: Period, sheet_id: i
     return replace(receipt, layout=layout, text=layout.to_text(), rows=rows)
 
 
+def say_entry_was_last(turn: Turn, period_id: int) -> Markup:
+    """Tell whoever has just entered a sheet for a unit that none is missing now; else nothing."""
+    period = turn.session.get_one(Period, period_id)
+    last = find_last_submission(turn.session, period)
+    is_hers = last is not None and last.by == turn.me.person_id
+    return _say_all_submitted(turn, period) if is_hers else Markup()
+
+
 def _runs_period(turn: Turn, period: Period) -> bool:
     me = turn.me.as_chair_of_review(period.year, period.code)
     return may(me, period.cluster_id, Right.RUN, period.year)
