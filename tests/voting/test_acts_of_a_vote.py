@@ -47,8 +47,8 @@ async def test_a_vote_takes_thirteen_acts(stage, by_page):
     print(*head.texts, *phones[-1].texts, sep="\n---\n")
 
     assert len(stage.rows(Inbox)) - before == 13
-    # Each reads it in the message that alerts her. The head's card and a page show it as well.
-    times = [2] * 10 if by_page else [2] + [1] * 9
+    # Each reads it once in a chat. A page shows it on its screen, and keeps the letter as well.
+    times = [2 if by_page else 1] * 10
     assert [sum(RESULT in text for text in phone.texts) for phone in phones] == times
     assert "nội dung" not in "".join(text for text in phones[-1].texts if QUESTION in text)
 
