@@ -70,19 +70,19 @@ def compare_recordings(before, after):
 
 def compare_test(name, old_records, new_records):
     """Yield the differences of one test."""
-    old = split_streams(old_records)
-    new = split_streams(new_records)
+    old = split_streams(old_records, name)
+    new = split_streams(new_records, name)
     for chat, kind in sorted(old.keys() | new.keys()):
         for before, after in pair_changed_records(old[chat, kind], new[chat, kind]):
             yield Difference(name, chat, before, after)
 
 
-def split_streams(records):
+def split_streams(records, test):
     """Sort records by chat and kind, since only within these is their order not left to chance."""
     chats = name_chats(records)
     streams = defaultdict(list)
     for record in records:
-        streams[chats[record["chat"]], record["kind"]].append(mask_record(record, chats))
+        streams[chats[record["chat"]], record["kind"]].append(mask_record(record, chats, test))
     return streams
 
 
