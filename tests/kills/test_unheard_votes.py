@@ -266,7 +266,8 @@ async def test_a_missing_voter_gets_her_ballot_after_each_outage_until_she_votes
     await notified(stage)
 
     assert vote.ballots == 8
-    assert count(line.texts, "gián đoạn") == 2
+    # In Telegram, the ballot that she has pressed is now her receipt.
+    assert count(line.texts, "gián đoạn") == (2 if isinstance(line, ZaloLine) else 1)
     assert count((await stage.head()).texts, "gián đoạn") == 0
 
 
