@@ -291,6 +291,9 @@ async def test_a_person_who_cannot_get_in_has_a_code_sent_to_their_own_address(s
 
     await back.enter(mail.subject.partition(": ")[2])
 
+    assert "Kho bạc" in back.card
+
+    await back.look()
     await visitor.look()
 
     assert back.card == visitor.card
