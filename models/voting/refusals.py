@@ -442,7 +442,7 @@ class NoSooner(Refusal):
 
 class OutlastsChair(Refusal):
     words = (
-        "A later deadline makes this a vote from afar, which only the head in office can open. "
+        "A later deadline makes this a remote vote, which only the head in office can open. "
         "Please choose a deadline within the meeting's day."
     )
 

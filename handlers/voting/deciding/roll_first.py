@@ -89,7 +89,7 @@ def render_roll_question(turn: Turn, meeting_id: int, remote_route: str) -> Scre
     )
     rows = make_rows(
         *panel.list_rows(),
-        Button(t("No meeting, vote from afar").unescape(), remote_route),
+        Button(t("No meeting, vote remotely").unescape(), remote_route),
         make_back_row(t, "decide.list", context.conference.cluster.id),
     )
     return compose(layout, rows, route=pack("chair.show", meeting_id), is_dialog=True)

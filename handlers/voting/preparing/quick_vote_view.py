@@ -188,7 +188,7 @@ def render_question_preview(
             *(answers or [" · ".join([t("Agree"), t("Disagree"), t("No opinion")])]),
             deadline + " " + describe_passing(method, terms, units, t) if units else deadline,
             outlasts_meeting
-            and t("It outlasts the meeting, so it is a vote from afar, outside the minutes."),
+            and t("It outlasts the meeting, so it is a remote vote, outside the minutes."),
             is_in_review and t("This vote changes no score, honour or office."),
         ),
         entries=tuple(warnings),
