@@ -19,6 +19,7 @@ OF_ONE_SUBJECT = (
     "bot/turns/zalo_chat/ballot_replies.py",
     "bot/turns/zalo_chat/meeting_questions.py",
     "bot/turns/zalo_chat/meeting_summary.py",
+    "bot/turns/zalo_chat/news.py",
     "bot/turns/zalo_chat/notification_text.py",
     "handlers/intents/answering",
     "handlers/intents/commands",

@@ -9,7 +9,8 @@ from bot.channel import NothingToSend
 from bot.database import Database
 from bot.database_session import WorkSession
 from bot.notifications.queue import make_reader_turn
-from bot.turns.zalo_chat.notification_text import collect_news, prepare_message
+from bot.turns.zalo_chat.news import collect_news
+from bot.turns.zalo_chat.notification_text import prepare_message
 from models.shared.messaging_tables import Card
 from tests.authorization.cast import ACCOUNTS, seat_everybody
 from tests.authorization.play import Outcome, Play

@@ -4,7 +4,8 @@ import pytest
 from markupsafe import Markup
 
 from bot.turns.events import Event
-from bot.turns.zalo_chat.notification_text import News, prepare_message
+from bot.turns.zalo_chat.news import News
+from bot.turns.zalo_chat.notification_text import prepare_message
 from bot.turns.zalo_chat.stored_prompt import Prompt
 from models.people.tables import Account
 from models.shared.messaging_tables import Card
