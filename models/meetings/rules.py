@@ -362,7 +362,7 @@ def is_roll_time(starts_at: datetime, ends_at: datetime | None, now: datetime) -
 
 
 LONGEST_MEETING = timedelta(hours=12)
-"""A meeting that nobody closes is called over this long after its first result."""
+"""A meeting that has been open for so long is over, although nobody has closed it."""
 REOPENED = "meeting-reopened"
 """The audit log's verb, from which the minutes learn of a reopening."""
 
@@ -373,7 +373,7 @@ def can_reopen(closed_at: datetime | None, now: datetime) -> bool:
 
 
 def may_have_lapsed(starts_at: datetime, closed_at: datetime) -> bool:
-    """Say whether the bot can have called a meeting over before a closing on its first day."""
+    """Say whether a closing on a meeting's first day can have come after it was long over."""
     is_first_day = local_date(closed_at) == local_date(starts_at)
     return is_first_day and closed_at >= compute_roll_call_start(starts_at) + LONGEST_MEETING
 

@@ -7,11 +7,12 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, update
+from sqlalchemy import ColumnElement, func, update
 from sqlmodel import Session, col, select
 
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
+from models.meetings.queries.begun_meeting import is_of_present_sitting
 from models.meetings.refusals import (
     MeetingCancelled,
     MeetingEnded,
@@ -42,6 +43,7 @@ from models.people.queries.members import list_reachable_people, list_representa
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
 from models.shared import audit_verbs
+from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.refusals import DateInPast
@@ -313,29 +315,32 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
         meeting.roll_until = min(meeting.roll_until, meeting.closed_at)
     present = len(_there(session, meeting))
     new = {"at": meeting.closed_at.isoformat(), "present": present}
-    if _was_called_over(session, meeting, now):
-        new["was_called_over"] = True
+    if _was_left_open(session, meeting, now):
+        new["was_left_open"] = True
     log_meeting_change(session, me, meeting, audit_verbs.MEETING_ENDED, now, new=new)
     invalidate_meeting_screens(session, me, meeting)
     session.execute(
         update(Letter)
-        .where(IS_WAITING, _is_checkpoint_of(meeting))
+        .where(IS_WAITING, is_checkpoint_letter(meeting.id))
         .values(not_before=now)
         .execution_options(synchronize_session=False)
     )
     recheck_reminders(session, meeting.cluster_id, now)
 
 
-def _is_checkpoint_of(meeting: Meeting) -> ColumnElement[bool]:
-    is_of_meeting: ColumnElement[bool] = col(Letter.params)["meeting"].as_integer() == meeting.id
+def is_checkpoint_letter(meeting_id: int) -> ColumnElement[bool]:
+    """Return the condition for the letters that call a meeting over, and give its checkpoint."""
+    is_of_meeting: ColumnElement[bool] = col(Letter.params)["meeting"].as_integer() == meeting_id
     return (col(Letter.kind) == "meeting-checkpoint") & is_of_meeting
 
 
-def _was_called_over(session: Session, meeting: Meeting, now: datetime) -> bool:
-    """Say whether the letter that calls a meeting over has fallen due, as nobody closed it."""
-    is_due = col(Letter.made_at) <= now - LONGEST_MEETING
-    letters = select(Letter.id).where(_is_checkpoint_of(meeting), is_due)
-    return session.exec(letters).first() is not None
+def _was_left_open(session: Session, meeting: Meeting, now: datetime) -> bool:
+    """Say whether the roll call, or the last reopening, lies further back than a meeting lasts."""
+    reopenings = select(func.max(Audit.at)).where(
+        is_of_present_sitting(meeting.id), Audit.verb == REOPENED
+    )
+    began_at = session.exec(reopenings).one() or meeting.roll_opened_at
+    return began_at is not None and now >= began_at + LONGEST_MEETING
 
 
 def get_right_to_reopen(me: Actor, meeting_id: int) -> Right:

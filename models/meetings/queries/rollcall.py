@@ -267,7 +267,7 @@ def _is_closed_late(session: Session, meeting: Meeting) -> bool:
         return False
     closings = select(Audit).where(is_of_present_sitting(meeting.id), Audit.verb == MEETING_ENDED)
     last = session.exec(closings.order_by(col(Audit.id).desc())).first()
-    return last is not None and "was_called_over" in last.new
+    return last is not None and "was_left_open" in last.new
 
 
 def _is_called(meeting: Meeting) -> bool:

@@ -7,10 +7,12 @@ from typing import Any
 from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
+from models.meetings.actions.rollcall import is_checkpoint_letter
 from models.meetings.rules import LONGEST_MEETING
 from models.people.outbox import enqueue_letter_at, make_group_key
 from models.people.tables import Account, Mandate
 from models.record.rules import SHORT
+from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.motion import list_opened_together
@@ -156,12 +158,17 @@ def schedule_checkpoint(
     meeting = find_running_meeting(session, motion.cluster_id, now)
     if meeting is None:
         return {}
+    is_sent = col(Letter.state) != LetterState.WAITING
+    if session.exec(select(Letter.id).where(is_checkpoint_letter(meeting.id), is_sent)).first():
+        return {}  # the meeting has gone on, so this result needs a checkpoint of its own
 
     in_zalo = select(Account.person_id).where(
         col(Account.person_id).in_(readers), Account.channel == "zalo"
     )
     params = {"meeting": meeting.id, "agenda": motion.session_id}
-    at = now + LONGEST_MEETING
+    last_day_end = meeting.ends_at or now
+    goes_on = local_date(last_day_end) > local_date(now)
+    at = (last_day_end if goes_on else now) + LONGEST_MEETING
     for person in sorted(set(session.exec(in_zalo))):
         enqueue_letter_at(session, now, at, "meeting-checkpoint", str(meeting.id), person, params)
     return {"checkpoint_follows": True}

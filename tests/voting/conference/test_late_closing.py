@@ -36,10 +36,11 @@ from tests.voting.corrections.repair_helpers import (
 )
 from tests.voting.room import Room
 from tests.voting.witnesses import witness_hands
-from tests.zalo.zalo_chat_helpers import join_without_page
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 VI = translator("vi")
 DAYS_LATER = STARTS + timedelta(days=5, hours=6)
+IS_OVER = "Cuộc họp đã kết thúc"
 BLANK_ENDING = "Cuộc họp kết thúc lúc ……………………"
 
 
@@ -190,20 +191,80 @@ async def test_reopening_promises_only_the_note_that_the_minutes_get(stage, days
     ("hours", "ending"),
     [(11, "kết thúc lúc 19:30"), (12, BLANK_ENDING), (27, "kết thúc lúc 11:30")],
 )
-async def test_a_closing_after_the_bot_has_called_it_over_is_no_ending(either_stage, hours, ending):
+@pytest.mark.parametrize("by_zalo", [False, True])
+async def test_a_meeting_that_was_left_open_has_no_ending(either_stage, by_zalo, hours, ending):
     stage = either_stage
-    await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    room = await begin_two_days(stage, by_zalo=by_zalo)
+    pass_vote(room)
+
+    stage.clock.advance(timedelta(hours=hours))
+    room.meeting.by(rollcall.end_meeting, room.meeting.id)
+
+    assert ending in read_minutes(room.meeting)
+
+
+async def test_a_meeting_that_was_reopened_in_the_evening_keeps_its_ending(stage):
+    room = await begin_two_days(stage)
+    pass_vote(room)
+
+    steps = ((2, rollcall.end_meeting), (9, rollcall.resume_meeting), (2, rollcall.end_meeting))
+    for hours, act in steps:
+        stage.clock.advance(timedelta(hours=hours))
+        room.meeting.by(act, room.meeting.id)
+
+    assert "kết thúc lúc 21:30" in read_minutes(room.meeting)
+
+
+async def test_a_meeting_of_two_days_is_called_over_only_after_the_second(stage):
+    _, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    room = prolong(Room(stage))
+    pass_vote(room)
+
+    await stage.later(hours=24)
+    await notified(stage)
+    assert not any(IS_OVER in text for text in member.received)
+
+    await stage.later(hours=12, minutes=1)
+    await notified(stage)
+    assert any(IS_OVER in text for text in member.received)
+
+
+async def test_a_result_after_the_meeting_was_called_over_has_its_own_code_in_zalo(stage):
+    _, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     room = Room(stage)
-    meeting = room.meeting
+    pass_vote(room)
+    await stage.later(hours=12, minutes=1)
+    await notified(stage)
+    assert IS_OVER in member.last
+
+    pass_vote(room)
+    await stage.later(minutes=31)
+    await stage.later(hours=10)
+    await notified(stage)
+
+    assert IS_OVER not in member.last
+    assert "đã vào sổ" in member.last.lower()
+
+
+async def begin_two_days(stage, *, by_zalo=True):
+    if by_zalo:
+        await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    else:
+        await stage.head()
+        await stage.joins("Kho bạc")
+    return prolong(Room(stage))
+
+
+def prolong(room):
+    stage = room.stage
     last_day = {"ends_at": stage.clock() + timedelta(days=1)}
-    stage.do(lambda session: session.get_one(Meeting, meeting.id).sqlmodel_update(last_day))
+    stage.do(lambda session: session.get_one(Meeting, room.meeting.id).sqlmodel_update(last_day))
+    return room
+
+
+def pass_vote(room):
     motion = room.add(MotionKind.DOCUMENT, VotingForm.OPEN)
     room.open(motion)
     for unit in ("Cục Thuế", "Kho bạc"):
         room.cast(motion, unit, "yes")
     room.close_early(motion)
-
-    stage.clock.advance(timedelta(hours=hours))
-    meeting.by(rollcall.end_meeting, meeting.id)
-
-    assert ending in read_minutes(meeting)
