@@ -17,6 +17,8 @@ Cells = Sequence[str]
 _LABEL = re.compile(r"(?:\(?[0-9]{1,3} ?[.)/]|[0-9]{1,3}(?= [^\d\s])|[-–•+*])\s*")
 _LIST_TAB = re.compile(r"(^[0-9]{1,3}[.)]?(?=\t\t)|(?<![^\t])[-–•+*](?=\t[^\W\d]))\t")
 """Word writes a tab after an automatic number or bullet."""
+_NUMBERED_BY_HAND = re.compile(r"[0-9]{1,3}[.)/]? [^\W\d]")
+"""Takes “3. Cục Thuế”, and leaves a row whose number is followed by two spaces."""
 _UNIT_HEADING = re.compile(
     r"(?:ten )?(?:cac )?(?:co quan|don vi|thanh vien)(?:[ ,/]+(?:don vi|thanh vien))*|units?"
 )
@@ -85,7 +87,7 @@ class ListedRow:
 def split_pasted(text: str) -> list[Cells]:
     """Split pasted text into rows of cells. A single line is a list with semicolons."""
     lines = [line for line in text.splitlines() if line.strip()]
-    lines = _mend_table(lines)
+    lines = _mend_table(lines) if lines else []
     if len(lines) == 1 and not _split_counted(_clean(lines[0])):
         lines = lines[0].split(";")
     rows: list[Cells] = []
@@ -106,6 +108,9 @@ def _mend_table(lines: list[str]) -> list[str]:
     first, roles = _find_headings(rows)
     if not first or len(rows[first - 1]) == 1:
         return restored if restored != lines and _has_whole_names(rows) else lines
+
+    if restored != lines and any(map(_NUMBERED_BY_HAND.match, lines[first:])):
+        return lines  # it was typed, so its pairs of spaces are no tabs
 
     width = len(rows[first - 1])
     mended = restored[:first]

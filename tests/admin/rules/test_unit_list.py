@@ -22,6 +22,8 @@ NAMES = ["Sở Nội vụ", "Phòng Giao dịch số 2", "Trường Cao đẳng 
         "DANH SÁCH\n1. {};\n2) {};\n3/ {}.\nNơi nhận",
         "- {}\n- {}\n• {}",
         "1 {}\n2 {}\n3 {}",
+        "STT  Đơn vị\n1  {}\n2  {}\n3 {}",
+        "STT  Đơn vị\n1  {}\n2. {}\n3  {}",
         "1\t{}\n2\t{}\t\n3\t{}\t0912345678",
         "CỤM 5\nSTT\tGhi chú\tTên cơ quan, đơn vị\n1\tmới\t{}\n2\t\t{}\n3\t\t{}\n\t\tTổng cộng",
         "| TT | Đơn vị |\n|---|---|\n| 1 | {} |\n| 2 | {} |\n| 3 | {} |",
@@ -401,3 +403,7 @@ def test_a_sentence_that_counts_party_committees_is_divided_by_its_count():
     units = read_units(split_pasted("Cụm gồm 4 đảng ủy: {}, {}, {} và {}.".format(*names)))
 
     assert [unit.name for unit in units] == names
+
+
+def test_an_empty_paste_has_no_rows():
+    assert split_pasted(" \n") == []
