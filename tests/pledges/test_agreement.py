@@ -271,3 +271,9 @@ async def test_the_next_year_begins_with_this_years_text(stage):
 
     assert "1. Chấp hành tốt chủ trương" in head.card
     assert "Giao ước thi đua năm 2027" in head.card
+
+
+def test_doubled_spaces_in_a_typed_list_make_no_target():
+    contents = read_contents("1.  Chấp hành Nghị quyết  57\n2.  Thực hiện Đề án  06")
+
+    assert [item.planned for item in contents] == ["", ""]

@@ -13,9 +13,10 @@ from models.dossier.queries.cluster_report import cluster_report
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.actions.goal import attach_progress_file, report_progress, set_target_reached
 from models.pledges.queries.goal import count_unreported_targets, load_goals
+from models.pledges.queries.goal_items import offer_for
 from models.pledges.rules.agreement import read_contents
 from models.pledges.rules.goal import make_target_key
-from models.pledges.tables import GoalReport
+from models.pledges.tables import GoalItem, GoalReport
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind, PeriodCode
 from models.year.queries.half_years import Half
@@ -23,6 +24,7 @@ from tests.autopilot.calendar_helpers import set_conference
 from tests.documents.dossier.cluster_report_helpers import read
 from tests.documents.papers import VI
 from tests.meetings.meetings import HEAD, Gathering
+from tests.pledges.test_goal_items import item as make_item
 from tests.scoring.way import PeriodDriver
 
 WORDED = "Chấp hành tốt pháp luật"
@@ -72,6 +74,7 @@ class Target:
         (WORDED, [True, "dạ chưa ạ"], ["0/1"]),
         (WORDED, ["chưa có số liệu"], []),
         (WORDED, ["xong 2 đợt"], []),
+        (WORDED, ["đã chữa xong"], []),
         (WORDED, ["xong rồi?"], []),
         (COUNTED, ["50"], ["1/1"]),
         (COUNTED, ["28"], ["0/1"]),
@@ -156,6 +159,22 @@ async def test_a_later_conference_lets_only_shortfalls_expire(stage, figures, co
 
     assert target.read_counts() == counts
     assert target.people.by(count_unreported_targets, 1, 2026) == awaited
+
+
+@pytest.mark.parametrize(("figure", "typed"), [("50", "100"), ("30", None)])
+async def test_the_sheet_asks_again_only_for_a_shortfall(stage, figure, typed):
+    target = Target(stage, COUNTED)
+    target.report(figure)
+    item = make_item("%", "100")
+    head = target.people.by(lambda _session, me, _now: me.person_id)
+    link = GoalItem(cluster_id=1, year=2026, code=item.code, goal=target.key, by=head, at=JUNE)
+    stage.do(lambda session: session.add(link))
+
+    stage.clock.advance(timedelta(days=35))
+    set_conference(stage)
+
+    offer = target.people.by(offer_for, (1, 2026, target.people.unit(HEAD)), item, None)
+    assert offer.typed == typed
 
 
 def test_a_target_that_was_reached_before_the_mid_year_review_counts_only_there(flat):

@@ -174,7 +174,7 @@ def _of_goal(item: Item, assigned: Decimal | None, goal: Goal) -> GoalOffer | No
     at_plan = result_answer(item, assigned, goal.content, plan, plan) if plan else None
     stated = (at_plan or "").partition("/")[2]
     target = Decimal(stated) if stated else None
-    if goal.told is None or goal.told.actual is None or not goal.fresh:
+    if goal.told is None or goal.told.actual is None or goal.is_awaited:
         return GoalOffer(goal.content.text, None, goal.key, target=target)
     answer = result_answer(item, assigned, goal.content, goal.told.actual, goal.planned)
     if answer is None:
@@ -187,7 +187,7 @@ def _of_goal(item: Item, assigned: Decimal | None, goal: Goal) -> GoalOffer | No
 def _of_contents(item: Item, assigned: Decimal | None, goals: Sequence[Goal]) -> GoalOffer | None:
     if not goals:
         return None
-    untold = next((goal.key for goal in goals if not (goal.fresh and goal.has_verdict)), "")
+    untold = next((goal.key for goal in goals if goal.is_awaited or not goal.has_verdict), "")
     if untold:
         return GoalOffer("", None, untold)
     answer = share_answer(item, assigned, sum(goal.done for goal in goals), len(goals))

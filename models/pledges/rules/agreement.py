@@ -8,7 +8,7 @@ from datetime import date, datetime
 from models.pledges.refusals import TooManyContents
 from models.shared.dates import local_date
 from models.shared.refusals import NothingTyped
-from models.shared.spaced_cells import has_spaced_cells, restore_tabs
+from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells, restore_tabs
 from models.shared.text import fold_text, one_line, says_something
 from models.year.rules.steps import due_for
 
@@ -59,12 +59,12 @@ def read_contents(typed: str) -> tuple[AgreementItem, ...]:
 
 
 def _contents(typed: str) -> Iterator[AgreementItem]:
-    for line in (restore_tabs(typed) if has_spaced_cells(typed) else typed).splitlines():
+    for line in _restore_table(typed).splitlines():
         if target := _phrased(line.strip()):
             yield target
             continue
         cells = _filled([cell if says_something(cell) else "" for cell in _CELLS.split(line)])
-        if cells and fold_text(cells[0]).strip(" .:") in _HEADINGS and len(cells) > 1:
+        if len(cells) > 1 and _is_heading(cells[0]):
             continue  # skip a pasted table's header row
         if len(cells) > 1 and cells[0].strip(" .)").isdecimal():
             cells = _filled(cells[1:])
@@ -80,6 +80,17 @@ def _contents(typed: str) -> Iterator[AgreementItem]:
             for cell in (cells[1] if len(cells) > 1 else "", "; ".join(cells[2:]))
         )
         yield AgreementItem(text, measure, plan)
+
+
+def _restore_table(typed: str) -> str:
+    """Restore the tabs that a chat has made spaces, if a row of headings shows it is a table."""
+    first_cells = (line.partition(SPACED_TAB) for line in typed.splitlines())
+    has_headings = any(rest and _is_heading(cell) for cell, _, rest in first_cells)
+    return restore_tabs(typed) if has_headings and has_spaced_cells(typed) else typed
+
+
+def _is_heading(cell: str) -> bool:
+    return fold_text(cell).strip(" .:") in _HEADINGS
 
 
 def _filled(cells: list[str]) -> list[str]:

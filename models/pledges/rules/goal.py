@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass
 from decimal import Decimal
 from hashlib import sha256
+from unicodedata import normalize
 
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.points import LARGEST, strip_hidden_characters
@@ -122,6 +123,8 @@ def read_standing(content: AgreementItem, typed: str) -> GoalStanding:
 
 def read_verdict(typed: str) -> bool | None:
     """Read a bare yes or no to “Is it done?”; None for a text that says anything more."""
+    if "chữa" in normalize("NFC", typed).lower():  # “repaired”, which folds like “not yet”
+        return None
     words = " ".join(re.sub(r"[,.!]", " ", fold_text(typed)).split())
     if _REACHED.fullmatch(words):
         return True
