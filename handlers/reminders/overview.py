@@ -99,7 +99,7 @@ def list_single_reminders(turn: Turn, cluster_id: int, page: PageNumber = 0) -> 
     pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
     requested = [_offer_cancelling(turn, reminder, pending) for reminder in pending]
     if access.may(turn.me, cluster_id, Right.REMIND):
-        state = plan_state(turn.session, turn.me, cluster_id, turn.now)
+        state = plan_state(turn.session, turn.me, cluster_id, turn.now, foresees=True)
         return plan_view.render_reminder_plan(state, page, turn.now, turn.t, requested)
     if not requested:
         return show_overview(turn, cluster_id)

@@ -77,18 +77,27 @@ def list_changed_schedules(session: Session, cluster_id: int) -> frozenset[DutyK
     return frozenset(kind for kind, schedule in schedules.items() if schedule != USUAL[kind])
 
 
-def plan_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> PlanState:
-    """Load all planned reminders of the cluster."""
+def plan_state(
+    session: Session, me: Actor, cluster_id: int, now: datetime, *, foresees: bool = False
+) -> PlanState:
+    """Load the cluster's planned reminders; `foresees`: also of duties that have yet to arise."""
     at = load_reminder_scope(session, me, cluster_id)
-    return PlanState(at, plan_reminders(load_forecast(session, cluster_id, now), now))
+    return PlanState(at, _load_plan(session, cluster_id, now, foresees=foresees))
+
+
+def _load_plan(
+    session: Session, cluster_id: int, now: datetime, *, foresees: bool
+) -> Sequence[Planned]:
+    load = load_forecast if foresees else load_snapshot
+    return plan_reminders(load(session, cluster_id, now), now)
 
 
 def list_next_times(
-    session: Session, cluster_id: int, kind: DutyKind, now: datetime
+    session: Session, cluster_id: int, kind: DutyKind, now: datetime, *, foresees: bool = False
 ) -> list[datetime]:
-    """List when the reminders of one kind of duty will be sent, in order."""
-    schedule = load_reminder_schedule(session, cluster_id, kind)
-    return sorted({x.at for x in plan_with_schedule(session, cluster_id, kind, schedule, now)})
+    """List in order when one kind of duty will be reminded; `foresees` is as for `plan_state`."""
+    planned = _load_plan(session, cluster_id, now, foresees=foresees)
+    return sorted({x.at for x in planned if x.duties[0].kind is kind and not x.held})
 
 
 def plan_with_schedule(

@@ -210,7 +210,6 @@ _PARTS = {
         (col(Period.voted_version) == Period.version).label("is_voted"),  # for scripts
         _APPROVALS.exists().label("is_approved"),
         Period.opened_by,
-        Period.opened_at,
         Period.due_at,
         Period.grace_days,
         Period.late_until,
@@ -223,6 +222,7 @@ _PARTS = {
         Period.review_due_at,
         col(CrossRound.closed_at).label("crossed_at"),
         col(CrossRound.due_at).label("cross_due"),
+        Period.opened_at,
     )
     .outerjoin(CrossRound, col(CrossRound.period_id) == Period.id)
     .where(NOT_CANCELLED),
