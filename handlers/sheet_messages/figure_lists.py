@@ -28,10 +28,14 @@ def find_figures_destination(turn: Turn, shown: ShownScreen, text: str) -> Desti
 
 
 def _direct_colon_pairs(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
-    """Send `1: 46, 2: 30` where `1=46 2=30` would go. One pair alone counts only at the sheet."""
-    is_at_sheet = is_sheet_step(shown.route)
-    lines = rewrite_colon_pairs(text, is_at_sheet=is_at_sheet)
-    if lines == text or not (is_at_sheet or "\n" in lines):
+    """Send `1: 46, 2: 30` where `1=46 2=30` would go.
+
+    One pair alone counts only at the sheet's lists: at an item's question, `3:4` may mean `3,4`.
+    """
+    lines = rewrite_colon_pairs(text)
+    is_at_item = is_sheet_field(shown.asks) and read_field_numbers(shown.asks)[0]
+    takes_one_pair = is_sheet_step(shown.route) and not is_at_item
+    if lines == text or not (takes_one_pair or "\n" in lines):
         return None
 
     destination = find_text_destination(turn, shown, lines)

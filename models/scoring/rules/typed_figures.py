@@ -21,18 +21,15 @@ def split_figure_list(text: str) -> list[str]:
     return re.split(_SEPARATOR, listed) if _FIGURE_LIST.fullmatch(listed) else []
 
 
-def rewrite_colon_pairs(text: str, *, is_at_sheet: bool = False) -> str:
+def rewrite_colon_pairs(text: str) -> str:
     """Return `1: 46, 2: 30` as the lines `1=46` and `2=30`, and any other text unchanged.
 
-    `10:30` may be a time. It is a pair only among several that are typed at the sheet.
+    `10:30` is no pair, since it may be a time.
     """
     listed = _strip_ending(text)
-    if not _PAIR_LIST.fullmatch(listed):
+    if not _PAIR_LIST.fullmatch(listed) or _CLOCK_TIME.search(listed):
         return text
-    pairs = re.findall(_PAIR, listed)
-    if _CLOCK_TIME.search(listed) and not (is_at_sheet and len(pairs) > 1):
-        return text
-    return "\n".join(f"{key}={figure}" for key, figure in pairs)
+    return "\n".join(f"{key}={figure}" for key, figure in re.findall(_PAIR, listed))
 
 
 def _strip_ending(text: str) -> str:

@@ -43,9 +43,9 @@ def test_times_and_other_texts_stay(text):
     assert rewrite_colon_pairs(text) == text
 
 
-def test_at_the_sheet_several_pairs_need_no_space():
-    assert rewrite_colon_pairs("1:46 2:30", is_at_sheet=True) == "1=46\n2=30"
-    assert rewrite_colon_pairs("10:30", is_at_sheet=True) == "10:30"
+@pytest.mark.parametrize("text", ["10:30", "8:00, 9:00", "1:46 2:30"])
+def test_what_may_be_a_time_is_no_pair(text):
+    assert rewrite_colon_pairs(text) == text
 
 
 def test_any_figures_come_back_in_their_order():

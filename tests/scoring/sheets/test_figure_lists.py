@@ -54,7 +54,7 @@ SAVED = {"I.1": 46, "I.2": 30, "I.3": 18}
 
 @pytest.mark.by_page_too
 @pytest.mark.parametrize(
-    "text", ["1=46 2=30 3=18", "1: 46, 2: 30, 3: 18", "1:46 2:30 3:18", "/score 1: 46 2: 30 3: 18"]
+    "text", ["1=46 2=30 3=18", "1: 46, 2: 30, 3: 18", "/score 1: 46 2: 30 3: 18"]
 )
 async def test_three_items_take_one_message_and_one_press(stage, tmp_path, text):
     phone = await at_list(stage, tmp_path)
@@ -92,6 +92,7 @@ async def test_a_bare_list_is_saved_only_after_its_read_back(stage, tmp_path, te
         ("46, 30, 8, 5", "gửi 4 số, mà ở đây có 3 mục"),
         ("18, 46, 20", "46 không hợp với mục 2"),
         ("46,30,18", "ghi rõ từng mục, ví dụ 1=49 2=29"),
+        ("1:00, 2:00", "ghi rõ từng mục, ví dụ 1=49 2=29"),
     ],
 )
 async def test_a_list_that_does_not_fit_offers_nothing_to_save(stage, tmp_path, text, reason):
@@ -100,6 +101,15 @@ async def test_a_list_that_does_not_fit_offers_nothing_to_save(stage, tmp_path, 
 
     assert reason in phone.card
     assert not any(phone.data(label).startswith("sheet.sure") for label in phone.buttons)
+    assert read_points(stage) == {}
+
+
+async def test_one_pair_at_an_items_question_answers_no_other_item(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    await phone.tap("1. Kế hoạch")
+    await phone.send("3:4")
+
+    assert "Không đọc được số “3:4”" in phone.card
     assert read_points(stage) == {}
 
 

@@ -22,7 +22,8 @@ _APPRAISALS = re.compile(
 )
 """Points that others give: “cụm chấm”, “điểm thẩm định”."""
 _OTHER_FIGURES = re.compile(
-    r"diem (chuan|toi da|quy dinh)|(thang|khung) diem|nam truoc|\bmax(imum)?\b|standard points"
+    r"diem (chuan|toi da|quy dinh)|(thang|khung) diem|\bmax(imum)?\b|standard points"
+    r"|nam (truoc|ngoai)"
     r"|^(ket qua|chi tieu|ke hoach|thuc hien|t[yi] le|so luong|trong so|results?|targets?)\b"
 )
 """The standard points, and figures that are no points: “điểm chuẩn”, “kết quả”."""
