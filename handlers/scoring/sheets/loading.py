@@ -6,6 +6,7 @@ from models.criteria.queries import Loaded
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
 from models.scoring.refusals import ItemUnclear, UnknownItem
+from models.scoring.rules.captions import has_reservation
 from models.scoring.rules.item_mentions import is_bare_item_name
 from models.scoring.rules.item_references import list_meant_items
 from models.shared.refusals import UnknownButton
@@ -47,7 +48,7 @@ def find_named_item(table: Loaded, text: str, listed: int = 0, *others: int) -> 
     items = list_meant_items(text, table, *filter(None, (listed, *others)))
     if len(items) > 1:
         raise ItemUnclear(text, ", ".join(item.code for item in items))
-    if not items:
+    if not items or has_reservation(text, items[0]):
         raise UnknownItem(text)
     return items[0]
 

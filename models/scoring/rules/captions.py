@@ -18,7 +18,7 @@ from models.scoring.rules.item_references import (
     list_meant_items,
     select_items,
 )
-from models.shared.text import fold_text
+from models.shared.text import allow_bare_letters, fold_text
 
 _OPENING = re.compile(
     r"(?P<reference>(?P<label>(?:mục|muc|item)\s+)?(?P<code>[\w.]{0,19}\w))[\s.:,–-]*(?P<rest>.*)",
@@ -31,8 +31,12 @@ _SHEET_PAPER = re.compile(
     r"\b(?:bang (?:tu )?(?:cham|diem|danh gia)|ban (?:da ky|tu cham)|(?:signed|score) sheet)\b"
 )
 """The sheet's own copy, in folded text: “bảng chấm điểm thi đua” proves no item on “thi đua”."""
-_NOT_MEANT = re.compile(r"\b(?:(?<!tiep )theo|(?:khong|ko) phai(?: la| cua)?) $")
-"""What follows these folded words is cited or denied: “theo mục 2 của kế hoạch”."""
+_CITATION = re.compile(r"\b(?<!tiep )theo $")
+"""What follows this folded word is cited: “theo mục 2 của kế hoạch”."""
+_RESERVATION = re.compile(
+    allow_bare_letters(r"\b(?:không|ko|chưa|chẳng|mai|gửi sau|not|later|tomorrow)\b"), re.IGNORECASE
+)
+"""With a denial or a postponement, the item may not be the file's: “chưa có ảnh OCOP, gửi tạm”."""
 
 
 class CodedCaption(NamedTuple):
@@ -84,7 +88,14 @@ def list_caption_items(caption: str, table: ItemIndex) -> list[Item]:
         return []
     references = (x for x in find_references(text, table) if _is_subject(text, x))
     # Unlike a code, a bare number does not outrank the words: “2.5 tấn rác thải” is unclear.
-    return select_items([Reference(x.name) if _is_number(text, x) else x for x in references])
+    items = select_items([Reference(x.name) if _is_number(text, x) else x for x in references])
+    return [item for item in items if not has_reservation(text, item)]
+
+
+def has_reservation(text: str, item: Item) -> bool:
+    """Say whether a text denies or postpones something, in a word that the item's name lacks."""
+    name = fold_text(f"{item.name_vi} {item.name_en}")
+    return any(fold_text(word) not in name.split() for word in _RESERVATION.findall(text))
 
 
 def _is_subject(text: str, reference: Reference) -> bool:
@@ -93,7 +104,8 @@ def _is_subject(text: str, reference: Reference) -> bool:
     if _is_number(text, reference) and not _DESCRIPTION.match(text[stop:].lstrip(" .:,–-")):
         return False
     is_title = not start and is_kind_of_document(text[:stop])
-    return not (is_title or _NOT_MEANT.search(fold_text(text[:start]) + " "))
+    is_cited = _CITATION.search(fold_text(text[:start]) + " ")
+    return not (is_title or is_cited)
 
 
 def _is_number(text: str, reference: Reference) -> bool:

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from handlers.scoring.sheets.loading import find_named_item
 from models.criteria.queries import parse_stored_table
 from models.criteria.rules.answers import NOTE_LIMIT
+from models.scoring.refusals import UnknownItem
 from models.scoring.rules.captions import (
     count_first_subject,
     list_caption_items,
@@ -55,6 +56,9 @@ def test_a_number_that_several_parts_have_is_that_of_the_part_in_view():
         "Báo cáo số 45/BC-UBND về {name}",
         "bảng tự chấm điểm {name} đã ký",
         "không phải {name}",
+        "cái này không liên quan đến {name}",
+        "Chưa có ảnh {name}, gửi tạm cái này",
+        "{name} thì mai chị gửi, đây là ảnh họp dân",
         "theo mục {code} của hướng dẫn",
         "2.1 tỷ đồng",
     ],
@@ -85,3 +89,8 @@ def test_any_caption_is_read_without_an_error(caption):
 
     assert set(list_codes(caption)) <= TABLE.items.keys()
     assert len(coded.description if coded else "") <= NOTE_LIMIT
+
+
+def test_a_denied_item_is_not_the_answer_to_which_item():
+    with pytest.raises(UnknownItem):
+        find_named_item(TABLE, f"không phải {TABLE.items['II.1'].name_vi.lower()}")
