@@ -52,11 +52,17 @@ _OF_OUTCOME = r"(?:trả lời|được chấp nhận)(?: \w+){0,6} (?:chưa|kh�
 _CHANGING_SHEET = "rút|thu hồi|lấy lại|hủy|sửa|chỉnh|bổ sung|nộp lại"
 _ALL_TOTALS = "^(?!.*(?:hạng|rank)).*(?:tổng hợp|điểm|totals?|scores?|points)"
 """“Bảng tổng hợp” (the summary table), “all the scores”; not “bảng xếp hạng” (the ranking)."""
-_MOVES_TO = r"(?:chuyển|dời|đổi|lùi|hoãn|moved?|shift(?:ed)?)(?: \S+){0,3} (?:qua|sang|đến|tới|to)"
+_MOVES_TO = (
+    "(?:chuyển|dời|đổi|lùi|hoãn|moved?|shift(?:ed)?)"
+    "(?: (?:lại|lịch|giờ|ngày|cuộc|buổi|họp|hội nghị|the|meeting|it)){0,3} (?:qua|sang|đến|tới|to)"
+)
+"""Takes “dời cuộc họp sang”, and leaves “chuyển đổi số 14h đến 16h” (on digital government)."""
 _FURTHER_MEETING = (
     "(?:họp|mời) thêm|thêm (?:một )?(?:cuộc|buổi)|lần (?:2|hai)|chuẩn bị|another|second|prepare"
+    r"|(?:họp|hội nghị) (?!cụm|khối|hội nghị|sơ kết|tổng kết)(?:\S+ )+(?:sơ|tổng) kết"
+    "|(?:sơ|tổng) kết phong trào(?! thi đua)"
 )
-"""“Họp chuẩn bị tổng kết” (meet to prepare the conference) calls another meeting."""
+"""“Họp rút kinh nghiệm sau tổng kết” (meet to learn from the conference) calls another meeting."""
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 

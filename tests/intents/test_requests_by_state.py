@@ -55,6 +55,11 @@ async def test_a_new_time_moves_the_called_conference(stage, text):
         (False, "mời họp tổng kết 14h ngày 16/12 tại nhà khách"),
         (True, "mời họp giao ban 14h ngày 16/12 tại nhà khách"),
         (True, "mời họp trù bị 14h ngày 16/12 tại nhà khách"),
+        (True, "mời họp về chuyển đổi số 14h đến 16h ngày 16/12 tại nhà khách"),
+        (True, "mời họp bàn chuyển đổi số đến các đơn vị 14h ngày 16/12 tại nhà khách"),
+        (True, "mời họp tổ thư ký hội nghị tổng kết 14h ngày 16/12 tại nhà khách"),
+        (True, "mời họp rút kinh nghiệm sau hội nghị tổng kết 14h ngày 16/12 tại nhà khách"),
+        (True, "mời họp tổng kết phong trào văn nghệ 14h ngày 16/12 tại nhà khách"),
     ],
 )
 async def test_any_other_meeting_is_called(stage, is_called, text):
