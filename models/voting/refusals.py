@@ -351,6 +351,13 @@ class VoteVoid(Refusal):
     )
 
 
+class VoteWithoutQuorum(VoteVoid):
+    words = (
+        "Voting has ended, and too few units took part. If it is held again, you will get a new "
+        "message."
+    )
+
+
 class NotOpenYet(Refusal):
     words = "Voting on this motion has not opened yet. You will get a message when it does."
 

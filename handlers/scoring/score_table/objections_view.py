@@ -375,6 +375,7 @@ def render_answer_letter(objection: Objection, t: Translator) -> Screen:
         title,
         context=join_with_dots(_name_code(objection, t), objection.unit),
         body=join_lines(_state_voted_points(objection, t), quote(objection.answer)),
+        footnote="" if objection.voted_points is None else t("Its rank may have changed too."),
     )
     look = button(t("💬 View"), "objections.objection", objection.exchange_id, style="primary")
     return compose(layout, ((look,),))

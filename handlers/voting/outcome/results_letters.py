@@ -23,6 +23,7 @@ from models.voting.queries.results import (
     SessionResults,
     session_results,
 )
+from models.voting.tables import DENIED, DEPENDED
 
 Params = Mapping[str, Any]
 
@@ -43,8 +44,14 @@ def write_results_letter(turn: Turn, params: Params) -> Screen | None:
     screen = add_consequences(turn, screen, together[-1].motion_id)
     if turn.by_zalo and params.get("checkpoint_follows"):
         return screen
+    if "motion" not in params and any(map(_is_annulled, together)):
+        return screen  # its checkpoint covers the count; the annulment's letter has the later one
     head = _find_checkpoint(turn, params, results)
     return extend_letter(screen, footnote=describe_recorded_result(head, turn.today, turn.t))
+
+
+def _is_annulled(result: Result) -> bool:
+    return result.void_why.startswith((DENIED, DEPENDED))
 
 
 def _find_checkpoint(turn: Turn, params: Params, results: SessionResults) -> ChainHead | None:

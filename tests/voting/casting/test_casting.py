@@ -22,6 +22,7 @@ from models.voting.refusals import (
     ReadFirst,
     VoteClosed,
     VoteVoid,
+    VoteWithoutQuorum,
 )
 from models.voting.rules.motion import PRESETS, MotionKind, MotionTerms, OwnUnitRule, VotingForm
 from models.voting.tables import Acknowledgement, Envelope, OpenVote
@@ -139,6 +140,14 @@ def test_the_last_moment_is_the_one_before_the_closing_time(town):
     town.count(motion_id)
     with pytest.raises(VoteClosed):  # it was served too late: it is counted already
         town.cast(motion_id, 2, "o1", at=closes_at - timedelta(seconds=1))
+
+
+def test_a_vote_that_missed_its_quorum_is_not_called_cancelled(town):
+    motion_id = town.poll(letters(3))
+    town.now += timedelta(days=30)
+    town.count(motion_id)
+    with pytest.raises(VoteWithoutQuorum):
+        town.cast(motion_id, 1, "o1")
 
 
 def test_a_void_vote_takes_nothing(town):

@@ -1,5 +1,6 @@
 """A meeting counts its shows of hands at once; one confirmation makes them final."""
 
+import re
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -289,6 +290,27 @@ async def test_a_further_round_falls_with_its_first(stage, is_opened):
 
     assert [x.state for x in stage.rows(Motion)] == [MotionState.VOID] * (1 + is_opened)
     assert room.motion(room.by(repeat_motion, second if is_opened else first)).round == 1
+
+
+@pytest.mark.telegram
+async def test_an_annulled_result_keeps_no_code_of_its_count(stage):
+    room, _, treasury, _ = await open_room(stage)
+    motion = room.add(form=VotingForm.OPEN)
+    room.open()
+    room.by(enter_remaining_hands, motion, ["yes"])
+    room.count_or_ask(motion)
+    await stage.later(minutes=31)
+    [counted] = list_codes(treasury)
+
+    deny(room, motion, "Hải quan")
+    await stage.later(minutes=31)
+
+    [annulled] = list_codes(treasury)
+    assert annulled > counted
+
+
+def list_codes(phone):
+    return [int(number) for number in re.findall(r"vào sổ: (\d+):", "\n".join(phone.texts))]
 
 
 async def test_a_member_that_voted_itself_sees_the_result_after_the_count(stage):
