@@ -209,7 +209,7 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
             "Show the units the score table for %(period)s", period=_name_period(duty, t)
         ),
         Begin.AGREE: t("Agree on the score table for %(period)s", period=_name_period(duty, t)),
-        Begin.VOTE: t("Vote on the scores: %(period)s", period=_name_period(duty, t)),
+        Begin.VOTE: t("Open the vote on the scores: %(period)s", period=_name_period(duty, t)),
         Begin.APPRAISE: t("Begin the appraisal: %(period)s", period=_name_period(duty, t)),
     }[Begin(begin)]
 

@@ -118,6 +118,14 @@ class _Wording:
         )
         if not sent:
             line = t("No more reminders")
+        elif not (in_time or self.shared_time):
+            line = t.n(
+                "If late, a reminder at %(time)s on %(days)s",
+                "If late, reminders at %(time)s on %(days)s",
+                len(sent),
+                time=usual_time,
+                days=self.join_days(late, usual_time),
+            )
         elif self.shared_time:
             line = t.n("Reminder %(days)s", "Reminders %(days)s", len(sent), days=days)
         else:
@@ -206,7 +214,7 @@ def _write_footnote(wording: _Wording) -> Markup:
         sentences.append(
             t("Units that have finished are left out.")
             if overview.is_of_cluster
-            else t("They stop once the task is done.")
+            else t("No reminder comes once the task is done.")
         )
     if overview.officers_get_more:
         sentences.append(t("Your unit's officers also get earlier ones."))

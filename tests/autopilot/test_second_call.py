@@ -21,7 +21,7 @@ pytestmark = pytest.mark.in_ci
 STEPS = {
     "tổng kết năm 2027 chưa có ngày": "date",
     "Mở đợt tự chấm điểm Tổng kết": "scoring",
-    "Biểu quyết bảng điểm": "appraisal",
+    "Mở biểu quyết bảng điểm": "appraisal",
     "Bắt đầu thẩm định": "appraisal",
     "Mở bảng điểm": "table",
 }

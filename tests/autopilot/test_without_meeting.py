@@ -199,10 +199,10 @@ async def test_once_the_sheets_are_in_the_head_is_reminded_once_of_the_vote(stag
     [duty] = Year(stage, 2026).rung_for("close")
     await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
     await stage.later(minutes=1)
-    assert head.data("Biểu quyết bảng điểm").endswith("decide.list:1")
+    assert head.data("Mở biểu quyết bảng điểm").endswith("decide.list:1")
 
     await stage.later(days=8)
-    [reminder] = [text for text in head.texts if "Biểu quyết bảng điểm" in text]
+    [reminder] = [text for text in head.texts if "Mở biểu quyết bảng điểm" in text]
     assert "Chốt tự chấm" not in reminder
 
 
@@ -219,7 +219,7 @@ async def test_the_reminder_of_the_vote_is_done_only_once_that_is_opened(stage, 
         review.way.close()
     await stage.later(minutes=5)
 
-    assert sum(f"{outcome}: Biểu quyết bảng điểm" in text for text in head.texts) == 1
+    assert sum(f"{outcome}: Mở biểu quyết bảng điểm" in text for text in head.texts) == 1
 
 
 @pytest.mark.parametrize("days_off", [0, 1, 7])
@@ -231,16 +231,18 @@ async def test_the_advice_to_vote_outlasts_an_outage_and_is_not_repeated(stage, 
     for days in (-1, days_off):
         await run_on(stage, *(local_date(duty.due_at) + timedelta(days=days)).timetuple()[:3])
         await stage.later(minutes=1)
-    [advice] = [x for text in head.texts for x in text.splitlines() if "Biểu quyết bảng điểm" in x]
+    [advice] = [
+        x for text in head.texts for x in text.splitlines() if "Mở biểu quyết bảng điểm" in x
+    ]
     when = "Cần làm" if days_off else "hôm nay · Dự kiến: thứ Tư 25/11"
-    assert advice == f"Biểu quyết bảng điểm Tổng kết năm 2026 · ⏳ {when}"
+    assert advice == f"Mở biểu quyết bảng điểm Tổng kết năm 2026 · ⏳ {when}"
 
     told = len(head.texts)
     await run_on(stage, 2026, 12, 17)
     await stage.later(minutes=1)
     [later] = [text for text in head.texts[told:] if "Kính nhắc" in text]
     assert Year(stage, 2026).rung_for("close") == [duty]
-    assert "Biểu quyết bảng điểm" not in later
+    assert "Mở biểu quyết bảng điểm" not in later
 
 
 def test_no_vote_is_advised_if_no_unit_has_submitted(stage):

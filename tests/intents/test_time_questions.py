@@ -170,11 +170,19 @@ def test_a_text_that_is_not_one_hour_has_no_time_of_day(text):
     assert read_time_of_day(text) is None
 
 
+DAY_WORDINGS = (
+    "{} and {}",
+    "{}, and {} days before",
+    "trước hạn {} và {} ngày",
+    "nhắc trước {} ngày và {} ngày thôi",
+)
+
+
 def test_a_list_of_days_is_read_in_each_wording():
     rng = Random(1)  # noqa: S311 - must be repeatable
     for _ in range(200):
         *days, last = rng.sample(range(61), rng.randint(2, 8))
-        wording = rng.choice(["{} and {}", "{}, and {} days before", "trước hạn {} và {} ngày"])
+        wording = rng.choice(DAY_WORDINGS)
         text = wording.format(rng.choice([", ", " ", " ngày, "]).join(map(str, days)), last)
 
         assert read_days(text) == tuple(sorted([*days, last], reverse=True))

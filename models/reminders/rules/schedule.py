@@ -295,7 +295,8 @@ def next_after(steps: Sequence[ReminderTime], now: datetime) -> datetime | None:
 
 _SEPARATOR = re.compile(r"[\s,;.]+")
 _WORDS_BESIDE_DAYS = re.compile(
-    r"&|\b(?:and|days?|before|the|deadline|meeting|please|va|ngay|truoc|han|nop|hop|nhe)\b"
+    r"&|\b(?:remind|only|and|days?|before|the|deadline|meeting|please"
+    r"|chi|nhac|va|ngay|truoc|han|nop|hop|thoi|nhe)\b"
 )
 _DAYS = re.compile(r"[0-9]{1,3}")
 
