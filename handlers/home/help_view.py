@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers import advertised
 from handlers.advertised import Advertised
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Details, Layout
 from handlers.navigation import make_home_row
 from handlers.route import GUIDES_PATH
 from handlers.screen import Button, Screen, compose, join_lines, join_paragraphs, to_plain_text
@@ -27,8 +27,15 @@ def explain_main_jobs(seat: Seat | None, t: Translator) -> Markup:
     """Say what the bot is for, with a line for each everyday command; nothing without a seat."""
     if seat is None:
         return Markup()
+    return join_paragraphs(_state_purpose(t), _list_everyday_commands(seat, t))
+
+
+def _state_purpose(t: Translator) -> Markup:
+    return t("I take your unit's self-assessment and votes, and remind you before each deadline.")
+
+
+def _list_everyday_commands(seat: Seat, t: Translator) -> Markup:
     return join_paragraphs(
-        t("I take your unit's self-assessment and votes, and remind you before each deadline."),
         _write_commands(_describe_member_commands(seat, t), t),
         _write_commands(_describe_office_commands(seat, t), t),
     )
@@ -96,9 +103,15 @@ def render_help(
         if seat is not None
         else t("Press a button, or type the answer when a question is asked.")
     )
+    main_jobs = explain_main_jobs(seat, t)
+    details = None
+    if by_page and seat:  # folded away, the commands keep the guides in sight on a phone
+        main_jobs = _state_purpose(t)
+        details = Details(t("Commands"), _list_everyday_commands(seat, t))
     layout = Layout(
         t("Help"),
-        body=join_paragraphs(explain_main_jobs(seat, t), how_to_ask),
+        body=join_paragraphs(main_jobs, how_to_ask),
+        details=details,
         footnote=(
             t("To go back to the start, choose “Home page” in the menu ☰.")
             if by_page
