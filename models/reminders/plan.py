@@ -87,7 +87,7 @@ def plan_state(
 
 def _load_plan(
     session: Session, cluster_id: int, now: datetime, *, foresees: bool
-) -> Sequence[Planned]:
+) -> tuple[Planned, ...]:
     load = load_forecast if foresees else load_snapshot
     return plan_reminders(load(session, cluster_id, now), now)
 
