@@ -96,7 +96,7 @@ def read_card(text):
     """Read the reminders that a card promises, each as (month, day, time)."""
     shared = re.search(r"Bot nhắc lúc (\d\d:\d\d)", text)
     shown = {(int(month), int(day), at) for at, day, month in REQUESTED.findall(text)}
-    for line_time, days in re.findall(r"· Nhắc (?:lúc (\S+) )?(.*)", text):
+    for line_time, days in re.findall(r"· (?:Nhắc|Nếu trễ hạn: nhắc) (?:lúc (\S+) )?(.*)", text):
         month = 0
         for day, own_month, own_time in reversed(DAY.findall(days.partition("sẽ bỏ qua")[0])):
             month = int(own_month or month)
