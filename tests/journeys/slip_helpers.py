@@ -6,7 +6,7 @@ from datetime import timedelta
 from functools import cache, partial
 from random import Random
 
-from sqlalchemy import delete, func, select
+from sqlalchemy import delete, func, literal_column, select
 from sqlalchemy.dialects import sqlite
 from sqlmodel import SQLModel, col
 
@@ -14,6 +14,7 @@ from bot.demo.tour.background import notify_at_once
 from models.announcements.actions import ToSend, send_announcement
 from models.people.actions.questions_to_head import ask_head
 from models.people.tables import Account, Cluster, Person
+from models.shared.audit import Audit
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import VotingForm
 from tests.journeys.people_helpers import READING, Text
@@ -30,12 +31,17 @@ NOT_ASKED_AGAIN = "the question was not put again"
 JUST_BEFORE = timedelta(seconds=2)
 
 
+def drop_album(column):
+    """Zalo's album is named after its first message, whose number any earlier message shifts."""
+    return func.json_remove(column, literal_column("'$.album'"))
+
+
 @cache
 def list_fact_queries():
     queries = {}
     for name, table in SQLModel.metadata.tables.items():
         columns = [
-            column
+            drop_album(column) if column is Audit.__table__.c.new else column
             for column in table.columns
             if not (name in NOTING_LAST_USE and column.name.split("_")[-1] == "at")
         ]
