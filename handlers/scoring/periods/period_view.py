@@ -314,7 +314,9 @@ def render_preview(
                 late,
                 to=pack("period.preview", *args, _cycle_grace_days(plan.grace_days)),
                 action=change,
-                short=t("Late sheets: %(days)s days", days=plan.grace_days),
+                short=t.n(
+                    "Late sheets: %(count)s day", "Late sheets: %(count)s days", plan.grace_days
+                ),
             ),
             _describe_criteria(plan, pack("criteria.show", *args[:2]) if plan.is_head else "", t),
             *list_warnings(
