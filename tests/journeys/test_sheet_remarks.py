@@ -312,7 +312,10 @@ async def test_a_number_of_photos_corrects_no_pasted_figure(installation, words)
     clerk = await prove_item(installation, ZaloUser)
     await clerk.send("10\n5\n5\n2\n5\n4\n5\n20\n20\n19")
 
-    await send(clerk, f"giấy OCOP {words} chị gửi 3 ảnh", "lưu", "lưu")
+    await send(clerk, f"giấy OCOP {words} chị gửi 3 ảnh")
+    assert "mã sự cố" not in clerk.screen
+
+    await send(clerk, "lưu", "lưu")
 
     assert read_points(installation).items() >= {"I.4": 2, "II.3": 19}.items()
 

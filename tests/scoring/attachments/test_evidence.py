@@ -111,6 +111,12 @@ async def test_another_format_than_the_table_asks_for_is_told_and_taken(stage):
     receipt = "✅ Đã nhận minh chứng cho I.1.1. Mức hoàn thành kế hoạch, dự toán được giao.\n\n"
     assert phone.card.startswith(receipt), "a photo is as good as a PDF"
 
+    await phone.send("https://bao.vn/tin")
+
+    assert "Bảng tiêu chí yêu cầu dạng pdf, xlsx" in phone.card
+    assert "⚠️" not in phone.card
+    assert len(rows(stage)) == 2
+
 
 async def test_an_album_of_five_leaves_one_card_with_five_pieces(stage):
     phone = await at_evidence(stage, B4)
