@@ -7,4 +7,4 @@ import models  # noqa: F401 - makes the released names of this package importabl
 # Durations from python-telegram-bot as timedelta: the form that its next version keeps.
 os.environ.setdefault("PTB_TIMEDELTA", "true")
 
-__version__ = "0.9.4"
+__version__ = "0.9.5"
