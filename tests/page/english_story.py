@@ -72,7 +72,7 @@ class EnglishStory:
 
     async def _submit(self, unit, late_answers):
         phone = self.phones[unit]
-        answers = f"I.1=yes I.2=yes I.3={late_answers} II.1=yes II.2=yes II.3=yes"
+        answers = f"I.1=yes I.2=yes I.3={late_answers} I.4=yes I.5=yes I.6=yes"
         await phone.send("/score")
         await phone.send(answers)
         if "They are results" in phone.buttons:
