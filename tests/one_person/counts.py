@@ -13,6 +13,7 @@ from hypothesis.stateful import invariant
 
 from models.people.tables import OfficeTerm, Unit
 from models.record.tables import IssuedPaper, RecordEntry
+from models.shared.messaging_tables import Letter
 from models.voting.queries.motion import check_casting
 from models.voting.rules.motion import Absent, VotingForm, read_terms
 from models.voting.tables import Ballot, Elector, Motion, MotionState, OpenVote, PaperCount
@@ -92,7 +93,21 @@ class CountRules(VoteRules):
                 (facts,) = [x for x in counts if x["ballot"] == motion.seal]
                 judges[motion.form](motion, facts)
                 for unit, phone in self.list_real_voters(motion).items():
-                    assert self._was_told(phone, motion, "ballot-results", "hands-counted"), unit
+                    was_told = self._was_told(phone, motion, "ballot-results", "hands-counted")
+                    assert was_told or self._has_receipt(phone, motion), unit
+
+    def _has_receipt(self, phone, motion):
+        """Say whether she has counted the votes herself, and her chat shows their checkpoint."""
+        letters = self.stage.rows(Letter, person_id=self.find_actor(phone).person_id)
+        codes = [
+            letter.params["checkpoint"]
+            for letter in letters
+            if letter.kind in ("ballot-results", "hands-counted")
+            and letter.params.get("is_own")
+            and (letter.params["agenda"], letter.params["opening"])
+            == (motion.session_id, motion.opening)
+        ]
+        return any(code in text for code in codes for text in phone.texts)
 
     def _was_told(self, phone, motion, *kinds):
         letters = self.list_letters(self.find_actor(phone).person_id, *kinds)
@@ -125,7 +140,8 @@ class CountRules(VoteRules):
         self._reach(how, "witnessed" if is_witnessed else "not witnessed")
         if not is_witnessed:
             assert was_warned, f"{unit} was counted by a {how} without notice"
-        assert self._was_told(phone, motion, "hands-counted"), f"{unit} was not told"
+        if entry.person_id != person_id:
+            assert self._was_told(phone, motion, "hands-counted"), f"{unit} was not told"
 
     def _judge_secret(self, motion, facts):
         """Every real ballot is counted, none is cast for a real voter, and nobody is cut off."""

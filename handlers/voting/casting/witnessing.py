@@ -336,6 +336,9 @@ def write_counted_hands(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     reader = _load_reader(turn, params["agenda"])
     hands = _list_own_hands(turn, reader, MotionState.CLOSED)
     hands = [hand for hand in hands if hand.motion.opening == params["opening"]]
+    if any(hand.entered_by != turn.me.person_id for hand in hands):
+        # The receipt for her own count does not say what somebody else has entered for her.
+        params = {**params, "is_own": False}
     message = write_results_letter(turn, params)
     if not (message and hands):
         return message

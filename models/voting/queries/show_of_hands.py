@@ -188,6 +188,8 @@ class OwnHand(NamedTuple):
     is_disputed: bool
     is_written: bool = False
     said: str = ""
+    entered_by: int = 0
+    """The id of the person who entered it."""
 
 
 def list_own_hands(
@@ -218,6 +220,7 @@ def list_own_hands(
             is_disputed=bool(is_disputed),
             is_written=bool(vote.written),
             said=vote.said,
+            entered_by=vote.person_id,
         )
         for motion, vote, is_disputed in session.exec(query)
     ]

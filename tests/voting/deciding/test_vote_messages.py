@@ -7,12 +7,16 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from models.people.rules.zalo_posts import PostTopic
+from models.people.tables import Role
+from models.scoring.actions.sheets.evidence import NewEvidence
+from models.scoring.tables import EvidenceKind
 from models.shared.messaging_tables import GroupPost, Letter, ZaloGroup
 from models.voting.actions.open_votes import extend_vote
 from models.voting.actions.score_table_votes import lock_table, publish_table
+from models.voting.actions.tellers import enter_written_opinion
 from models.voting.rules.motion import VotingForm
 from tests.bot.group_helpers import list_buttons
-from tests.voting.deciding.vote_chats_helpers import InTelegram, InZalo
+from tests.voting.deciding.vote_chats_helpers import HEAD, InTelegram, InZalo
 
 pytestmark = pytest.mark.telegram  # they count a chat's messages
 in_both_chats = pytest.mark.parametrize("chats", [InTelegram, InZalo])
@@ -257,3 +261,23 @@ async def test_results_that_an_earlier_version_queued_arrive_with_a_code(stage, 
     assert PASSED in select_texts(vote.member_reads, lock)[0]
     assert PASSED in select_texts(vote.group_reads, before_lock)[0]
     assert len(select_texts(vote.group_reads, lock)) == 1
+
+
+async def test_the_head_who_counts_is_told_what_another_entered_for_her_unit(stage):
+    vote = await InTelegram(stage).begin()
+    await stage.joins(HEAD, Role.OFFICER)
+    await vote.open_vote()
+    await vote.choose(vote.member, "Đồng ý")
+    vote.let_others_vote()
+    paper = NewEvidence(EvidenceKind.PDF, "a" * 64, "y-kien.pdf", 10)
+    opinion = vote.motion.id, vote.review.unit(HEAD), ("yes",), "", paper
+    vote.review.by(enter_written_opinion, *opinion, role=Role.OFFICER)
+    await vote.wait(minutes=10)
+
+    for _ in range(2):  # the first time, the bot waits five minutes for a witness
+        await vote.head.send("kiểm phiếu")
+        await vote.choose(vote.head, vote.head.buttons[0])
+        await vote.wait(minutes=6)
+
+    receipt, letter = select_texts(vote.head_reads, RECORDED)
+    assert "Đơn vị mình được tính theo" in receipt + letter
