@@ -309,7 +309,7 @@ async def test_unsent_words_show_only_to_who_may_cancel_them(either_stage):
         assert "mang theo" not in "".join(phone.texts)
 
     await head.tap("hủy một lần nhắc")
-    await head.tap("Hủy lời nhắc 08:00 thứ Sáu 13/11")
+    await head.tap("08:00 thứ Sáu 13/11")
     await head.tap("Lịch nhắc")
     assert "13/11" not in head.card
 
@@ -321,7 +321,7 @@ async def test_a_member_sees_the_next_date_of_her_series_and_cancels_it(stage):
     assert "Thứ Hai hằng tuần, lần tới 08:00 thứ Hai 16/11 · “xem thư”" in member.card
 
     await member.tap("Hủy một lời nhắc")
-    await member.tap("Hủy lời nhắc")
+    await member.tap("08:00 thứ Hai 16/11")
     await member.send("/lichnhac")
     assert "xem thư" not in member.card
 

@@ -39,7 +39,8 @@ async def test_all_units_hear_of_a_distant_meeting_and_the_head_has_her_receipt(
     assert "Kính nhắc: Hội nghị tổng kết năm 2026" in reminder
     assert "Dự kiến: thứ Sáu 15/01/2027" in reminder
     assert count_texts(head, FROM_HEAD) == 0
-    assert count_texts(head, "Đã chuyển lời nhắc") == 1
+    # A browser without notifications is not reached.
+    assert count_texts(head, "Chưa báo tin" if stage.by_page else "Đã chuyển lời nhắc") == 1
 
 
 async def test_a_meeting_that_is_called_meanwhile_is_named_with_its_hour_in_zalo(stage):
