@@ -190,6 +190,7 @@ async def test_a_list_that_was_left_unsaved_spares_an_answer_from_another_chat(s
     assert read_points(stage) == {**SAVED, "I.3": 19}
 
 
+@pytest.mark.telegram  # the page has that button on the answer itself
 @pytest.mark.parametrize(("points", "label"), [(18, "Sửa 3"), (20, "Sửa I.3")])
 async def test_the_check_has_one_button_to_change_the_last_answer(stage, tmp_path, points, label):
     phone = await at_list(stage, tmp_path)
