@@ -22,6 +22,7 @@ async def read_reminder_at(stage, phone, moment):
     return reminder
 
 
+@pytest.mark.telegram  # for a unit without notifications, a text to pass on is added
 @pytest.mark.parametrize(("hour", "news"), [("09:00", " Bot vừa nhắc xong."), ("14:00", "")])
 async def test_the_heads_sheet_and_those_of_others_share_one_deadline(stage, hour, news):
     head = await stage.head()

@@ -60,6 +60,7 @@ async def test_a_sheet_that_she_enters_for_a_unit_is_told_in_its_receipt(stage, 
     assert count_news(head) == int(is_last)
 
 
+@pytest.mark.telegram  # quiet hours hold nothing back on the page
 async def test_at_night_the_news_waits_and_is_told_once(stage):
     head = await await_one_sheet(stage, "Cục Hải quan")
     stage.clock.advance(timedelta(hours=14))  # 22:30
@@ -73,6 +74,7 @@ async def test_at_night_the_news_waits_and_is_told_once(stage):
     assert count_news(head) == 1
 
 
+@pytest.mark.telegram
 async def test_the_news_is_dropped_if_the_sheet_is_withdrawn_first(stage):
     head = await await_one_sheet(stage, "Cục Hải quan")
     stage.clock.advance(timedelta(hours=14))
