@@ -105,11 +105,20 @@ def make_spelling_key(name: str) -> str:
     return " ".join("".join(sorted(word, key=unicodedata.combining)) for word in words)
 
 
+_VIETNAMESE_MARKS = re.compile("[\u0300-\u0323]")
+"""The combining marks up to the dot below. A pattern removes them faster than a loop does."""
+
+
 def fold_text(text: str) -> str:
     """Normalise case, accents and spaces for comparing: "  Không  ĐẠT " -> "khong dat"."""
+    if text.isascii():  # most words come again, already folded
+        return " ".join(text.lower().split())
+
     apart = unicodedata.normalize("NFD", unicodedata.normalize("NFC", text).lower())
-    bare = "".join(character for character in apart if unicodedata.category(character) != "Mn")
-    return unicodedata.normalize("NFC", " ".join(bare.replace("đ", "d").split()))
+    bare = _VIETNAMESE_MARKS.sub("", apart).replace("đ", "d")
+    if not bare.isascii():
+        bare = "".join(character for character in bare if unicodedata.category(character) != "Mn")
+    return unicodedata.normalize("NFC", " ".join(bare.split()))
 
 
 def allow_bare_letters(pattern: str) -> str:

@@ -112,3 +112,16 @@ async def test_wherever_words_are_asked_for_unseen_ones_are_refused(stage):
             await head.send(text)
 
             assert re.search("Chưa có nội dung trả lời|ký tự ẩn", head.card), (asks, text)
+
+
+@pytest.mark.parametrize(
+    ("text", "folded"),
+    [
+        ("  KHONG \t dat\n", "khong dat"),
+        ("Đường ỦY ban đã ngẫm, ặc", "duong uy ban da ngam, ac"),
+        ("Façade · Ελλάδα", "facade · ελλαδα"),
+        ("a \u0301 b\u00a0c", "a b c"),
+    ],
+)
+def test_folding_removes_the_marks_of_any_script(text, folded):
+    assert fold_text(text) == folded
