@@ -93,8 +93,9 @@ class CountRules(VoteRules):
                 (facts,) = [x for x in counts if x["ballot"] == motion.seal]
                 judges[motion.form](motion, facts)
                 for unit, phone in self.list_real_voters(motion).items():
-                    was_told = self._was_told(phone, motion, "ballot-results", "hands-counted")
-                    assert was_told or self._has_receipt(phone, motion), unit
+                    if self._has_receipt(phone, motion):
+                        continue
+                    assert self._was_told(phone, motion, "ballot-results", "hands-counted"), unit
 
     def _has_receipt(self, phone, motion):
         """Say whether she has counted the votes herself, and her chat shows their checkpoint."""
