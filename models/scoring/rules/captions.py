@@ -34,7 +34,8 @@ _SHEET_PAPER = re.compile(
 _CITATION = re.compile(r"\b(?<!tiep )theo $")
 """What follows this folded word is cited: “theo mục 2 của kế hoạch”."""
 _RESERVATION = re.compile(
-    allow_bare_letters(r"\b(?:không|ko|chưa|chẳng|mai|gửi sau|not|later|tomorrow)\b"), re.IGNORECASE
+    allow_bare_letters(r"\b(?:(?:không|ko)(?: phải)?|chưa|chẳng|mai|gửi sau|not|later|tomorrow)\b"),
+    re.IGNORECASE,
 )
 """With a denial or a postponement, the item may not be the file's: “chưa có ảnh OCOP, gửi tạm”."""
 
@@ -95,7 +96,7 @@ def list_caption_items(caption: str, table: ItemIndex) -> list[Item]:
 def has_reservation(text: str, item: Item) -> bool:
     """Say whether a text denies or postpones something, in a word that the item's name lacks."""
     name = fold_text(f"{item.name_vi} {item.name_en}")
-    return any(fold_text(word) not in name.split() for word in _RESERVATION.findall(text))
+    return any(f" {fold_text(word)} " not in f" {name} " for word in _RESERVATION.findall(text))
 
 
 def _is_subject(text: str, reference: Reference) -> bool:

@@ -1,6 +1,7 @@
 """A text means the same item in a sentence, in a caption and as the answer to “Which item?”."""
 
 import json
+from dataclasses import replace
 
 import pytest
 from hypothesis import given, settings
@@ -12,6 +13,7 @@ from models.criteria.rules.answers import NOTE_LIMIT
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.captions import (
     count_first_subject,
+    has_reservation,
     list_caption_items,
     read_coded_caption,
 )
@@ -94,3 +96,10 @@ def test_any_caption_is_read_without_an_error(caption):
 def test_a_denied_item_is_not_the_answer_to_which_item():
     with pytest.raises(UnknownItem):
         find_named_item(TABLE, f"không phải {TABLE.items['II.1'].name_vi.lower()}")
+
+
+def test_an_item_whose_name_has_a_negation_can_still_be_denied():
+    item = replace(TABLE.items["II.1"], name_vi="Không để xảy ra tai nạn lao động")
+
+    assert not has_reservation("không để xảy ra tai nạn lao động", item)
+    assert has_reservation("ảnh này không phải tai nạn lao động", item)
