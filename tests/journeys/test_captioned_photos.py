@@ -77,6 +77,18 @@ async def test_ten_photos_for_six_items_cost_two_further_messages(installation, 
 
 
 @in_both_chats
+async def test_a_caption_that_shares_one_term_with_an_item_only_offers_it(installation, user):
+    clerk = await fill_sheet(installation, user)
+
+    await send_together(clerk, "Thẻ bảo hiểm xe máy của anh")
+    assert list_proved(installation) == []
+    assert WHICH_ITEM in clerk.screen
+
+    await clerk.choose("II.2")
+    assert list_proved(installation) == ["II.2"]
+
+
+@in_both_chats
 async def test_photos_that_are_all_sent_at_once_find_their_items(installation, user):
     clerk = await fill_sheet(installation, user)
 

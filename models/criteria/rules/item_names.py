@@ -28,6 +28,7 @@ _USUAL_RUN = 3
 """Words that any answer may have point to an item only if so many follow each other."""
 _HEAD_WORDS = 5
 """Two words alone are a clear name only if they stand this early: “Tỷ lệ giải ngân …”."""
+_TERM_SYLLABLES = 2
 _WORD_WEIGHT = 0.25
 _DETAIL_WEIGHT = 0.7
 _HALF_GENERIC = 0.35
@@ -187,8 +188,12 @@ def find_short_name(
 def _is_filler(word: str) -> bool:
     """Say whether any answer may have a word. Diacritics tell “dược” from “được”."""
     if fold_text(word) in _GENERIC:
-        return word.isascii() or word in _GENERIC_AS_SPELT.split()
+        return _is_generic(word)
     return _is_usual(word) and not FAULT.fullmatch(fold_text(word))
+
+
+def _is_generic(word: str) -> bool:
+    return word in _GENERIC or word in _GENERIC_AS_SPELT.split()
 
 
 def _has_word(name: str, word: str, spell: Callable[[str], str]) -> bool:
@@ -282,6 +287,30 @@ def _is_clear(phrase: str, name: str) -> bool:
         case first, second:
             return (first, second) in pairwise(_list_words(name)[:_HEAD_WORDS])
     return True
+
+
+def is_common_term(phrase: str, item: Item) -> bool:
+    """Say whether words of an item's name are one term that other matters have too: “bảo hiểm”.
+
+    Its whole name and an abbreviation are more than that.
+    """
+    words = _list_words(phrase)
+    names = [name.partition(" (")[0] for name in (item.name_vi, item.name_en)]
+    if words in map(_list_words, names):
+        return False
+    telling = [word for word in _WORD.findall(phrase.lower()) if not _is_generic(word)]
+    match telling:
+        case [word] if _may_be_initials(fold_text(word)):
+            return any(_has_plain_word(name, word) for name in names)
+        case [*syllables] if all(is_syllable(fold_text(word)) for word in syllables):
+            return len(syllables) <= _TERM_SYLLABLES
+    return False
+
+
+def _has_plain_word(name: str, word: str) -> bool:
+    """Say whether a name has a word that is no abbreviation: “insurance”, but not “OCOP”."""
+    is_abbreviation = word.upper() in name and not name.isupper()
+    return word in _WORD.findall(name.lower()) and not is_abbreviation
 
 
 def _list_known_phrases(text: str, names: Names) -> Iterator[tuple[int, int]]:

@@ -7,9 +7,10 @@ from unicodedata import normalize
 
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.criteria.rules.item_codes import list_item_codes
+from models.criteria.rules.item_names import is_common_term
 from models.criteria.rules.table import Item
 from models.scoring.rules.evidence import is_kind_of_document, names_document
-from models.scoring.rules.item_mentions import describes_subject
+from models.scoring.rules.item_mentions import describes_subject, has_other_subject
 from models.scoring.rules.item_references import (
     ItemIndex,
     Reference,
@@ -84,13 +85,35 @@ def list_caption_items(caption: str, table: ItemIndex) -> list[Item]:
     """
     if coded := read_coded_caption(caption, table):
         return [*coded.items]
-    text = join_parts_to_codes(normalize("NFC", shorten_caption(caption)).strip(), table)
+    text = _prepare_caption(caption, table)
     if names_document(text) or _SHEET_PAPER.search(fold_text(text)):
         return []
     references = (x for x in find_references(text, table) if _is_subject(text, x))
     # Unlike a code, a bare number does not outrank the words: “2.5 tấn rác thải” is unclear.
     items = select_items([Reference(x.name) if _is_number(text, x) else x for x in references])
     return [item for item in items if not has_reservation(text, item)]
+
+
+def find_captioned_item(caption: str, table: ItemIndex) -> Item | None:
+    """Find the item that a caption names beyond doubt; None if its sender has to choose.
+
+    One term of a name is enough only where the caption has no other subject. “Bảo hiểm” names the
+    item on health insurance, and “thẻ bảo hiểm xe máy” (a motorbike's insurance card) does not.
+    """
+    items = list_caption_items(caption, table)
+    if len(items) != 1:
+        return None
+    if read_coded_caption(caption, table):
+        return items[0]
+    text = _prepare_caption(caption, table)
+    references = [x for x in find_references(text, table) if items[0] in x.name.items]
+    naming = " ".join(text[x.name.start : x.name.stop] for x in references)
+    is_weak = not any(x.code for x in references) and is_common_term(naming, items[0])
+    return None if is_weak and has_other_subject(text, items[0]) else items[0]
+
+
+def _prepare_caption(caption: str, table: ItemIndex) -> str:
+    return join_parts_to_codes(normalize("NFC", shorten_caption(caption)).strip(), table)
 
 
 def has_reservation(text: str, item: Item) -> bool:

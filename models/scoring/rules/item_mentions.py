@@ -84,6 +84,12 @@ def describes_subject(caption: str) -> bool:
     return bool(list_item_codes(caption) or _drop_words(_drop_items(caption, ()), filler))
 
 
+def has_other_subject(caption: str, item: Item) -> bool:
+    """Say whether a caption tells of more than an item and its points, or that it is evidence."""
+    filler = f"{_EVIDENCE}|{_ADDING_VERBS}|{_AROUND_VERB}"
+    return describes_subject(_drop_words(_drop_items(caption, [item]), filler))
+
+
 def drop_evidence_counts(text: str, item: Item) -> str:
     """Return a text without its numbers of photos or files, unless the item is about those."""
     names = normalize("NFC", f"{item.name_vi} {item.name_en}").lower()

@@ -13,6 +13,7 @@ from models.criteria.rules.answers import NOTE_LIMIT
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.captions import (
     count_first_subject,
+    find_captioned_item,
     has_reservation,
     list_caption_items,
     read_coded_caption,
@@ -103,3 +104,62 @@ def test_an_item_whose_name_has_a_negation_can_still_be_denied():
 
     assert not has_reservation("không để xảy ra tai nạn lao động", item)
     assert has_reservation("ảnh này không phải tai nạn lao động", item)
+
+
+def make_table(*names):
+    """Return a table whose items I.1, I.2, … have these names."""
+    items = [
+        {"code": f"I.{number}", "name_vi": name, "max": 10, "kind": "points"}
+        for number, name in enumerate(names, start=1)
+    ]
+    total = 10 * len(names)
+    part = {"code": "I", "name_vi": "Nhiệm vụ", "max": total, "kind": "group", "children": items}
+    document = own_document() | {"scale": {"base_max": total}, "sections": [part]}
+    return parse_stored_table(json.dumps(document))
+
+
+NAMED = make_table(
+    "Bảo hiểm y tế toàn dân",
+    "Phổ cập giáo dục",
+    "Báo cáo quyết toán gửi kho bạc đúng hạn (mỗi báo cáo chậm trừ 1 điểm)",
+    "Sản phẩm OCOP được công nhận",
+    "Chuyển đổi số",
+    "Tuyển quân",
+    "Health insurance coverage",
+)
+
+
+@pytest.mark.parametrize(
+    ("caption", "code"),
+    [
+        ("Thẻ bảo hiểm xe máy của anh", "I.1"),
+        ("the bao hiem xe may", "I.1"),
+        ("Phòng Giáo dục gửi giấy mời", "I.2"),
+        ("Ra kho bạc rút tiền", "I.3"),
+        ("Trường được công nhận đạt chuẩn", "I.4"),
+        ("my car insurance card", "I.7"),
+    ],
+)
+def test_one_term_beside_another_subject_only_offers_its_item(caption, code):
+    assert [item.code for item in list_caption_items(caption, NAMED)] == [code]
+    assert find_captioned_item(caption, NAMED) is None
+
+
+@pytest.mark.parametrize(
+    ("caption", "code"),
+    [
+        ("bảo hiểm", "I.1"),
+        ("Em gửi ảnh minh chứng về bảo hiểm ạ", "I.1"),
+        ("Phát thẻ bảo hiểm y tế cho các cụ", "I.1"),
+        ("phat the BHYT cho nguoi cao tuoi", "I.1"),
+        ("giáo dục 15 điểm", "I.2"),
+        ("Giấy mời họp, mục I.2 nhé", "I.2"),
+        ("Mật ong OCOP 3 sao", "I.4"),
+        ("Lớp tập huấn chuyển đổi số", "I.5"),
+        ("Lễ tuyển quân đầu năm", "I.6"),
+        ("photo of insurance", "I.7"),
+        ("health insurance cards for the elderly", "I.7"),
+    ],
+)
+def test_a_term_alone_a_longer_name_and_initials_name_their_item(caption, code):
+    assert find_captioned_item(caption, NAMED).code == code

@@ -15,7 +15,7 @@ from handlers.turn import Turn
 from models.reports.queries.papers import PaperPlace
 from models.scoring.actions.sheets import evidence as act
 from models.scoring.queries.sheets.evidence import Piece
-from models.scoring.rules.captions import list_caption_items
+from models.scoring.rules.captions import find_captioned_item
 
 
 def attach_by_words(turn: Turn, sheet_id: int, placed_id: int = 0) -> Screen | None:
@@ -25,10 +25,10 @@ def attach_by_words(turn: Turn, sheet_id: int, placed_id: int = 0) -> Screen | N
     """
     upload = turn.require_upload()
     sheet = load_sheet(turn, sheet_id)
-    named = list_caption_items(upload.caption, sheet.loaded)
-    if len(named) != 1 or not sheet.status.editable:
+    item = find_captioned_item(upload.caption, sheet.loaded)
+    if item is None or not sheet.status.editable:
         return None
-    state = sheet.items[named[0].code]
+    state = sheet.items[item.code]
     # A report's title shares words with the items that it reports on.
     may_be_report = upload.kind != "image" and any(
         paper.kind is PaperPlace.REPORT for paper in list_wanted_papers(turn, sheet)
