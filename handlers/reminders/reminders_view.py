@@ -320,27 +320,37 @@ def render_follow_up(
     t: Translator,
     lapsed: Sequence[str] = (),
     remaining: Screen | None = None,
+    *,
+    is_for_office: bool = False,
 ) -> Screen:
     """Render a sent reminder again: finished duties are marked, the others remain.
 
     `missed` are sheets that were never handed in, which has consequences. `lapsed` are the other
     duties that ended without being done. `remaining` shows those that are left, if the caller has
-    rendered them.
+    rendered them. The cluster's office also reads of other units' sheets.
     """
     outcomes = join_lines(
         *(t("✅ Done: %(what)s", what=label) for label in done),
         *(t("No more reminders: %(what)s", what=label) for label in lapsed),
         *(t("❌ <b>NOT SUBMITTED</b>: %(what)s", what=label) for label in missed),
-        missed
-        and t(
-            "Submissions have closed. Without a sheet, your unit cannot be ranked or proposed for "
-            "honours. Please contact the head of the cluster straight away."
-        ),
+        missed and _explain_missed_sheets(t, is_for_office=is_for_office),
     )
     if not state.items:
         return compose(Layout("", body=outcomes), ((home_button(t),),))
     screen = remaining or render_reminder(state, now, t)
     return screen.with_notice(outcomes) if outcomes else screen
+
+
+def _explain_missed_sheets(t: Translator, *, is_for_office: bool) -> Markup:
+    if is_for_office:
+        return t(
+            "Submissions have closed. A unit without a sheet cannot be ranked or proposed for "
+            "honours."
+        )
+    return t(
+        "Submissions have closed. Without a sheet, your unit cannot be ranked or proposed for "
+        "honours. Please contact the head of the cluster straight away."
+    )
 
 
 def render_superseded_reminder(slot: datetime, told: Sequence[str], t: Translator) -> Screen:

@@ -67,7 +67,7 @@ async def test_of_several_reminders_only_the_last_says_that_it_is_done(stage):
 
 
 async def test_a_sheet_that_was_never_handed_in_is_not_called_done(stage):
-    await stage.head()
+    head = await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     stage.open_period(DUE_IN, grace=2)  # until the 23rd, taken until the 25th
     await until(stage, 25, 9)  # the 24th is a holiday
@@ -81,6 +81,9 @@ async def test_a_sheet_that_was_never_handed_in_is_not_called_done(stage):
     assert "❌ CHƯA NỘP: Bảng tự chấm điểm" in text
     assert "không được xếp hạng" in text
     assert "Đã xong" not in "".join(officer.texts)
+    assert "liên hệ ngay" in text
+    assert "Đơn vị thiếu bảng tự chấm điểm không được xếp hạng" in "".join(head.texts)
+    assert "liên hệ ngay" not in "".join(head.texts)
 
 
 @pytest.mark.telegram
