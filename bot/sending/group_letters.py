@@ -1,6 +1,6 @@
 """When letters go to a Telegram group: news by day and once, a vote's card as units vote."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
@@ -13,16 +13,21 @@ from models.people.rules.zalo_posts import POST_RULES, find_daytime, is_post_wan
 from models.people.tables import Cluster
 from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
+from models.shared.tables import select_columns
 from models.shared.topic_names import list_topic_ids, turnout_topic
 from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.tables import Motion
 
 EDIT_PAUSE = timedelta(seconds=5)
 """Between two edits of a vote's card, which so takes twelve of a group's twenty calls a minute."""
+REMINDER_EDIT_PAUSE = timedelta(seconds=30)
+"""Between two edits of a vote's reminder, which shares the remaining calls with other posts."""
 
 
 def hold_back_news(session: Session, letter: Letter, now: datetime) -> bool:
     """Drop unwanted news, or defer it until the morning; return False if it may be sent now."""
+    if letter.params.get("is_edit"):
+        return False
     kind = letter.params["kind"]
     cluster = session.get_one(Cluster, letter.cluster_id)
     is_wanted = is_post_wanted(kind, now - letter.made_at, load_group(session, cluster.id).muted)
@@ -76,34 +81,55 @@ def follow_group(session: Session, old: int, new: int, now: datetime) -> None:
 
 
 def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -> set[str]:
-    """Queue the cards of invalidated votes again; a letter that has a message is sent as an edit.
+    """Queue the calls and reminders of invalidated votes again, to be sent as edits.
 
-    Returns the topics that must stay invalid, because their card is locked or being sent.
+    Returns the topics that must stay invalid, because one of their posts is locked or being sent.
     """
     motion_ids = list_topic_ids(topics, turnout_topic)
     if not motion_ids:
         return set()
-    motions = session.exec(
-        select(Motion.id, Motion.cluster_id, Motion.session_id, Motion.opening)
+    topic_by_id = _find_vote_posts(session, motion_ids)
+    if not topic_by_id:
+        return set()
+    # Whoever has locked a post may be waiting for an alarm that this transaction holds.
+    is_post = col(Letter.id).in_(topic_by_id)
+    posts = session.exec(select(Letter).where(is_post).with_for_update(skip_locked=True)).all()
+    postponed = {topic_by_id[locked] for locked in topic_by_id.keys() - {x.id for x in posts}}
+    for post in posts:
+        is_reminder = post.kind == GROUP_NEWS
+        if not (is_reminder or "checkpoint" in post.params):
+            continue  # an edit would erase the hashes that 0.5.0 posted
+        if post.state is LetterState.WAITING and post.held_until:
+            postponed.add(topic_by_id[post.id])
+        elif post.state is LetterState.SENT:
+            pause = REMINDER_EDIT_PAUSE if is_reminder else EDIT_PAUSE
+            post.state = LetterState.WAITING
+            post.attempts = 0
+            post.not_before = min(post.sent_at or now, now) + pause
+            if is_reminder:
+                post.params = {**post.params, "is_edit": True}
+    return postponed
+
+
+def _find_vote_posts(session: Session, motion_ids: Collection[int]) -> dict[int, str]:
+    """Map the id of each call to these votes, and of each reminder of them, to the vote's topic."""
+    motions = session.execute(
+        select_columns(
+            Motion.id, Motion.cluster_id, Motion.session_id, Motion.opening, Cluster.group_chat_id
+        )
         .join(Cluster, col(Cluster.id) == Motion.cluster_id)
         .where(col(Motion.id).in_(motion_ids), col(Cluster.group_chat_id).is_not(None))
     )
-    topic_by_key = {
-        make_group_key("ballot-opened", f"{agenda}:{opening}", cluster): turnout_topic(motion)
-        for motion, cluster, agenda, opening in motions
-    }
-    is_call = col(Letter.key).in_(topic_by_key)
-    keys = set(session.exec(select(Letter.key).where(is_call)))
-    # Whoever has locked a call may be waiting for an alarm that this transaction holds.
-    calls = session.exec(select(Letter).where(is_call).with_for_update(skip_locked=True)).all()
-    postponed = {topic_by_key[key] for key in keys - {call.key for call in calls}}
-    for call in calls:
-        if "checkpoint" not in call.params:  # an edit would erase the hashes that 0.5.0 posted
-            continue
-        if call.state is LetterState.WAITING and call.held_until:
-            postponed.add(topic_by_key[call.key])
-        elif call.state is LetterState.SENT:
-            call.state = LetterState.WAITING
-            call.attempts = 0
-            call.not_before = min(call.sent_at or now, now) + EDIT_PAUSE
-    return postponed
+    by_opening = {(motion.session_id, motion.opening): motion for motion in motions}
+    topic_by_id: dict[int, str] = {}
+    for (agenda, opening), motion in by_opening.items():
+        call_key = make_group_key("ballot-opened", f"{agenda}:{opening}", motion.cluster_id)
+        calls = select(Letter.id).where(Letter.key == call_key)
+        reminders = select(Letter.id).where(
+            col(Letter.person_id).is_(None),
+            col(Letter.key).startswith(f"{GROUP_NEWS}:due:ballot:{agenda}:{opening}:"),
+            col(Letter.chat_id).is_(None) | (col(Letter.chat_id) == motion.group_chat_id),
+        )
+        letter_ids = session.scalars(calls.union_all(reminders))
+        topic_by_id |= dict.fromkeys(letter_ids, turnout_topic(motion.id))
+    return topic_by_id

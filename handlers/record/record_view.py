@@ -1,5 +1,6 @@
 """Screens and texts of the record: its overview, its milestones and the group's checkpoints."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -22,6 +23,8 @@ from handlers.screen import (
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
 from models.voting.queries.record import PER_PAGE, RecordEntryView, RecordState
+from models.voting.queries.results import Result
+from models.voting.tables import MotionState
 
 VERIFIER = "kiem-tra-nhat-ky.py"
 TITLE = 80
@@ -90,11 +93,21 @@ def describe_recorded_terms(head: ChainHead, today: date, t: Translator) -> Mark
     return t("Terms recorded as %(mark)s", mark=_format_mark(head, today, t))
 
 
-def describe_recorded_result(head: ChainHead | None, today: date, t: Translator) -> Markup:
-    """Give the checkpoint that covers a result; nothing while the record is empty."""
+def describe_recorded_result(
+    head: ChainHead | None, today: date, t: Translator, votes: Sequence[Result] = ()
+) -> Markup:
+    """Give the checkpoint that covers a result. If all `votes` are void, it speaks of none."""
+    are_void = votes and all(vote.state is MotionState.VOID for vote in votes)
+    if head is None or are_void:
+        return describe_recorded_event(head, today, t)
+    return t("Result recorded as %(mark)s", mark=_format_mark(head, today, t))
+
+
+def describe_recorded_event(head: ChainHead | None, today: date, t: Translator) -> Markup:
+    """Give a checkpoint without saying what it covers; nothing while the record is empty."""
     if head is None:
         return Markup()
-    return t("Result recorded as %(mark)s", mark=_format_mark(head, today, t))
+    return t("Recorded as %(mark)s", mark=_format_mark(head, today, t))
 
 
 def _format_mark(head: ChainHead, today: date, t: Translator) -> str:

@@ -14,7 +14,7 @@ from markupsafe import escape
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.meetings.meeting_letters_view import format_meeting_kind
-from handlers.record.record_view import describe_recorded_result
+from handlers.record.record_view import describe_recorded_event
 from handlers.reminders.letters import (
     find_implied_cluster,
     find_letter_link,
@@ -115,7 +115,7 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
     return Alert(
         cluster=first.cluster,
         what=to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
-        checkpoint=describe_recorded_result(head, turn.today, turn.t).striptags(),
+        checkpoint=describe_recorded_event(head, turn.today, turn.t).striptags(),
         link=link,
         also=_join_further_lines(ranked, turn.t),
         route=first.route,

@@ -176,4 +176,4 @@ def _show_last_results(turn: Turn, session_id: int, votes: Sequence[VoteProgress
     rows = (*screen.rows, make_home_row(turn.t))
     screen = replace(screen, rows=rows, route=pack("voting.run", session_id, 0))
     screen = add_consequences(turn, screen, last.motion_id)
-    return add_own_checkpoint(turn, screen, last.motion_id)
+    return add_own_checkpoint(turn, screen, last.motion_id, together)

@@ -1,6 +1,7 @@
 """Write the posts in a cluster's groups, Telegram's and Zalo's: only what every member may know."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -60,6 +61,8 @@ Params = Mapping[str, Any]
 @on.group_letter(GROUP_NEWS)
 def write_news_letter(turn: Turn, params: Params) -> Screen | None:
     """Write a queued post for a Telegram group, with a button to the private chat."""
+    if params.get("is_edit"):
+        return _rewrite_vote_reminder(turn, params)
     cluster_id = params["cluster"]
     muted = load_group(turn.session, cluster_id).muted
     topics = [topic for topic in PostTopic if topic not in muted]
@@ -71,6 +74,13 @@ def write_news_letter(turn: Turn, params: Params) -> Screen | None:
     is_silent = bool(params.get("forwarded"))
     thread = params.get("thread", 0)
     return Screen(text, rows, silent=is_silent, thread=thread) if text else None
+
+
+def _rewrite_vote_reminder(turn: Turn, params: Params) -> Screen | None:
+    """Bring a posted reminder of votes up to date, without a sound if it must be sent anew."""
+    _, opening = _treat_as_opening(params["kind"], params, [PostTopic.VOTES])
+    screen = write_call(turn, {**opening, "is_edit": True})
+    return replace(screen, silent=True) if screen else None
 
 
 def _link_answer_to_table(turn: Turn, params: Params) -> Rows:

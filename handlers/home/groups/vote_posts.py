@@ -30,12 +30,12 @@ from models.voting.queries.group_votes import (
     load_group_vote,
 )
 from models.voting.queries.open_votes import VoteProgress, opened_together
-from models.voting.queries.results import load_group_result, load_group_results
+from models.voting.queries.results import Result, load_group_result, load_group_results
 from models.voting.queries.score_table_votes import find_voted_period
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import PressOvertaken
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import DENIED, DEPENDED, Motion
+from models.voting.tables import ANNULLED, Motion
 
 Params = Mapping[str, Any]
 
@@ -53,7 +53,7 @@ def _choose_size(turn: Turn) -> view.PostSize:
 def write_call(turn: Turn, params: Params) -> Screen | None:
     """Call to the votes that were opened together, or remind of them.
 
-    In Telegram the call is rewritten as units vote, and keeps its terms when voting has ended.
+    In Telegram both are rewritten as units vote, and keep their terms when voting has ended.
     """
     session = turn.session
     t = turn.t
@@ -63,12 +63,13 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     notes = list_voter_lines(find_opening_notes(session, params["agenda"], params["opening"]), t)
     head = _read_queued_checkpoint(params)
     ending = join_paragraphs(notes, head and small(describe_recorded_terms(head, turn.today, t)))
+    outlasts_voting = is_card or params.get("is_edit")
     if not votes:
-        return _render_ended_call(turn, opened, ending) if is_card else None
+        return _render_ended_call(turn, opened, ending) if outlasts_voting else None
     if votes[0].is_restored:
         title = format_title(votes[0].group_title or votes[0].title, votes[0].round, t)
         stopped = join_lines(title, explain_restored_vote(t))
-        return Screen(join_paragraphs(stopped, ending)) if is_card else None
+        return Screen(join_paragraphs(stopped, ending)) if outlasts_voting else None
     is_reminder = "seq" not in params
     objections = not is_reminder and _invite_objections(turn, votes)
     shows_turnout = is_card or any(vote.voted for vote in votes)
@@ -94,7 +95,7 @@ def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], ending: Markup
     annulled = [
         load_group_result(turn.session, motion.id)
         for motion in motions
-        if motion.void_why.startswith((DENIED, DEPENDED))
+        if motion.void_why.startswith(ANNULLED)
     ]
     text = join_paragraphs(
         view.describe_call(votes, view.IN_TELEGRAM, t),
@@ -153,10 +154,10 @@ def _read_queued_checkpoint(params: Params) -> ChainHead | None:
     return ChainHead(params["year"], params["checkpoint"]) if "checkpoint" in params else None
 
 
-def format_queued_checkpoint(turn: Turn, params: Params) -> Markup:
-    """Format the checkpoint of a post with a result; nothing if it has none."""
+def format_queued_checkpoint(turn: Turn, params: Params, votes: Sequence[Result] = ()) -> Markup:
+    """Format the checkpoint of a post with a ranking or these votes; nothing if it has none."""
     head = _read_queued_checkpoint(params)
-    return small(describe_recorded_result(head, turn.today, turn.t)) if head else Markup()
+    return small(describe_recorded_result(head, turn.today, turn.t, votes)) if head else Markup()
 
 
 @on.act("group.vote", idempotent=True)
@@ -188,15 +189,16 @@ def cast_group_vote(turn: Turn, motion_id: int, stamp: str, index: int) -> Scree
 @on.group_letter("ballot-counted")
 def write_results(turn: Turn, params: Params) -> Screen | None:
     """Announce the results of votes that were opened together."""
-    results = _describe_results(turn, params)
+    results = select_announced(load_group_results(turn.session, params["agenda"]), params)
     if not results:
         return None
-    text = join_paragraphs(results, format_queued_checkpoint(turn, params))
+    text = join_paragraphs(
+        _describe_results(turn, params, results), format_queued_checkpoint(turn, params, results)
+    )
     return Screen(text, ((bot_button(turn.bot_name, turn.t),),), thread=_find_topic(turn, params))
 
 
-def _describe_results(turn: Turn, params: Params) -> Markup:
-    results = select_announced(load_group_results(turn.session, params["agenda"]), params)
+def _describe_results(turn: Turn, params: Params, results: Sequence[Result]) -> Markup:
     size = _choose_size(turn)
     link = format_link(turn.page, pack("results.list", params["agenda"]), turn.t)
     return join_paragraphs(

@@ -23,7 +23,6 @@ from models.voting.queries.results import (
     SessionResults,
     session_results,
 )
-from models.voting.tables import DENIED, DEPENDED
 
 Params = Mapping[str, Any]
 
@@ -44,14 +43,11 @@ def write_results_letter(turn: Turn, params: Params) -> Screen | None:
     screen = add_consequences(turn, screen, together[-1].motion_id)
     if turn.by_zalo and params.get("checkpoint_follows"):
         return screen
-    if "motion" not in params and any(map(_is_annulled, together)):
+    if "motion" not in params and any(result.is_annulled for result in together):
         return screen  # its checkpoint covers the count; the annulment's letter has the later one
     head = _find_checkpoint(turn, params, results)
-    return extend_letter(screen, footnote=describe_recorded_result(head, turn.today, turn.t))
-
-
-def _is_annulled(result: Result) -> bool:
-    return result.void_why.startswith((DENIED, DEPENDED))
+    recorded = describe_recorded_result(head, turn.today, turn.t, together)
+    return extend_letter(screen, footnote=recorded)
 
 
 def _find_checkpoint(turn: Turn, params: Params, results: SessionResults) -> ChainHead | None:
@@ -80,7 +76,7 @@ def write_meeting_checkpoint(turn: Turn, params: Params) -> Screen:
     results = session_results(turn.session, turn.me, params["agenda"])
     head = find_chain_head(turn.session, results.cluster_id, results.year)
     title = turn.t("The meeting is over")
-    body = describe_recorded_result(head, turn.today, turn.t)
+    body = describe_recorded_result(head, turn.today, turn.t, results.ended)
     if meeting_for(turn.session, turn.me, params["meeting"]).closed_at:
         # Not a button: of the letters that share a message in Zalo, only the last keeps its own.
         body = join_lines(body, turn.t("To read what was decided, send “meeting minutes”."))

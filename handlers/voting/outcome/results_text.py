@@ -22,7 +22,7 @@ def share_results(turn: Turn, session_id: int) -> Screen:
     message = join_paragraphs(
         results.title,
         results_letters_view.render_results_letter(results, results.ended, t).text,
-        describe_recorded_result(head, turn.today, t),
+        describe_recorded_result(head, turn.today, t, results.ended),
     )
     body = t("Copy this message into the cluster's Zalo group, with its last line.")
     back = button(t("📊 See the results"), "results.list", session_id, 0)

@@ -24,6 +24,7 @@ in_both_chats = pytest.mark.parametrize("chats", [InTelegram, InZalo])
 SCORE = "Kho bạc Nhà nước: 980"
 PASSED = "Thông qua: 8/8"
 RECORDED = "Kết quả đã vào sổ: "
+RECORDED_VOID = "Đã vào sổ: "
 OBJECTIONS = "Nhận ý kiến đến khi kiểm phiếu."
 
 
@@ -126,6 +127,57 @@ async def test_the_reminder_is_the_ballot_and_the_clock_tells_an_absent_head(sta
         assert "Thông qua: 7/8" in result
 
 
+@pytest.mark.parametrize("form", [VotingForm.OPEN, VotingForm.SECRET])
+async def test_the_groups_reminder_follows_the_vote_to_its_end(either_stage, form):
+    vote = await InTelegram(either_stage).begin()
+    await vote.open_other_vote(form)
+    await vote.wait_for_reminder()
+    reminder = vote.group.posts[-1]
+    assert "Góp quỹ" in reminder.data["text"]
+    assert list_buttons(reminder)
+
+    vote.let_others_vote()
+    await vote.wait(minutes=1)
+    [text] = vote.group_reads.texts
+    assert "Chưa bỏ phiếu (2)" in text
+
+    await vote.wait_for_deadline()
+
+    ended, _result = vote.group_reads.texts
+    assert "Góp quỹ" in ended
+    assert "Đã kết thúc" in ended
+    assert "Chưa bỏ phiếu" not in ended
+    assert list_buttons(vote.group.chat.posts[reminder.id]) == []
+
+
+async def test_the_groups_reminder_of_a_cancelled_vote_loses_its_buttons(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_vote()
+    await vote.wait_for_reminder()
+    reminder = vote.group.posts[-1]
+    assert list_buttons(reminder)
+
+    await vote.cancel("Thiếu điểm thưởng")
+
+    reminder = vote.group.chat.posts[reminder.id]
+    assert "Đã kết thúc" in reminder.data["text"]
+    assert list_buttons(reminder) == []
+
+
+async def test_a_reminder_is_not_posted_again_in_a_later_group(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_other_vote(VotingForm.OPEN)
+    await vote.wait_for_reminder()
+    [reminder] = [x for x in stage.rows(Letter) if ":due:ballot:" in x.key]
+    stage.do(lambda session: session.get_one(Letter, reminder.id).sqlmodel_update({"chat_id": -1}))
+
+    vote.let_others_vote()
+    await vote.wait(minutes=1)
+
+    [text] = vote.group_reads.texts
+    assert "Chưa bỏ phiếu" not in text
+
+
 @in_both_chats
 async def test_a_reminder_of_a_vote_and_of_objections_keeps_them_apart(stage, chats):
     vote = await chats(stage).begin()
@@ -173,6 +225,7 @@ async def test_everybody_hears_once_of_a_vote_without_a_quorum(stage, chats):
     for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
         [result] = select_texts(reader, vote.read_code("void"))
         assert "0/8" in result
+        assert RECORDED_VOID + vote.read_code("void") in result
 
 
 @in_both_chats
@@ -185,6 +238,7 @@ async def test_everybody_hears_once_why_a_vote_is_cancelled(stage, chats):
     for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
         [result] = select_texts(reader, vote.read_code("void"))
         assert "Thiếu điểm thưởng" in result
+        assert RECORDED_VOID + vote.read_code("void") in result
 
 
 @in_both_chats
