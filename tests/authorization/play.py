@@ -78,9 +78,10 @@ class Player:
         filled = {form_field.key: form_field.value for form_field in self.card.fields} | fields
         self.play.step(self, "FORMS", self.find(payload), {"filled": filled}, **options)
 
-    def upload(self, payload, content=PHOTO, kind="image", **options):
+    def upload(self, payload, content=PHOTO, kind="image", caption="", **options):
         name = "anh.jpg" if kind == "image" else f"tep.{kind}"
-        upload = Upload(name, kind, "", len(content), sha256(content).hexdigest(), content)
+        digest = sha256(content).hexdigest()
+        upload = Upload(name, kind, "", len(content), digest, content, caption)
         self.play.step(self, "FILES", self.find(payload), {"upload": upload}, **options)
 
     def start(self, code):

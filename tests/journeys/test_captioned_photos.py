@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from models.scoring.tables import Submission
+from models.scoring.tables import SheetFile, Submission
 from tests.documents.sample_files import picture
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import READING, PageUser, TelegramUser, ZaloUser
@@ -86,6 +86,31 @@ async def test_a_caption_that_shares_one_term_with_an_item_only_offers_it(instal
 
     await clerk.choose("II.2")
     assert list_proved(installation) == ["II.2"]
+
+
+@pytest.mark.parametrize(
+    ("answer", "notice", "signed"),
+    [
+        ("Không phải minh chứng", "Không lưu “hóa đơn xăng xe”.", 0),
+        ("Đây là bảng điểm đã ký", "Đã kèm vào bảng điểm.", 1),
+    ],
+)
+@in_both_chats
+async def test_an_answer_on_one_caption_leaves_the_other_photos_waiting(
+    installation, user, answer, notice, signed
+):
+    clerk = await fill_sheet(installation, user)
+    for caption in ("hóa đơn xăng xe", "trao bò giống", "đường hoa"):
+        await send_together(clerk, caption)
+
+    await clerk.choose(answer)
+    assert notice in clerk.screen
+    assert "“trao bò giống”" in clerk.screen
+
+    await send(clerk, "giảm nghèo", "nông thôn mới")
+    assert list_proved(installation) == ["II.1", "I.3"]
+    assert len(installation.stage.rows(SheetFile)) == signed
+    assert "chưa lưu" not in clerk.screen.lower()
 
 
 @in_both_chats

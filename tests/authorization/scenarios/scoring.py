@@ -139,6 +139,9 @@ def play_sheet(play):
     leader.upload("filing.take:2")
     leader.press("filing.put:2:2", "filing.signed:2", "filing.report:2", keep=False)
     leader.type("filing.typed:2", "2", keep=False)
+    for caption in ("lễ ra quân", "đường hoa"):
+        leader.upload("filing.take:2", caption=caption)
+    leader.press("filing.drop:2", keep=False)
     leader.upload("evidence.named:2:2", keep=False)
     leader.upload("evidence.follow:2:2", keep=False)
     leader.upload("evidence.take:2:2")

@@ -21,6 +21,7 @@ from handlers.scoring.sheets.attachments.unassigned_files_view import (
     CRITERIA_ROWS,
     NOWHERE,
     FileOrigin,
+    format_caption,
 )
 from handlers.scoring.sheets.importing.pasting.paste_view import explain_pasting_as_text
 from handlers.scoring.sheets.loading import find_named_item, load_sheet, only_names_item
@@ -177,7 +178,8 @@ def _render_question(
     page: int = 0,
 ) -> Screen:
     sheet = load_sheet(turn, sheet_id)
-    caption = _find_subject(_split_files(files)[0])
+    asked, later = _split_files(files)
+    caption = _find_subject(asked)
     items = sheet.loaded.table.items
     likely = (*list_caption_items(caption, sheet.loaded), *list_named_items(caption, items))
     named = {item.code for item in likely}
@@ -209,6 +211,7 @@ def _render_question(
         named=named,
         caption=caption,
         hint=_offer_text_for_picture(turn, sheet, files),
+        others_wait=bool(later),
     )
 
 
@@ -315,13 +318,33 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     return ask_below_receipt(turn, sheet_id, waiting, receipt)
 
 
+@on.act("filing.drop", light=True)
+def drop_asked_files(turn: Turn, sheet_id: int) -> Screen:
+    """Drop the files that were asked about, and ask about those with later captions."""
+    files, waiting = _split_files(get_held_files(turn.kept, sheet_id))
+    if not waiting:
+        raise FileNotExpected
+    notice = turn.t("Not saved: “%(caption)s”.", caption=format_caption(_find_subject(files)))
+    return _render_question(turn, sheet_id, waiting, NOWHERE).with_notice(notice)
+
+
 @on.act("filing.signed", light=True, typable=True)
-def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
-    """Attach the waiting files to the whole sheet, as its signed copy or another paper."""
-    files = {file["sha256"]: file["name"] for file in get_held_files(turn.kept, sheet_id)}
+def attach_as_signed(
+    turn: Turn, sheet_id: int, position: int = 0, others_wait: bool = False
+) -> Screen:
+    """Attach the waiting files to the whole sheet, as its signed copy or another paper.
+
+    With `others_wait`, those with later captions are asked about next.
+    """
+    held = get_held_files(turn.kept, sheet_id)
+    asked, waiting = _split_files(held) if others_wait else (held, ())
+    files = {file["sha256"]: file["name"] for file in asked}
     if not files:
         raise FileNotExpected
-    return sheet_files.attach_signed_copy(turn, sheet_id, files, position)
+    receipt = sheet_files.attach_signed_copy(turn, sheet_id, files, position)
+    if waiting:
+        return _render_question(turn, sheet_id, waiting, NOWHERE).with_notice(receipt.notice)
+    return receipt
 
 
 @on.act("filing.report", light=True)

@@ -75,11 +75,13 @@ def ask_item(
     named: Collection[str] = (),
     caption: str = "",
     hint: str = "",
+    others_wait: bool = False,
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 
     They may also be one of the missing `papers`, or the cluster's criteria table. The codes that
     their `caption` has `named` are offered beside any part. A `hint` stands below the list.
+    With `others_wait`, every answer is about the files of that caption alone.
     """
     sheet_id = view.status.sheet_id
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
@@ -106,7 +108,10 @@ def ask_item(
         for state in offered
     ]
     owed = [
-        Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id))
+        Entry(
+            name_paper(paper, view.status, t),
+            to=_pack_filing(paper, sheet_id, others_wait=others_wait),
+        )
         for paper in papers[:ITEMS_OFFERED]
     ]
     entries = [*owed, *items] if papers_lead else [*items, *owed]
@@ -125,10 +130,12 @@ def ask_item(
         footnote=_explain_closed_items(view, t, has_open_items=bool(items)) or hint,
         section=t("Self-assessment"),
     )
+    signed_args = (sheet_id, 0, 1) if others_wait else (sheet_id,)
+    dropping = "filing.drop" if others_wait else "sheet.show"
     others = (
         *turning,
-        (button(t("📎 It is the signed sheet"), "filing.signed", sheet_id),),
-        (button(t("✖️ It is not evidence"), "sheet.show", sheet_id),),
+        (button(t("📎 It is the signed sheet"), "filing.signed", *signed_args),),
+        (button(t("✖️ It is not evidence"), dropping, sheet_id),),
     )
     route = pack("filing.where", sheet_id, *origin, page) if page else pack("filing.where", *args)
     return compose(
@@ -148,8 +155,13 @@ def _ask_to_choose(caption: str, t: Translator) -> Markup:
         return t("Choose the item, or type its name or code.")
     return t(
         "Choose the item for “%(caption)s”, or type its name or code.",
-        caption=to_plain_text(" ".join(caption.split()), NAME_LENGTH),
+        caption=format_caption(caption),
     )
+
+
+def format_caption(caption: str) -> str:
+    """Shorten a caption to one line, by which its sender knows the file."""
+    return to_plain_text(" ".join(caption.split()), NAME_LENGTH)
 
 
 def offer_as_signed_copy(
@@ -231,7 +243,9 @@ def ask_part(
     )
 
 
-def _pack_filing(paper: SheetPaper, sheet_id: int) -> str:
+def _pack_filing(paper: SheetPaper, sheet_id: int, *, others_wait: bool) -> str:
     if paper.kind is PaperPlace.REPORT:
         return pack("filing.report", sheet_id)
+    if others_wait:
+        return pack("filing.signed", sheet_id, paper.position, 1)
     return pack("filing.signed", sheet_id, *([paper.position] if paper.position else []))
