@@ -430,7 +430,7 @@ def render_ended_vote(state: VoteBoard, t: Translator, result: Result | None = N
     progress = state.progress
     when = t.moment(progress.closed_at or progress.closes_at)
     outcome = (
-        t("This vote was declared void at %(when)s.", when=when)
+        t("The vote ended without a result at %(when)s.", when=when)
         if progress.state is MotionState.VOID
         else t("The votes were counted at %(when)s.", when=when)
     )

@@ -228,6 +228,17 @@ async def test_everybody_hears_once_of_a_vote_without_a_quorum(stage, chats):
         assert RECORDED_VOID + vote.read_code("void") in result
 
 
+async def test_the_head_s_board_does_not_call_a_vote_without_a_quorum_cancelled(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_vote()
+    await vote.wait_for_deadline()
+
+    await vote.head.tap_data(f"voting.show:{vote.motion.id}")
+
+    assert "không có kết quả" in vote.head.card
+    assert "hủy" not in vote.head.card
+
+
 @in_both_chats
 async def test_everybody_hears_once_why_a_vote_is_cancelled(stage, chats):
     vote = await chats(stage).begin()
