@@ -141,7 +141,7 @@ def play_sheet(play):
     leader.type("filing.typed:2", "2", keep=False)
     for caption in ("lễ ra quân", "đường hoa"):
         leader.upload("filing.take:2", caption=caption)
-    leader.press("filing.drop:2", keep=False)
+    leader.press("filing.drop:*", keep=False)
     leader.upload("evidence.named:2:2", keep=False)
     leader.upload("evidence.follow:2:2", keep=False)
     leader.upload("evidence.take:2:2")

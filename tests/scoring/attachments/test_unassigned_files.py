@@ -1,5 +1,9 @@
 """Talks about files that come where no item is open: the sheet asks what they prove."""
 
+from datetime import timedelta
+
+import pytest
+
 from models.scoring.tables import Evidence, Exchange
 from tests.documents.sample_files import pdf, picture
 from tests.scoring.appraising.appraisal_helpers import UNIT, closed, to_item
@@ -59,6 +63,31 @@ async def test_a_file_that_proves_nothing_is_left(stage):
     await phone.send("1=95")
 
     assert kept(stage) == []
+
+
+@pytest.mark.telegram
+@pytest.mark.parametrize(
+    ("answer", "is_redrawn"),
+    [
+        ("Không phải minh chứng", False),
+        ("Không phải minh chứng", True),
+        ("Bản đã ký", False),
+        ("B.1", False),
+    ],
+)
+async def test_a_double_press_answers_for_one_photo_only(stage, answer, is_redrawn):
+    phone = await with_an_unproven_bonus(stage)
+    for width, caption in ((30, "đường hoa"), (31, "bò giống"), (32, "xăng xe")):
+        await phone.send_photo(picture(size=(width, 17)), caption)
+    stage.mind_reading()
+    stage.clock.advance(timedelta(seconds=5))
+    payload = phone.data(answer)
+
+    await phone.tap_data(payload)
+    await phone.tap_data(phone.data(answer) if is_redrawn else payload)
+
+    assert "“bò giống”" in phone.card
+    assert "Đã nhận 2 tệp" in phone.card
 
 
 async def test_a_photo_sent_instead_of_a_note_proves_that_item(stage):

@@ -22,9 +22,11 @@ from handlers.scoring.sheets.attachments.unassigned_files_view import (
     NOWHERE,
     FileOrigin,
     format_caption,
+    make_stamp,
 )
 from handlers.scoring.sheets.importing.pasting.paste_view import explain_pasting_as_text
 from handlers.scoring.sheets.loading import find_named_item, load_sheet, only_names_item
+from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
 from handlers.screen import NoticeCue, Screen
@@ -44,7 +46,7 @@ from models.scoring.refusals import UnknownItem
 from models.scoring.rules.captions import count_first_subject, list_caption_items
 from models.scoring.rules.item_mentions import describes_subject, list_named_items
 from models.scoring.tables import REVIEWS, EvidenceKind
-from models.shared.refusals import FileNotExpected
+from models.shared.refusals import FileNotExpected, StaleCard
 from models.year.queries.half_years import Half
 
 HeldFiles = tuple[Mapping[str, Any], ...]
@@ -278,12 +280,20 @@ def attach_to_typed_item(turn: Turn, sheet_id: int, listed: int = 0) -> Screen:
 
 
 @on.act("filing.put", light=True, amends=True)
-def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int) -> Screen:
+def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int, stamp: str = "") -> Screen:
     """Attach the waiting files to the item whose button was pressed."""
+    _check_stamp(turn, sheet_id, stamp)
     item = load_sheet(turn, sheet_id).loaded.item_by_number(number)
     if item is None:
         raise UnknownItem(str(number))
     return _attach_files(turn, sheet_id, item.code)
+
+
+def _check_stamp(turn: Turn, sheet_id: int, stamp: str) -> None:
+    """Raise StaleCard if a button was made for other files than those that are asked about now."""
+    files = get_held_files(turn.kept, sheet_id)
+    if stamp and files and stamp != make_stamp(files):
+        raise StaleCard
 
 
 def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
@@ -319,25 +329,25 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
 
 
 @on.act("filing.drop", light=True)
-def drop_asked_files(turn: Turn, sheet_id: int) -> Screen:
-    """Drop the files that were asked about, and ask about those with later captions."""
+def drop_asked_files(turn: Turn, sheet_id: int, stamp: str = "") -> Screen:
+    """Drop the files that were asked about, and ask about any with later captions."""
+    _check_stamp(turn, sheet_id, stamp)
     files, waiting = _split_files(get_held_files(turn.kept, sheet_id))
     if not waiting:
-        raise FileNotExpected
+        return show_sheet(turn, sheet_id)
     notice = turn.t("Not saved: “%(caption)s”.", caption=format_caption(_find_subject(files)))
     return _render_question(turn, sheet_id, waiting, NOWHERE).with_notice(notice)
 
 
 @on.act("filing.signed", light=True, typable=True)
-def attach_as_signed(
-    turn: Turn, sheet_id: int, position: int = 0, others_wait: bool = False
-) -> Screen:
+def attach_as_signed(turn: Turn, sheet_id: int, position: int = 0, stamp: str = "") -> Screen:
     """Attach the waiting files to the whole sheet, as its signed copy or another paper.
 
-    With `others_wait`, those with later captions are asked about next.
+    With a `stamp`, those with later captions are asked about next.
     """
+    _check_stamp(turn, sheet_id, stamp)
     held = get_held_files(turn.kept, sheet_id)
-    asked, waiting = _split_files(held) if others_wait else (held, ())
+    asked, waiting = _split_files(held) if stamp else (held, ())
     files = {file["sha256"]: file["name"] for file in asked}
     if not files:
         raise FileNotExpected

@@ -26,6 +26,7 @@ PART_ITEMS_OFFERED = 15
 NAME_LENGTH = 70
 FILES_SHOWN = 5
 """How many files are listed by name."""
+_STAMP_LENGTH = 8
 CRITERIA_ROWS = "criteria_rows"
 """The key under which a waiting file keeps its rows, if they read as a criteria table."""
 
@@ -81,9 +82,10 @@ def ask_item(
 
     They may also be one of the missing `papers`, or the cluster's criteria table. The codes that
     their `caption` has `named` are offered beside any part. A `hint` stands below the list.
-    With `others_wait`, every answer is about the files of that caption alone.
+    With `others_wait`, every answer is about the files of that caption alone, and says so.
     """
     sheet_id = view.status.sheet_id
+    stamp = (make_stamp(files),) if others_wait else ()
     args = (sheet_id, *origin) if any(origin) else (sheet_id,)
     offered = takers[: ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED]
     turning: Rows = ()
@@ -103,15 +105,12 @@ def ask_item(
     items = [
         Entry(
             to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
-            to=pack("filing.put", sheet_id, state.number),
+            to=pack("filing.put", sheet_id, state.number, *stamp),
         )
         for state in offered
     ]
     owed = [
-        Entry(
-            name_paper(paper, view.status, t),
-            to=_pack_filing(paper, sheet_id, others_wait=others_wait),
-        )
+        Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id, *stamp))
         for paper in papers[:ITEMS_OFFERED]
     ]
     entries = [*owed, *items] if papers_lead else [*items, *owed]
@@ -130,12 +129,11 @@ def ask_item(
         footnote=_explain_closed_items(view, t, has_open_items=bool(items)) or hint,
         section=t("Self-assessment"),
     )
-    signed_args = (sheet_id, 0, 1) if others_wait else (sheet_id,)
-    dropping = "filing.drop" if others_wait else "sheet.show"
+    signed_args = (sheet_id, 0, *stamp) if stamp else (sheet_id,)
     others = (
         *turning,
         (button(t("📎 It is the signed sheet"), "filing.signed", *signed_args),),
-        (button(t("✖️ It is not evidence"), dropping, sheet_id),),
+        (button(t("✖️ It is not evidence"), "filing.drop", sheet_id, make_stamp(files)),),
     )
     route = pack("filing.where", sheet_id, *origin, page) if page else pack("filing.where", *args)
     return compose(
@@ -147,6 +145,11 @@ def ask_item(
         takes=pack("filing.take", *args),
         kept=_keep_files(sheet_id, files),
     )
+
+
+def make_stamp(files: Sequence[Mapping[str, Any]]) -> str:
+    """Identify the files that are asked about, so that a repeated press takes no later ones."""
+    return str(files[0]["sha256"][:_STAMP_LENGTH])
 
 
 def _ask_to_choose(caption: str, t: Translator) -> Markup:
@@ -243,9 +246,9 @@ def ask_part(
     )
 
 
-def _pack_filing(paper: SheetPaper, sheet_id: int, *, others_wait: bool) -> str:
+def _pack_filing(paper: SheetPaper, sheet_id: int, stamp: str = "") -> str:
     if paper.kind is PaperPlace.REPORT:
         return pack("filing.report", sheet_id)
-    if others_wait:
-        return pack("filing.signed", sheet_id, paper.position, 1)
+    if stamp:
+        return pack("filing.signed", sheet_id, paper.position, stamp)
     return pack("filing.signed", sheet_id, *([paper.position] if paper.position else []))
