@@ -13,7 +13,6 @@ from models.people.rules.zalo_posts import POST_RULES, find_daytime, is_post_wan
 from models.people.tables import Cluster
 from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
-from models.shared.tables import select_columns
 from models.shared.topic_names import list_topic_ids, turnout_topic
 from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.tables import Motion
@@ -113,23 +112,20 @@ def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -
 
 def _find_vote_posts(session: Session, motion_ids: Collection[int]) -> dict[int, str]:
     """Map the id of each call to these votes, and of each reminder of them, to the vote's topic."""
-    motions = session.execute(
-        select_columns(
-            Motion.id, Motion.cluster_id, Motion.session_id, Motion.opening, Cluster.group_chat_id
-        )
+    motions = session.exec(
+        select(Motion.id, Motion.cluster_id, Motion.session_id, Motion.opening)
         .join(Cluster, col(Cluster.id) == Motion.cluster_id)
         .where(col(Motion.id).in_(motion_ids), col(Cluster.group_chat_id).is_not(None))
     )
-    by_opening = {(motion.session_id, motion.opening): motion for motion in motions}
+    openings = {(cluster, agenda, opening): motion for motion, cluster, agenda, opening in motions}
     topic_by_id: dict[int, str] = {}
-    for (agenda, opening), motion in by_opening.items():
-        call_key = make_group_key("ballot-opened", f"{agenda}:{opening}", motion.cluster_id)
+    for (cluster, agenda, opening), motion in openings.items():
+        call_key = make_group_key("ballot-opened", f"{agenda}:{opening}", cluster)
         calls = select(Letter.id).where(Letter.key == call_key)
         reminders = select(Letter.id).where(
             col(Letter.person_id).is_(None),
             col(Letter.key).startswith(f"{GROUP_NEWS}:due:ballot:{agenda}:{opening}:"),
-            col(Letter.chat_id).is_(None) | (col(Letter.chat_id) == motion.group_chat_id),
         )
         letter_ids = session.scalars(calls.union_all(reminders))
-        topic_by_id |= dict.fromkeys(letter_ids, turnout_topic(motion.id))
+        topic_by_id |= dict.fromkeys(letter_ids, turnout_topic(motion))
     return topic_by_id

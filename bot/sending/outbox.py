@@ -86,6 +86,8 @@ class OutgoingLetter:
     """The letter's message id on that page, for an edit."""
     replaces: int = 0
     """The message to delete once the letter is sent."""
+    only_edits: bool = False
+    """If its message is gone, the letter is not sent anew."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -275,6 +277,7 @@ def _hold_letter(
         page_id=page,
         on_page=messages.get(page, 0),
         replaces=get_replaced_message(letter, turn.chat_id),
+        only_edits=bool(letter.params.get("is_edit")),
     )
 
 

@@ -286,6 +286,8 @@ class LetterSender:
             with suppress(MessageNotFound, MessageRejected):
                 await self._channel.edit(chat_id, message_id, letter.stored)
                 return message_id
+        if letter.only_edits:
+            return message_id
         return await self._channel.send(
             chat_id, letter.stored, silent=letter.silent, letter=letter.letter_id
         )

@@ -1,7 +1,6 @@
 """Write the posts in a cluster's groups, Telegram's and Zalo's: only what every member may know."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -77,10 +76,9 @@ def write_news_letter(turn: Turn, params: Params) -> Screen | None:
 
 
 def _rewrite_vote_reminder(turn: Turn, params: Params) -> Screen | None:
-    """Bring a posted reminder of votes up to date, without a sound if it must be sent anew."""
+    """Bring a posted reminder of votes up to date."""
     _, opening = _treat_as_opening(params["kind"], params, [PostTopic.VOTES])
-    screen = write_call(turn, {**opening, "is_edit": True})
-    return replace(screen, silent=True) if screen else None
+    return write_call(turn, {**opening, "is_edit": True})
 
 
 def _link_answer_to_table(turn: Turn, params: Params) -> Rows:

@@ -6,11 +6,12 @@ import pytest
 from sqlalchemy import update
 from sqlmodel import select
 
+from bot.playground.telegram.user_actions import migrate_to_supergroup
 from models.people.rules.zalo_posts import PostTopic
 from models.people.tables import Role
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
-from models.shared.messaging_tables import GroupPost, Letter, ZaloGroup
+from models.shared.messaging_tables import GroupPost, Letter, LetterState, ZaloGroup
 from models.voting.actions.open_votes import extend_vote
 from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.tellers import enter_written_opinion
@@ -164,18 +165,32 @@ async def test_the_groups_reminder_of_a_cancelled_vote_loses_its_buttons(stage):
     assert list_buttons(reminder) == []
 
 
-async def test_a_reminder_is_not_posted_again_in_a_later_group(stage):
+async def test_a_reminder_is_not_posted_again_once_it_is_deleted(stage):
     vote = await InTelegram(stage).begin()
     await vote.open_other_vote(VotingForm.OPEN)
     await vote.wait_for_reminder()
-    [reminder] = [x for x in stage.rows(Letter) if ":due:ballot:" in x.key]
-    stage.do(lambda session: session.get_one(Letter, reminder.id).sqlmodel_update({"chat_id": -1}))
+    del vote.group.chat.posts[vote.group.posts[-1].id]
 
     vote.let_others_vote()
     await vote.wait(minutes=1)
 
-    [text] = vote.group_reads.texts
-    assert "Chưa bỏ phiếu" not in text
+    assert vote.group_reads.texts == []
+
+
+async def test_a_supergroup_gets_the_call_but_no_waiting_edit_of_the_reminder(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_other_vote(VotingForm.OPEN)
+    await vote.wait_for_reminder()
+    vote.let_others_vote()
+    await stage.settle()
+    [reminder] = [letter for letter in stage.rows(Letter) if letter.params.get("is_edit")]
+    assert reminder.state is LetterState.WAITING
+
+    vote.group.chat = stage.world.chats[migrate_to_supergroup(stage.world, vote.group.chat)]
+    await vote.wait(minutes=1)
+
+    [call] = [post for post in vote.group.posts if "một phiếu" in post.data["text"]]
+    assert "Thể lệ đã vào sổ" in call.data["text"]
 
 
 @in_both_chats
