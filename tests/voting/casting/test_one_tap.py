@@ -31,6 +31,7 @@ LABELS = {"yes": "Đồng ý", "no": "Không đồng ý", "o1": "Hà Nam", "o2":
 
 @remembered_conversation
 async def call_voter(stage, form=VotingForm.OPEN, **fields):
+    await stage.head()  # or else the voter, who is her deputy, may hear of that below the call
     phone, sitting = await ready(stage)
     motion = sitting.add(form=form, **fields)
     await opened(stage, phone, sitting)

@@ -678,7 +678,7 @@ async def test_the_head_declares_it_void_with_a_reason_once(stage):
     await head.tap("Hủy biểu quyết", settle=False)
     await stage.settle()
 
-    assert "đã bị hủy" in living(head)
+    assert "Cụm trưởng đã hủy cuộc biểu quyết" in living(head)
     assert sitting.motion(motion).state is MotionState.VOID
     assert not stage.rows(Envelope)
     assert [entry.kind for entry in stage.rows(RecordEntry)] == ["opened", "void"]
