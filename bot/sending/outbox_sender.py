@@ -154,6 +154,11 @@ class LetterSender:
             self._in_flight.clear()  # those without a result are retried when their hold ends
         return taken
 
+    async def wait_until_idle(self) -> None:
+        """Wait for the round of sending that is under way, if any."""
+        async with self._running:
+            return
+
     async def _send_batches(self, batch: list[OutgoingLetter]) -> int:
         """Send batch after batch, rendering the next one while the last is being sent."""
         taken = 0

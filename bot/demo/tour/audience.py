@@ -31,5 +31,6 @@ class HurriedAudience(Audience):
         """Wait for the messages that are on their way, and move the clock on."""
         app = self._installation.app
         await app.settle()
+        await app.letter_sender.wait_until_idle()  # the scheduler may have taken the letters
         await notify_at_once(app)
         self._installation.clock.advance(timedelta(seconds=seconds))

@@ -42,7 +42,6 @@ async def _play_steps(
         async with asyncio.timeout(STEP_SECONDS):
             await helper.play(step)
 
-    await installation.app.settle()  # on a busy machine, the last letters are still on their way
     await transcript.wait(0)
     transcript.narrate(_make_heading(t("The result")))
     await helper.head.open(pack("ranking.show", installation.cluster.period_id))
