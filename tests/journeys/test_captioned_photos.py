@@ -114,6 +114,26 @@ async def test_an_answer_on_one_caption_leaves_the_other_photos_waiting(
 
 
 @in_both_chats
+async def test_typing_that_a_photo_is_no_evidence_drops_it_but_a_yes_or_no_does_not(
+    installation, user
+):
+    clerk = await fill_sheet(installation, user)
+    for caption in ("hóa đơn xăng xe", "đường hoa"):
+        await send_together(clerk, caption)
+
+    for reply in ("ok", "có", "đồng ý", "không"):
+        await clerk.send(reply)
+        assert "“hóa đơn xăng xe” thuộc mục nào?" in clerk.screen
+
+    await clerk.send("không phải minh chứng")
+    assert "“đường hoa” thuộc mục nào?" in clerk.screen
+
+    await clerk.send("không phải minh chứng")
+    assert WHICH_ITEM not in clerk.screen
+    assert list_proved(installation) == []
+
+
+@in_both_chats
 async def test_photos_that_are_all_sent_at_once_find_their_items(installation, user):
     clerk = await fill_sheet(installation, user)
 

@@ -328,7 +328,7 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
     return ask_below_receipt(turn, sheet_id, waiting, receipt)
 
 
-@on.act("filing.drop", light=True)
+@on.act("filing.drop", light=True, typable=True)
 def drop_asked_files(turn: Turn, sheet_id: int, stamp: str = "") -> Screen:
     """Drop the files that were asked about, and ask about any with later captions."""
     _check_stamp(turn, sheet_id, stamp)
