@@ -44,7 +44,9 @@ from models.shared.duties import DutyKind
 
 LONGEST_CARD = 1700
 """UTF-16 units of text. With its options and a short notice, the card is one message in Zalo."""
-WORDS_SHOWN = 30
+WORDS_SHOWN = 160
+WORDS_SHOWN_ON_FULL_CARD = 30
+UNIT_NAME_SHOWN = 30
 NAME_SHOWN = 60
 
 
@@ -145,20 +147,22 @@ class _Wording:
 def render_overview(
     overview: ReminderOverview, extras: CardExtras, now: datetime, t: Translator
 ) -> Screen:
-    """Render the card. Lines that do not fit into one message are only counted."""
+    """Render the card.
+
+    If it does not fit into one message, the reminders' words are cut short. Lines that still do
+    not fit are only counted.
+    """
     wording = _Wording(overview, now, t, _find_shared_time(overview, t))
     reviews = [entry for review in overview.reviews for entry in _lay_out_review(review, wording)]
-    requested = sorted((*overview.ordered, *overview.ordered_by_others), key=lambda x: x.at)
-    others = [
-        *(_Line(x.at, _lay_out_requested(x, extras.unit_names, wording)) for x in requested),
-        *(_Line(task.reminders[0].at, _lay_out_task(task, wording)) for task in overview.tasks),
-    ]
+    others = _list_other_lines(extras, wording, WORDS_SHOWN)
     layout = Layout(
         t("Upcoming reminders"),
         context=to_plain_text(extras.cluster_name, NAME_SHOWN),
         body=_describe_gaps(overview, t, is_empty=not (reviews or others)),
         footnote=_write_footnote(wording),
     )
+    if not _fits(_fill_layout(layout, reviews, others, len(others), t), extras):
+        others = _list_other_lines(extras, wording, WORDS_SHOWN_ON_FULL_CARD)
 
     layout = _add_lines(layout, reviews, others, extras, t)
     layout = _add_delivered(layout, extras)
@@ -178,15 +182,22 @@ def _add_lines(
     extras: CardExtras,
     t: Translator,
 ) -> Layout:
-    """Add the reviews, and the first of the other lines that fit, in the order of their dates."""
+    """Add the reviews, and as many of the other lines as fit."""
     for count in range(len(others), -1, -1):
-        shown = [line.entry for line in sorted(others[:count], key=lambda line: line.at)]
-        if left_out := len(others) - count:
-            shown.append(Entry(t.n("And %(count)s more", "And %(count)s more", left_out)))
-        filled = replace(layout, entries=(*reviews, *group(t("Also") if reviews else "", shown)))
+        filled = _fill_layout(layout, reviews, others, count, t)
         if _fits(filled, extras):
             break
     return filled
+
+
+def _fill_layout(
+    layout: Layout, reviews: Sequence[Entry], others: Sequence[_Line], count: int, t: Translator
+) -> Layout:
+    """Add the reviews, and the first `count` of the other lines in the order of their dates."""
+    shown = [line.entry for line in sorted(others[:count], key=lambda line: line.at)]
+    if left_out := len(others) - count:
+        shown.append(Entry(t.n("And %(count)s more", "And %(count)s more", left_out)))
+    return replace(layout, entries=(*reviews, *group(t("Also") if reviews else "", shown)))
 
 
 def _add_delivered(layout: Layout, extras: CardExtras) -> Layout:
@@ -331,6 +342,17 @@ def _lay_out_meeting(meeting: MeetingOutlook, wording: _Wording) -> Entry:
     return Entry(label, note=wording.list_reminders(meeting.reminders))
 
 
+def _list_other_lines(extras: CardExtras, wording: _Wording, words_shown: int) -> list[_Line]:
+    """List the requested reminders and then the tasks, which are the first to be left out."""
+    overview = wording.overview
+    requested = sorted((*overview.ordered, *overview.ordered_by_others), key=lambda x: x.at)
+    names = extras.unit_names
+    return [
+        *(_Line(x.at, _lay_out_requested(x, names, wording, words_shown)) for x in requested),
+        *(_Line(task.reminders[0].at, _lay_out_task(task, wording)) for task in overview.tasks),
+    ]
+
+
 def _lay_out_task(task: TaskOutlook, wording: _Wording) -> Entry:
     duty = task.duty
     name = to_plain_text(name_shared_duty(duty, wording.t), NAME_SHOWN)
@@ -338,7 +360,7 @@ def _lay_out_task(task: TaskOutlook, wording: _Wording) -> Entry:
 
 
 def _lay_out_requested(
-    reminder: PendingReminder, unit_names: Mapping[int, str], wording: _Wording
+    reminder: PendingReminder, unit_names: Mapping[int, str], wording: _Wording, words_shown: int
 ) -> Entry:
     t = wording.t
     when = t("(waits for a date)")
@@ -350,7 +372,7 @@ def _lay_out_requested(
 
     if reminder.is_snooze:
         return Entry(when, note=t("To-do list"))
-    words = to_plain_text(" ".join(reminder.text.split()), WORDS_SHOWN)
+    words = to_plain_text(" ".join(reminder.text.split()), words_shown)
     subject = words and f"“{words}”"
     if reminder.addressees and reminder.addressees.meeting:
         subject = t("About the meeting")
@@ -379,7 +401,7 @@ def _name_addressees(addressees: Addressees, names: Mapping[int, str], t: Transl
         return t("to unfinished units") if is_for_late else t("to all units")
 
     if len(units) == 1:
-        whom = t("to %(unit)s", unit=to_plain_text(names.get(units[0], ""), WORDS_SHOWN))
+        whom = t("to %(unit)s", unit=to_plain_text(names.get(units[0], ""), UNIT_NAME_SHOWN))
     else:
         whom = t.n("to %(count)s unit", "to %(count)s units", len(units))
     return t("%(whom)s, if unfinished", whom=whom) if is_for_late else whom

@@ -301,7 +301,7 @@ async def test_unsent_words_show_only_to_who_may_cancel_them(either_stage):
     for phone in (head, *others):
         await phone.send("/lichnhac")
 
-    assert "08:00 thứ Sáu 13/11, gửi các đơn vị · “mang theo bảng điểm đã ký và…”" in head.card
+    assert f"08:00 thứ Sáu 13/11, gửi các đơn vị · “{words}”" in head.card
     assert "08:00 thứ Sáu 13/11 · Lời nhắc của Cụm trưởng" in others[0].card
     assert "08:00 thứ Sáu 13/11, gửi các đơn vị\n" in others[1].card
     for phone in others:
@@ -337,6 +337,20 @@ async def test_the_head_is_told_if_her_reminder_would_find_nothing_due(stage, he
     assert "10/12, gửi đơn vị chưa xong\n" in head.card
     assert "20/11" not in member.card
     assert "10/12 · Nhắc nếu đơn vị chưa xong việc" in member.card
+
+
+@pytest.mark.telegram  # the page has room for all
+async def test_words_are_cut_short_only_to_make_room_for_every_line(stage, head):
+    words = "mang theo bảng điểm đã ký và con dấu của đơn vị, " * 3 + "cảm ơn"
+    for number in range(1, 11):
+        schedule_for_units(stage, Addressees(1), words, date(2026, 11, 10 + number))
+        if number == 3:
+            await head.send("/lichnhac")
+            assert head.card.count(f"“{words}”") == 3
+
+    await head.send("/lichnhac")
+
+    assert head.card.count("“mang theo bảng điểm đã ký và…”") == 10
 
 
 def add_units(session, count):
