@@ -35,6 +35,7 @@ def hold_back_news(session: Session, letter: Letter, now: datetime) -> bool:
         return True
     if POST_RULES[kind].topic:
         letter.not_before = find_daytime(now)
+        letter.held_until = None  # a hold that a crash has left would pass for sending all night
     return letter.not_before > now
 
 

@@ -7,11 +7,14 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from bot.playground.telegram.user_actions import migrate_to_supergroup
+from bot.sending.group_letters import hold_back_news, requeue_vote_cards
 from models.people.rules.zalo_posts import PostTopic
 from models.people.tables import Role
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
+from models.shared.dates import to_local_time
 from models.shared.messaging_tables import GroupPost, Letter, LetterState, ZaloGroup
+from models.shared.topic_names import turnout_topic
 from models.voting.actions.open_votes import extend_vote
 from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.tellers import enter_written_opinion
@@ -191,6 +194,28 @@ async def test_a_supergroup_gets_the_call_but_no_waiting_edit_of_the_reminder(st
 
     [call] = [post for post in vote.group.posts if "một phiếu" in post.data["text"]]
     assert "Thể lệ đã vào sổ" in call.data["text"]
+
+
+async def test_a_reminder_that_a_crash_defers_to_the_morning_holds_up_no_edit(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_other_vote(VotingForm.OPEN)
+    await vote.wait_for_reminder()
+    [reminder] = [letter for letter in stage.rows(Letter) if ":due:ballot:" in letter.key]
+    night = to_local_time(stage.clock()).replace(hour=23)
+    topic = turnout_topic(vote.motion.id)
+
+    def defer_and_requeue(session):
+        letter = session.get_one(Letter, reminder.id)
+        letter.state = LetterState.WAITING
+        letter.made_at = letter.held_until = night - timedelta(minutes=1)
+        assert requeue_vote_cards(session, [topic], night) == {topic}
+
+        assert hold_back_news(session, letter, night)
+
+        assert letter.state is LetterState.WAITING
+        assert requeue_vote_cards(session, [topic], night) == set()
+
+    stage.do(defer_and_requeue)
 
 
 @in_both_chats
