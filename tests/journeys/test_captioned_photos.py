@@ -134,6 +134,26 @@ async def test_typing_that_a_photo_is_no_evidence_drops_it_but_a_yes_or_no_does_
 
 
 @in_both_chats
+async def test_the_question_on_one_photo_does_not_offer_to_remove_another(installation, user):
+    clerk = await fill_sheet(installation, user)
+    for caption in ("trao bò giống", "hóa đơn xăng xe"):
+        await send_together(clerk, caption)
+
+    await clerk.send("giảm nghèo")
+    assert "“hóa đơn xăng xe” thuộc mục nào?" in clerk.screen
+    assert not clerk.is_offered("Xóa")
+
+    await send_together(clerk, "rác thải")
+    assert "“hóa đơn xăng xe” thuộc mục nào?" in clerk.screen
+    assert not clerk.is_offered("Xóa")
+    assert clerk.is_offered("Chuyển ảnh")
+
+    await clerk.send("I.3")
+    await clerk.choose("Xóa tệp vừa gửi")
+    assert list_proved(installation) == ["II.1", "I.7"]
+
+
+@in_both_chats
 async def test_photos_that_are_all_sent_at_once_find_their_items(installation, user):
     clerk = await fill_sheet(installation, user)
 

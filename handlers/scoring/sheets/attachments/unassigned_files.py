@@ -8,6 +8,7 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue
+from handlers.route import get_route_name
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
 from handlers.scoring.sheets.attachments.file_targets import (
@@ -167,7 +168,12 @@ def ask_below_receipt(turn: Turn, sheet_id: int, waiting: HeldFiles, receipt: Sc
     if not waiting or receipt.cue is not NoticeCue.EVIDENCE_CHANGED:
         return receipt
     question = _render_question(turn, sheet_id, waiting, NOWHERE)
-    mending = tuple(button for button in receipt.buttons if button.role == "notice")
+    # Below the question, “remove the one just sent” would seem to mean a file that waits.
+    mending = tuple(
+        button
+        for button in receipt.buttons
+        if button.role == "notice" and get_route_name(button.to) != "evidence.remove"
+    )
     rows = (*question.rows, mending) if mending else question.rows
     return replace(question, rows=rows, takes=receipt.takes).with_notice(receipt.notice)
 
