@@ -420,6 +420,7 @@ async def test_the_list_is_reached_from_home_and_leads_on(stage):
 @pytest.mark.in_ci
 async def test_a_leader_registers_a_substitute_and_takes_it_back(either_stage):
     stage = either_stage
+    await stage.head()  # or else a letter that nothing reaches her may come below the card
     sitting = SessionDriver(stage)
     motion = sitting.add()
     named = await stage.joins("Cục Hải quan", Role.OFFICER)
