@@ -166,6 +166,7 @@ async def test_by_keys_alone_with_back_and_a_second_tab(stage):
     async with served(stage) as url, phone(url) as page:
         await page.goto(f"/vao#{stage.code_for('Kho bạc')}")
         await page.get_by_role("textbox").press("Enter")
+        await expect(page.locator("#card:focus")).to_be_visible()  # the scripts have started
         await page.get_by_role("button", name="Đúng, xác nhận").press("Enter")
         await page.locator('#card [value^="menu.all"]').press("Enter")
         await expect(page).to_have_url("/s/menu.all:1:0")
