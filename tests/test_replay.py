@@ -8,11 +8,12 @@ import pytest
 
 from tests.architecture_helpers import ROOT
 from tests.replay.differences import compare_test, describe_difference
-from tests.replay.recordings import PACKAGES, digest_source
+from tests.replay.recordings import PACKAGES, Recording, digest_source, record
 
 TELEGRAM = 1_000_001
 PAGE = 2**52 + 77
 CONVERSATIONS = "tests/zalo/test_main_jobs.py"
+GROUP_VOTES = "tests/voting/open_votes/test_group_card.py"
 
 
 def make_record(route, text, chat=TELEGRAM, kind="turn"):
@@ -92,6 +93,24 @@ def test_two_recordings_of_one_source_are_equal_and_a_changed_step_is_found(othe
     assert changed.returncode == 1
     assert changed.stdout.startswith("turn home.show: ")
     assert "+ card.screen.text: Tên, điểm và biểu quyết công khai sẽ đi qua Zalo" in changed.stdout
+
+
+def test_presses_on_a_votes_card_in_a_group_are_recorded_whether_they_count_or_not(tmp_path):
+    counted = f"{GROUP_VOTES}::test_a_press_in_an_english_group_stores_the_units_vote"
+    refused = f"{GROUP_VOTES}::test_presses_without_the_right_count_nothing_and_say_why"
+
+    record(ROOT, [counted, refused], tmp_path, workers="0")
+
+    (press,) = list_presses(tmp_path, counted)
+    assert [marks for _, _, marks in press["votes"]] == [["yes"]]
+    refusal = list_presses(tmp_path, refused)[0]
+    assert refusal["votes"] == []
+    assert refusal["effects"]["toast"].startswith("Lần bấm này không được tính.")
+
+
+def list_presses(folder, test):
+    records = Recording(folder).read_test(test)["records"]
+    return [each["content"] for each in records if each["kind"] == "press"]
 
 
 def test_a_folder_that_is_no_checkout_is_refused(tmp_path):

@@ -40,6 +40,7 @@ def holds_conversation(item):
 def _install_hooks():
     with pytest.MonkeyPatch.context() as patch:
         record_turns(patch)
+        record_group_votes(patch)
         record_letters(patch)
         record_zalo_messages(patch)
         repeat_remembered_records(patch)
@@ -111,6 +112,43 @@ def record_turns(patch):
     patch.setattr(Dispatcher, "_load_turn_and_card", remember_card)
     for name in ("_run_handler", "show_refusal", "show_error"):
         patch.setattr(Dispatcher, name, record_calls(getattr(Dispatcher, name)))
+
+
+def record_group_votes(patch):
+    """Record each press on a vote's card in a group, which has no turn at a card.
+
+    It is filed under the presser, since the order of several people's presses is left to chance.
+    """
+    from bot.turns import group_events
+
+    def record_calls(function):
+        def run(turn, event, *args):
+            effects = function(turn, event, *args)
+            content = {
+                "event": {"kind": event.kind, "command": event.command, "text": event.text},
+                "effects": {"toast": effects.toast, "alert": effects.alert},
+                "votes": list_stored_votes(turn),
+            }
+            add_record("press", event.user_id, effects.route, content)
+            return effects
+
+        return run
+
+    for name in ("handle_vote_press", "refuse_vote_press"):
+        patch.setattr(group_events, name, record_calls(getattr(group_events, name)))
+
+
+def list_stored_votes(turn):
+    """List the named votes that the turn's person has cast, as motion, unit and marks."""
+    from sqlmodel import select
+
+    from models.voting.tables import OpenVote
+
+    if turn.person is None:
+        return []
+    votes = select(OpenVote.motion_id, OpenVote.unit_id, OpenVote.marks)
+    own = votes.where(OpenVote.person_id == turn.person.person_id)
+    return sorted(map(list, turn.session.exec(own)))
 
 
 def note_changed_rows(session, *_):
