@@ -18,7 +18,7 @@ define THIDUA
 exec '$(abspath $(BIN)/python)' -P -c 'import sys
 sys.path.insert(0, "$(CURDIR)")
 sys.argv[0] = "thidua"
-from bot.launcher import main
+from bot.__main__ import main
 main()' "$$@"
 endef
 export THIDUA

@@ -2,8 +2,6 @@
 
 import os
 
-import models  # noqa: F401 - makes the released names of this package importable, too
-
 # Durations from python-telegram-bot as timedelta: the form that its next version keeps.
 os.environ.setdefault("PTB_TIMEDELTA", "true")
 

@@ -12,11 +12,6 @@ if sys.version_info < OLDEST:
 
 import gc  # noqa: E402 - see above
 
-from models.released import remove_import_hook  # noqa: E402 - see above
-
-if vars(sys.modules["__main__"]) is globals():  # no script has imported or started this module
-    remove_import_hook()
-
 gc.disable()  # imports leave no garbage, and searching for it took a quarter of each start
 
 from bot.commands.cli import app  # noqa: E402 - see above

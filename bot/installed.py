@@ -1,7 +1,6 @@
 """The wheel's only top-level package, `thidua_bot`, which contains the program's packages.
 
-Nested there, their names cannot collide with other distributions'. `thidua_bot.pth` puts the folder
-last on the import path, for scripts that import `models`.
+Nested there, their names cannot collide with other distributions'.
 """
 
 import sys
@@ -11,14 +10,6 @@ from pathlib import Path
 def launch() -> None:
     """Run `thidua`, with the program's packages first on the import path."""
     sys.path.insert(0, str(Path(__file__).parent))
-    from bot.launcher import main as run
+    from bot.__main__ import main
 
-    run()
-
-
-def main() -> None:
-    """Run the command line inside a script, which keeps the old names of released versions."""
-    sys.path.insert(0, str(Path(__file__).parent))
-    from bot.__main__ import main as run
-
-    run()
+    main()

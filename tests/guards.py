@@ -18,7 +18,6 @@ import uuid
 from collections import Counter
 from fnmatch import fnmatch
 from functools import partial
-from importlib import import_module
 from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
@@ -85,7 +84,7 @@ def compile_with_markers(path, module):
 
 
 class MarkingFinder:
-    """Leaves a module its usual loader, which may add released names, but replaces its code."""
+    """Leaves a module its usual loader, but replaces its code."""
 
     @classmethod
     def find_spec(cls, name, path=None, _target=None):
@@ -101,7 +100,6 @@ class MarkingFinder:
 
 def pytest_load_initial_conftests():
     """Begin before `conftest.py` imports the application."""
-    import_module("models")  # it puts a finder of its own first
     sys.meta_path.insert(0, MarkingFinder)
 
 

@@ -8,7 +8,6 @@ import pytest
 
 from handlers.i18n import Translator, compile_catalogue
 from handlers.notice_tone import find_tones, read_tone
-from handlers.released.words import read_translations
 from handlers.screen import Button
 from tests import words
 
@@ -329,7 +328,6 @@ def test_only_finished_messages_without_a_context_are_shown():
         'msgid "last"\nmsgstr "cuối"'
     )
 
-    assert read_translations(BytesIO(text.encode())) == {"open": ["mở"], "last": ["cuối"]}
     t = Translator("vi", compile_catalogue(BytesIO(text.encode())))
     assert [t("draft"), t("open"), t("last"), t("")] == ["draft", "mở", "cuối", ""]
 

@@ -80,7 +80,7 @@ def test_only_the_listed_code_takes_a_date_apart():
     found = set()
     for path, tree in sources("bot", "handlers", "models"):
         module = path.relative_to(ROOT)
-        if {"released", "demo"}.intersection(module.parts):
+        if "demo" in module.parts:
             continue
         name = module.as_posix()
         for part in tree.body:

@@ -25,7 +25,6 @@ TIME_LIMIT = 60
 """Seconds for one job."""
 _START = (
     "import sys; sys.path[:] = sys.argv[2:]; "
-    "from models.released import remove_import_hook; remove_import_hook(); "
     "from bot.files.worker_process import serve_jobs; serve_jobs(sys.argv[1])"
 )
 _INHERITED = ("PATH", "HOME", "LANG", "LC_", "LD_", "PYTHON", "SYSTEMROOT", "PROGRAMFILES")

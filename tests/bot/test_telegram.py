@@ -13,7 +13,6 @@ from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.user_actions import send_user_text
 from bot.refusals import WebhookUnusable
-from bot.released.telegram import watch_token
 from bot.telegram import service
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
@@ -144,9 +143,12 @@ async def test_at_the_start_telegram_is_not_asked_sooner_than_it_allows(monkeypa
     assert pauses == [8]
 
 
-@pytest.mark.parametrize("receive", [service.poll_updates, watch_token])
-async def test_with_a_revoked_token_the_bot_is_not_ready(stage, monkeypatch, receive):
-    monkeypatch.setattr(service, "WATCH_SECONDS", 0.01)
+async def check_webhook(bot, callbacks, stop):
+    await service.TelegramSource(bot, "", callbacks, stop).check()
+
+
+@pytest.mark.parametrize("receive", [service.poll_updates, check_webhook])
+async def test_with_a_revoked_token_the_bot_is_not_ready(stage, receive):
     stop, app = asyncio.Event(), stage.app
 
     def on_token(valid):

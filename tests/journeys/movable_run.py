@@ -19,6 +19,6 @@ def read_moved_clock():
 
 if __name__ == "__main__":
     bot.clock.system_clock = read_moved_clock
-    from bot.launcher import main
+    from bot.__main__ import main
 
     main()

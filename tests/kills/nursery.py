@@ -13,7 +13,7 @@ from pathlib import Path
 from tests.bench.programs import Program
 
 _NURSERY = multiprocessing.get_context("forkserver")
-_NURSERY.set_forkserver_preload(["bot.launcher", "bot.demo.free_exploration", "bot.serve"])
+_NURSERY.set_forkserver_preload(["bot.__main__", "bot.demo.free_exploration", "bot.serve"])
 
 
 class Forked(Program):
@@ -62,6 +62,6 @@ def _live(folder, log, arguments, environment):
         os.dup2(file.fileno(), 1)
         os.dup2(file.fileno(), 2)
     sys.argv = list(arguments[1:])  # after `-m`
-    from bot.launcher import main
+    from bot.__main__ import main
 
     main()

@@ -1,4 +1,4 @@
-"""Installed from a wheel, the program meets nobody else's packages, and scripts go on."""
+"""Installed from a wheel, the program meets nobody else's packages."""
 
 import asyncio
 import os
@@ -33,7 +33,6 @@ from tests.scoring.sheets.filled_tables import fill
 from tests.windows.journey import run_journey
 
 ROOT = Path(__file__).parents[2]
-SCRIPT = "from models.shared.text import fold; import bot.clock; print(fold('Cụm'))"
 
 
 @pytest.fixture(scope="module")
@@ -81,10 +80,7 @@ def test_a_wheel_has_one_package_of_a_name_that_is_ours(wheel):
     with ZipFile(wheel) as archive:
         places = {name.partition("/")[0] for name in archive.namelist()}
 
-    assert {place for place in places if "dist-info" not in place} == {
-        "thidua_bot",
-        "thidua_bot.pth",
-    }
+    assert {place for place in places if "dist-info" not in place} == {"thidua_bot"}
 
 
 def test_a_wheel_holds_the_guides_with_their_pictures(wheel):
@@ -107,9 +103,7 @@ def test_the_installed_command_prints_the_files_for_a_server(installed, name):
     assert printed == (ROOT / "docs" / name).read_text("utf-8")
 
 
-def test_scripts_go_on_importing_and_others_packages_keep_their_names(installed):
-    assert says(installed, "-c", SCRIPT) == "cum\n"
-
+def test_others_packages_keep_their_names(installed):
     [packages] = installed.parents[1].glob("lib/python*/site-packages")
     (packages / "models.py").write_text("WHOSE = 'theirs'")
 

@@ -16,9 +16,8 @@ ROUTE_POSITION = {"button": 1, "pack": 0}
 MAY_READ_BY_POSITION = {
     "handlers/people/second_office.py",
     "handlers/arguments.py",
-    "handlers/released/scoring.py",
 }
-"""They store a payload whole, read it for all handlers, and keep a released function."""
+"""They store a payload whole, and read it for all handlers."""
 
 
 def count_values(nodes, assigned):
