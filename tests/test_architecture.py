@@ -17,7 +17,6 @@ from bot.config import Config
 from bot.page.worksheets.grid_transactions import GRIDS
 from handlers import routing_tables
 from handlers.i18n import LOCALES, translator
-from handlers.reminders.reminders import RETIRED_LETTERS
 from handlers.route import LIMIT, decode_moment, encode_moment, pack, unpack
 from models.people.outbox import GROUP_NEWS
 from models.people.rules.consent import ConsentKind, SeatChange
@@ -235,7 +234,7 @@ def test_every_letter_that_is_owed_can_be_worded():
         and isinstance(node.args[place], ast.Constant)
     }
 
-    assert owed == set(routing_tables.LETTERS) - RETIRED_LETTERS
+    assert owed == set(routing_tables.LETTERS)
     assert routing_tables.DAYTIME_LETTERS | set(routing_tables.FOLLOW_UPS) <= owed
 
 

@@ -86,8 +86,9 @@ CI = {
         "scoring": "visibility",
         "zalo": "allowed_routes",
     },
-    "stored data, a script or an old button stops working": {
+    "stored data, the manual's script or an old button stops working": {
         ".": "scripts",
+        "bot": "retired_names",
         "bot/backups": "backup",
         "bot/storage": "database group_commit lock_order migrations",
         "criteria/rules": "stored_tables",

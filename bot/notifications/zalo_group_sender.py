@@ -22,7 +22,7 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from bot.sending.styled_text import drop_middle_lines, measure_markup, split_bold
-from handlers.home.groups.posts import Params, merge_posts, write_post
+from handlers.home.groups.posts import Params, is_post_wanted, merge_posts, write_post
 from handlers.i18n import load_cluster_translator
 from handlers.turn import Turn
 from models.people.actions.channels.zalo_group import record_posting
@@ -32,7 +32,6 @@ from models.people.rules.zalo_posts import (
     Batch,
     PostTopic,
     find_daytime,
-    is_post_wanted,
     read_topics,
 )
 from models.people.tables import AddressKind, Cluster
@@ -174,10 +173,11 @@ def _select_posts(
     muted = read_topics(group.muted)
     ready = []
     for post in waiting:
-        topic = POST_RULES[post.kind].topic
         if not is_open or not is_post_wanted(post.kind, now - post.made_at, muted):
             post.due_at = None
-        elif topic and morning > now:
+            continue
+        topic = POST_RULES[post.kind].topic
+        if topic and morning > now:
             post.due_at = post.not_before = morning
         elif topic is PostTopic.CHECKPOINTS and find_running_meeting(session, cluster.id, now):
             post.due_at = now + MEETING_CHECKED_EVERY

@@ -5,11 +5,11 @@ from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
 
-from handlers.home.groups.posts import SUBJECT_PARAMS
+from handlers.home.groups.posts import SUBJECT_PARAMS, is_post_wanted
 from models.people.actions.channels.telegram_group import migrate_group
 from models.people.outbox import GROUP_NEWS, make_group_key
 from models.people.queries.zalo_group import load_group
-from models.people.rules.zalo_posts import POST_RULES, find_daytime, is_post_wanted
+from models.people.rules.zalo_posts import POST_RULES, find_daytime
 from models.people.tables import Cluster
 from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState

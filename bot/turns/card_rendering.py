@@ -10,8 +10,8 @@ from handlers.home import home
 from handlers.home.concerned_seat import name_concerned_seat
 from handlers.intents.conversation_keys import hide_conversation
 from handlers.intents.fields.unconfirmed_text import keep_conversation
-from handlers.route import unpack
-from handlers.routing_tables import ROUTES
+from handlers.route import get_route_name, unpack
+from handlers.routing_tables import FILES, ROUTES
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_routes import (
@@ -43,7 +43,8 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
 
     # The step that has led here may have named the item that a photo proves.
     is_same_question = (screen.route, screen.asks) == (card.route, card.asks)
-    keeps_file = is_same_question and card.takes and (screen.takes or turn.by_zalo)
+    has_file_handler = get_route_name(card.takes) in FILES
+    keeps_file = is_same_question and has_file_handler and (screen.takes or turn.by_zalo)
     return replace(screen, beside=card.route, takes=card.takes if keeps_file else screen.takes)
 
 

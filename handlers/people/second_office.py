@@ -8,6 +8,7 @@ from random import SystemRandom
 from sqlmodel import Session
 
 from handlers import on
+from handlers.handler_tables import Handler
 from handlers.i18n import translator
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -37,7 +38,7 @@ _BALLOTS_AND_CELLS = {
     *("appraisal.agree", "appraisal.typed", "appraisal.because", "appraisal.save"),
 }
 """These come by the hundred, and are cast or saved before anything is decided."""
-_PLAIN: dict[tuple[str, str], on.Handler] = {}
+_PLAIN: dict[tuple[str, str], Handler] = {}
 """The handlers without the comparison, by table and route."""
 ShowRequest = Callable[[Turn, ConsentNeeded], Screen]
 
@@ -51,7 +52,7 @@ def guard_writing_handlers(ask: ShowRequest) -> None:
                 handlers[route] = _guard(table, route, ask)
 
 
-def _guard(table: str, route: str, ask: ShowRequest) -> on.Handler:
+def _guard(table: str, route: str, ask: ShowRequest) -> Handler:
     handler = _PLAIN[table, route]
 
     def serve(turn: Turn) -> Screen:
@@ -90,7 +91,7 @@ def give_consent(session: Session, me: Actor | None, request_id: int, now: datet
         _repeat(session, request, now)
 
 
-def _find_plain_handler(table: str, route: str) -> on.Handler:
+def _find_plain_handler(table: str, route: str) -> Handler:
     """Find a stored request's handler, which a later release may declare as another kind of act."""
     for name in (table, "act", "idempotent act"):
         if route in _TABLES[name]:

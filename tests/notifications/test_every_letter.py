@@ -12,7 +12,6 @@ from handlers import routing_tables
 from handlers.i18n import translator
 from handlers.reminders.letters import find_letter_subject, write_letter
 from handlers.reminders.notification_text import sum_up_letters
-from handlers.reminders.reminders import RETIRED_LETTERS
 from handlers.route import unpack
 from models.dossier.tables import Dossier
 from models.people.queries.members import unit_names
@@ -272,9 +271,7 @@ def wordings(tmp_path_factory):
 
 
 def test_every_kind_of_letter_is_worded(wordings):
-    assert {
-        name.partition(":")[0] for name in wordings
-    } == routing_tables.LETTERS.keys() - RETIRED_LETTERS
+    assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys()
 
 
 def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):

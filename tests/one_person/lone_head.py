@@ -15,7 +15,7 @@ from bot.files.import_export import read_sample_criteria
 from bot.sending.screen_json import serialize_screen
 from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event, FileRef
-from bot.turns.routing import CRITERIA_HANDLER, handle_event
+from bot.turns.routing import handle_event
 from handlers import on
 from handlers.i18n import translator
 from handlers.route import get_route_name, unpack
@@ -129,7 +129,7 @@ class LoneHead:
             is_main = button.style == "primary" or button.role == "option"
             moves.append(self.make_press(button.to, button.label, is_main=is_main))
         # Reading criteria from a PDF takes as long as a hundred moves.
-        if screen.takes and get_route_name(screen.takes) != CRITERIA_HANDLER:
+        if screen.takes and get_route_name(screen.takes) != "criteria.take":
             event = self._make_event("file", file=FileRef("", "", "document"), upload=self._upload)
             moves.append(Move(name_kind(screen.takes), self._upload.name, event))
         for text in TEXTS:

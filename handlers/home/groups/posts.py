@@ -1,13 +1,14 @@
 """Write the posts in a cluster's groups, Telegram's and Zalo's: only what every member may know."""
 
-from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Callable, Collection, Mapping, Sequence
+from datetime import datetime, timedelta
 from typing import Any
 
 from markupsafe import Markup
 
 from handlers import on
 from handlers.formatting import bot_button
+from handlers.handler_tables import log_unknown_letter
 from handlers.home.groups import posts_view as view
 from handlers.home.groups.telegram_group_view import render_voting_status
 from handlers.home.groups.vote_posts import (
@@ -29,7 +30,14 @@ from handlers.year.calling_off import find_cancelled_conference
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
 from models.people.outbox import GROUP_NEWS
 from models.people.queries.zalo_group import load_group
-from models.people.rules.zalo_posts import GroupQuestion, PostTopic, find_daytime
+from models.people.rules.zalo_posts import (
+    NEWS_LASTS,
+    POST_RULES,
+    REPLY_LASTS,
+    GroupQuestion,
+    PostTopic,
+    find_daytime,
+)
 from models.people.tables import Cluster
 from models.record.queries import find_chain_head
 from models.reminders.queries import list_public_duties
@@ -116,6 +124,15 @@ def _only_publishes(turn: Turn, params: Params) -> bool:
     entry = load_record_entry(*record, params["seq"])
     is_covered = is_covered_in_telegram if is_in_telegram(turn) else is_covered_in_zalo
     return bool(entry and entry.kind == "table-published" and is_covered(*record, entry.seq - 1))
+
+
+def is_post_wanted(kind: str, age: timedelta, muted: Collection[PostTopic]) -> bool:
+    """Say whether a waiting post is still to be sent. A reminder's topic is that of each duty."""
+    if kind not in POST_RULES:
+        log_unknown_letter(kind)
+        return False
+    topic = POST_RULES[kind].topic
+    return age <= (NEWS_LASTS if topic else REPLY_LASTS) and (topic not in muted or kind == "due")
 
 
 def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup:

@@ -7,7 +7,7 @@ keeps a meeting until the person goes home or the day ends.
 from dataclasses import replace
 
 from handlers.on import ROUTES
-from handlers.route import get_route_name, unpack
+from handlers.route import HOME, get_route_name, unpack
 from handlers.screen import Button, Role, Screen, button
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
@@ -36,8 +36,11 @@ def set_vote_to_return_to(screen: Screen) -> Screen:
 
 
 def show_kept_route(turn: Turn, route: str) -> Screen:
-    """Show the screen whose route a card has kept."""
-    name, args = unpack(route)
+    """Show the screen whose route a card has kept, or home if that route no longer exists.
+
+    A refusal would also undo the errand that has just ended.
+    """
+    name, args = unpack(route if get_route_name(route) in ROUTES else HOME)
     return ROUTES[name](replace(turn, args=args))
 
 

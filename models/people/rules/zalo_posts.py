@@ -1,7 +1,6 @@
 """What the bot posts in a cluster's group and when, and what it is asked there."""
 
 import re
-from collections.abc import Collection
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
@@ -72,12 +71,6 @@ POST_RULES = {
 def read_topics(stored: str) -> frozenset[PostTopic]:
     """Return the topics in a stored list of words."""
     return frozenset(topic for topic in PostTopic if topic in stored.split())
-
-
-def is_post_wanted(kind: str, age: timedelta, muted: Collection[PostTopic]) -> bool:
-    """Say whether a waiting post is still to be sent. A reminder's topic is that of each duty."""
-    topic = POST_RULES[kind].topic
-    return age <= (NEWS_LASTS if topic else REPLY_LASTS) and (topic not in muted or kind == "due")
 
 
 def find_daytime(moment: datetime) -> datetime:
