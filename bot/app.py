@@ -300,12 +300,6 @@ class App:
         await self.push_sender.stop()
         self.database.close()
 
-    async def tick(self) -> None:
-        """Run the frequent jobs once, in order: for tests, which have no running scheduler."""
-        for job, _ in self._periodic.values():
-            await job()
-        await self.settle()
-
     async def settle(self) -> None:
         """Wait until no update, card, invalidation or letter is pending."""
         while True:

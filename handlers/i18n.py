@@ -161,10 +161,6 @@ class Translator:
         """Format points with up to two decimals and no trailing zeros: "985,5", "1.000"."""
         return self._number(value, "#,##0.##")
 
-    def points2(self, value: Decimal) -> str:
-        """Format points with exactly two decimals, for columns: "985,50"."""
-        return self._number(value, "#,##0.00")
-
     def percent(self, part: int, whole: int) -> str:
         """Format a whole percentage, rounded down so that only all is 100%; of nothing, 0%."""
         share = min(part * 100 // whole, 100) if whole > 0 else 0

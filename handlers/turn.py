@@ -31,8 +31,6 @@ _SHORT_PAIR = re.compile(r"([\w.]{1,20})=([^\s=]+?)[,;]?")
 """One of several pairs on a line: `I.1=26 I.2=17`."""
 _CLOCK_SKEW = timedelta(minutes=1)
 """How far a channel's clock may be from ours."""
-LINES_AT_MOST = 60
-"""Lines such as `3=8` that one message may hold."""
 
 
 Parser = Callable[[Callable[..., Any], tuple[Any, ...]], Any]

@@ -45,6 +45,13 @@ MONDAY = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 EVERYBODY = "everybody"
 
 
+async def run_jobs(app):
+    """Run the frequent jobs once, in order, since no scheduler runs in a test."""
+    for job, _ in app._periodic.values():
+        await job()
+    await app.settle()
+
+
 class Stage:
     """One installation with the sample clusters; nobody has joined yet."""
 
@@ -178,7 +185,7 @@ class Stage:
     async def later(self, **by):
         """Time passes, and the bot's tick comes round."""
         self.clock.advance(timedelta(**by))
-        await self.app.tick()
+        await run_jobs(self.app)
         await self.settle()
 
     def do(self, work):

@@ -26,11 +26,6 @@ class ArrivedMessage:
     """The start and length of each bold part of the text, in UTF-16 units as Zalo counts them."""
     has_file: bool = False
 
-    def list_bold_parts(self) -> list[str]:
-        """Return the parts of the text that are shown in bold."""
-        units = self.text.encode("utf-16-le")
-        return [units[2 * at : 2 * (at + size)].decode("utf-16-le") for at, size in self.bold]
-
 
 class Arrivals(list[ArrivedMessage]):
     """The messages of all addresses, oldest first."""

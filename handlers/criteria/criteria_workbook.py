@@ -62,7 +62,6 @@ LISTS: tuple[tuple[Listing, Path], ...] = (
     (PACKAGE, ("submission_package",)),
     (LAYERS, ("score_layers",)),
 )
-SHEETS = (ITEMS, TIERS, VIOLATIONS, EVIDENCE, *(sheet for sheet, _ in LISTS), INFORMATION)
 _TREE = frozenset({RuleKind.GROUP, *PARTS})
 _BESIDE = frozenset({*_TREE, *ADDED})
 """Kinds whose parameters stand beside the other keys, or that have none."""

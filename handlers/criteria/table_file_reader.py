@@ -53,9 +53,3 @@ def read_criteria_rows(content: bytes, kind: str) -> list[FileRow]:
     """Return the rows of a file that has a criteria table. Raises what `read_file` raises."""
     rows, _ = read_file(content, kind, is_announced=False)
     return rows
-
-
-def read_tables(content: bytes, kind: str) -> tuple[Transcript, ...]:
-    """Return the criteria tables of a file. Raises NoTableFound, and what `read_rows` raises."""
-    _, tables = read_file(content, kind, is_announced=False)
-    return tuple(tables)

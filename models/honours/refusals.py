@@ -5,21 +5,6 @@ from dataclasses import dataclass
 from models.shared.refusals import Refusal
 
 
-@dataclass(eq=False)
-class QuotaFull(Refusal):
-    count: int
-    words = (
-        (
-            "The %(count)s place of this honour is proposed already. Please withdraw a proposal "
-            "first, or enter the quota of this year."
-        ),
-        (
-            "All %(count)s places of this honour are proposed already. Please withdraw a proposal "
-            "first, or enter the quota of this year."
-        ),
-    )
-
-
 class UnitIneligible(Refusal):
     words = (
         "The unit cannot be proposed for this honour: a ground excludes it, or its grade is too "

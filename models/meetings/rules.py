@@ -292,10 +292,6 @@ class Span:
     since: datetime
     until: datetime | None = None
 
-    def holds(self, at: datetime) -> bool:
-        """Return whether `at` lies in the interval."""
-        return self.since <= at and (self.until is None or at < self.until)
-
 
 def find_quorate_spans(stays: Iterable[Span], enough: int) -> tuple[Span, ...]:
     """Return the intervals in which at least `enough` of the stays overlap."""

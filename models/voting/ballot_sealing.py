@@ -72,8 +72,6 @@ class NoKeys:
 
 PLAIN = 512
 """The padded size of a ballot in bytes; a ranking of thirty units fits."""
-SEALED = PLAIN + 48
-"""The size of an envelope in bytes."""
 RID_BITS = 96
 """The size of the random id under which an opened ballot is stored."""
 _RID = re.compile(f"[0-9a-f]{{{RID_BITS // 4}}}")

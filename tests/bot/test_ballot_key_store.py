@@ -16,7 +16,6 @@ from bot import ballot_key_store
 from bot.ballot_key_store import KEY_BYTES, KeyStore
 from bot.files import store
 from models.voting.ballot_sealing import (
-    SEALED,
     KeyLost,
     NoKeys,
     StoreAway,
@@ -26,7 +25,7 @@ from models.voting.ballot_sealing import (
 )
 from models.voting.refusals import KeyStoreFailed
 from models.voting.tables import Motion, MotionState
-from tests.secrecy.town import VotingInstallation, letters
+from tests.secrecy.town import SEALED, VotingInstallation, letters
 
 NAME, OTHER = "a" * 32, "b" * 32
 HOUR = timedelta(hours=1)

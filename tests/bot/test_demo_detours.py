@@ -19,6 +19,7 @@ from models.shared.messaging_tables import Letter, LetterState
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState
+from tests.stage import run_jobs
 
 STEPS = list(TourStep)
 PRESSES_IN_A_ROW = 3
@@ -229,7 +230,7 @@ async def vote_by_hands(visitor):
 
 async def let_vote_run_out(visitor):
     await HurriedAudience(visitor.installation).wait(2 * 3600)
-    await visitor.installation.app.tick()
+    await run_jobs(visitor.installation.app)
     assert (await visitor.helper.read_progress()).motion_id == 0
 
 

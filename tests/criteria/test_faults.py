@@ -11,8 +11,9 @@ from bot.refusals import FaultyFileError
 from handlers.criteria import faults_view as view
 from handlers.i18n import LOCALES, translator
 from models.people.rules.roster import read_roster
-from models.people.rules.roster_check import ROSTER_FAULT_CODES, check_roster
+from models.people.rules.roster_check import check_roster
 from models.shared.document_validation import FAULT_CODES, Fault
+from tests.criteria.fault_codes import ROSTER_FAULT_CODES
 
 CODES = FAULT_CODES | ROSTER_FAULT_CODES | YAML_FAULT_CODES
 CLUSTERS = sorted((Path(__file__).parents[2] / "bot/samples/clusters").glob("*.yaml"))

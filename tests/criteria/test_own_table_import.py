@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from bot.files.criteria_conversion import convert_own_table, report_import
-from handlers.criteria.table_file_reader import read_tables
 from handlers.i18n import translator
+from tests.criteria.reading_helpers import read_tables
 from tests.criteria.rules.own_rows import (
     HEADINGS,
     PARTS,

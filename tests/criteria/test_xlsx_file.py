@@ -17,19 +17,21 @@ from bot.files.yaml_file import load_yaml
 from handlers.criteria.criteria_layout import (
     BANDS,
     CHECK_HEADING,
+    EVIDENCE,
     INFORMATION,
     ITEMS,
     PERIODS,
+    TIERS,
     VIOLATIONS,
 )
 from handlers.criteria.criteria_workbook import (
-    SHEETS,
+    LISTS,
     read_criteria_workbook,
     write_criteria_workbook,
 )
 from handlers.criteria.faults_view import SENTENCES, describe_cell_fault
 from handlers.documents.list_workbook import grids
-from handlers.documents.list_workbook.reading import MARK_SHEET, XLSX_FAULT_CODES
+from handlers.documents.list_workbook.reading import MARK_SHEET
 from handlers.documents.list_workbook.writing import FIRST, HEADINGS
 from handlers.i18n import LOCALES, translator
 from handlers.people.roster_workbook import build_roster_workbook, read_roster_workbook
@@ -38,6 +40,7 @@ from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table
 from models.people.rules.roster_check import check_roster
 from models.shared.document_validation import Fault
+from tests.criteria.fault_codes import XLSX_FAULT_CODES
 from tests.criteria.xlsx_file_helpers import (
     ROSTER,
     TABLE,
@@ -49,6 +52,7 @@ from tests.criteria.xlsx_file_helpers import (
 )
 from tests.office import need_soffice, recalculated
 
+SHEETS = (ITEMS, TIERS, VIOLATIONS, EVIDENCE, *(sheet for sheet, _ in LISTS), INFORMATION)
 MARCH = datetime(2025, 3, 1)  # noqa: DTZ001 - a cell knows no zone
 
 

@@ -8,7 +8,7 @@ import pytest
 from pypdf import PdfReader
 
 from handlers.documents.paper.letterhead import Letterhead, format_roman
-from handlers.scoring.papers.score_paper import build_score_paper_data, build_score_pdf
+from handlers.scoring.papers.score_paper import build_score_paper_data
 from handlers.scoring.papers.score_picture import (
     build_score_picture_data,
     count_score_pictures,
@@ -37,6 +37,7 @@ from tests.documents.papers import (
     size_of,
     text_of,
 )
+from tests.documents.rendering_helpers import build_score_pdf
 from tests.scoring.score_tables import NOW, sample_table, score_table, sheet_view
 
 HEAD = Letterhead(

@@ -6,11 +6,11 @@ from handlers.documents.paper.letterhead import Letterhead
 from handlers.documents.readers.rows import read_rows
 from handlers.i18n import translator
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
-from handlers.scoring.papers.score_paper import build_score_pdf
 from handlers.scoring.papers.sheet_paper import build_sheet_paper_data
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
 from tests.criteria.rules.own_rows import BLOCKS, CAPPED_GROUP, SHARED_LOSSES, read
+from tests.documents.rendering_helpers import build_score_pdf
 from tests.scoring.score_tables import score_table
 from tests.scoring.sheets.workbooks import NOW, view_of
 

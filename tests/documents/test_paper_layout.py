@@ -14,13 +14,13 @@ from handlers.documents.paper.letterhead import Letterhead, prevent_breaks_in_ph
 from handlers.documents.paper_content import Official, render_docx, render_pdf
 from handlers.dossier import dossier_papers
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
-from handlers.scoring.papers.score_paper import build_score_pdf
 from models.people.tables import Role
 from models.practices import actions as practice
 from models.voting.queries.minutes import load_issuer
 from models.year.rules.legal_basis import find_expired_laws
 from tests.documents.dossier.cluster_report_helpers import TOLD
 from tests.documents.papers import VI
+from tests.documents.rendering_helpers import build_score_pdf
 from tests.documents.sample_files import docx, picture
 from tests.documents.years import read_text, unpack
 from tests.office import convert, need_soffice

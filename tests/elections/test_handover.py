@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from models.elections.actions import handover as act
-from models.elections.queries.handover import load_year_handover
+from models.elections.queries.handover import handover_for
 from models.elections.refusals import (
     HandoverChanged,
     HandoverDone,
@@ -221,9 +221,8 @@ def test_each_unit_confirms_for_itself_only(flat):
     with pytest.raises(NotYourCluster):
         flat.do(lambda s: act.mark_handed_over(
             s, other.actor(s, "Liên minh"), handing.id, [0], flat.clock(), given=True))  # fmt: skip
-    number, today = handing.row.cluster_id, date(2026, 11, 9)
     with pytest.raises(NotYourCluster):
-        flat.do(lambda s: load_year_handover(s, other.actor(s, "Liên minh"), number, 2026, today))
+        flat.do(lambda s: handover_for(s, other.actor(s, "Liên minh"), handing.id))
 
 
 def test_a_person_who_speaks_for_both_units_gives_and_takes(flat):

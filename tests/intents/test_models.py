@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from handlers.intents.answering.small_talk import Remark
-from handlers.intents.classifier.feature_table import FeatureTable, pack_table
+from handlers.intents.classifier.feature_table import FeatureTable
 from handlers.intents.classifier.models import (
     OWN_REMINDER,
     UNITS_REMINDER,
@@ -16,11 +16,12 @@ from handlers.intents.classifier.models import (
     find_parts,
     locate_model,
 )
-from handlers.intents.classifier.network import Network, pack_network
+from handlers.intents.classifier.network import Network
 from handlers.intents.definitions import load_intents
 from handlers.intents.parsing.sentence import Sentence
 from tests.intents.training.english import load_english_examples, vary_example
 from tests.intents.training.examples import load_examples, spell_out
+from tests.intents.training.packing import pack_network, pack_table
 
 NO_INTENT = {*Remark, "refusal", "other", "answer", "skip"}
 

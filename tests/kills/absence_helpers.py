@@ -22,6 +22,7 @@ from models.people.tables import AddressKind
 from models.voting.rules.motion import VotingForm
 from tests.bot.backups.backup_helpers import config_of, unheard
 from tests.inprocess import InProcess
+from tests.stage import run_jobs
 from tests.zalo.platforms import Zalo
 from tests.zalo.zalo_chat_helpers import notified
 
@@ -37,7 +38,7 @@ async def run_for(stage, time):
     presence = stage.app.presence
     presence.absent_after = timedelta.max
     await stage.later(seconds=time.total_seconds())
-    await stage.app.tick()  # the first one has found the next deadline
+    await run_jobs(stage.app)  # the first one has found the next deadline
 
 
 async def watch_for(stage, seconds):
@@ -53,7 +54,7 @@ async def switch_off(stage, time, absent_after=ABSENT_AFTER):
     stage.clock.advance(time)
     stage.absent_after = absent_after
     await stage.restart()
-    await stage.app.tick()
+    await run_jobs(stage.app)
     await run_for(stage, timedelta())
 
 
@@ -74,8 +75,8 @@ async def cut_database(stage, time):
     with without_database(stage):
         stage.clock.advance(time)
         with suppress(OperationalError):
-            await stage.app.tick()
-    await stage.app.tick()
+            await run_jobs(stage.app)
+    await run_jobs(stage.app)
     await run_for(stage, timedelta(seconds=20))
 
 

@@ -34,6 +34,7 @@ from tests.kills.absence_helpers import (
 )
 from tests.record.record_helpers import checked
 from tests.record.record_votes_helpers import kinds
+from tests.stage import run_jobs
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 from tests.zalo.platforms import Zalo
@@ -126,11 +127,11 @@ async def test_one_living_process_means_no_absence(stage):
     end = sitting.motion(motion).closes_at
     other = Presence(stage.database, stage.clock, stage.clock)
     with without_database(stage), suppress(OperationalError):
-        await stage.app.tick()
+        await run_jobs(stage.app)
     for _ in range(61):
         stage.clock.advance(ABSENT_AFTER)
         await other.record_heartbeat()
-    await stage.app.tick()
+    await run_jobs(stage.app)
 
     assert (sitting.motion(motion).closes_at, sitting.motion(motion).closed_at) == (
         end,
@@ -145,7 +146,7 @@ async def test_a_database_without_a_heartbeat_had_no_absence(stage):
     stage.clock.advance(HOUR)
     stage.absent_after = ABSENT_AFTER
     await stage.restart()
-    await stage.app.tick()
+    await run_jobs(stage.app)
 
     assert sitting.motion(motion).state is MotionState.CLOSED
 

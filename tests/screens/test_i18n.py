@@ -90,13 +90,6 @@ def test_points_have_up_to_two_decimals(vi, en, value, in_vietnamese, in_english
     assert en.points(Decimal(value)) == in_english
 
 
-def test_points_of_a_column_have_two_decimals(vi, en):
-    assert [vi.points2(Decimal(number)) for number in ("985.5", "0", "1000")] == [
-        *("985,50", "0,00", "1.000,00"),
-    ]
-    assert en.points2(Decimal("985.5")) == "985.50"
-
-
 @pytest.mark.parametrize(
     ("part", "whole", "share"),
     [(0, 8, "0%"), (1, 3, "33%"), (2, 3, "66%"), (199, 200, "99%"), (8, 8, "100%"), (0, 0, "0%")],

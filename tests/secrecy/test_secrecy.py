@@ -15,12 +15,12 @@ from bot.ballot_key_store import KeyStore
 from bot.logs import LOG
 from handlers.screen import Screen
 from models.voting.actions.casting import cast_vote
-from models.voting.ballot_sealing import PLAIN, SEALED, KeyLost, read_ballot, seal_envelope
+from models.voting.ballot_sealing import PLAIN, KeyLost, read_ballot, seal_envelope
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Ballot, Envelope, Turnout
 from tests.secrecy.looking import dump, written
 from tests.secrecy.order import CRITICAL, chi_square, listed_orders
-from tests.secrecy.town import FixedKeys, VotingInstallation, letters
+from tests.secrecy.town import SEALED, FixedKeys, VotingInstallation, letters
 
 ENOUGH = 9
 

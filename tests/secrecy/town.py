@@ -17,7 +17,7 @@ from models.people import access
 from models.people.tables import Account, Cluster, Mandate, Membership, Role, Unit
 from models.shared.dates import local_date
 from models.voting.actions import casting, counting, opening
-from models.voting.ballot_sealing import RID_BITS
+from models.voting.ballot_sealing import PLAIN, RID_BITS
 from models.voting.rules.motion import (
     PRESETS,
     MotionKind,
@@ -29,6 +29,8 @@ from models.voting.rules.motion import (
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import share_statements
 
+SEALED = PLAIN + 48
+"""The size of an envelope in bytes."""
 MORNING = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 """8:30 in Vietnam."""
 HALF = MotionTerms((PRESETS["more_than_half"].threshold,), quorum=(1, 100), quorum_on=QuorumOn.CAST)

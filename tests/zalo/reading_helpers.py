@@ -52,3 +52,9 @@ async def choose(label, read, send):
     verb = re.search(rf"Nhắn ({VERB}) để (nộp|mở|gửi|nhắc|lưu|xác nhận)\.$", read())
     if verb and label in read():
         await send(verb[1])
+
+
+def list_bold_parts(message):
+    """Return the parts of a message that are shown in bold."""
+    units = message.text.encode("utf-16-le")
+    return [units[2 * at : 2 * (at + size)].decode("utf-16-le") for at, size in message.bold]

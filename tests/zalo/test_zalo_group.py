@@ -32,6 +32,7 @@ from tests.scoring.way import PeriodDriver
 from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import SessionDriver
 from tests.zalo.platforms import Group, Zalo, fetch_group_code
+from tests.zalo.reading_helpers import list_bold_parts
 from tests.zalo.zalo_chat_helpers import answered, start
 
 SHEET = "Bảng tự chấm điểm Tổng kết năm 2026"
@@ -75,7 +76,7 @@ async def test_a_mention_with_the_code_links_the_group_once(either_stage):
 
     assert "nhắc việc của Cụm thi đua số 10" in greeting
     assert greeting.count(SHEET) == 1
-    assert group.arrivals[-1].list_bold_parts()[1] == f"🔔 {SHEET}"
+    assert list_bold_parts(group.arrivals[-1])[1] == f"🔔 {SHEET}"
     assert await group.wait(minutes=5) == ""
     assert "chưa nối với cụm nào" in await other.ask(code)
     assert [row.address for row in stage.rows(ZaloGroup)] == [group.address]

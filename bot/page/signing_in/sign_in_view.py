@@ -75,11 +75,6 @@ def render_pin_form(t: Translator, error: Markup | str = "", *, has_one: bool) -
     return render_template("sign_in/choose_pin.html", t, error=error, has_one=has_one)
 
 
-def render_pin_offer(t: Translator) -> Markup:
-    """Render the offer to set a PIN, shown above a new member's first card."""
-    return render_template("sign_in/pin_offer.html", t)
-
-
 def render_pin_saved(t: Translator) -> str:
     """Render the confirmation that the PIN is saved."""
     return render_template("sign_in/pin_saved.html", t)

@@ -114,14 +114,6 @@ def save_edits(turn: Turn, route: str, edits: Sequence[Edit]) -> WorksheetSnapsh
     )
 
 
-def save_edit(turn: Turn, route: str, edit: Edit) -> WorksheetSnapshot:
-    """Store one edit and return its row. Raises NotSavedError or a Refusal."""
-    try:
-        return save_edits(turn, route, [edit])
-    except RowsNotSavedError as error:
-        raise error.faults[edit.key] from None
-
-
 def attach_file(turn: Turn, route: str, key: str, upload: Upload) -> WorksheetSnapshot:
     """Add a file to a row and return the row. Raises a Refusal."""
     _outdate_card(turn)

@@ -39,36 +39,6 @@ WORDED = ("kind", "office", "role")
 """Params of faults that hold a code for which the workbook has a word."""
 
 # Each with the params of its sentence.
-XLSX_FAULT_CODES = frozenset(
-    {
-        # the file
-        "xlsx_unreadable",
-        "xlsx_old_or_locked",
-        "xlsx_too_large",  # limit: MB
-        "xlsx_bomb",
-        "xlsx_macros",
-        "xlsx_too_many_cells",  # sheet, rows, columns
-        "xlsx_not_ours",  # sheets: those there are
-        "xlsx_other_document",
-        # sheets and columns
-        "xlsx_sheet_missing",  # sheet
-        "xlsx_column_missing",  # heading
-        "xlsx_column_twice",  # heading
-        # cells
-        "xlsx_formula",
-        "xlsx_error_value",
-        "xlsx_ambiguous_number",  # value
-        # rows
-        "xlsx_unknown_line",  # value
-        "xlsx_line_twice",  # value
-        "xlsx_parent_missing",
-        "xlsx_parent_unknown",  # value
-        "xlsx_parent_not_group",  # value
-        "xlsx_parent_circle",  # value
-        "xlsx_part_twice",
-        "xlsx_owner_unknown",  # value: the code of the entry that a row belongs to
-    }
-)
 
 
 class CellPlace(NamedTuple):

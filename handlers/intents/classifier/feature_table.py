@@ -5,7 +5,6 @@ the offset of an entry, or 0; a taken slot passes an entry on to the next. An en
 of a feature, the feature in UTF-8, and its row of signed bytes.
 """
 
-from collections.abc import Mapping
 from struct import Struct
 from zlib import crc32
 
@@ -31,22 +30,6 @@ class FeatureTable:
                 return self._numbers[end : end + self._width]
             slot = (slot + 1) % self._slot_count
         return None
-
-
-def pack_table(rows: Mapping[str, bytes]) -> bytes:
-    """Write rows of equal width as `FeatureTable` reads them."""
-    (width,) = {len(row) for row in rows.values()}
-    slots = [0] * (2 * len(rows))
-    entries = bytearray()
-    first_entry = _HEADER.size + len(slots) * _NUMBER.size
-    for feature, row in rows.items():
-        key = _encode_feature(feature)
-        slot = crc32(key) % len(slots)
-        while slots[slot]:
-            slot = (slot + 1) % len(slots)
-        slots[slot] = first_entry + len(entries)
-        entries += key + row
-    return _HEADER.pack(len(slots), width) + b"".join(map(_NUMBER.pack, slots)) + entries
 
 
 def _encode_feature(feature: str) -> bytes:

@@ -10,8 +10,6 @@ from handlers.intents.parsing.english_times import FULL_DAYS
 from handlers.intents.parsing.normalization import split_words
 from models.shared.text import allow_bare_letters, fold_text, is_syllable
 
-STRONGEST = 3
-"""The weight of a word that only English has."""
 _VIETNAMESE = -5
 """It weighs more, because Vietnamese borrows English words, and its models know those."""
 _MAYBE_TELEX = -1

@@ -5,13 +5,13 @@ It is small enough for plain Python, so only its training needs NumPy.
 
 import json
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
 from mmap import mmap
 from operator import mul
 from typing import NamedTuple, Self
 
-from handlers.intents.classifier.feature_table import FeatureTable, pack_table
+from handlers.intents.classifier.feature_table import FeatureTable
 
 
 class Guess(NamedTuple):
@@ -32,7 +32,7 @@ class Network:
 
     @classmethod
     def from_bytes(cls, stored: bytes | mmap) -> Self:
-        """Open what `pack_network` wrote, without copying the embeddings."""
+        """Open a line of JSON and the embeddings' table, without copying the embeddings."""
         end = stored.find(b"\n")
         step, outputs = json.loads(stored[:end])
         return cls(FeatureTable(memoryview(stored)[end + 1 :]), step, outputs)
@@ -52,10 +52,3 @@ class Network:
         total = sum(odds)
         guesses = (Guess(label, x / total) for label, x in zip(self.outputs, odds, strict=True))
         return sorted(guesses, key=lambda guess: -guess.probability)
-
-
-def pack_network(
-    embeddings: Mapping[str, bytes], step: float, outputs: Mapping[str, list[float]]
-) -> bytes:
-    """Write a line of JSON, and after it the table of the embeddings."""
-    return json.dumps([step, outputs]).encode() + b"\n" + pack_table(embeddings)

@@ -12,7 +12,7 @@ from handlers.documents.paper.letterhead import (
     format_roman,
     list_signers,
 )
-from handlers.documents.paper.typesetting import Data, break_long_words, typeset_pdf, unescape_text
+from handlers.documents.paper.typesetting import Data, break_long_words, unescape_text
 from handlers.formatting import explain_lower_grade
 from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
@@ -273,13 +273,6 @@ def _name_layer(table: ScoreTable, layer: Layer, t: Translator) -> str:
 
 
 # -- score paper ----------------------------------------------------------------------------------
-
-
-def build_score_pdf(
-    table: ScoreTable, t: Translator, now: datetime, head: Letterhead | None = None
-) -> bytes:
-    """Build the score table as an A4 PDF. Without `head`, the letterhead names only the cluster."""
-    return typeset_pdf(TEMPLATE, build_score_paper_data(table, t, now, head), now)
 
 
 def build_score_paper_data(

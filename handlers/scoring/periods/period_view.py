@@ -375,13 +375,6 @@ def describe_late_terms(
     return Markup(" ").join([*sentences, t("A unit without a sheet is not ranked.")])
 
 
-def format_period_announcement(
-    cluster: str, period: Markup, due_at: datetime, t: Translator, now: datetime | None = None
-) -> Markup:
-    """Word the announcement that a period is open."""
-    return _lay_out_announcement(cluster, period, due_at, t, now).to_text()
-
-
 def _lay_out_announcement(
     cluster: str, period: Markup, due_at: datetime, t: Translator, now: datetime | None
 ) -> Layout:

@@ -16,7 +16,6 @@ from handlers.criteria.sheetbook.file import (
     WrongCell,
     is_filled,
     is_unchanged,
-    open_workbook,
     read_as_typed,
     read_cell,
     read_text_cell,
@@ -96,16 +95,8 @@ class Filled:
     """A computed number of a changed item had more than two decimals."""
 
 
-def read_workbook(content: bytes, view: SheetView) -> Filled:
-    """Return what an uploaded workbook would change in the sheet.
-
-    Raises NotOurWorkbook, WorkbookTooLarge, OtherSheetsWorkbook, OldWorkbook.
-    """
-    return compare_workbook(open_workbook(content), view)
-
-
 def compare_workbook(book: OpenedWorkbook, view: SheetView) -> Filled:
-    """Return what an opened workbook would change in the sheet; raises as `read_workbook` does.
+    """Return what an opened workbook would change in the sheet.
 
     Only what was changed in the file counts; what was changed in the sheet meanwhile stays.
     """

@@ -513,14 +513,3 @@ def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:
         size=get_base_size(result),
     )
     return Markup(", ").join(filter(None, (verdict, name_missed_majority(result, t))))
-
-
-def choose_result_icon(result: Result) -> str:
-    """Return the icon that marks a result in lists."""
-    if result.state is MotionState.OPEN:
-        return "⏳"
-    if result.state is MotionState.VOID or result.standing_correction:
-        return "⊘"
-    if result.count is not None and result.count.further:
-        return "◐"
-    return "✔" if result.passed or result.is_consultative else "✖"

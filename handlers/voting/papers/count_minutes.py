@@ -13,8 +13,6 @@ from handlers.documents.paper_content import (
     Column,
     Official,
     add_audit_annex,
-    render_docx,
-    render_pdf,
     to_paper_text,
 )
 from handlers.formatting import office_name
@@ -283,16 +281,6 @@ def explain_counting(
 
 
 # -- count minutes --------------------------------------------------------------------------------
-
-
-def render_count_minutes_docx(state: CountMinutes, t: Translator) -> bytes:
-    """Return the count minutes as a Word file."""
-    return render_docx(build_count_minutes_paper(state, t), t)
-
-
-def render_count_minutes_pdf(state: CountMinutes, t: Translator) -> bytes:
-    """Return the count minutes as a PDF, which has the same bytes whenever it is made."""
-    return render_pdf(build_count_minutes_paper(state, t), t, state.paper.at)
 
 
 def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
 from itertools import count
 
 from handlers.documents.paper.letterhead import (
@@ -17,8 +16,6 @@ from handlers.documents.paper_content import (
     Column,
     Official,
     add_audit_annex,
-    render_docx,
-    render_pdf,
     to_paper_text,
 )
 from handlers.formatting import office_name
@@ -62,18 +59,6 @@ CODE = "BB"
 MANY = 60
 """Points of a programme that are numbered; the rest follows as it was typed."""
 _BULLET = re.compile(r"^\s*(?:[-–•*+]+|[0-9]{1,2}[.)]|[IVX]{1,4}[.)])\s+")
-
-
-def render_minutes_docx(state: Minutes, t: Translator, table: ScoreTable | None = None) -> bytes:
-    """Return the meeting's minutes as a Word file."""
-    return render_docx(build_minutes_paper(state, t, table), t)
-
-
-def render_minutes_pdf(
-    state: Minutes, t: Translator, now: datetime, table: ScoreTable | None = None
-) -> bytes:
-    """Return the meeting's minutes as a PDF."""
-    return render_pdf(build_minutes_paper(state, t, table), t, now)
 
 
 def build_minutes_paper(

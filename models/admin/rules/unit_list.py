@@ -153,11 +153,6 @@ def _has_whole_names(rows: Sequence[Cells]) -> bool:
     )
 
 
-def read_units(rows: Sequence[Cells]) -> list[ListedUnit]:
-    """Return the units of a table or a list, without its titles, headings and numbering."""
-    return [row.unit for row in read_list(rows) if row.is_unit]
-
-
 def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> list[ListedRow]:
     """Read each row that holds words. `roles` are those of the columns, if they were chosen."""
     tidy = ([_clean(cell) for cell in row] for row in rows)

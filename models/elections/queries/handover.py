@@ -6,7 +6,6 @@ from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
-from models.elections.refusals import ElectionFirst
 from models.elections.rules.handover import HandoverLine, find_line_position
 from models.elections.tables import Handover, HandoverItem
 from models.people import access
@@ -138,17 +137,6 @@ def handover_state(session: Session, me: Actor, row: Handover, today: date) -> H
         given_on_paper=row.outgoing_at is not None and row.outgoing_by is None,
         taken_on_paper=row.incoming_at is not None and row.incoming_by is None,
     )
-
-
-def load_year_handover(
-    session: Session, me: Actor, cluster_id: int, year: int, today: date
-) -> HandoverState:
-    """Load the handover after that year. Raises NotYourCluster; ElectionFirst if none exists."""
-    access.seat_in(me, cluster_id)
-    row = find_handover(session, cluster_id, year)
-    if row is None:
-        raise ElectionFirst
-    return handover_state(session, me, row, today)
 
 
 @dataclass(frozen=True, slots=True)

@@ -285,13 +285,6 @@ class HonourCard:
     changed: tuple[tuple[ProposedHonour, UnproposedUnit], ...] = ()
     """Proposals that the table and votes no longer support as before, with their new verdicts."""
 
-    @property
-    def any_passed(self) -> bool:
-        """Whether a vote for it has passed, whatever came of it."""
-        votes = [proposal.vote for proposal in self.proposals]
-        votes += [unit.vote for unit in (*self.open, *self.left_out)]
-        return any(vote is not None and vote.passed for vote in votes)
-
 
 @dataclass(frozen=True, slots=True)
 class YearHonours:
@@ -329,16 +322,6 @@ class YearHonours:
     def open(self) -> tuple[tuple[int, str], ...]:
         """The (unit id, honour code) pairs that can be proposed now."""
         return tuple((unit.unit_id, card.code) for card in self.honours for unit in card.open)
-
-    @property
-    def to_forward(self) -> tuple[ProposedHonour, ...]:
-        """Proposals whose dossier has not been sent."""
-        return tuple(
-            proposal
-            for card in self.honours
-            for proposal in card.proposals
-            if proposal.state is HonourState.PROPOSED
-        )
 
 
 # -- the year ---------------------------------------------------------------------------------

@@ -13,7 +13,6 @@ from itertools import groupby
 
 from models.criteria.rules.settings import Honour
 from models.criteria.rules.table import CriteriaTable
-from models.honours.refusals import BallotNeeded, QuotaFull, UnitIneligible
 from models.scoring.rules.ties_and_honours import find_barred_honours
 
 QUOTA_AT_MOST = 99
@@ -106,28 +105,6 @@ def _reaches(table: CriteriaTable, honour: Honour, grade: str) -> bool:
         return True
     order = [band.code for band in table.grades]
     return grade in order and order.index(grade) <= order.index(honour.needs_grade)
-
-
-def require_proposable(
-    table: CriteriaTable,
-    honour: Honour,
-    contender: Contender,
-    votes: Mapping[int, bool],
-    places: int,
-    quota: int,
-) -> None:
-    """Check that the head may propose this unit and that a place is free.
-
-    If no vote is needed, the head may name a unit further down the ranking. Raises UnitIneligible,
-    BallotNeeded, QuotaFull.
-    """
-    why = judge_unit(table, honour, contender, votes).why
-    if why in BARRING:
-        raise UnitIneligible
-    if why in UNVOTED:
-        raise BallotNeeded
-    if places < 1:
-        raise QuotaFull(quota)
 
 
 def judge_units(

@@ -26,11 +26,10 @@ from models.people.tables import (
     Person,
     Role,
     has_account,
-    identify_channel,
     is_usable_invitation,
 )
 from models.shared.messaging_tables import Card
-from models.shared.tables import fetch_prepared, select_columns
+from models.shared.tables import select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -254,16 +253,10 @@ _CAME_AFTER = (
     )
 )
 IS_UNPROVED = _CAME_AFTER.exists()
-"""`is_unproved` as a column of another statement, with the parameters `chat` and `moment`."""
+"""A column that says whether the Telegram account `chat` was added to others after `moment`.
 
-
-def is_unproved(session: Session, me: Actor, since: datetime) -> bool:
-    """Tell whether the actor uses a Telegram account that was added to others after `since`.
-
-    Telegram cannot ask for a PIN. The page asks for it itself, in each new browser.
-    """
-    in_telegram = me.chat and identify_channel(me.chat) == "telegram"
-    return bool(in_telegram and fetch_prepared(session, _CAME_AFTER, chat=me.chat, moment=since))
+Telegram cannot ask for a PIN. The page asks for it itself, in each new browser.
+"""
 
 
 def list_unconfirmed_input(session: Session, person_id: int) -> list[dict[str, Any]]:

@@ -44,33 +44,6 @@ POINTS_VISIBLE = ("published", "always")
 LANGUAGES = ("vi", "en")
 
 # The comments list each fault's params; days are ISO, units are codes.
-ROSTER_FAULT_CODES = frozenset(
-    {
-        "bad_slug",  # value: only small ASCII letters, digits, single hyphens between
-        "bad_short_name",  # value: only letters, digits, hyphens and points between
-        "too_few_units",  # count, limit
-        "too_many_units",  # count, limit
-        "duplicate_unit_code",  # value
-        "duplicate_unit_name",  # value, unit: which has it too
-        "duplicate_unit_short_name",  # value, unit
-        "unknown_unit",  # value
-        "dates_reversed",  # from, to
-        "former_names_out_of_order",  # until, above
-        "merged_into_self",
-        "merged_in_a_circle",  # units
-        "merged_without_end",  # unit: which took it in
-        "term_overlaps",  # office, unit: which holds it, from, to: both hold it
-        "no_head",  # from, to: the days without one
-        "office_outside_membership",  # unit, from, to: when it is a member ("" for open)
-        "person_outside_membership",  # unit, from, to
-        "observer_with_unit",
-        "unit_missing",  # role
-        "appraiser_misplaced",  # unit: from outside without this role, or a member with it
-        "duplicate_person",  # value
-        "target_undecided",  # neither or both of value and not_assigned
-        "duplicate_target",  # unit, criterion
-    }
-)
 
 
 def is_day(value: object) -> TypeGuard[date]:

@@ -19,7 +19,7 @@ from models.pledges.tables import Agreement
 from models.reports.rules import PARTS, Words
 from models.reports.tables import UnitReport
 from models.scoring.queries.period_units import list_period_units, plan_review
-from models.scoring.tables import NOT_CANCELLED, Period, PeriodCode, Sheet, SheetState
+from models.scoring.tables import NOT_CANCELLED, Period, Sheet, SheetState
 from models.shared.tables import select_columns
 from models.year.queries.half_years import Half, find_dossier_sent_day
 
@@ -178,20 +178,6 @@ def _state(
         at=row.at,
         known=known,
     )
-
-
-def list_report_periods(
-    session: Session, cluster_id: int, year: int
-) -> list[tuple[int, PeriodCode]]:
-    """List the year's two report periods and last year's that have reports, the latest first."""
-    query = select_columns(UnitReport.code).where(
-        col(UnitReport.cluster_id) == cluster_id,
-        col(UnitReport.year) == year - 1,
-        col(UnitReport.handed_in_at).is_not(None),
-    )
-    before = set(session.scalars(query.distinct()))
-    codes = (PeriodCode.YEAR_END, PeriodCode.MID_YEAR)
-    return [*((year, code) for code in codes), *((year - 1, c) for c in codes if c in before)]
 
 
 # -- other facts about each unit -------------------------------------------------------------------

@@ -119,13 +119,6 @@ class AppraisalOverview:
         return tuple(row for row in self.rows if row.mine and row.submitted and row.left)
 
     @property
-    def acceptable(self) -> tuple[UnitAppraisal, ...]:
-        """The waiting sheets without an open question or a part that an outside body owes."""
-        if self.from_outside or self.period.stage is not Stage.APPRAISAL:
-            return ()
-        return tuple(x for x in self.to_accept if not (x.told or x.questions or x.awaited))
-
-    @property
     def submitted(self) -> int:
         """How many sheets there are to appraise."""
         return sum(row.submitted for row in self.rows)
@@ -255,11 +248,6 @@ def _waiting(
         col(Exchange.period_id) == period.id, col(Exchange.answered_at).is_(None)
     )
     return Counter((row.sheet_id, row.kind) for row in session.execute(query) if row.code in codes)
-
-
-def count_open_explanations(session: Session, period_id: int) -> int:
-    """Count the unanswered explanations of a period."""
-    return len(_list_open_explanations(session, period_id))
 
 
 def _list_open_explanations(session: Session, period_id: int) -> Sequence[Row[Any]]:

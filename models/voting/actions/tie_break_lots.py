@@ -41,8 +41,6 @@ from models.voting.tables import LotDraw, Motion, MotionState, get_ballot_id, is
 SOURCE_AT_LEAST = 10
 SOURCE_AT_MOST = 300
 DRAWN_AT_MOST = 100
-CONFIRMERS = frozenset({Office.DEPUTY, Office.SECRETARY})
-"""Kept for scripts; `list_second_offices` decides who confirms."""
 
 
 def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: datetime) -> None:

@@ -180,11 +180,6 @@ def has_due_decisions(session: Session, cluster_id: int, now: datetime) -> bool:
     return review is not None and bool(list_open_decisions(session, review))
 
 
-def list_due_decisions(session: Session, review: ReviewState) -> list[Decision]:
-    """List what is undecided, whether it can be voted on now or waits for something."""
-    return [decision for decision in Decision if is_decision_due(session, review, decision)]
-
-
 def list_open_decisions(session: Session, review: ReviewState) -> list[Decision]:
     """List what can still be put to the vote: whatever is due, and further honours."""
     return [decision for decision in Decision if is_decision_open(session, review, decision)]

@@ -50,13 +50,6 @@ def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime
     return calendar.state(YearStep.DOSSIER).done or year < current.year
 
 
-def years_under_way(session: Session, cluster_id: int, today: date) -> tuple[int, ...]:
-    """Return those of the working year and the current year whose calendars are in force."""
-    this_year = load_year_kind(session, cluster_id).year_of(today)
-    years = sorted({find_working_year(session, cluster_id, today), this_year})
-    return tuple(year for year in years if is_calendar_in_force(session, cluster_id, year))
-
-
 def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:
     """Return the first and last year to browse; last year only if it was planned or may go on."""
     year_kind = load_year_kind(session, cluster_id)

@@ -6,12 +6,16 @@ from hypothesis import strategies as st
 
 from bot.admin.unit_grid import UnitForm
 from handlers.i18n import translator
-from models.admin.rules.unit_list import describe_cluster, make_slug, read_units, split_pasted
+from models.admin.rules.unit_list import describe_cluster, make_slug, read_list, split_pasted
 from models.people.rules.unit_change import read_unit_names, restore_cut_name
 from models.shared.text import has_hidden
 
 T = translator("vi")
 NAMES = ["Sở Nội vụ", "Phòng Giao dịch số 2", "Trường Cao đẳng Y tế"]
+
+
+def read_units(rows):
+    return [row.unit for row in read_list(rows) if row.is_unit]
 
 
 @pytest.mark.parametrize(

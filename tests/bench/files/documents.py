@@ -58,7 +58,7 @@ def _makers():
         )
 
     def paper(number):
-        from handlers.scoring.papers.score_paper import build_score_pdf
+        from tests.documents.rendering_helpers import build_score_pdf
 
         return build_score_pdf(other(number), t, NOW)
 

@@ -7,7 +7,7 @@ from time import perf_counter
 from bot.files.inspection import inspect_upload
 from bot.files.worker_pool import Workers, close_idle_workers
 from bot.playground.telegram.user_actions import send_user_text
-from handlers.criteria.table_file_reader import is_in_senders_layout, read_tables
+from handlers.criteria.table_file_reader import is_in_senders_layout, read_criteria_rows
 from handlers.documents.readers.rows import read_rows
 from models.shared.refusals import TooMuchToRead
 from tests.databases import OTHER_CLUSTER, SqliteTemplate
@@ -34,7 +34,7 @@ def time_reading(content, *, as_criteria=False):
         read = Workers().run(inspect_upload, "", content)
         if as_criteria:
             Workers().run(is_in_senders_layout, content, read.kind)
-        Workers().run(read_tables if as_criteria else read_rows, content, read.kind)
+        Workers().run(read_criteria_rows if as_criteria else read_rows, content, read.kind)
     except TooMuchToRead:
         return perf_counter() - began, True
     return perf_counter() - began, False

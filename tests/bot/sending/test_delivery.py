@@ -19,7 +19,7 @@ from models.scoring.tables import Entry, PeriodCode
 from models.shared.messaging_tables import Card, Inbox, Letter, LetterState
 from tests.kills.absence_helpers import switch_off
 from tests.scoring.sheets.sheet_helpers import at_item, entries
-from tests.stage import MONDAY
+from tests.stage import MONDAY, run_jobs
 
 
 async def unserved(stage, phone, *labels):
@@ -289,7 +289,7 @@ async def test_only_an_outage_brings_a_warning_and_no_redraw_erases_it(stage, se
     phone = await at_item(stage, 1)
     await switch_off(stage, timedelta(seconds=seconds))
     stage.app.upkeep.force_daily_redraw()
-    await stage.app.tick()
+    await run_jobs(stage.app)
 
     assert sum("bị gián đoạn từ 08:30 đến 08:3" in text for text in phone.texts) == warnings
 

@@ -1,10 +1,10 @@
 """Helpers and values that `test_count_minutes.py` shares with other tests."""
 
 from handlers.i18n import translator
-from handlers.voting.papers.count_minutes import render_count_minutes_docx
 from models.voting.actions import counting
 from models.voting.queries.minutes import count_minutes
 from tests.documents.minutes.minutes_helpers import words
+from tests.documents.rendering_helpers import render_count_minutes_docx
 
 VI, EN = translator("vi"), translator("en")
 

@@ -10,8 +10,6 @@ from docx import Document
 from docx.oxml.ns import qn
 from pypdf import PdfReader
 
-from handlers.voting.papers.count_minutes import render_count_minutes_docx, render_count_minutes_pdf
-from handlers.voting.papers.meeting_minutes_paper import render_minutes_docx, render_minutes_pdf
 from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call
 from models.people.refusals import NotForYou, NotYourCluster
@@ -26,6 +24,12 @@ from tests.databases import OTHER_CLUSTER
 from tests.documents.minutes.count_minutes_helpers import EN, VI, numbered, said_in, state_of
 from tests.documents.minutes.minutes_helpers import split_annex, words
 from tests.documents.papers import HOSTILE, text_of
+from tests.documents.rendering_helpers import (
+    render_count_minutes_docx,
+    render_count_minutes_pdf,
+    render_minutes_docx,
+    render_minutes_pdf,
+)
 from tests.meetings.meetings import living
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting, at
 from tests.scoring.one_moment_helpers import together

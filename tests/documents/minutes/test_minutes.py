@@ -14,10 +14,7 @@ from pypdf import PdfReader
 
 from handlers.i18n import translator
 from handlers.voting.papers.attendance import describe_meeting_quorum
-from handlers.voting.papers.meeting_minutes_paper import (
-    render_minutes_docx,
-    split_programme,
-)
+from handlers.voting.papers.meeting_minutes_paper import split_programme
 from models.meetings.actions import rollcall
 from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay, load_roll_call
@@ -27,6 +24,7 @@ from models.people.tables import Account, Mandate, Person, Role
 from models.shared.dates import local_date
 from models.voting.queries.minutes import load_minutes
 from tests.documents.minutes.minutes_helpers import words
+from tests.documents.rendering_helpers import render_minutes_docx
 from tests.meetings.rollcall_helpers import TITLE, CalledMeeting, at
 from tests.office import need_soffice, profile
 from tests.scoring.score_tables import score_table

@@ -9,8 +9,8 @@ from sqlalchemy import delete, update
 
 from handlers.documents.paper_content import render_docx
 from handlers.scoring.papers.score_table_words import list_provenance
-from handlers.voting.papers.count_minutes import explain_counting, render_count_minutes_docx
-from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper, render_minutes_docx
+from handlers.voting.papers.count_minutes import explain_counting
+from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper
 from handlers.voting.papers.resolution import describe_votes
 from models.criteria.rules.settings import Layer
 from models.meetings.actions import rollcall
@@ -32,6 +32,7 @@ from models.voting.tables import HandCheck, Motion, PaperCount
 from tests.documents.minutes.count_minutes_helpers import numbered, state_of
 from tests.documents.minutes.minutes_helpers import split_annex, words
 from tests.documents.papers import VI
+from tests.documents.rendering_helpers import render_count_minutes_docx, render_minutes_docx
 from tests.documents.years import Year
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting, at
 from tests.scoring.score_tables import score_table

@@ -20,7 +20,7 @@ from handlers.criteria.sheetbook.layout import (
 )
 from handlers.i18n import translator
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
-from handlers.scoring.sheet_workbook.reading import Filled, read_workbook
+from handlers.scoring.sheet_workbook.reading import Filled, compare_workbook
 from models.criteria.refusals import (
     LevelOrPoints,
     NotAssignable,
@@ -57,6 +57,10 @@ from tests.criteria.rules.criteria_tables import PROVINCES, small_document
 from tests.scoring.sheets.workbooks import NOW, WorkbookEditor, any_answers, view_of
 
 VI, EN = translator("vi"), translator("en")
+
+
+def read_workbook(content, view):
+    return compare_workbook(open_workbook(content), view)
 
 
 def desk(view, t=VI):

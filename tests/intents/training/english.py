@@ -13,7 +13,7 @@ from functools import cache
 
 from handlers.intents.classifier.english_features import describe_sentence, describe_words
 from handlers.intents.classifier.features import FIELDS
-from handlers.intents.classifier.language import STRONGEST, is_english, list_telling_words
+from handlers.intents.classifier.language import is_english, list_telling_words
 from handlers.intents.classifier.models import FreeTextKind
 from models.shared.text import fold_text, is_syllable
 from tests.intents.training.examples import (
@@ -26,6 +26,8 @@ from tests.intents.training.examples import (
     tag_runs,
 )
 
+STRONGEST = 3
+"""The weight of a word that only English has."""
 VARIANTS = 5
 _NOTATION = re.compile(r"{\w+}s?|\[\w+:")
 

@@ -12,7 +12,7 @@ import numpy as np
 from scipy.sparse import csr_matrix
 from scipy.special import softmax
 
-from handlers.intents.classifier.network import pack_network
+from tests.intents.training.packing import pack_network
 
 BATCH = 128
 UNITS_KEPT = 0.8

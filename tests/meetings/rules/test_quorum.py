@@ -86,12 +86,16 @@ stays = st.lists(
 )
 
 
+def holds(span, moment):
+    return span.since <= moment and (span.until is None or moment < span.until)
+
+
 @given(stays, st.integers(1, 6), st.integers(-1, 70))
 def test_the_quorum_was_there_exactly_while_enough_stays_held(spans, enough, minute):
-    there = sum(span.holds(at(minute)) for span in spans)
+    there = sum(holds(span, at(minute)) for span in spans)
 
     assert (there >= enough) == any(
-        span.holds(at(minute)) for span in find_quorate_spans(spans, enough)
+        holds(span, at(minute)) for span in find_quorate_spans(spans, enough)
     )
 
 

@@ -7,13 +7,10 @@ import pytest
 from lxml import html
 from PIL import Image
 
-from bot.page.worksheets.grid_transactions import save_edit
-from bot.turns.events import Event
-from handlers.grid import Edit, NotSavedError
 from handlers.scoring.grids.own_sheet import OwnGrid
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.criteria.tables import CriteriaSet
-from models.people.tables import Device, Role
+from models.people.tables import Role
 from models.scoring.tables import Appraisal, Evidence, Sheet
 from models.shared.audit import Audit
 from tests.documents.sample_files import EXE, pdf, picture
@@ -108,23 +105,6 @@ async def test_a_long_column_is_saved_in_parts_around_its_faults(either_stage, m
         assert {entry.version for entry in office.read_entries().values()} == {1}
         (sheet,) = either_stage.rows(Sheet, id=office.sheet_id)
         assert (sheet.answered, sheet.points) == (3, Decimal(mine.total.replace(",", ".")))
-
-
-async def test_a_script_saves_one_edit_and_gets_its_fault_raised(office):
-    grid = await office.open()
-    (chat,) = [device.user_id for device in office.stage.rows(Device)]
-
-    def save(session, typed):
-        event = Event("tap", chat, private=True, user_id=chat)
-        turn = office.stage.app.dispatcher.make_read_only_turn(session, event, office.stage.clock())
-        edit = Edit(grid.key(FIRST), {"result": typed})
-        return save_edit(turn, f"grid.sheet:{office.sheet_id}", edit)
-
-    with pytest.raises(NotSavedError, match="doubt"):
-        office.stage.do(lambda session: save(session, "950"))
-    assert office.read_entries() == {}
-    row, _with_buttons = office.stage.do(lambda session: save(session, "95")).rows
-    assert row.cells["result"].value == "95"
 
 
 async def test_an_implausible_value_is_read_back_and_saved_only_when_confirmed(office):

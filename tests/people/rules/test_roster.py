@@ -8,8 +8,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.people.rules.roster import FormerName, read_roster
-from models.people.rules.roster_check import ROSTER_FAULT_CODES, check_roster
+from models.people.rules.roster_check import check_roster
 from models.shared.document_validation import FAULT_CODES
+from tests.criteria.fault_codes import ROSTER_FAULT_CODES
 
 
 def day(month, number, year=2026):

@@ -8,7 +8,6 @@ from models.people.access import find_actor
 from models.people.tables import Role
 from models.scoring.actions.appraisal import appoint_appraiser, change_item, dismiss_appraiser
 from models.scoring.actions.explanations import reject_explanation
-from models.scoring.queries.appraisal_overview import count_open_explanations
 from models.scoring.refusals import AnsweredAlready
 from models.scoring.tables import Evidence, Exchange, Sheet
 from models.shared.audit import Audit
@@ -384,7 +383,7 @@ async def test_an_item_that_is_recognised_as_declared_is_not_explained(stage):
 
 @pytest.mark.in_ci
 async def test_several_explanations_in_a_row_make_one_letter(stage):
-    head, unit, way = await told(stage)
+    head, unit, _ = await told(stage)
     await explains(unit)
     await explains(unit, "Hai việc được gia hạn", "I.1.3")
 
@@ -394,7 +393,6 @@ async def test_several_explanations_in_a_row_make_one_letter(stage):
     await head.seeks("⚖️ Thẩm định")
 
     assert "2 giải trình chờ trả lời" in line(head, UNIT)
-    assert stage.do(lambda session: count_open_explanations(session, way.period_id)) == 2
 
     await head.tap("Trả lời 2 giải trình")
 

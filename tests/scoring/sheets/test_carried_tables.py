@@ -5,7 +5,6 @@ from random import Random
 
 import pytest
 
-from handlers.criteria.table_file_reader import read_tables
 from handlers.documents.readers.rows import read_rows
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.recognition import is_column, is_table
@@ -16,6 +15,7 @@ from models.scoring.refusals import (
     ColumnTotalDiffers,
     NotOwnColumn,
 )
+from tests.criteria.reading_helpers import read_tables
 from tests.criteria.rules.own_rows import write_document
 from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.scoring.sheets.carrying_helpers import (

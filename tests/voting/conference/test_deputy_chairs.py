@@ -6,7 +6,6 @@ from decimal import Decimal
 import pytest
 
 from handlers.i18n import translator
-from handlers.voting.papers.meeting_minutes_paper import render_minutes_docx
 from models.criteria.rules.answers import Answer
 from models.dossier.actions.dossier import record_sent
 from models.dossier.actions.paper_details import set_missing_place
@@ -33,6 +32,7 @@ from models.voting.queries.motion import session_for
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.actions.legal_basis import set_basis
 from tests.documents.minutes.minutes_helpers import split_annex
+from tests.documents.rendering_helpers import render_minutes_docx
 from tests.meetings.meetings import STARTS, Gathering
 from tests.record.record_helpers import checked
 from tests.scoring.score_table.correcting_helpers import DEPUTY

@@ -6,7 +6,6 @@ from datetime import timedelta
 import pytest
 
 from handlers.i18n import translator
-from handlers.voting.papers.count_minutes import render_count_minutes_docx
 from models.meetings.actions.meeting import change_meeting
 from models.meetings.actions.rollcall import end_meeting
 from models.meetings.actions.start_now import mark_units_present
@@ -24,6 +23,7 @@ from models.voting.queries.motion import list_roll
 from models.voting.refusals import NoLastCall, VoteClosed
 from models.voting.tables import MotionState, ReviewSession
 from tests.documents.minutes.minutes_helpers import split_annex
+from tests.documents.rendering_helpers import render_count_minutes_docx
 from tests.meetings.meetings import Gathering
 from tests.record.record_helpers import checked
 from tests.voting.corrections.repair_helpers import begin_election, close, list_elected_heads

@@ -7,7 +7,7 @@ import pytest
 from handlers.documents.blanks import count_dotted_blanks
 from handlers.documents.paper_content import make_deferred_paper_file
 from handlers.i18n import translator
-from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper, render_minutes_docx
+from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper
 from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call
 from models.meetings.rules import MeetingField
@@ -18,6 +18,7 @@ from models.voting.actions.conferences.acting_chair import take_chair, take_chai
 from models.voting.queries.minutes import load_minutes
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.documents.minutes.minutes_helpers import split_annex
+from tests.documents.rendering_helpers import render_minutes_docx
 from tests.honours.honour_years import reach_honours
 from tests.meetings.meetings import STARTS, Gathering
 from tests.voting.conference.chairing import Hall

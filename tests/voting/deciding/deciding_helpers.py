@@ -2,7 +2,7 @@
 
 from models.scoring.tables import PeriodCode
 from models.voting.queries.decision_obstacles import find_obstacle
-from models.voting.queries.due_decisions import find_review_to_decide, list_due_decisions
+from models.voting.queries.due_decisions import Decision, find_review_to_decide, is_decision_due
 from models.voting.tables import Motion, MotionState
 from tests.scoring.way import PeriodDriver
 from tests.voting.preparing.agenda_helpers import in_order
@@ -25,7 +25,7 @@ class RemoteReview(SessionDriver):
 
         def read(session):
             review = find_review_to_decide(session, 1, self.stage.clock())
-            due = list_due_decisions(session, review) if review else []
+            due = [x for x in Decision if review and is_decision_due(session, review, x)]
             obstacles = {
                 matter: find_obstacle(session, review, matter, self.stage.clock()) for matter in due
             }

@@ -9,7 +9,6 @@ import pytest
 
 from bot import verify
 from handlers.i18n import translator
-from handlers.voting.outcome import results_words as words
 from handlers.voting.papers.resolution import describe_votes
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Role
@@ -281,7 +280,7 @@ async def test_where_nobody_else_holds_an_office_any_other_unit_confirms(stage):
 
     result = stage.do(lambda s: result_for(s, sitting.actor(s, "Kho bạc"), motion))
     assert len(result.elected) == 2
-    assert words.choose_result_icon(result) == "✔"
+    assert result.passed
 
 
 def test_two_who_confirm_at_one_moment_are_one_confirmation(pg_flat):

@@ -7,14 +7,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.honours.refusals import BallotNeeded, QuotaFull, UnitIneligible
 from models.honours.rules.honour_plan import make_honour
 from models.honours.rules.honours import (
     Contender,
     Why,
     judge_unit,
     judge_units,
-    require_proposable,
     strip_honour_prefix,
 )
 from tests.criteria.rules.criteria_tables import sample_table
@@ -108,17 +106,3 @@ def test_places_never_depend_on_the_order_of_units(ranks, quota):
         for other, why in first.items():
             if why is not None:
                 assert ranks[other - 1] > ranks[number - 1]
-
-
-def test_a_proposal_needs_a_passed_vote_and_a_free_place():
-    args = (table(), honour())
-    require_proposable(*args, unit(1), {1: True}, 1, 2)
-    require_proposable(table(), honour(needs_ballot=False), unit(1), {}, 1, 2)
-    with pytest.raises(UnitIneligible):
-        require_proposable(*args, unit(1, rank=None), {1: True}, 1, 2)
-    with pytest.raises(BallotNeeded):
-        require_proposable(*args, unit(1), {}, 1, 2)
-    with pytest.raises(BallotNeeded):
-        require_proposable(*args, unit(1), {1: False}, 1, 2)
-    with pytest.raises(QuotaFull):
-        require_proposable(*args, unit(1), {1: True}, 0, 2)

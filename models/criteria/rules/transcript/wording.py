@@ -296,11 +296,6 @@ def price_each(clause: str) -> Priced | None:
     return Priced(clause, points, most_in(clause)) if points else None
 
 
-def given_each(clause: str) -> Priced | None:
-    """Parse points that are said to be given: “Mỗi mô hình được 2 điểm, tối đa 10 điểm”."""
-    return price_each(clause) if states_gain(clause) else None
-
-
 def unsigned_each(clause: str) -> Priced | None:
     """Parse a price whose sentence does not say whether it is given or taken off."""
     return None if states_gain(clause) else price_each(clause)

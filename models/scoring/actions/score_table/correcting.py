@@ -30,8 +30,6 @@ from models.shared import audit_verbs
 from models.shared.dates import end_of_day, local_date
 from models.shared.text import checked_reason
 
-TYPED_AT_MOST = review.TYPED_AT_MOST
-
 
 def ask_correction(
     session: Session,

@@ -75,15 +75,6 @@ class Received:
     files: Files = field(default_factory=dict)
     notes: Mapping[str, str] = field(default_factory=dict)
 
-    def to_json(self) -> dict[str, Any]:
-        """Return it as plain values, for a request that waits for consent."""
-        return {
-            "answers": {code: to_json(answer) for code, answer in self.answers.items()},
-            "on": self.on.isoformat(),
-            "files": dict(self.files),
-            "notes": dict(self.notes),
-        }
-
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Self:
         """Read what `to_json` has returned."""
