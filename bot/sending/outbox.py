@@ -61,6 +61,7 @@ from models.shared.topic_versions import add_changes, chat_topic
 from models.voting.queries.asked_votes import CALLS
 
 LEASE = timedelta(seconds=15)
+EDITS_AT_ONCE = 20
 KEEP = timedelta(days=800)
 """Two emulation years and the reviews after them."""
 KINDS_KEPT_FOREVER = ("announcement",)
@@ -288,13 +289,13 @@ def _find_quiet_hours_end(turn: Turn, letter: Letter) -> datetime:
 
 
 def claim_outdated_letters(
-    session: Session, now: datetime, rng: Random, bot_name: str, most: int = 20, page: str = ""
+    session: Session, now: datetime, rng: Random, bot_name: str, page: str = ""
 ) -> list[OutgoingLetter]:
     """Hold and render again the sent letters that mention a duty which is done by now.
 
     Those that quiet hours hold back are written on their readers' pages here, and need no sending.
     """
-    rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, most)
+    rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, EDITS_AT_ONCE)
     blank = _make_blank_turn(session, now, rng, bot_name, page)
     unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
     pages = [_show_on_page(blank, letter) for letter in unsent]

@@ -26,6 +26,9 @@ class AnswerTooLargeError(Exception):
     """A response is larger than any that Telegram would send."""
 
 
+READ_SECONDS = 15.0
+
+
 class AiohttpRequest(BaseRequest):
     """A pool of persistent connections to one Bot API server."""
 
@@ -33,12 +36,10 @@ class AiohttpRequest(BaseRequest):
         self,
         api_url: str,
         connections: int,
-        read_timeout: float = 15.0,
         calls: CallLog | None = None,
     ) -> None:
         self._proxy = find_proxy(api_url)
         self._connections = connections
-        self._read = read_timeout
         self._is_https = api_url.startswith("https://")
         self._calls = calls or CallLog()
         self._session: aiohttp.ClientSession | None = None
@@ -46,7 +47,7 @@ class AiohttpRequest(BaseRequest):
     @property
     def read_timeout(self) -> float:
         """The default number of seconds to wait for a response."""
-        return self._read
+        return READ_SECONDS
 
     async def initialize(self) -> None:
         """Open the pool."""
@@ -84,7 +85,7 @@ class AiohttpRequest(BaseRequest):
         del write_timeout, connect_timeout, pool_timeout
         if self._session is None:
             raise RuntimeError("not initialized")
-        wait = read_timeout if isinstance(read_timeout, int | float) else self._read
+        wait = read_timeout if isinstance(read_timeout, int | float) else READ_SECONDS
         options = _build_options(request_data, wait)
         call = name_call(url, method)
         try:

@@ -47,7 +47,6 @@ def describe_place(
         asks,
         showing,
         [action.label for action in actions],
-        takes_date=screen.get("expects") in ("date", "moment"),
         holds_input=bool(strip_return_route(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
         actions=actions,

@@ -48,7 +48,6 @@ class TypingPlace:
     """The buttons that only show something."""
     choices: Sequence[str]
     """The labels of all other buttons."""
-    takes_date: bool
     holds_input: bool
     """Whether leaving the screen would lose unconfirmed input."""
     redraw: Callable[[], Screen]

@@ -81,7 +81,6 @@ def make_enum_column(
     kind: type[StrEnum],
     *,
     nullable: bool = False,
-    index: bool = False,
     default: StrEnum | None = None,
     primary_key: bool = False,
 ) -> Column[Any]:
@@ -98,7 +97,6 @@ def make_enum_column(
             values_callable=lambda members: [member.value for member in members],
         ),
         nullable=nullable,
-        index=index,
         primary_key=primary_key,
         server_default=None if default is None else default.value,
     )

@@ -73,7 +73,7 @@ async def test_usual_texts_are_not_taken_for_requests(stage):
     }
 
     def is_stopped(turn, asks, text):
-        place = TypingPlace("", asks, (), (), False, False, lambda: Screen(Markup("?"), ((),)))
+        place = TypingPlace("", asks, (), (), False, lambda: Screen(Markup("?"), ((),)))
         return interpret_text(replace(turn, text=text), place) is not None
 
     def list_stopped(turn):

@@ -53,8 +53,6 @@ class CellKind:
     read: Read
     write: Read = _same
     words: Mapping[str, str] = field(default_factory=dict)
-    several: bool = False
-    """Whether a cell holds a list, with commas between."""
 
 
 def _read_text(value: Any) -> Any:
@@ -145,7 +143,7 @@ def make_list_kind(words: Mapping[str, str] | None = None) -> CellKind:
     def write(value: Any) -> Any:
         return ", ".join(str(known.get(str(code), code)) for code in value)
 
-    return CellKind("text", read, write, known, several=True)
+    return CellKind("text", read, write, known)
 
 
 def _make_code_reader(words: Mapping[str, str]) -> Read:

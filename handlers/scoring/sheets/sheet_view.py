@@ -163,14 +163,12 @@ def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
     return Entry(name if part.code == WHOLE else f"{short}. {name}", value, note=note, short=short)
 
 
-def render_collapsed_part_points(
-    view: SheetView, t: Translator, remark: str = ""
-) -> Details | None:
+def render_collapsed_part_points(view: SheetView, t: Translator) -> Details | None:
     """Fold the points of each part; None where only a total is known."""
     parts = [
         summarize_part(view, part, t) for part in view.loaded.table.parts if part.code != WHOLE
     ]
-    return Details(t("By part"), join_lines(*parts, remark)) if parts else None
+    return Details(t("By part"), join_lines(*parts)) if parts else None
 
 
 def _describe_draft(view: SheetView, t: Translator) -> Markup:

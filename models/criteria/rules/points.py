@@ -92,12 +92,8 @@ def sum_points(
     )
 
 
-def earned_by_part(
-    table: CriteriaTable, points: Points, not_assigned: frozenset[str] = NO_CODES
-) -> dict[str, Decimal]:
+def earned_by_part(table: CriteriaTable, points: Points) -> dict[str, Decimal]:
     """Map each part's code to the sum of its items' points, before the part's cap."""
-    if not not_assigned.isdisjoint(table.by_code):
-        points = _count_unassigned(table, points, not_assigned)
     return {part.code: part.add_rows(points) for part in table.parts}
 
 

@@ -209,7 +209,6 @@ class CriteriaTable:
     tie_breakers: tuple[TieBreaker, ...]
     honours: tuple[Honour, ...]
     final_score: FinalScore
-    legal_basis: tuple[str, ...]
     package: tuple[PackagePiece, ...]
     ballot: BallotRules
 
@@ -306,7 +305,6 @@ def read_table(data: Data) -> CriteriaTable:
         tie_breakers=tuple(map(settings.read_tie_breaker, as_list(ranking.get("tie_breakers")))),
         honours=tuple(map(settings.read_honour, as_list(data.get("honours")))),
         final_score=settings.read_final_score(as_mapping(data.get("final_score"))),
-        legal_basis=read_texts(as_mapping(data.get("adopted_by")).get("legal_basis_vi")),
         package=settings.read_package(data.get("submission_package")),
         ballot=settings.read_ballot(
             as_mapping(data.get(BALLOT)), from_file=find_origin(data, BALLOT) is RuleOrigin.FILE

@@ -37,7 +37,6 @@ OFFICE_OF: Mapping[MotionKind, Office] = MappingProxyType(
 class TermState:
     """A unit's term of office."""
 
-    term_id: int
     office: Office
     unit_id: int
     unit_name: str
@@ -245,9 +244,7 @@ def _votes(motion: Motion, unit_id: int) -> int | None:
 def _states(session: Session, terms: Sequence[OfficeTerm], today: date) -> dict[int, TermState]:
     names = unit_names(session, [term.unit_id for term in terms], today)
     return {
-        term.id: TermState(
-            **same_fields(TermState, term), term_id=term.id, unit_name=names[term.unit_id][0]
-        )
+        term.id: TermState(**same_fields(TermState, term), unit_name=names[term.unit_id][0])
         for term in terms
     }
 

@@ -107,7 +107,6 @@ def propose_schedule(
         deadlines,
         moves_meeting=moved is not None,
         moves_period=period is not None and bool(deadlines),
-        issues_calendar=calendar.planned_at is None,
         keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.MANAGE, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
         replaces=replaced,

@@ -363,16 +363,14 @@ def list_second_offices(
     today: date,
     *,
     is_about_own_points: bool = False,
-    barred: Collection[int] = (),
     gaining: Collection[int] = (),
 ) -> list[MemberUnit]:
     """List the units that are asked first to confirm what the units `own` may not do alone.
 
-    See `choose_confirmers`. The secretary does not confirm the head's own points. The people in
-    `barred` do not count as having joined.
+    See `choose_confirmers`. The secretary does not confirm the head's own points.
     """
     candidates = load_candidates(
-        session, cluster_id, own, today, without_secretary=is_about_own_points, barred=barred
+        session, cluster_id, own, today, without_secretary=is_about_own_points
     )
     chosen = choose_confirmers(candidates, set(gaining)).units
     return [unit for unit in member_units(session, cluster_id, today) if unit.unit_id in chosen]

@@ -114,10 +114,11 @@ class ReminderTime:
     audience: frozenset[Audience]
 
 
-def _make_steps(
-    *steps: tuple[int, Tone, frozenset[Audience]], hour: int = 9
-) -> tuple[ReminderStep, ...]:
-    return tuple(ReminderStep(days, hour, tone, audience) for days, tone, audience in steps)
+_USUAL_HOUR = 9
+
+
+def _make_steps(*steps: tuple[int, Tone, frozenset[Audience]]) -> tuple[ReminderStep, ...]:
+    return tuple(ReminderStep(days, _USUAL_HOUR, tone, audience) for days, tone, audience in steps)
 
 
 _FROM_TWO_WEEKS = _make_steps(

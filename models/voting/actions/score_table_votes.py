@@ -66,18 +66,15 @@ def publish_table(
     stage_changes.publish_table(session, me, period_id, now, delivery, is_approved=is_approved)
 
 
-def lock_table(
-    session: Session, me: Actor, period_id: int, now: datetime, *, after_vote: bool = False
-) -> None:
-    """End the time for objections and lock the table; `after_vote`, its result is the alert.
+def lock_table(session: Session, me: Actor, period_id: int, now: datetime) -> None:
+    """End the time for objections and lock the table.
 
     Who: the head. Refuses: what `end_timer` and `lock_agreed_table` refuse.
     """
     period = access.period_to_finish(session, me, period_id, lock=True)
     end_timer(session, me, period_id, Timer.OBJECTIONS, now)
-    delivery = make_table_params(is_closing=False) if after_vote else None
     is_approved = is_table_approved(session, period)
-    stage_changes.lock_agreed_table(session, me, period_id, now, delivery, is_approved=is_approved)
+    stage_changes.lock_agreed_table(session, me, period_id, now, is_approved=is_approved)
 
 
 def lock_voted_period(session: Session, motion: Motion) -> None:

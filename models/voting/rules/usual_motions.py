@@ -200,7 +200,6 @@ def draft_usual_motions(
     members: Sequence[Member],
     ballot: BallotRules,
     year: int,
-    way: Nomination = Nomination.FREE,
     source: str = "",
 ) -> UsualMotions:
     """Draft the usual motions: the score table, its honours, and next year's head and deputy."""
@@ -213,9 +212,7 @@ def draft_usual_motions(
         drafts += _proposals(agreed, ballot, source)
         chosen, waiting = _choices(agreed, ballot, source)
         drafts += chosen
-    drafts += draft_elections(
-        agreed, list_nominees(members, way, group_by_rank(agreed)), ballot, year, source
-    )
+    drafts += draft_elections(agreed, list_nominees(members, Nomination.FREE), ballot, year, source)
     return UsualMotions(tuple(drafts), tuple(waiting))
 
 

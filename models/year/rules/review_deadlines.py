@@ -211,7 +211,6 @@ class ScheduleProposal:
     deadlines: Deadlines
     moves_meeting: bool
     moves_period: bool
-    issues_calendar: bool
     keeps_office: bool
     """Whoever adopts it still heads the cluster on the day of the conference."""
     leaving: tuple[str, ...]

@@ -153,19 +153,14 @@ DAYS_TO_APPRAISE = 8
 """Working days for the appraisal after self-scoring closes, if the calendar has no later day."""
 
 
-def appraisal_due(
-    closed_at: datetime, chosen: datetime | None, year: int | None = None
-) -> datetime:
+def appraisal_due(closed_at: datetime, chosen: datetime | None) -> datetime:
     """Return the deadline for appraising sheets after self-scoring was closed at `closed_at`.
 
-    It is the date that the head has `chosen`, else the usual one if `year` is given (its calendar
-    is in force). Without such a date after `closed_at`, it is `DAYS_TO_APPRAISE` working days
-    later.
+    It is the date that the head has `chosen`. Without such a date after `closed_at`, it is
+    `DAYS_TO_APPRAISE` working days later.
     """
-    usual = usual_moment(YearStep.APPRAISAL, year) if year is not None else None
-    planned = chosen or usual
-    if planned is not None and planned > closed_at:
-        return planned
+    if chosen is not None and chosen > closed_at:
+        return chosen
     return end_of_working_day(closed_at, DAYS_TO_APPRAISE)
 
 

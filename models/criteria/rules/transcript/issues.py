@@ -115,12 +115,12 @@ class Issue:
         return any(remedy.value == Direction.FREE for remedy in self.remedies)
 
 
-def find_issues(review: Review, *, with_deferred: bool = False) -> list[Issue]:
+def find_issues(review: Review) -> list[Issue]:
     """List the issues of the whole file, then the first one of each row, from the top.
 
     Those that another answer may settle are deferred until it is given.
     """
-    return sort_issues(review, with_deferred=with_deferred)[0]
+    return sort_issues(review)[0]
 
 
 def sort_issues(review: Review, *, with_deferred: bool = False) -> tuple[list[Issue], list[Issue]]:

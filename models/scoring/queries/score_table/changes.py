@@ -100,10 +100,10 @@ def map_earlier_points(changes: Sequence[ListedChange]) -> dict[tuple[int, str],
     return {change.item_key: change.old_points or ZERO for change in reversed(changes)}
 
 
-def is_item_voted(session: Session, sheet_id: int, code: str, but: int = 0) -> bool:
-    """Tell whether a vote other than `but` is deciding a change of this item, or has done so."""
+def is_item_voted(session: Session, sheet_id: int, code: str) -> bool:
+    """Tell whether a vote is deciding a change of this item, or has done so."""
     changes = select(ScoreChange.motion_id).filter_by(sheet_id=sheet_id, code=code)
-    return any(motion_id not in (None, but) for motion_id in session.exec(changes))
+    return any(motion_id is not None for motion_id in session.exec(changes))
 
 
 def list_favoured_units(before: ScoreTable, after: ScoreTable) -> list[int]:

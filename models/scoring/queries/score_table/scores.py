@@ -70,8 +70,6 @@ class PeriodScores:
     """Items that peers were asked for; none without a round."""
     layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]] = field(default_factory=dict)
     """(Sheet id, item code) -> the appraisal's reason and the agreed one, where there are any."""
-    unrated: frozenset[int] = frozenset()
-    """The sheets that no peer was asked to score, such as one that was returned at the time."""
     uncounted: Mapping[int, frozenset[str]] = field(default_factory=dict)
     """Sheet id -> the appraised items that its locked table was agreed without."""
 
@@ -109,8 +107,9 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
             Layer.AGREED: {code: row.points for code, row in agreed.get(sheet_id, {}).items()},
         }
     layer_reasons = _map_layer_reasons(recognised, agreed)
-    rated = _list_rated_sheets(session, period)
-    asked = asked_of_peers(declared.loaded.table) if rated else frozenset()
+    asked = (
+        asked_of_peers(declared.loaded.table) if _has_cross_tasks(session, period) else frozenset()
+    )
     return PeriodScores(
         declared=declared,
         layers=layers,
@@ -125,7 +124,6 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         peers=peers,
         asked=asked,
         layer_reasons=layer_reasons,
-        unrated=frozenset(totals.keys() - rated),
         uncounted=_map_uncounted(session, declared, standing, asked),
     )
 
@@ -251,11 +249,6 @@ def list_cross_scored(
     return frozenset(
         code for code, points in given.items() if cross_score([*points.values()], rule)
     )
-
-
-def _list_rated_sheets(session: Session, period: Period) -> set[int]:
-    query = select_columns(CrossTask.sheet_id).where(col(CrossTask.period_id) == period.id)
-    return set(session.scalars(query.distinct()))
 
 
 def _agreed(session: Session, period: Period) -> dict[int, dict[str, Agreed]]:
@@ -471,3 +464,8 @@ class ScoreTable:
     def differing(self) -> int:
         """How many items of all units have layers that differ."""
         return sum(item.differs for row in self.rows for item in row.items.values())
+
+
+def _has_cross_tasks(session: Session, period: Period) -> bool:
+    tasks = select_columns(CrossTask.sheet_id).where(col(CrossTask.period_id) == period.id)
+    return session.scalar(tasks.limit(1)) is not None

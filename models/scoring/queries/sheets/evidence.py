@@ -57,7 +57,6 @@ class Use:
     is by the decision's number, not by the file.
     """
 
-    evidence_id: int
     code: str
     by_number: bool
     period: PeriodCode | None = None
@@ -264,7 +263,6 @@ def _use(here: Row[Any], there: Row[Any], *, same_period: bool, unit: str = "") 
     period = None if same_period else there.period
     is_same_file = here.sha256 and here.sha256 == there.sha256
     return Use(
-        evidence_id=here.id,
         code=there.code,
         by_number=not is_same_file,
         period=period,

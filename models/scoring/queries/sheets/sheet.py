@@ -652,7 +652,6 @@ class ItemChange:
     verb: str
     old: Answer | None
     new: Answer | None
-    old_note: str = ""
     new_note: str = ""
     why: str = field(default="")
     layer: Layer = Layer.SELF
@@ -667,12 +666,14 @@ class ItemChange:
 OWN = frozenset({Layer.SELF})
 
 
+CHANGES_SHOWN = 8
+
+
 def list_item_history(
     session: Session,
     sheet_id: int,
     code: str,
     layers: frozenset[Layer] = OWN,
-    most: int = 8,
     *,
     raters: bool = False,
 ) -> tuple[ItemChange, ...]:
@@ -697,7 +698,7 @@ def list_item_history(
             col(Audit.verb).in_(verbs),
         )
         .order_by(col(Audit.id).desc())
-        .limit(most)
+        .limit(CHANGES_SHOWN)
     ).all()
     return tuple(_change(row) for row in rows)
 
@@ -718,7 +719,6 @@ def _change(row: Row[Any]) -> ItemChange:
         verb=row.verb,
         old=from_json(old["answer"]) if old.get("answer") is not None else None,
         new=from_json(new["answer"]) if new.get("answer") is not None else None,
-        old_note=old.get("note", ""),
         new_note=new.get("note", ""),
         why=row.why,
         layer=LAYER_OF[row.verb],

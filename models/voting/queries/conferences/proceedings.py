@@ -8,7 +8,7 @@ from sqlmodel import Session, select
 
 from models.elections.queries.election import OFFICE_OF
 from models.elections.queries.succession import find_named_term, find_naming_time
-from models.honours.queries.honours import GONE, list_proposals
+from models.honours.queries.honours import list_proposals
 from models.meetings.queries.rollcall import list_reopenings
 from models.meetings.tables import Meeting, find_day_outside_meeting
 from models.people.queries.members import unit_names
@@ -35,7 +35,6 @@ class HeldStep:
     kind: StepKind
     at: datetime
     title: str = ""
-    has_votes: bool = False
     number: str = ""
     """Its number in the programme."""
 
@@ -53,8 +52,6 @@ class Proceedings:
     """The offices on which the meeting voted, whatever the result."""
     skipped_offices: tuple[Office, ...] = ()
     """The others, unless an earlier meeting of the year had filled them."""
-    later_honours: tuple[tuple[int, str], ...] = ()
-    """(unit id, honour code) of what was proposed without a vote after the closing."""
     reopenings: tuple[tuple[datetime, datetime], ...] = ()
     """Each earlier closing, with the time at which the meeting went on."""
     sign_by: datetime | None = None
@@ -90,7 +87,6 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         signers=len(units),
         voted_offices=voted_offices,
         skipped_offices=skipped_offices,
-        later_honours=_list_later_honours(session, meeting),
         reopenings=list_reopenings(session, meeting_id, until),
         sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
         signed_names=signed,
@@ -104,16 +100,6 @@ def _find_named_head(session: Session, conference: Conference, until: datetime) 
         return ""
     term = find_named_term(session, conference.cluster.id, conference.meeting.year, until)
     return unit_names(session, [term.unit_id], local_date(until))[term.unit_id][0] if term else ""
-
-
-def _list_later_honours(session: Session, meeting: Meeting) -> tuple[tuple[int, str], ...]:
-    if meeting.closed_at is None:
-        return ()
-    return tuple(
-        (row.unit_id, row.code)
-        for row in list_proposals(session, meeting.cluster_id, meeting.year)
-        if row.motion_id is None and row.state is not GONE and row.at > meeting.closed_at
-    )
 
 
 def _divide_offices(
@@ -174,7 +160,7 @@ def _list_votes(conference: Conference, until: datetime, later_ids: set[int]) ->
                 continue
             title = motion.title if step.kind is StepKind.OTHER else ""
             number = motion.programme_no if title else ""
-            yield HeldStep(step.kind, motion.opened_at, title, has_votes=True, number=number)
+            yield HeldStep(step.kind, motion.opened_at, title, number=number)
 
 
 def _number_step(conference: Conference, held: HeldStep) -> HeldStep:
