@@ -241,7 +241,7 @@ def confirm_review_deadline(turn: Turn, period_id: int, until: datetime) -> Scre
 @on.act("agreeing.opened")
 def open_scores_for_objections(turn: Turn, period_id: int, until: datetime) -> Screen:
     """Open the score table to the units, which may object until the given time."""
-    stage_changes.open_table_with_all_sheets(turn.session, turn.me, period_id, until, turn.now)
+    stage_changes.open_table(turn.session, turn.me, period_id, until, turn.now)
     notice = turn.t("📂 The table is open, and all units are being notified.")
     return show_table(turn, period_id).with_notice(notice)
 

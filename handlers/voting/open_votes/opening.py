@@ -40,7 +40,7 @@ from models.shared.savepoint import open_savepoint
 from models.voting.actions import counting
 from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
-from models.voting.actions.opening import open_motions_under_rule
+from models.voting.actions.opening import open_motions
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.ballot import BallotState, ballot_state
 from models.voting.queries.motion import motion_for, session_for
@@ -291,7 +291,7 @@ def open_selected_motions(
         with open_savepoint(turn.session):
             if prepare:
                 prepare()
-            open_motions_under_rule(
+            open_motions(
                 turn.session,
                 turn.keys,
                 turn.me,

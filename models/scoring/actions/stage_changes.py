@@ -210,11 +210,14 @@ def open_table(
     """Open the score table to the members; objections are taken until `until`.
 
     Who: the cluster's head. When: cross-scoring is closed, no sheet is awaited or half appraised,
-    every explanation is answered. Does: lets every member see every layer, tells everybody but the
-    `informed` people. Refuses: NotForYou, NotYourCluster, WrongStage, DateInPast, CrossOpen,
-    SheetsAwaited, NotAppraised, ExplanationsWaiting.
+    no returned sheet lacks a required appraisal, every explanation is answered. Does: lets every
+    member see every layer, tells everybody but the `informed` people. Refuses: NotForYou,
+    NotYourCluster, WrongStage, DateInPast, CrossOpen, SheetsAwaited, NotAppraised,
+    ExplanationsWaiting.
     """
     period = _period(session, me, period_id, Stage.APPRAISAL)
+    if unappraised := list_unappraised_returns(session, period):
+        raise NotAppraised(len(unappraised))
     if until <= now:
         raise DateInPast(until)
     if is_cross_scoring_open(session, period_id):
@@ -240,37 +243,19 @@ def open_table(
     )
 
 
-def open_table_with_all_sheets(
-    session: Session,
-    me: Actor,
-    period_id: int,
-    until: datetime,
-    now: datetime,
-    informed: Collection[int] = (),
-) -> None:
-    """Do `open_table` for a screen, which leaves no returned sheet out of the table.
-
-    Refuses: NotAppraised while such a sheet lacks a required appraisal, and as `open_table`.
-    """
-    period = _period(session, me, period_id, Stage.APPRAISAL)
-    if unappraised := list_unappraised_returns(session, period):
-        raise NotAppraised(len(unappraised))
-    open_table(session, me, period_id, until, now, informed)
-
-
 def close_and_open_table(
     session: Session, me: Actor, period_id: int, until: datetime, now: datetime
 ) -> None:
     """Close self-scoring and open the score table, as far as that is not done yet.
 
     Who: the cluster's head. When: no unit has time left for its sheet. Refuses: what
-    `close_scoring` and `open_table_with_all_sheets` refuse.
+    `close_scoring` and `open_table` refuse.
     """
     period = access.period_to_finish(session, me, period_id, lock=True)
     if period.stage is Stage.SCORING:
         close_scoring(session, me, period_id, now)
     if not period.stage.is_open:
-        open_table_with_all_sheets(session, me, period_id, until, now)
+        open_table(session, me, period_id, until, now)
 
 
 def lock_agreed_table(

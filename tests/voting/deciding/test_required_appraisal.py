@@ -5,7 +5,7 @@ import pytest
 from bot.files.import_export import import_criteria
 from models.scoring.actions.cancelling import undo_return
 from models.scoring.actions.period import return_sheet
-from models.scoring.actions.stage_changes import open_table_with_all_sheets
+from models.scoring.actions.stage_changes import open_table
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.derived_periods import load_agreed_totals
 from models.scoring.queries.time_limits import Timer
@@ -74,11 +74,11 @@ async def test_both_ways_wait_for_the_appraisal_of_a_returned_sheet(stage):
         await head.tap_data(route)
         assert head.data(head.buttons[0]) == f"board.unit:{way.sheet_of(UNIT)}"
     with pytest.raises(NotAppraised):
-        as_head(way, open_table_with_all_sheets, way.period_id, november(30, 17))
+        as_head(way, open_table, way.period_id, november(30, 17))
 
     as_head(way, undo_return, way.sheet_of(UNIT))
     way.appraise_all()
-    as_head(way, open_table_with_all_sheets, way.period_id, november(30, 17))
+    as_head(way, open_table, way.period_id, november(30, 17))
     assert lock_and_count_totals(way) == 8
 
 

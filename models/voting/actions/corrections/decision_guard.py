@@ -17,7 +17,6 @@ from models.criteria.queries import (
 )
 from models.people.access import (
     Actor,
-    Right,
 )
 from models.people.actions.consent import call_for_second_office, drop_overtaken_requests
 from models.people.queries.consent import find_seconding_unit, needs_second_office
@@ -34,7 +33,7 @@ from models.voting.queries.decisions import (
     list_matters,
 )
 from models.voting.queries.further_round import load_declared_terms
-from models.voting.queries.motion import list_session_motions, session_for
+from models.voting.queries.motion import list_session_motions
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import quotes_old_points
 from models.voting.queries.voted_criteria import (
@@ -106,18 +105,16 @@ def _refuse_parallel_votes(session: Session, drafts: Sequence[Motion]) -> None:
 
 
 def guard_voting_rule(
-    session: Session, me: Actor, session_id: int, motion_ids: Collection[int], now: datetime
+    session: Session, me: Actor, agenda: ReviewSession, motion_ids: Collection[int], now: datetime
 ) -> dict[int, ConsentRequest]:
     """Demand a reason for a second vote, and a second office for one below the cluster's own rule.
 
-    Who: the head, before `open_motions`. A consent holds for its session, for a week. Returns the
-    consent for each draft that needs one. Refuses: NotForYou, NotYourCluster, AlreadyDecided,
-    ConsentNeeded.
+    Who: `open_motions`. A consent holds for its session, for a week. Returns the consent for each
+    draft that needs one. Refuses: AlreadyDecided, ConsentNeeded.
     """
-    agenda = session_for(session, me, session_id, Right.RUN, lock=True)
     drafts = [
         motion
-        for motion in list_session_motions(session, session_id)
+        for motion in list_session_motions(session, agenda.id)
         if motion.id in motion_ids
         and motion.state is MotionState.DRAFT
         and list_matters(session, motion)
@@ -146,7 +143,7 @@ def guard_voting_rule(
                 consents[draft.id] = consent
         if draft.id not in consents:
             guard_decisions(session, drafts, entitled, now)  # so that nobody is asked in vain
-            details = {"session": session_id, **describe_lowering(terms, rule, entitled)}
+            details = {"session": agenda.id, **describe_lowering(terms, rule, entitled)}
             require_second_office(session, me, agenda.cluster_id, ConsentKind.LOWER_RULE, details)
     return consents
 
