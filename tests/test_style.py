@@ -16,8 +16,9 @@ BIN = Path(sys.executable).parent
         ["ruff", "check", "."],
         ["ruff", "format", "--check", "."],
         ["lint-imports"],
+        ["vulture"],
     ],
-    ids=["rules", "format", "contracts"],
+    ids=["rules", "format", "contracts", "unused"],
 )
 def test_the_code_is_in_style(command):
     result = subprocess.run(

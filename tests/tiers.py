@@ -134,6 +134,7 @@ CI = {
             year_guesses
         """,
         "intents": "guides",
+        "screens": "reached_routes",
         "web": "new_scripts",
     },
 }
