@@ -21,12 +21,13 @@ from pydantic import (
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from bot.installation_folder import (
-    detect_env_encoding,
+    decode_env_file,
     find_installation_folder,
     has_system_language,
     read_language_setting,
 )
 from bot.stored_settings import GROUPS, SERVER_ONLY, read_groups
+from handlers.documents.text_files import UTF_8
 from models.shared.dates import enter_days, read_days
 
 SQLITE = "sqlite:///"
@@ -507,8 +508,10 @@ def read_config(folder: Path, needed: Collection[str] | None = None) -> Config:
     If only some settings are `needed`, faulty others get their defaults. Raises ConfigError.
     """
     file = folder / ".env"
-    with suppress(UnicodeDecodeError):
-        return _validate(file, detect_env_encoding(folder), needed)
+    if decoded := decode_env_file(folder):
+        # The file is read again as it is: composing its accents would name another folder.
+        encoding = "utf_8_sig" if decoded.encoding == UTF_8 else decoded.encoding
+        return _validate(file, encoding, needed)
     if needed is not None:  # ASCII reads the same in every code page
         config = _validate(file, "latin-1", needed)
         if all(str(getattr(config, name)).isascii() for name in needed):

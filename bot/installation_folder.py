@@ -6,7 +6,6 @@ pipx has installed uses the user's data folder instead, and still finds what ear
 in those tools' folders.
 """
 
-import codecs
 import os
 import re
 import sys
@@ -19,6 +18,7 @@ from bot.system.tool_folders import (
     locate_user_folder,
     path_exists,
 )
+from handlers.documents.text_files import UTF_8, DecodedText, decode_text
 
 HOME = "THIDUA_HOME"
 DATABASE = "data/thidua.db"
@@ -26,6 +26,7 @@ RELOCATION_JOURNAL = "thidua-relocating.json"
 TRACES = (".env", DATABASE, RELOCATION_JOURNAL)
 """The files by which an installation's folder is recognised."""
 _LANGUAGES = ("vi", "en")
+_LANGUAGE_LINE = re.compile(r"\s*(?:export\s+)?LANGUAGE\s*=[ \t]*(\S*)", re.IGNORECASE)
 _SYSTEM_LOCALES = re.compile(r"(?:[a-z]{2,3}|c|posix)(?:[_.:@-].*)?")
 
 
@@ -93,20 +94,13 @@ def find_overlooked_database() -> Path | None:
     return next(filter(path_exists, (folder / DATABASE for folder in folders)), None)
 
 
-def detect_env_encoding(folder: Path | None = None) -> str:
-    """Tell how `.env` is encoded: Notepad and PowerShell write UTF-16, or UTF-8 with a BOM."""
+def decode_env_file(folder: Path) -> DecodedText | None:
+    """Decode a folder's `.env`, which is empty if it cannot be opened; None if it is garbled."""
     try:
-        start = ((folder or find_installation_folder()) / ".env").read_bytes()[:2]
+        content = (folder / ".env").read_bytes()
     except OSError:
-        start = b""
-    return "utf-16" if start in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
-
-
-def read_raw_setting(name: str) -> str | None:
-    """Read one raw setting without loading the configuration, so that `--help` starts quickly."""
-    if name in os.environ:
-        return os.environ[name]
-    return _read_env_file_setting(name, find_installation_folder())
+        return DecodedText("", UTF_8)
+    return decode_text(content)
 
 
 def has_system_language() -> bool:
@@ -121,22 +115,19 @@ def read_language_setting(folder: Path | None = None) -> str:
     The operating system's locales count only if `.env` names no language, and only if one of them
     is Vietnamese or English.
     """
-    in_file = _read_env_file_setting("LANGUAGE", folder or find_installation_folder()) or ""
+    in_file = _read_env_file_language(folder or find_installation_folder())
     if not has_system_language():
         return os.environ.get("LANGUAGE", in_file)
     codes = re.findall(r"(?:^|:)([a-z]+)", os.environ["LANGUAGE"].lower())
     return in_file or next((code for code in codes if code in _LANGUAGES), "")
 
 
-def _read_env_file_setting(name: str, folder: Path) -> str | None:
-    try:
-        text = (folder / ".env").read_text(detect_env_encoding(folder))
-    except (OSError, UnicodeDecodeError):
-        return None
-    matches = re.findall(
-        rf"^\s*(?:export\s+)?{name}\s*=[ \t]*(\S*)", text, re.MULTILINE | re.IGNORECASE
-    )
-    return matches[-1].strip("'\"") if matches else None
+def _read_env_file_language(folder: Path) -> str:
+    """Read LANGUAGE without loading the configuration, so that `--help` starts quickly."""
+    decoded = decode_env_file(folder)
+    lines = decoded.text.splitlines() if decoded else []
+    values = [match[1] for match in map(_LANGUAGE_LINE.match, lines) if match]
+    return values[-1].strip("'\"") if values else ""
 
 
 def _around_the_program() -> list[Path]:

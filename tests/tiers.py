@@ -99,6 +99,7 @@ CI = {
         "criteria": "csv_import english_tables own_table_import",
         "criteria/rules": "scoring summing totals typed_answers",
         "criteria/rules/transcript": "transcript_full_scale",
+        "documents": "text_files",
         "scoring": "one_moment",
         "scoring/attachments": "file_targets",
         "scoring/period_changes": "early_end lapsed_returns",

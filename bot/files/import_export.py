@@ -23,6 +23,7 @@ from handlers.criteria.faults_view import describe_cell_fault, describe_fault
 from handlers.criteria.table_file_reader import is_in_senders_layout
 from handlers.documents.list_workbook.grids import MOST_BYTES
 from handlers.documents.list_workbook.reading import WorkbookDocument
+from handlers.documents.text_files import decode_text
 from handlers.documents.unsupported_formats import is_legacy_office_file, refuse_other_kinds
 from handlers.i18n import Translator, translator
 from handlers.people.representatives_view import make_placeholder_name
@@ -54,7 +55,7 @@ CLUSTER_SAMPLE = SAMPLES / "clusters" / "cum-10-thanh-hoa.yaml"
 WORKBOOK = ".xlsx"
 DOCUMENTS = (".yaml", ".yml", WORKBOOK)
 _OWN_TABLES = (".docx", ".doc", ".xls", ".pdf", ".jpg", ".jpeg", ".png", ".webp", ".heic")
-_YAML_KEY = re.compile(rb"title_vi\W?:")
+_YAML_KEY = re.compile(r"title_vi\W?:")
 """Every criteria table in YAML has it; Notepad may have added “.txt” to the file's name."""
 _ZIP = b"PK"
 """The signature of a ZIP archive, and so of .docx and .xlsx files."""
@@ -187,7 +188,7 @@ def _naming_file(path: Path, t: Translator) -> Iterator[None]:
 
 def find_own_kind(content: bytes, suffix: str) -> str:
     """Return the kind of a cluster's own table; empty for YAML and for our workbook."""
-    if suffix in TEXT_SUFFIXES and not _YAML_KEY.search(content.replace(b"\0", b"")):
+    if suffix in TEXT_SUFFIXES and not _is_criteria_yaml(content):
         return "txt"
     if suffix == WORKBOOK and not is_legacy_office_file(content):
         return "xlsx" if Workers().run(is_in_senders_layout, content, "xlsx") else ""
@@ -200,6 +201,11 @@ def find_own_kind(content: bytes, suffix: str) -> str:
     if len(content) > MOST_BYTES:
         raise FileTooLarge(MOST_BYTES >> 20)
     return Workers().run(inspect_upload, "", content, "").kind
+
+
+def _is_criteria_yaml(content: bytes) -> bool:
+    decoded = decode_text(content)
+    return decoded is not None and _YAML_KEY.search(decoded.text) is not None
 
 
 def _from_yaml(

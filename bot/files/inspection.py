@@ -6,9 +6,9 @@ import re
 import unicodedata
 import zipfile
 import zlib
-from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from pathlib import PurePosixPath
 
+from handlers.documents.text_files import UTF_16, decode_text
 from handlers.documents.unsupported_formats import check_legacy_office_file, refuse_other_kinds
 from handlers.upload import Upload, UploadKind
 from models.shared.refusals import (
@@ -81,10 +81,17 @@ def inspect_with_text(name: str, content: bytes, caption: str = "") -> Upload:
         return inspect_upload(name, content, caption)
     except FileKindUnknown as refusal:
         suffix = PurePosixPath(name).suffix.lower()
-        is_text = b"\0" not in content or content.startswith((BOM_UTF16_LE, BOM_UTF16_BE))
-        if isinstance(refusal, FileToSaveAs) or suffix not in TEXT_SUFFIXES or not is_text:
+        if isinstance(refusal, FileToSaveAs) or suffix not in TEXT_SUFFIXES or _is_binary(content):
             raise
         return _upload(name, "txt", "text/plain", suffix, content, caption)
+
+
+def _is_binary(content: bytes) -> bool:
+    """Say whether a file has zero bytes, which no text has except in UTF-16."""
+    if b"\0" not in content:
+        return False
+    decoded = decode_text(content)
+    return decoded is None or decoded.encoding != UTF_16
 
 
 def _upload(

@@ -5,7 +5,6 @@ Plain values follow YAML 1.2, so that none changes unexpectedly: `010` and `17:0
 date; an impossible date stays a string, which validation then refuses.
 """
 
-import codecs
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -15,6 +14,7 @@ from typing import Any
 import yaml
 
 from handlers.documents.list_workbook.layout import DAY
+from handlers.documents.text_files import decode_text
 from models.shared.document_validation import Fault
 from models.shared.document_validation import Path as Place
 from models.shared.text import fold_text
@@ -28,18 +28,6 @@ _FENCED = re.compile(
     r"^[ \t]*(```|~~~)[ \t]*\w*[ \t]*\n(.*?)^[ \t]*\1[ \t]*$", re.MULTILINE | re.DOTALL
 )
 """A fenced code block of Markdown."""
-
-# Each with the params of its sentence.
-YAML_FAULT_CODES = frozenset(
-    {
-        "yaml_too_large",  # limit: in KiB
-        "yaml_not_utf8",
-        "yaml_syntax",  # line, problem: the parser's own words, in English
-        "yaml_alias",  # line
-        "yaml_too_deep",  # line, limit
-        "yaml_duplicate_key",  # key
-    }
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,8 +92,10 @@ def _text(source: Path | str | bytes) -> str:
     raw = source.encode() if isinstance(source, str) else source
     if len(raw) > LARGEST:
         raise _TooLarge
-    wide = raw.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return raw.decode("utf-16" if wide else "utf-8-sig")
+    decoded = decode_text(raw)
+    if decoded is None:
+        raise UnicodeError
+    return decoded.text
 
 
 def _unreadable(code: str, line: int | None = None, **params: str) -> Document:

@@ -26,6 +26,7 @@ from tests.admin.clusters_helpers import join, set_up
 from tests.criteria.own_tables import ROWS, word_file
 from tests.databases import CLUSTER
 from tests.documents.office_files import make_xlsx
+from tests.documents.text_files_helpers import encode_windows_1258
 from tests.file_grid_helpers import name_control
 from tests.voting.sessions import SessionDriver
 
@@ -85,6 +86,18 @@ async def test_a_conference_for_all_leaves_out_a_cluster_that_began_after_its_ye
     await admin.press("Chọn ngày này")
 
     assert admin.words.count("tổng kết năm 2026, khi cụm này chưa có") == 1
+
+
+async def test_units_are_read_from_windows_1258_unless_letters_are_lost(admin):
+    await admin.open("/tao-cum")
+    await admin.press("Tiếp tục", ("ds.txt", UNITS.encode("cp1258", "replace")), name=NAME)
+    assert ".txt (UTF-8)" in admin.words
+
+    await admin.press("Tiếp tục", ("ds.txt", encode_windows_1258(UNITS)), name=NAME)
+    await admin.press("Tạo cụm")
+
+    names = [row.name for row in admin.stage.rows(UnitName)]
+    assert names[-3:] == ["Sở Nội vụ", "Sở Tư pháp", "Sở Tài chính"]
 
 
 async def test_units_are_read_from_a_workbook_and_can_be_corrected(admin):

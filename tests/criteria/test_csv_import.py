@@ -18,6 +18,7 @@ from handlers.i18n import translator
 from models.criteria.refusals import TooManyCriteria
 from models.shared.refusals import FileKindUnknown, FileToSaveAs
 from tests.criteria.reading_helpers import read_tables
+from tests.documents.text_files_helpers import encode_windows_1258
 
 TABLE = [
     ("TT", "Nội dung", "Điểm tối đa"),
@@ -70,6 +71,25 @@ def test_english_ansi_is_read_unless_it_has_lost_letters():
     assert read_rows(text.encode("cp1252"), "txt")[1].cells == ("Café – “clean”", "60")
     with pytest.raises(FileToSaveAs):
         read_rows(f"{text}Hà Nội,5".encode("cp1252", "replace"), "txt")
+
+
+@pytest.mark.parametrize(
+    ("content", "cell"),
+    [
+        ("Criterion,Points\nLý Son,60\nReports,40".encode("cp1252"), "Lý Son"),
+        (encode_windows_1258("Criterion,Points\nHà Nội,60\nReports,40"), "Hà Nội"),
+        ("Néi dung,§iÓm\nThu ng©n s¸ch,60\nB¸o c¸o,40".encode("cp1252"), "Thu ngân sách"),
+        ("Noäi dung,Ñieåm\nThu ngaân saùch,60\nBaùo caùo,40".encode("cp1252"), "Thu ngân sách"),
+    ],
+    ids=["Western", "Windows-1258", "TCVN3", "VNI"],
+)
+def test_each_kind_of_ansi_keeps_its_own_letters(content, cell):
+    assert read_rows(content, "txt")[1].cells == (cell, "60")
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "cp1258"])
+def test_yaml_under_the_name_of_a_text_is_no_table(encoding):
+    assert find_own_kind("title_vi: Thi đua".encode(encoding), ".txt") == ""
 
 
 def test_spaces_after_the_commas_tell_them_from_a_decimal_comma():

@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.files.import_export import read_cluster
-from bot.files.yaml_file import YAML_FAULT_CODES, load_yaml
+from bot.files.yaml_file import load_yaml
 from bot.refusals import FaultyFileError
 from handlers.criteria import faults_view as view
 from handlers.i18n import LOCALES, translator
@@ -14,6 +14,7 @@ from models.people.rules.roster import read_roster
 from models.people.rules.roster_check import check_roster
 from models.shared.document_validation import FAULT_CODES, Fault
 from tests.criteria.fault_codes import ROSTER_FAULT_CODES
+from tests.criteria.yaml_file_helpers import YAML_FAULT_CODES
 
 CODES = FAULT_CODES | ROSTER_FAULT_CODES | YAML_FAULT_CODES
 CLUSTERS = sorted((Path(__file__).parents[2] / "bot/samples/clusters").glob("*.yaml"))

@@ -5,7 +5,8 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.files.yaml_file import LARGEST, YAML_FAULT_CODES, load_yaml
+from bot.files.yaml_file import LARGEST, load_yaml
+from tests.criteria.yaml_file_helpers import YAML_FAULT_CODES
 
 SHOWN = """\
 # a comment
@@ -151,7 +152,9 @@ def test_files_beyond_the_cap_are_not_read(tmp_path):
     assert load_yaml(b"#" * LARGEST).faults == ()
 
 
-@pytest.mark.parametrize("text", ["a: Tê\nb: 1".encode("utf-16"), "a: Tê\nb:\u00a01"])
+@pytest.mark.parametrize(
+    "text", ["a: Tê\nb: 1".encode("utf-16"), "a: Tê\nb: 1".encode("cp1258"), "a: Tê\nb:\u00a01"]
+)
 def test_text_as_windows_and_web_pages_have_it_is_read(text):
     assert load_yaml(text).data == {"a": "Tê", "b": 1}
 
@@ -166,8 +169,10 @@ def test_words_of_a_choice_are_read_however_they_are_written():
     assert load_yaml("kind: Khối\nrole: Leader.").data == {"kind": "khoi", "role": "leader"}
 
 
-@pytest.mark.parametrize("text", [b"\xff\xfe\x00", "a: Tê".encode("cp1258"), "\ud800"])
-def test_other_encodings_are_refused(text):
+@pytest.mark.parametrize(
+    "text", [b"\xff\xfe\x00", "a: Hà Nội".encode("cp1258", "replace"), "\ud800"]
+)
+def test_text_that_has_lost_letters_is_refused(text):
     assert faults(text) == [((), "yaml_not_utf8", None)]
 
 

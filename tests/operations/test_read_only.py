@@ -74,7 +74,7 @@ def test_no_reading_command_migrates_or_minds_other_settings(older, monkeypatch)
     [
         b"PUBLIC_URL=thidua.example\nLOG_LEVEL=loud\nDAYS_OFF=soon\nBACKUP_KEEP=-1",
         b"SMTP_HOST=mail.example\nZALO_OA_APP_ID=1",
-        "SMTP_SENDER=Thi đua <a@thidua.example>".encode("cp1258"),
+        "SMTP_SENDER=Cụm thi đua <a@thidua.example>".encode("cp1258", "replace"),
     ],
 )
 def test_no_unrelated_setting_stops_a_backup_or_a_restore(tmp_path, monkeypatch, faulty):

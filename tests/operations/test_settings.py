@@ -13,21 +13,21 @@ import pytest
 from bot.clock import system_clock
 from bot.commands.terminal import get_translator
 from bot.config import ConfigError, load_config
-from bot.installation_folder import read_raw_setting
+from bot.installation_folder import read_language_setting
 from bot.system.signals import listen_for_stop
 from models.shared.dates import to_local_time
 from tests.bench.programs import ROOT, free_port
 from tests.bot.cli_helpers import called_from, place, run  # noqa: F401 - a fixture for every test
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1258"])
 def test_env_is_read_as_notepad_and_powershell_write_it(tmp_path, encoding):
     text = "LANGUAGE=VI\r\nDAYS_OFF=\r\nSMTP_SENDER=Thi đua <thidua@example.vn>\r\n"
     (tmp_path / ".env").write_bytes(text.encode(encoding))
     config = load_config()
 
     assert (config.language, config.smtp_sender) == ("vi", "Thi đua <thidua@example.vn>")
-    assert read_raw_setting("LANGUAGE") == "VI"
+    assert read_language_setting() == "VI"
     assert "không có tệp" in run("restore", "nothing.tar").stderr
 
 
@@ -69,8 +69,19 @@ def test_the_systems_locales_yield_to_the_operators_language(
     assert (load_config().language, get_translator().locale) == (language, language)
 
 
-def test_env_in_an_old_code_page_is_refused_in_a_line(tmp_path):
-    (tmp_path / ".env").write_bytes("SMTP_SENDER=Thi đua <a@example.vn>".encode("cp1258"))
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1258"])
+def test_passwords_and_paths_in_env_are_read_as_they_were_typed(tmp_path, encoding):
+    password, folder = "!@%^&*()~|<>?;", "Tê\u0323p"
+    text = f"SMTP_PASSWORD={password}\nFILES_DIR={folder}"
+    (tmp_path / ".env").write_bytes(text.encode(encoding))
+    config = load_config()
+
+    assert (config.smtp_password.get_secret_value(), config.files_dir.name) == (password, folder)
+
+
+def test_env_that_has_lost_letters_is_refused_in_a_line(tmp_path):
+    text = "SMTP_SENDER=Cụm thi đua <a@example.vn>"
+    (tmp_path / ".env").write_bytes(text.encode("cp1258", "replace"))
 
     with pytest.raises(ConfigError, match="UTF-8"):
         load_config()

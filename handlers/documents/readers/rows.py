@@ -1,16 +1,14 @@
 """The rows of a file or of pasted text, whatever its format."""
 
-import re
-
 from handlers.documents.readers.legacy_encodings import Decoder, normalize_text
 from handlers.documents.readers.limits import MOST_ROWS, check_limit
 from handlers.documents.readers.pasted import split_message, split_rows
+from handlers.documents.text_files import WINDOWS_1258, decode_text, has_lost_letters
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.vocabulary import is_english
 from models.shared.refusals import FileToSaveAs, PictureNotRead
 
 __all__ = ["read_rows", "split_rows"]
-_LOST_LETTER = re.compile(r"\w\?\w|[\0\ufffd]")
 _TITLE_LINES = 3
 """A Word file with no more text than this beside a picture is a pasted photo."""
 
@@ -34,7 +32,7 @@ def read_rows(content: bytes, kind: str) -> list[FileRow]:
 
             rows = read_pdf(content)
         case "txt":
-            rows = split_rows(_decode_text(content))
+            rows = split_rows(_read_text_file(content))
         case "message":
             rows = split_message(content.decode())
         case _:
@@ -56,15 +54,23 @@ def _read_word_rows(content: bytes) -> list[FileRow]:
     return document.rows + document.footnotes
 
 
-def _decode_text(content: bytes) -> str:
-    """Decode UTF-8, Excel's “Unicode Text”, or ANSI that has kept its letters."""
-    try:
-        return content.decode("utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8")
-    except UnicodeDecodeError:
-        western = content.decode("cp1252", "replace")
-        for text in (content.decode("cp1258", "replace"), Decoder(western).decode(western)):
-            if "điểm" in normalize_text(text).lower():
-                return text
-        if is_english([western]) and not _LOST_LETTER.search(western):
-            return western
-        raise FileToSaveAs(".txt (ANSI)", ".txt (UTF-8)") from None
+def _read_text_file(content: bytes) -> str:
+    decoded = decode_text(content)
+    if decoded is None:
+        return _read_western_table(content)
+    # Composing a tone mark shortens the text. Without any, the Western “Lý” would be read as “Lư”.
+    may_be_western = decoded.encoding == WINDOWS_1258 and len(decoded.text) == len(content)
+    if may_be_western and is_english([decoded.text]):
+        return _read_western_table(content)
+    return decoded.text
+
+
+def _read_western_table(content: bytes) -> str:
+    """Read a table in the Western code page: in TCVN3 or VNI, which borrow it, or in English."""
+    western = content.decode("cp1252", "replace")
+    converted = Decoder(western).decode(western)
+    if "điểm" in normalize_text(converted).lower():
+        return converted
+    if is_english([western]) and not has_lost_letters(western):
+        return western
+    raise FileToSaveAs(".txt (ANSI)", ".txt (UTF-8)")
