@@ -2,14 +2,13 @@
 
 import hashlib
 import io
-import re
 import unicodedata
 import zipfile
-import zlib
 from pathlib import PurePosixPath
 
 from handlers.documents.text_files import UTF_16, decode_text
 from handlers.documents.unsupported_formats import check_legacy_office_file, refuse_other_kinds
+from handlers.documents.zip_checks import ALL_PARTS, ZIP_ERRORS, ZipFault, find_zip_fault
 from handlers.upload import Upload, UploadKind
 from models.shared.refusals import (
     FileDamaged,
@@ -45,7 +44,11 @@ _MAIN_PARTS: dict[UploadKind, bytes] = {
 }
 _HEIC = (b"ftypheic", b"ftypheix", b"ftypmif1")
 """An iPhone's photo, which shares its container with MP4."""
-_MACROS = re.compile(r"vbaproject\.bin$|(^|/)macrosheets/", re.IGNORECASE)
+_ZIP_REFUSALS = {
+    ZipFault.DAMAGED: FileDamaged,
+    ZipFault.TOO_LARGE: ZipBomb,
+    ZipFault.HAS_MACROS: HasMacros,
+}
 
 
 def inspect_upload(name: str, content: bytes, caption: str = "") -> Upload:
@@ -154,11 +157,11 @@ def _check_pdf(content: bytes) -> None:
 
 def _office_kind(content: bytes) -> UploadKind:
     """Tell a Word package from an Excel one, refusing macros and ZIP bombs."""
+    _check_directory(content)
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
-            _check_directory(package, len(content))
             types = _check_parts(package)
-    except (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, RuntimeError):
+    except ZIP_ERRORS:
         raise FileDamaged from None
     if b"macroEnabled" in types:
         raise HasMacros
@@ -168,15 +171,11 @@ def _office_kind(content: bytes) -> UploadKind:
     raise FileKindUnknown(".pptx" if b"presentationml" in types else ".zip")
 
 
-def _check_directory(package: zipfile.ZipFile, size: int) -> None:
+def _check_directory(content: bytes) -> None:
     """Refuse ZIP bombs and macros by the package's directory, before anything is unpacked."""
-    entries = package.infolist()
-    unpacked = sum(entry.file_size for entry in entries)
-    bearable = min(UNPACKED_LIMIT, max(SMALL, size * RATIO_LIMIT))
-    if len(entries) > ENTRIES_LIMIT or unpacked > bearable:
-        raise ZipBomb
-    if any(_MACROS.search(entry.filename) for entry in entries):
-        raise HasMacros
+    bearable = min(UNPACKED_LIMIT, max(SMALL, len(content) * RATIO_LIMIT))
+    if fault := find_zip_fault(content, {ALL_PARTS: bearable}, ENTRIES_LIMIT):
+        raise _ZIP_REFUSALS[fault]
 
 
 def _check_parts(package: zipfile.ZipFile) -> bytes:

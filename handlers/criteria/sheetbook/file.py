@@ -2,7 +2,6 @@
 
 import json
 import re
-import zipfile
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
@@ -25,6 +24,7 @@ from handlers.criteria.sheetbook.layout import (
     Value,
     clean_cell_text,
 )
+from handlers.documents.zip_checks import ALL_PARTS, ZipFault, find_zip_fault
 from models.criteria.refusals import WrongUnit
 from models.criteria.rules.answers import PERCENT, Answer, from_json, read_amount, read_times
 from models.criteria.rules.items import check_answer
@@ -90,26 +90,14 @@ def open_workbook(content: bytes) -> OpenedWorkbook:
     A formula for a result or a target gives the number that was saved with it.
     Raises NotOurWorkbook, WorkbookTooLarge.
     """
-    _check_archive(content)
+    if fault := find_zip_fault(content, {ALL_PARTS: UNPACKED}):
+        raise WorkbookTooLarge if fault is ZipFault.TOO_LARGE else NotOurWorkbook
     try:
         return _read_workbook(content)
     except Refusal:
         raise
     except Exception:  # noqa: BLE001 - however it is broken, it is not what we have sent
         raise NotOurWorkbook from None
-
-
-def _check_archive(content: bytes) -> None:
-    """Refuse macros and large archives; zipfile unpacks no more than the directory states."""
-    try:
-        with zipfile.ZipFile(BytesIO(content)) as archive:
-            parts = archive.infolist()
-    except (zipfile.BadZipFile, ValueError, NotImplementedError):
-        raise NotOurWorkbook from None
-    if sum(part.file_size for part in parts) > UNPACKED:
-        raise WorkbookTooLarge
-    if any("vbaproject" in part.filename.lower() for part in parts):
-        raise NotOurWorkbook
 
 
 def _read_workbook(content: bytes) -> OpenedWorkbook:

@@ -4,14 +4,15 @@ Only zip and XML are looked at, never a formula, a macro or a link. A file that 
 is unpacked, or has more rows than any document of a cluster, is refused before it costs anything.
 """
 
+import re
 import warnings
-import zipfile
 from collections.abc import Iterator, Mapping, Sized
 from dataclasses import dataclass
 from io import BytesIO
 from typing import Any
 
 from handlers.documents.cell_names import name_cell
+from handlers.documents.zip_checks import ALL_PARTS, ZipFault, find_zip_fault
 
 MOST_BYTES = 20 * 2**20
 MOST_UNPACKED = 10 * 2**20
@@ -27,6 +28,12 @@ MOST_CELLS = 100_000
 """
 
 _OLD_OR_LOCKED = b"\xd0\xcf\x11\xe0"  # the container of .xls, and of a workbook with a password
+_PARTS_READ_WHOLE = re.compile(r"\A(?!.*worksheets/).*\.(?i:xml)\Z", re.DOTALL)
+_ZIP_FAULT_CODES = {
+    ZipFault.DAMAGED: "xlsx_unreadable",
+    ZipFault.TOO_LARGE: "xlsx_bomb",
+    ZipFault.HAS_MACROS: "xlsx_macros",
+}
 
 
 class UnreadableWorkbookError(Exception):
@@ -57,16 +64,13 @@ class SheetCells:
         return f"{self.title}!{name_cell(row, column)}"
 
 
-def read_workbook_sheets(content: bytes, *, computed: bool = False) -> Mapping[str, SheetCells]:
-    """Read a workbook's sheets by title, in their order. Raises UnreadableError.
-
-    `computed`: take a formula's saved result in place of the formula.
-    """
+def read_workbook_sheets(content: bytes) -> Mapping[str, SheetCells]:
+    """Read a workbook's sheets by title, in their order. Raises UnreadableWorkbookError."""
     _check_archive(content)
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # it warns of what it leaves out: pictures, styles
-            return _read_sheets(content, computed=computed)
+            return _read_sheets(content)
     except UnreadableWorkbookError:
         raise
     except Exception as error:  # a parser over whatever bytes there are raises whatever it likes
@@ -79,28 +83,18 @@ def _check_archive(content: bytes) -> None:
         raise UnreadableWorkbookError("xlsx_too_large", limit=MOST_BYTES // 2**20)
     if content.startswith(_OLD_OR_LOCKED):
         raise UnreadableWorkbookError("xlsx_old_or_locked")
-    try:
-        with zipfile.ZipFile(BytesIO(content)) as archive:
-            parts = archive.infolist()
-    except (zipfile.BadZipFile, OSError, ValueError, NotImplementedError) as error:
-        raise UnreadableWorkbookError("xlsx_unreadable") from error
-    unpacked = sum(part.file_size for part in parts)
-    whole = sum(part.file_size for part in parts if _is_read_whole(part.filename))
-    grown = unpacked > MOST_UNPACKED or unpacked > MOST_RATIO * len(content)
-    if grown or whole > MOST_READ_WHOLE or len(parts) > MOST_PARTS:
-        raise UnreadableWorkbookError("xlsx_bomb")
-    if any(part.filename.lower().endswith("vbaproject.bin") for part in parts):
-        raise UnreadableWorkbookError("xlsx_macros")
+    most_bytes = {
+        ALL_PARTS: min(MOST_UNPACKED, MOST_RATIO * len(content)),
+        _PARTS_READ_WHOLE: MOST_READ_WHOLE,
+    }
+    if fault := find_zip_fault(content, most_bytes, MOST_PARTS):
+        raise UnreadableWorkbookError(_ZIP_FAULT_CODES[fault])
 
 
-def _is_read_whole(name: str) -> bool:
-    return name.lower().endswith(".xml") and "worksheets/" not in name
-
-
-def _read_sheets(content: bytes, *, computed: bool) -> dict[str, SheetCells]:
+def _read_sheets(content: bytes) -> dict[str, SheetCells]:
     from openpyxl import load_workbook  # large, and needed only by who sends a workbook
 
-    book = load_workbook(BytesIO(content), read_only=True, data_only=computed, keep_links=False)
+    book = load_workbook(BytesIO(content), read_only=True, data_only=False, keep_links=False)
     try:
         left: float = MOST_CELLS
         grids = {}

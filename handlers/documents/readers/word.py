@@ -5,13 +5,12 @@ python-docx does the opposite, and so skips insertions, smart tags, content cont
 """
 
 import re
-import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from io import BytesIO
 from itertools import count, groupby
 from typing import NamedTuple
-from zipfile import BadZipFile, ZipFile
+from zipfile import ZipFile
 
 from lxml import etree
 
@@ -30,10 +29,12 @@ from handlers.documents.readers.word_styles import (
     read_properties,
 )
 from handlers.documents.unsupported_formats import is_legacy_office_file
+from handlers.documents.zip_checks import ZIP_ERRORS
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.shared.refusals import FileDamaged, OldWordUnreadable
 
 _MATH = "{http://schemas.openxmlformats.org/officeDocument/2006/math}"
+_XML_PARTS = re.compile(r"\.xml$")
 _STRICT = b"http://purl.oclc.org/ooxml/wordprocessingml/main"
 _FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"
 """Repeats a text box for older programs."""
@@ -70,16 +71,15 @@ def read_word(content: bytes) -> WordFile:
         ):  # LibreOffice loses some documents silently
             raise OldWordUnreadable
         return document
+    limits.check_xml_size(content, _XML_PARTS)
     try:
         with ZipFile(BytesIO(content)) as package:
             return _read_package(package)
-    except (BadZipFile, zlib.error, EOFError, etree.XMLSyntaxError, ValueError, RuntimeError):
+    except (*ZIP_ERRORS, etree.XMLSyntaxError):
         raise FileDamaged from None
 
 
 def _read_package(package: ZipFile) -> WordFile:
-    sizes = (part.file_size for part in package.infolist() if part.filename.endswith(".xml"))
-    limits.check_limit(sum(sizes), limits.MOST_XML_BYTES)
     body = _parse_parts(package, "document").find(f"*/{W}body")
     if body is None:
         raise FileDamaged

@@ -176,7 +176,7 @@ def test_a_document_larger_than_its_directory_says_is_not_believed(monkeypatch):
 
 def test_unpacking_stops_at_the_limit_whatever_the_directory_says(monkeypatch):
     monkeypatch.setattr(inspection, "UNPACKED_LIMIT", 2 * 2**20)
-    monkeypatch.setattr(inspection, "_check_directory", lambda _package, _size: None)
+    monkeypatch.setattr(inspection, "_check_directory", lambda _content: None)
 
     with pytest.raises(ZipBomb):
         inspect_upload("a.docx", sample.bomb())
