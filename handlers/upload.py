@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 UploadKind = Literal["pdf", "docx", "xlsx", "image", "txt"]
-"""“docx” is any Word file and “xlsx” any Excel file: .doc and .xls differ in name and MIME type.
+"""“docx” is any Word file and “xlsx” any Excel file: .doc and .xls differ in their names.
 
 “txt” is a table as plain text or CSV, which is read as criteria or as a filled sheet.
 """
@@ -20,7 +20,6 @@ class Upload:
 
     name: str = field(repr=False)
     kind: UploadKind
-    mime: str
     size: int
     sha256: str
     content: bytes = field(repr=False)

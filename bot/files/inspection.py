@@ -28,14 +28,7 @@ SMALL = 10 * 2**20
 """The unpacked size in bytes up to which any compression ratio is accepted."""
 CHUNK = 2**20
 
-MIME = {
-    "pdf": "application/pdf",
-    "doc": "application/msword",
-    "xls": "application/vnd.ms-excel",
-    "docx": "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-}
-EXTENSIONS = {**{kind: f".{kind}" for kind in MIME}, "JPEG": ".jpg", "PNG": ".png"}
+_PICTURE_EXTENSIONS = {"JPEG": ".jpg", "PNG": ".png"}
 PICTURES = {"image/jpeg": "JPEG", "image/png": "PNG", "image/webp": "WEBP", "image/gif": "GIF"}
 TEXT_SUFFIXES = (".txt", ".tsv", ".csv")
 _MAIN_PARTS: dict[UploadKind, bytes] = {
@@ -60,21 +53,21 @@ def inspect_upload(name: str, content: bytes, caption: str = "") -> Upload:
         raise FileEmpty
     if old := check_legacy_office_file(content):
         family: UploadKind = "docx" if old == "doc" else "xlsx"
-        return _upload(name, family, MIME[old], EXTENSIONS[old], content, caption)
+        return _upload(name, family, f".{old}", content, caption)
     refuse_other_kinds(content)
     kinds, extension = _kinds(content)
     if "application/pdf" in kinds:
         _check_pdf(content)
-        return _upload(name, "pdf", MIME["pdf"], ".pdf", content, caption)
+        return _upload(name, "pdf", ".pdf", content, caption)
     if content.startswith(b"PK\x03\x04"):
         kind = _office_kind(content)
-        return _upload(name, kind, MIME[kind], EXTENSIONS[kind], content, caption)
+        return _upload(name, kind, f".{kind}", content, caption)
     for mime, decoder in PICTURES.items():
         if mime in kinds:
             from bot.files.pictures import clean_picture  # Pillow loads slowly
 
             kept, clean = clean_picture(content, decoder)
-            return _upload(name, "image", f"image/{kept.lower()}", EXTENSIONS[kept], clean, caption)
+            return _upload(name, "image", _PICTURE_EXTENSIONS[kept], clean, caption)
     raise FileKindUnknown(".heic" if content[4:12] in _HEIC else extension)
 
 
@@ -86,7 +79,7 @@ def inspect_with_text(name: str, content: bytes, caption: str = "") -> Upload:
         suffix = PurePosixPath(name).suffix.lower()
         if isinstance(refusal, FileToSaveAs) or suffix not in TEXT_SUFFIXES or _is_binary(content):
             raise
-        return _upload(name, "txt", "text/plain", suffix, content, caption)
+        return _upload(name, "txt", suffix, content, caption)
 
 
 def _is_binary(content: bytes) -> bool:
@@ -97,14 +90,11 @@ def _is_binary(content: bytes) -> bool:
     return decoded is None or decoded.encoding != UTF_16
 
 
-def _upload(
-    name: str, kind: UploadKind, mime: str, extension: str, content: bytes, caption: str
-) -> Upload:
+def _upload(name: str, kind: UploadKind, extension: str, content: bytes, caption: str) -> Upload:
     sha256 = hashlib.sha256(content).hexdigest()
     return Upload(
         name=safe_name(name, extension),
         kind=kind,
-        mime=mime,
         size=len(content),
         sha256=sha256,
         content=content,

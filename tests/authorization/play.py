@@ -81,7 +81,7 @@ class Player:
     def upload(self, payload, content=PHOTO, kind="image", caption="", **options):
         name = "anh.jpg" if kind == "image" else f"tep.{kind}"
         digest = sha256(content).hexdigest()
-        upload = Upload(name, kind, "", len(content), digest, content, caption)
+        upload = Upload(name, kind, len(content), digest, content, caption)
         self.play.step(self, "FILES", self.find(payload), {"upload": upload}, **options)
 
     def start(self, code):

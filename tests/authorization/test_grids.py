@@ -47,7 +47,7 @@ def preview(content):
 
 def test_a_sheet_is_filled_in_by_its_unit_or_drafted_by_the_organisers(play):
     open_period(play)
-    upload = Upload("anh.jpg", "image", "", len(PHOTO), sha256(PHOTO).hexdigest(), PHOTO)
+    upload = Upload("anh.jpg", "image", len(PHOTO), sha256(PHOTO).hexdigest(), PHOTO)
     attach = use("grid.sheet:2", "I.2", lambda grid, key: grid.attach(key, upload))
 
     assert play.list_served(read("grid.sheet:2", "I.2")) == {"leader", "officer"}

@@ -1,4 +1,4 @@
-"""The faults that a roster and a workbook can have, each with its parameters."""
+"""The faults that a roster, a workbook and a YAML file can have."""
 
 ROSTER_FAULT_CODES = frozenset(
     {
@@ -55,5 +55,15 @@ XLSX_FAULT_CODES = frozenset(
         "xlsx_parent_circle",  # value
         "xlsx_part_twice",
         "xlsx_owner_unknown",  # value: the code of the entry that a row belongs to
+    }
+)
+YAML_FAULT_CODES = frozenset(
+    {
+        "yaml_too_large",
+        "yaml_not_utf8",
+        "yaml_syntax",
+        "yaml_alias",
+        "yaml_too_deep",
+        "yaml_duplicate_key",
     }
 )

@@ -13,8 +13,7 @@ from handlers.i18n import LOCALES, translator
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_check import check_roster
 from models.shared.document_validation import FAULT_CODES, Fault
-from tests.criteria.fault_codes import ROSTER_FAULT_CODES
-from tests.criteria.yaml_file_helpers import YAML_FAULT_CODES
+from tests.criteria.fault_codes import ROSTER_FAULT_CODES, YAML_FAULT_CODES
 
 CODES = FAULT_CODES | ROSTER_FAULT_CODES | YAML_FAULT_CODES
 CLUSTERS = sorted((Path(__file__).parents[2] / "bot/samples/clusters").glob("*.yaml"))

@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.files.yaml_file import LARGEST, load_yaml
-from tests.criteria.yaml_file_helpers import YAML_FAULT_CODES
+from tests.criteria.fault_codes import YAML_FAULT_CODES
 
 SHOWN = """\
 # a comment

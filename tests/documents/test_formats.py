@@ -282,9 +282,9 @@ def test_without_libreoffice_a_doc_is_to_be_saved_anew(monkeypatch):
 def test_doc_and_xls_are_known_by_their_content():
     files = [inspect_upload("a.pdf", content) for content in (make_doc_shell(), make_xls(CRITERIA))]
 
-    assert [(file.name, file.kind, file.mime) for file in files] == [
-        ("a.doc", "docx", "application/msword"),
-        ("a.xls", "xlsx", "application/vnd.ms-excel"),
+    assert [(file.name, file.kind) for file in files] == [
+        ("a.doc", "docx"),
+        ("a.xls", "xlsx"),
     ]
 
 

@@ -94,9 +94,7 @@ class LoneHead:
         self._keys, self._rng, self._user_id = stage.keys, stage.rng, user_id
         self._make_event = partial(Event, chat_id=user_id, private=True, user_id=user_id)
         content = pdf()
-        self._upload = Upload(
-            "a.pdf", "pdf", "application/pdf", len(content), sha256(content).hexdigest(), content
-        )
+        self._upload = Upload("a.pdf", "pdf", len(content), sha256(content).hexdigest(), content)
         self._database = Database("sqlite://")
         share_statements(self._database.engine)
         with closing(self._database.engine.raw_connection()) as pooled:
