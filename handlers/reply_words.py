@@ -17,7 +17,7 @@ class Word(StrEnum):
     MORE = "more"
     BACK = "back"
     AGREE = "agree"
-    """Only messages of 0.6.0 or older offer it."""
+    """No button has it. As a fixed word, “đồng ý ạ” (agree) is read without its particle."""
     OPEN = "open"
     SEND = "send"
     CONFIRM = "confirm"

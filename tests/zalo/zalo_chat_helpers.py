@@ -1,9 +1,14 @@
 """Helpers and values that `test_zalo_chat.py` shares with other tests."""
 
+from sqlmodel import select
+
 from models.people.tables import AddressKind
 from models.scoring.tables import Entry
+from models.shared.messaging_tables import Card
 from tests.notifications.mail_helpers import opens_a_period
 from tests.zalo.platforms import Zalo
+
+GONE = "Lựa chọn này không còn hiệu lực"
 
 
 async def start(stage, kind=AddressKind.ZALO_BOT):
@@ -41,3 +46,14 @@ async def notified(stage):
     await stage.settle()
     await stage.later(seconds=6)
     await stage.later(seconds=25)
+
+
+def store_as_in_0_6_0(stage, keys):
+    """Give the options of the only Zalo chat these keys, in a prompt that has no version."""
+
+    def store(session):
+        (card,) = (card for card in session.exec(select(Card)) if "zalo" in card.screen)
+        options = dict(zip(keys, card.screen["zalo"]["options"].values(), strict=False))
+        card.screen = {**card.screen, "zalo": {"options": options, "codes": 1, "chosen": ""}}
+
+    stage.do(store)

@@ -147,11 +147,7 @@ def _send_ballots_again(
     for motion in session.exec(select(Motion).where(ENDS_BY_CLOCK).order_by(col(Motion.id))).all():
         missing = list_voters(list_missing_units(session, motion, gap.until))
         accounts = list_chat_accounts(session, missing, channels)
-        people = {
-            account.person_id
-            for account in accounts
-            if not _holds_lettered_ballot(session, account)
-        }
+        people = {account.person_id for account in accounts}
         called = {
             person_id
             for person_id, letters in map_ballot_letters(session, motion, sorted(people)).items()
@@ -159,19 +155,8 @@ def _send_ballots_again(
             if letter.state == LetterState.WAITING or is_fresh(letter.made_at, gap)
         }
         _send_ballot_again(session, motion, gap, sorted(people - called))
-        voters |= {account.person_id for account in accounts}
+        voters |= people
     return voters
-
-
-def _holds_lettered_ballot(session: Session, account: Account) -> bool:
-    """Say whether a chat shows a Zalo ballot of 0.6.0 or older.
-
-    Unlike codes, its letters count only until the next message, so the chat must get none.
-    """
-    card = session.get(Card, account.user_id) if account.channel == "zalo" else None
-    if card is None or not card.route.startswith("ballot."):
-        return False
-    return not card.screen.get("zalo", {}).get("version")
 
 
 def _send_ballot_again(session: Session, motion: Motion, gap: Gap, people: Sequence[int]) -> None:

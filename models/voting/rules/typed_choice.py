@@ -76,25 +76,6 @@ def guess_option(text: str, labels: Mapping[str, str]) -> str | None:
     return find_named_choice(_strip_lead_in(text), labels)
 
 
-def read_whole_choice(text: str, labels: Mapping[str, str]) -> str | None:
-    """Return the key of the choice that a message names and says nothing else about.
-
-    The message may begin with “tôi chọn” or “đổi sang”, and shorten an option's name.
-    """
-    if (key := find_named_choice(text, labels)) is not None:
-        return key
-    if labels.keys() == _OPINIONS.keys():
-        return read_opinion(text)
-    words = _strip_lead_in(text)
-    names = {key: fold_text(label) for key, label in labels.items()}
-    keys = [key for key, name in names.items() if name == words]
-    if not keys and " " in words and read_opinion(text) != YES:
-        keys = _list_names_containing(words, names)
-        # A part of “Không tổ chức” may say the opposite.
-        keys = [] if any(_DOUBT.search(names[key]) for key in keys) else keys
-    return keys[0] if len(keys) == 1 else None
-
-
 def announces_change(text: str) -> bool:
     """Say whether a message begins with “đổi sang”, “nhầm” or the like."""
     lead_in = _CHANGE_OF_MIND.match(fold_text(strip_courtesies(normalize_answer(text))))

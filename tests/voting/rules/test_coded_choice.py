@@ -12,7 +12,7 @@ from models.voting.rules.coded_choice import (
     read_named_choices,
     replaces_vote,
 )
-from models.voting.rules.typed_choice import find_mentioned_opinion, read_whole_choice
+from models.voting.rules.typed_choice import find_mentioned_opinion, read_opinion
 
 YES_NO = {"yes": "Đồng ý", "no": "Không đồng ý", "abstain": "Không có ý kiến"}
 PLACES = {"o1": "Thành phố Hạ Long", "o2": "Sầm Sơn", "o3": "Không tổ chức", "": "Không có ý kiến"}
@@ -142,9 +142,8 @@ def test_only_a_voters_own_words_say_that_a_code_replaces_her_vote():
 
 
 def test_the_word_for_yes_is_kept_apart_from_a_commune_of_that_name():
-    assert read_whole_choice("Dạ thống nhất ạ", YES_NO) == "yes"
-    assert read_whole_choice("không thống nhất", YES_NO) == "no"
-    assert read_whole_choice("thống nhất", UNITS) is None
+    assert read_opinion("Dạ thống nhất ạ") == "yes"
+    assert read_opinion("không thống nhất") == "no"
     assert find_mentioned_opinion("nhắc xã Thống Nhất") is None
 
 
@@ -154,9 +153,3 @@ def test_a_question_is_named_only_by_words_that_no_other_has():
     assert find_named_title("hội thao thì đồng ý", titles) == 1
     assert find_named_title("đồng ý tổ chức tham quan và hội thao", titles) is None
     assert find_named_title("nên tổ chức", titles) is None
-
-
-@pytest.mark.slow
-def test_a_shortened_name_chooses_its_option_unless_it_drops_a_denial():
-    assert read_whole_choice("tôi chọn Hạ Long", PLACES) == "o1"
-    assert read_whole_choice("tổ chức", PLACES) is None
