@@ -9,7 +9,7 @@ import ssl
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Literal, NamedTuple, Protocol, runtime_checkable
+from typing import Literal, NamedTuple, Protocol
 
 from markupsafe import Markup
 
@@ -278,17 +278,6 @@ class Notifier(Protocol):
 
     async def stop(self) -> None:
         """Close the connections."""
-
-
-@runtime_checkable
-class Messenger(Notifier, Protocol):
-    """One of Zalo's two platforms."""
-
-    async def write(self, address: str, text: str, bold: BoldRuns = ()) -> int:
-        """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
-
-    async def fetch(self, url: str) -> bytes:
-        """Download a photo that somebody has sent."""
 
 
 class VapidKey(NamedTuple):

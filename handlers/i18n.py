@@ -149,7 +149,7 @@ class Translator:
         return Translator(self.locale, _Substituting(self._translations, substitutes))
 
     def keep_dates_numeric(self) -> "Translator":
-        """Return a translator that writes 15/11/2026 in either language, as scripts expect it."""
+        """Return a translator that writes 15/11/2026 in either language, for the command line."""
         return _NumericDates(self.locale, self._translations)
 
     def pick(self, vi: str | None, en: str | None) -> str:

@@ -89,7 +89,7 @@ class Take:
                 print_line(_describe_beginning(code, beginning.as_of(today), t), to=err)
             count = partial(count_members, code=code, year=roster.cluster.year, today=today)
             members = database.do(count)
-            print_line(f"{code}: {members} units")  # scripts parse this wording of 0.1.0
+            print_line(f"{code}: {members} units")  # for programs to read, so never translated
 
 
 def _print_units_left_out(database: Database, data: Data, today: date, t: Translator) -> None:

@@ -109,7 +109,7 @@ class Hall:
 
     def _find_topics(self, session: Session, code: str) -> set[str] | None:
         meeting = find_meeting(session, code, self._clock())
-        return list_topics(session, meeting) if meeting else None
+        return list_topics(meeting) if meeting else None
 
     def _render(self, session: Session, code: str, template: str) -> str:
         """Render the screen that a code opens; empty if it opens none."""
@@ -118,7 +118,7 @@ class Hall:
         if meeting is None:
             return ""
         # Counted first: a change that comes while drawing is then fetched once more, never missed.
-        seen = count_changes(session, list_topics(session, meeting))
+        seen = count_changes(session, list_topics(meeting))
         conference = load_conference(session, meeting, now)
         t = load_cluster_translator(conference.cluster)
         slide = render_hall_slide(session, conference, now, t)

@@ -5,12 +5,12 @@ from datetime import datetime, timedelta
 
 from sqlmodel import Session, select
 
-from bot.channel import Messenger
 from bot.sending.paced_queue import Urgency
 from bot.sending.styled_text import count_utf16_units
 from bot.turns.connection_trial import COMMON_STEPS, TrialRunner
 from bot.zalo.incoming import Doorway
 from bot.zalo.incoming_messages import ZaloMessage
+from bot.zalo.messenger import Messenger
 from bot.zalo.sender import ZaloSender
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, load_proof

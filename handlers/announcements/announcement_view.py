@@ -3,17 +3,23 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from handlers import screen
 from handlers.formatting import address_as_comrade, office_name, quote
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-
-# A released script knows `compose` in this module as another function.
 from handlers.navigation import home_button
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Button, File, Rows, Screen, button, join_paragraphs, to_plain_text
+from handlers.screen import (
+    Button,
+    File,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_paragraphs,
+    to_plain_text,
+)
 from handlers.year.layout_parts import collect, make_rows
 from models.announcements.queries import Announced, Confirmed, ListedAnnouncement, unread_key
 from models.people.rules.features import Feature
@@ -60,7 +66,7 @@ def render_list(
         places.append((t("Optional features"), "features.list"))
     links = (button(*place, cluster_id, role="menu") for place in places)
     buttons = make_rows(may_run and new, *pager.turning, *links, home_button(t))
-    return screen.compose(layout, buttons, route=pager.route)
+    return compose(layout, buttons, route=pager.route)
 
 
 def _make_entry(listed: ListedAnnouncement, t: Translator, *, sees_all: bool) -> Entry:
@@ -141,7 +147,7 @@ def render_letter(
         question = t(
             "Reminder: the unit has not confirmed that it has received this announcement yet."
         )
-    return screen.compose(
+    return compose(
         replace(lay_out_announcement(announcement, t), question=question),
         (make_confirm_row(announcement, t), *list_file_rows(announcement, t)),
         matter=question if again else t("An announcement waits to be read"),
@@ -172,11 +178,11 @@ def render_updated_letter(
     """
     layout = lay_out_announcement(announcement, t, *_list_confirmations(mine, t))
     if announcement.withdrawn_at is not None:
-        return screen.compose(layout)
+        return compose(layout)
     rows = make_rows(
         bool(owing) and make_confirm_row(announcement, t), *list_file_rows(announcement, t)
     )
-    return screen.compose(layout, rows, tells=_list_duties(announcement, owing, t))
+    return compose(layout, rows, tells=_list_duties(announcement, owing, t))
 
 
 def make_confirm_row(announcement: Announced, t: Translator) -> tuple[Button, ...]:
@@ -203,7 +209,7 @@ def render_announcement(
         any(confirmation.person_id == me for confirmation in mine)
         or announcement.withdrawn_at is not None
     )
-    return screen.compose(
+    return compose(
         lay_out_announcement(announcement, t, *_list_confirmations(mine, t)),
         make_rows(
             not is_settled and make_confirm_row(announcement, t),

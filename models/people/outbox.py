@@ -253,15 +253,11 @@ def enqueue_daytime_letters(
     return insert_all_new(session, Letter, rows)
 
 
-def invalidate_screens(
-    session: Session, *topics: str, but: int | None = None, by: int | None = None
-) -> None:
+def invalidate_screens(session: Session, *topics: str, but: int | None = None) -> None:
     """Have all open screens about these topics redrawn, at most once a second each.
 
-    The chat `but` is skipped, since its own request draws its screen. `by` is ignored, and is
-    accepted for scripts written for 0.1.0.
+    The chat `but` is skipped, since its own request draws its screen.
     """
-    del by
     if not topics:
         return
 

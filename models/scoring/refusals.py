@@ -487,9 +487,9 @@ class NotAppraised(Refusal):
     )
 
 
-class SheetsAwaited(NotAppraised):
-    """Scripts of earlier releases catch this as NotAppraised."""
-
+@dataclass(eq=False)
+class SheetsAwaited(Refusal):
+    units: int
     words = (
         "%(count)s unit still has time to submit its sheet. The head can end it sooner.",
         "%(count)s units still have time to submit their sheets. The head can end it sooner.",

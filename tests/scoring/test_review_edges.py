@@ -20,7 +20,7 @@ from models.scoring.actions.sheets import submission
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.queries.appraisal import AppraisalMark, load_appraisal
 from models.scoring.queries.score_table.scores import gather_scores
-from models.scoring.refusals import LeftOut, NotAppraised, OtherOfficeNeeded, SheetNotHandedIn
+from models.scoring.refusals import LeftOut, OtherOfficeNeeded, SheetNotHandedIn, SheetsAwaited
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Appraisal, Entry, EvidenceKind, Period, Sheet
 from models.shared.dates import end_of_day, local_date
@@ -74,7 +74,7 @@ async def test_a_returned_sheet_that_never_comes_back_does_not_hold_up_the_table
     returned(stage, way, 2)
     way.appraise_all()
 
-    with pytest.raises(NotAppraised):
+    with pytest.raises(SheetsAwaited):
         way.open()
 
     stage.clock.advance(timedelta(days=40))

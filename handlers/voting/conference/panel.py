@@ -87,7 +87,7 @@ class StepContext:
         turn = self.turn
         cluster = self.conference.cluster
         _, source = make_cluster_wording(cluster, self.conference.meeting.year)
-        return plan_votes(turn.session, self.conference, self.step, source, turn.now)
+        return plan_votes(turn.session, self.conference, self.step, source)
 
     @cached_property
     def obstacle(self) -> Obstacle | None:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
-from typing import Any, ClassVar
+from typing import Any
 
 from models.criteria.rules.default_names import read_names
 from models.shared.document_validation import (
@@ -119,7 +119,6 @@ class PeriodSettings:
     ranked: bool
     optional_sections: frozenset[str]
     from_periods: str = ""
-    scored: ClassVar[bool] = True  # no table can switch it off; scripts for 0.1.0 read it
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,10 +182,6 @@ class FinalScore:
     aggregate: str
     min_received: int
     items: str
-    # No table can switch these off; scripts for 0.1.0 read them.
-    own_unit_excluded: ClassVar[bool] = True
-    reason_required_when_changed: ClassVar[bool] = True
-    explanation_round: ClassVar[bool] = True
 
 
 @dataclass(frozen=True, slots=True)

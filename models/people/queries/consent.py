@@ -121,8 +121,7 @@ def find_approvers(
     somebody has endorsed the request, it is also open to those who may second them. Those in the
     room answer for an attendee, and whom they have let in answers nothing for a week. A request
     that no second office has answered in time is open to every other unit; see also
-    `list_backers`. `me` counts as having joined, since a script may act as somebody without an
-    account.
+    `list_backers`. `me` is the person who is answering, and so counts as having joined.
     """
     backers = {
         person_id: set(request.awaited) for person_id in list_backers(session, request, today)

@@ -207,7 +207,6 @@ _PARTS = {
         Period.id,
         col(Period.code).label("period"),
         Period.stage,
-        (col(Period.voted_version) == Period.version).label("is_voted"),  # for scripts
         _APPROVALS.exists().label("is_approved"),
         Period.opened_by,
         Period.due_at,

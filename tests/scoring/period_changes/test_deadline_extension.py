@@ -14,8 +14,8 @@ from models.scoring.refusals import (
     AnsweredAlready,
     NeedsNoTime,
     NoMoreTime,
-    NotAppraised,
     NotYourUnit,
+    SheetsAwaited,
 )
 from models.scoring.tables import (
     SheetState,
@@ -69,7 +69,7 @@ async def test_the_head_lets_one_unit_hand_in_after_self_scoring_is_closed(stage
     await head.tap("✅ Gia hạn")
     assert stage.rows(Audit, verb="granted-time")[0].why == WHY
     assert [duty.unit_id for duty in list_duties(way, "sheet:")] == [read_sheet(way).unit_id]
-    with pytest.raises(NotAppraised):
+    with pytest.raises(SheetsAwaited):
         way.open()
 
     as_unit(way, sheet_act.record_answer, way.sheet_of(UNIT), "1", "95", None)

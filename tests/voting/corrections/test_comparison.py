@@ -394,7 +394,7 @@ async def test_the_operator_sees_and_confirms_a_correction(stage, monkeypatch):
 
 @pytest.mark.in_ci
 @pytest.mark.parametrize("was_open_at_upgrade", [False, True])
-def test_a_scripts_second_vote_replaces_the_first(stage, was_open_at_upgrade):
+def test_a_plain_second_vote_replaces_the_first(stage, was_open_at_upgrade):
     year = Honours(stage, TWO)
     first = year.voted("Cục Thuế", FLAG)
     second = year.votes("Cục Thuế", FLAG, 1)
@@ -412,7 +412,7 @@ def test_a_scripts_second_vote_replaces_the_first(stage, was_open_at_upgrade):
     assert "Lý do: Các đơn vị biểu quyết lại" in checked(stage)
 
 
-def test_a_scripts_second_vote_is_refused_if_it_is_weaker(stage):
+def test_a_plain_second_vote_is_refused_if_it_is_weaker(stage):
     year = Honours(stage, TWO)
     year.voted("Cục Thuế", FLAG, form=VotingForm.SECRET)
 

@@ -76,7 +76,7 @@ def test_a_plain_question_could_overrule_only_a_vote_that_it_names(flat):
     decide(sitting, first)
 
     def overrules(motion):
-        return flat.do(lambda s: could_overrule(s, s.get_one(Motion, motion), flat.clock()))
+        return flat.do(lambda s: could_overrule(s, s.get_one(Motion, motion)))
 
     assert overrules(sitting.add()) is False
     assert overrules(draft_again(sitting, first)) is True

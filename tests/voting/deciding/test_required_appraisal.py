@@ -80,9 +80,3 @@ async def test_both_ways_wait_for_the_appraisal_of_a_returned_sheet(stage):
     way.appraise_all()
     as_head(way, open_table, way.period_id, november(30, 17))
     assert lock_and_count_totals(way) == 8
-
-
-def test_a_script_still_opens_and_locks_the_table_without_that_sheet(flat):
-    way = appraise_all_but_a_lapsed_return(flat)
-    way.open()
-    assert lock_and_count_totals(way) == 7

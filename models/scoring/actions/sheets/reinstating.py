@@ -10,7 +10,6 @@ from models.people.outbox import enqueue_letters
 from models.scoring.actions.period_helpers import list_recipients, lock_sheets, log_change
 from models.scoring.queries.progress_board import period_sheets
 from models.scoring.queries.returned_sheets import list_edits_since, load_last_return
-from models.scoring.queries.score_table.unfinished_work import list_unappraised_returns
 from models.scoring.queries.sheet_deadlines import is_sheet_closed
 from models.scoring.tables import Entry, Evidence, Period, Sheet, SheetState, Submission
 from models.shared import audit_verbs
@@ -20,16 +19,9 @@ _ENTRY_VERBS = (audit_verbs.ANSWERED, audit_verbs.ANNOTATED, audit_verbs.UNDONE)
 
 
 def reinstate_returned_sheets(session: Session, me: Actor, period: Period, now: datetime) -> None:
-    """Reinstate the returned sheets of a locked period whose time for sheets is over.
-
-    One that would have no total stays out, since its table could not be locked. Only a script gets
-    here with such a sheet: the screens wait for its appraisal.
-    """
-    sheets = lock_sheets(session, period)
-    unappraised = {sheet.id for sheet in list_unappraised_returns(session, period)}
-    for sheet in sheets:
-        is_returned = sheet.state == SheetState.RETURNED and sheet.excused_at is None
-        if is_returned and sheet.id not in unappraised:
+    """Reinstate the returned sheets of a locked period whose time for sheets is over."""
+    for sheet in lock_sheets(session, period):
+        if sheet.state == SheetState.RETURNED and sheet.excused_at is None:
             reinstate_sheet(session, me, period, sheet, now)
 
 

@@ -78,7 +78,7 @@ def guard_decisions(
 def name_replaced_vote(session: Session, motion: Motion, entitled: int, now: datetime) -> None:
     """Make a plain second vote replace the first, with a default reason, unless it is weaker.
 
-    Who: the opening, for scripts; the count, for a vote that was open before an upgrade.
+    Who: the opening; the count, for a vote that was open before an upgrade.
     """
     earlier = find_unnamed_vote(session, motion, local_date(now))
     if earlier is None or is_award_decided(session, earlier):

@@ -75,11 +75,7 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
             end_replaced_proposal(session, me, proposal, motion.replaces_why, now)
 
 
-def could_overrule(
-    session: Session,
-    motion: Motion,
-    now: datetime,  # noqa: ARG001 - a released parameter
-) -> bool:
+def could_overrule(session: Session, motion: Motion) -> bool:
     """Tell whether counting a vote could change an earlier result or an existing proposal."""
     if find_vote_to_replace(session, motion) is not None or motion.subject.get(INSTEAD_OF):
         return True

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
 from typing import NamedTuple
 
 from sqlmodel import Session
@@ -125,13 +124,7 @@ def _read_planned_rules(motion: Motion | MotionDraft, ballot: BallotRules | None
     return PlannedRules(method, derive_next_terms(terms, count, ballot), motion.round + 1)
 
 
-def plan_votes(
-    session: Session,
-    conference: Conference,
-    step: Step,
-    source: str,
-    now: datetime,  # noqa: ARG001 - a released parameter
-) -> NextVotes:
+def plan_votes(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
     """Find a step's next votes: what is undecided, then what is drafted, then the usual ones.
 
     `source` names the criteria table, for the majorities that it states.

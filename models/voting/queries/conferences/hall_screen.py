@@ -42,9 +42,8 @@ def find_expiry(session: Session, meeting_id: int, now: datetime) -> datetime | 
     return max(session.exec(valid).all(), default=None)
 
 
-def list_topics(session: Session, meeting: Meeting) -> set[str]:
+def list_topics(meeting: Meeting) -> set[str]:
     """Return the topics whose changes concern a hall screen."""
-    del session  # released scripts pass it
     return {
         cluster_topic(meeting.cluster_id),
         group_topic(meeting.cluster_id),
