@@ -18,7 +18,6 @@ from models.admin.actions.broadcasts import (
     OfferOutcome,
     Result,
     offer_date,
-    offer_untold_date,
     send_notice,
 )
 from models.admin.refusals import (
@@ -30,7 +29,7 @@ from models.admin.refusals import (
 from models.meetings.rules import read_start
 from models.people.tables import Cluster
 from models.shared.dates import local_date
-from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal
+from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal, UnknownButton
 from models.shared.text import WORDS_AT_MOST, many_lines, sort_key
 from models.shared.years import find_common_kind
 from models.year.queries.open_conferences import YearConference, list_open_conferences
@@ -122,10 +121,8 @@ async def take_date(visit: Visit) -> Response:
     is_confirmed = visit.get("confirmed") == at.isoformat()
     key = visit.get("shown" if is_confirmed else "conference")
     named = [conference for conference in conferences if _write_key(conference) == key]
-    if is_confirmed and not key:  # the form of an earlier version
-        return await apply_to_each(
-            visit, clusters, partial(offer_untold_date, at=at, now=visit.now)
-        )
+    if is_confirmed and not key:
+        raise UnknownButton
     if is_confirmed and named:
         offer = partial(offer_date, conference=named[0], at=at, now=visit.now)
         return await offer_to_same_kind(visit, clusters, offer)

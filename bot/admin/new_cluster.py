@@ -23,8 +23,6 @@ from models.admin.rules.unit_list import (
     split_pasted,
 )
 from models.people.rules.beginning import (
-    Beginning,
-    FirstStep,
     list_beginnings,
     read_beginning,
 )
@@ -32,7 +30,6 @@ from models.people.rules.unit_change import NAME_LIMIT
 from models.people.tables import NAME_AT_MOST
 from models.shared.dates import local_date
 from models.shared.text import one_line
-from models.shared.years import YearKind
 
 
 async def show_form(visit: Visit) -> Response:
@@ -46,19 +43,6 @@ async def show_form(visit: Visit) -> Response:
     )
 
 
-def _read_beginning(visit: Visit) -> Beginning:
-    """Return what comes next. An earlier version's form names only a year, or nothing."""
-    today = local_date(visit.now)
-    if visit.get("next"):
-        return read_beginning(visit.get("next"), today)
-
-    kind = YearKind.CALENDAR
-    this_year = kind.year_of(today)
-    if visit.get("year") in ("", str(this_year)):
-        return Beginning(kind, this_year, FirstStep.START)
-    return read_beginning(f"{kind}-{visit.get('year')}-{FirstStep.REVIEW}", today)
-
-
 def _show_units(visit: Visit, form: UnitForm) -> Response:
     grid = form.build_grid(visit.t)
     hidden = form.write_hidden()
@@ -68,7 +52,7 @@ def _show_units(visit: Visit, form: UnitForm) -> Response:
 async def take_form(visit: Visit) -> Response:
     """Read the list, or create the cluster."""
     name, council = (one_line(visit.get(field), NAME_LIMIT) for field in ("name", "council"))
-    first = _read_beginning(visit)
+    first = read_beginning(visit.get("next"), local_date(visit.now))
     if visit.get("step") != "create":
         if namesake := await visit.run(partial(find_namesake, name=name)):
             raise ClusterNameTaken(namesake.name)

@@ -77,6 +77,8 @@ class Clerk:
             return self._read(await self.wire.get(controls[0].get("href") or self.tree.base_url))
         form = next(controls[0].iterancestors("form"))
         fields = dict(form.form_values()) | {f"line.{name}": x for name, x in typed.items()}
+        for radio in form.xpath(".//input[@type='radio'][@required]"):  # a browser insists on one
+            fields.setdefault(radio.name, radio.get("value"))
         if controls[0].get("name"):
             fields[controls[0].get("name")] = controls[0].get("value")
         files = {"file": file} if file else None

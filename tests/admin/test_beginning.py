@@ -1,6 +1,7 @@
 """Set-up asks what comes next, and a wrong answer can be corrected until a sheet is begun."""
 
 from datetime import date
+from functools import partial
 from io import BytesIO
 
 import pytest
@@ -17,13 +18,14 @@ from models.voting.tables import Motion
 from models.year.queries.beginning import load_beginning
 from models.year.rules.steps import DateSource, at_hour
 from models.year.tables import CalendarStep
-from tests.admin.clerk import CODE, NAME, Clerk
+from tests.admin.clerk import CODE, NAME, UNITS, Clerk
 from tests.admin.clusters_helpers import join, set_up
 from tests.databases import CLUSTER
 from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
 
 JANUARY = date(2027, 1, 4)
+GONE = "Lựa chọn này không còn hiệu lực"
 ADOPT = "Dùng các thời hạn này"
 
 
@@ -215,14 +217,30 @@ async def test_the_choice_stands_while_units_are_invited_and_once_a_sheet_is_beg
     assert read_choice(stage, CLUSTER) == "calendar-2026-start"
 
 
-@pytest.mark.parametrize("fields", [{}, {"year": "2026"}])
-async def test_the_forms_of_earlier_versions_do_what_they_showed(admin, fields):
+async def test_no_cluster_is_made_by_a_form_that_does_not_say_what_comes_next(admin):
+    await come_on(admin, JANUARY)
+    await admin.open("/tao-cum")
+    await admin.press("Tiếp tục", name=NAME, units=UNITS)
+    await admin.press("Tạo cụm", next="", year="2026")
+
+    assert GONE in admin.words
+    assert admin.stage.rows(Cluster, code=CODE) == []
+
+
+async def test_a_date_is_taken_only_with_the_conference_that_was_shown(admin):
     await come_on(admin, JANUARY)
     day = date(2027, 1, 29)
-    await admin.create(**fields)
-    await admin.post(f"/hoi-nghi?cum={CODE}", day="29/1", confirmed=at_hour(day).isoformat())
+    await admin.create(next="calendar-2026-review")
+    confirm = partial(
+        admin.post, f"/hoi-nghi?cum={CODE}", day="29/1", confirmed=at_hour(day).isoformat()
+    )
+    await confirm()
 
-    assert read_choice(admin.stage) == "calendar-2026-review"
+    assert GONE in admin.words
+    assert list_conferences(admin.stage) == []
+
+    await confirm(shown="2026-year_review")
+
     assert list_conferences(admin.stage) == [(2026, "year_review", day)]
 
 

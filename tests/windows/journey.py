@@ -70,7 +70,10 @@ async def set_up_cluster(admin, log):
     link = re.search(r"http\S+#\w+", log)[0]
     await admin.open(link)
     await admin.tap("Đăng nhập", link=link)
-    await admin.tap("Tiếp tục", name=CLUSTER, units="\n".join(unit for unit, _, _ in VOTERS))
+    choices = admin.tree.xpath("//input[@name='line.next']/@value")
+    start = next(choice for choice in choices if choice.endswith("-start"))
+    units = "\n".join(unit for unit, _, _ in VOTERS)
+    await admin.tap("Tiếp tục", name=CLUSTER, units=units, next=start)
     await admin.tap("Tạo cụm", head="0")
     year = admin.tree.find_class("figure")[0].text_content().split()[-1]
     await admin.tap("Tiếp theo")

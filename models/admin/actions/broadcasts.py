@@ -21,23 +21,17 @@ from models.meetings.actions.review_deadlines import (
     adopt_schedule,
     propose_schedule,
 )
-from models.meetings.queries.meeting_year import choose_meeting_year
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.delivery_settings import list_notification_delays
 from models.people.queries.members import joined_people, office_people
-from models.people.queries.year_kind import load_year_kind
-from models.people.rules.beginning import FirstStep, propose_beginning
-from models.scoring.tables import PeriodCode
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 from models.shared.topic_names import cluster_topic
-from models.year.actions.beginning import begin_with_review
 from models.year.actions.calendar import list_step_changes, move_step
 from models.year.queries.beginning import load_beginning
 from models.year.queries.calendar import year_calendar
 from models.year.queries.open_conferences import YearConference
-from models.year.queries.review_deadlines import REVIEW_OF
 
 
 class OfferOutcome(Enum):
@@ -132,27 +126,6 @@ def _find_newest_suggestion(
     query = select(Letter).filter_by(person_id=person_id, kind="conference-offered")
     letters = session.exec(query.order_by(col(Letter.id).desc())).all()
     return next((letter for letter in letters if subject.items() <= letter.params.items()), None)
-
-
-def offer_untold_date(session: Session, cluster_id: int, at: datetime, now: datetime) -> Result:
-    """Offer the review that an earlier version's form has shown, though it sends only the date."""
-    kind = load_year_kind(session, cluster_id)
-    by_season = propose_beginning(kind, FirstStep.REVIEW, local_date(at))
-    closes_from, _ = kind.closing_season(by_season.year)
-    code = PeriodCode.YEAR_END if local_date(at) >= closes_from else PeriodCode.MID_YEAR
-    return offer_conference(session, cluster_id, code, at, now)
-
-
-def offer_conference(
-    session: Session, cluster_id: int, code: PeriodCode, at: datetime, now: datetime
-) -> Result:
-    """Do `offer_date` for a script or an earlier version's form, which names no year."""
-    me = make_stand_in_head(session, cluster_id)
-    year = choose_meeting_year(session, cluster_id, REVIEW_OF[code].kind, at)
-    if not has_head_joined(session, cluster_id, local_date(now)):
-        begin_with_review(session, me, cluster_id, year, now)
-    conference = YearConference(year, REVIEW_OF[code].conference)
-    return offer_date(session, cluster_id, conference, at, now)
 
 
 def send_notice(session: Session, cluster_id: int, text: str, key: str, now: datetime) -> Result:
