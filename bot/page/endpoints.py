@@ -43,8 +43,6 @@ LOOK_AGAIN = 0.1
 """Seconds between checks for a turn that another process handles, or that has already ended."""
 TICKET_SECONDS = 24 * 3600
 """A screen of an earlier day is drawn anew anyway."""
-_SEEN = re.compile(r"(?:([\w-]+)~)?(.*)", re.DOTALL)
-"""What a tab sends back: its ticket, which one of an earlier release lacks, and its version."""
 _LETTER_ID = re.compile(r"[0-9]{1,18}")
 FOLLOW = "X-Follow"
 BALLOT_BLOCK = 32 * 1024
@@ -198,7 +196,7 @@ class Talk:
         topics = await self._find_topics(request, seen, ticket)
         while (counts := await self._wait(request, topics, seen, seconds_left())) is not None:
             openings = sum(counts[topic] for topic in topics if is_opening_topic(topic))
-            follows = "follow" in request.query_params and openings != seen.openings
+            follows = request.query_params.get("follow") == "screen" and openings != seen.openings
             # A whole hall waits at once: drawing the screens that they leave would delay them all.
             if follows and (vote := await self._follower.find_new_vote(request, seen)):
                 return vote
@@ -279,8 +277,8 @@ class Talk:
 
 def _read_seen(request: Request) -> tuple[str, TabVersion | None]:
     """Return the ticket and the version of what the tab shows."""
-    parts = _SEEN.fullmatch(request.query_params.get("seen", ""))
-    return (parts[1] or "", TabVersion.parse(parts[2])) if parts else ("", None)
+    ticket, _, version = request.query_params.get("seen", "").partition("~")
+    return ticket, TabVersion.parse(version)
 
 
 def _pad(page: str, blank: str) -> str:

@@ -100,13 +100,8 @@ class TabFollower:
         screens = Screens(turn, BrowserKey(token), self._page.dispatcher.reading)
         url = screens.find_new_vote(tab.seen)
         route = unquote(url.removeprefix("/s/"))
-        if _takes_ballot(tab.request) and _BALLOT.fullmatch(route):
+        if _BALLOT.fullmatch(route):
             with suppress(Refusal):  # its address will say why
                 if not must_enter_pin(session, token, route, now):
                     return replace(screens.open(route), followed=url)
         return url or None
-
-
-def _takes_ballot(request: Request) -> bool:
-    """Tell whether the tab's script can show a ballot at once; an older one wants the address."""
-    return request.query_params["follow"] == "screen" and FRAGMENT in request.headers

@@ -65,10 +65,10 @@ def render_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
 
 def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
     """Move the card to the screen on which the event happened; False if that is outdated."""
-    if event.tab is None:  # Telegram, a letter's button, or a form of an earlier release
+    if event.tab is None:  # Telegram, or a letter's button
         if event.device and event.message_id:
             _park_input(turn, card, _list_parked(turn, card))
-        return event.seen in ("", card.route)
+        return not event.seen
     is_here = (event.seen, event.tab.state) == (card.route, hash_unconfirmed_input(card.kept))
     if (is_here and _is_same_question(event, card)) or _continues_input(turn, event, card):
         return True

@@ -79,8 +79,7 @@ class GridNews:
         headers = {}
         state = self._redeem(request) or await self.read(request, route, asked.get("seen", ""))
         count = str(state.new_letters)
-        # A tab that an earlier release has drawn has no badge, and names no number.
-        is_current = state.ballot_url == asked.get("ballot") and count == asked.get("unread", count)
+        is_current = state.ballot_url == asked.get("ballot") and count == asked.get("unread")
         if state.stamps is None and self._page and is_current:
             if latest := await self._hold(request, self._page.changes, state):
                 state = latest
@@ -104,12 +103,12 @@ class GridNews:
     def _redeem(self, request: Request) -> GridState | None:
         """Return the state that the request's ticket vouches for."""
         asked = request.query_params
-        if self._page is None or not {"seen", "ballot", "ticket"} <= asked.keys():
+        if self._page is None or not {"seen", "ballot", "unread", "ticket"} <= asked.keys():
             return None
         revision = asked["seen"]
         ballot_url = asked["ballot"]
         ticket = asked["ticket"]
-        count = asked.get("unread", "0")
+        count = asked["unread"]
         route = request.path_params["route"]
         subject = self._visits.token(request), route, revision, ballot_url, count
         watch = self._page.tickets.redeem(ticket, subject)

@@ -269,13 +269,15 @@ class Worksheet:
                 await self._apply(reply, seen)
 
     async def _keep_waiting(self):
-        ballot = ""
+        ballot, unread = "", "0"
         while True:
             rested = time.perf_counter() + self._scripts.worksheet_rest
             if not self._outbox.locked():
                 query = {"seen": self._revision, "ballot": ballot, "ticket": self._ticket}
+                query["unread"] = unread
                 reply = await self.browser.request(f"{self._url}/moi", query, seconds=HELD_SECONDS)
                 ballot = reply.headers.get("X-Follow", ballot)
+                unread = reply.headers.get("X-Unread", unread)
                 if self._ticket == query["ticket"]:
                     self._ticket = reply.headers.get("X-Ticket", self._ticket)
                 await self._apply(reply, query["seen"])

@@ -68,9 +68,12 @@ class Worksheet:
         """Ask as the script does: the answer is held while this tab is up to date."""
         seen = self.tree.get_element_by_id("grid").get("data-revision")
         main = self.tree.get_element_by_id("worksheet")
+        (badge,) = self.tree.find_class("unread")
         query = {"seen": seen, "ballot": ballot, "ticket": main.get("data-ticket")}
+        query["unread"] = badge.get("data-count")
         answer = await self.wire.get(f"{self.url}/moi", params=query, headers=IN_PLACE, timeout=30)
         main.set("data-ticket", answer.headers.get("X-Ticket", query["ticket"]))
+        badge.set("data-count", answer.headers.get("X-Unread", query["unread"]))
         return answer
 
     async def submit(self, fields):

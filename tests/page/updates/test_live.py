@@ -105,7 +105,7 @@ async def test_a_vote_before_its_meeting_only_sends_a_letter(stage, member):
 @settings(derandomize=True, max_examples=30)
 @given(st.tuples(*[st.integers(0, 2**32 - 1)] * 5), st.text("az.:09"))
 def test_a_version_is_read_back_whole_or_not_at_all(numbers, route):
-    version = TabVersion(*numbers, route)
+    version = TabVersion(*numbers, route, day=739_929)
 
     assert TabVersion.parse(str(version)) == version
     assert TabVersion.parse(str(version)[1:]) is None

@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 from sqlalchemy import delete
 
-from bot.page import endpoints, long_polling
+from bot.page import long_polling
 from bot.page.polling_tickets import Tickets, Watch
 from bot.page.worksheets import grid_updates
 from models.people.actions.signing_in import devices
@@ -110,15 +110,14 @@ async def test_no_ticket_outlasts_the_sign_in(office):
     assert (await visitor.wire.get("/moi", params={"seen": tab.data("seen")})).status_code == 401
 
 
-async def test_a_tab_of_an_earlier_release_waits_without_a_ticket(office, monkeypatch):
+async def test_a_tab_without_a_ticket_gets_the_present_screen_at_once(office):
     tab = await Tab(await office.join()).open("home.show")
+    card = tab.card
     version = tab.data("seen").partition("~")[2]
-    monkeypatch.setattr(endpoints, "WAIT_SECONDS", 0.1)
 
-    with record_statements(office.stage.database.engine) as statements:
-        assert (await tab.wait_for_news(seen=version)).answer.status_code == 204
+    await tab.wait_for_news(seen=version)
 
-    assert list_reads_of_screens(statements) != []
+    assert (tab.answer.status_code, tab.card) == (200, card)
 
 
 async def test_waiting_keeps_a_browser_signed_in_and_an_unused_one_is_out(either_stage):

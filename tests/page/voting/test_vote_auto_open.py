@@ -142,15 +142,6 @@ async def test_a_ballot_that_is_being_marked_stays_and_the_letter_comes(stage):
         assert "Nội dung 2" in tab.texts("letter")[-1]
 
 
-async def test_an_older_script_gets_the_address(stage):
-    async with meeting_in(stage) as hall:
-        motion_id = hall.open_vote()
-        answer = (await hall.tabs[1].wait_for_news(follow="1")).answer
-
-        assert answer.status_code == 204
-        assert answer.headers["X-Follow"] == f"/s/ballot.show:{motion_id}"
-
-
 async def test_after_a_bug_in_the_shared_reading_each_tab_is_led_by_itself(stage, monkeypatch):
     monkeypatch.setattr(vote_auto_open, "must_enter_pin", lambda *_: 1 / 0)
     monkeypatch.setattr(vote_auto_open, "log_error", lambda *_: None)
