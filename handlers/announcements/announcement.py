@@ -136,7 +136,7 @@ def _show_recipients(turn: Turn, draft: AnnouncementDraft, page: int) -> Screen:
 
 @on.act("announce.pick", light=True)
 def set_unit_as_recipient(
-    turn: Turn, cluster_id: int, unit_id: int, chosen: bool, page: int = 0
+    turn: Turn, cluster_id: int, unit_id: int, chosen: bool, page: int
 ) -> Screen:
     """Add a unit to the recipients, or remove it."""
     draft = _load_draft(turn, cluster_id)
@@ -149,7 +149,7 @@ def set_unit_as_recipient(
 
 
 @on.act("announce.all")
-def set_all_recipients(turn: Turn, cluster_id: int, chosen: bool, page: int = 0) -> Screen:
+def set_all_recipients(turn: Turn, cluster_id: int, chosen: bool, page: int) -> Screen:
     """Tick all units, or none."""
     draft = replace(_load_draft(turn, cluster_id), units=None if chosen else ())
     return _show_recipients(turn, draft, page)

@@ -338,7 +338,7 @@ def show_invitee_picker(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Sc
 
 @on.act("meeting.pick", light=True)
 def set_unit_invited(
-    turn: Turn, meeting_id: int, unit_id: int, invited: bool, page: PageNumber = 0
+    turn: Turn, meeting_id: int, unit_id: int, invited: bool, page: PageNumber
 ) -> Screen:
     """Add a unit to the invited ones, or remove it."""
     meeting, _ = load_editable_meeting(turn, meeting_id)

@@ -82,23 +82,18 @@ def show_programme(turn: Turn, meeting_id: int, page: int) -> Screen:
 
 
 @on.show("invited.papers", needs="file")
-def send_papers(
-    turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
-) -> Screen:
+def send_papers(turn: Turn, meeting_id: int) -> Screen:
     """Send the meeting's papers."""
-    _, state, _ = _load_invitation(turn, meeting_id, unit_id)
-    screen = show_invitation(turn, meeting_id, unit_id=unit_id)
-    return screen.with_files(*letters.make_paper_files(state.papers))
+    _, state, _ = _load_invitation(turn, meeting_id, None)
+    return show_invitation(turn, meeting_id).with_files(*letters.make_paper_files(state.papers))
 
 
 @on.show("invited.ics", needs="file")
-def send_calendar_file(
-    turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
-) -> Screen:
+def send_calendar_file(turn: Turn, meeting_id: int) -> Screen:
     """Send the meeting as an .ics file."""
-    meeting, state, _ = _load_invitation(turn, meeting_id, unit_id)
+    meeting, state, _ = _load_invitation(turn, meeting_id, None)
     file = _make_calendar_file(turn, meeting, state)
-    return show_invitation(turn, meeting_id, unit_id=unit_id).with_files(file)
+    return show_invitation(turn, meeting_id).with_files(file)
 
 
 # -- answers ----------------------------------------------------------------------------------

@@ -200,7 +200,7 @@ def list_attended_units(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Sc
 
 @on.act("rollcall.in")
 def mark_unit_present(
-    turn: Turn, meeting_id: int, unit_id: int, earlier_stays: int, page: PageNumber = 0
+    turn: Turn, meeting_id: int, unit_id: int, earlier_stays: int, page: PageNumber
 ) -> Screen:
     """Note on a unit's behalf that it is present."""
     stay = act.mark_unit_present(

@@ -127,7 +127,7 @@ def show_proposed_deadlines(
     cluster_id: int,
     code: str,
     conference_at: datetime,
-    year: int = 0,
+    year: int,
     is_changed: bool = False,
 ) -> Screen:
     """Propose deadlines for a review's conference, which if `is_changed` was the other review's."""

@@ -218,7 +218,7 @@ async def test_only_the_head_may_see_send_or_adopt(stage, head):
         "criteria.show:1",
         "criteria.file:1:2026",
         "criteria.preview:3",
-        "criteria.adopt:3",
+        f"criteria.adopt:3:{stage.rows(CriteriaSet, id=3)[0].stamp}",
     ):
         await officer.tap_data(data)
 

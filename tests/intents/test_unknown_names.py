@@ -99,7 +99,7 @@ async def test_a_question_about_somebody_unknown_is_not_answered_for_the_own_uni
     assert "Không tìm thấy đơn vị “Oakwood”" in head.card
 
 
-def test_a_confirming_button_of_0_9_0_still_fits_its_command():
+def test_a_confirming_button_that_somebody_holds_fits_its_command():
     assert hash_command(Command(Verb.REMIND, cluster=1, units=(5,))) == "f080497b"
 
 

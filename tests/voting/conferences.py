@@ -173,7 +173,7 @@ class Hall:
         await self.tap(head, "voting.open")
         for place in left_out:
             await self.tap(head, f"voting.choose:{session_id}")
-            await self.tap(head, f"voting.pick:{session_id}:{self.motions[place].id}:0")
+            await self.tap(head, f"voting.pick:{session_id}:{self.motions[place].id}:0:0")
             await self.tap(head, f"voting.open:{session_id}")
         await self.tap(head, f"voting.opened:{session_id}")
         await self.stage.later(seconds=6)  # a letter to a page waits for the report of its ballot

@@ -97,7 +97,7 @@ def store_command(command: Command) -> dict[str, object]:
 def hash_command(command: Command) -> str:
     """Return a short name that ties the confirming button to what was shown."""
     shown = asdict(replace(command, remarks=()))
-    del shown["names_stranger"]  # the buttons of earlier versions were made without it
+    del shown["names_stranger"]  # hashing it would change the buttons that people hold
     return f"{zlib.crc32(json.dumps(shown).encode()):08x}"
 
 

@@ -33,7 +33,7 @@ def list_sheets(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
 
 
 @on.show("cross.results")
-def show_part_scores(turn: Turn, sheet_id: int, part: int = 0, page: PageNumber = 0) -> Screen:
+def show_part_scores(turn: Turn, sheet_id: int, part: int, page: PageNumber = 0) -> Screen:
     """Show a sheet's cross-scores in one of its cross-scored parts, counted from 0."""
     results = load_peer_scores(turn.session, turn.me, sheet_id, turn.today)
     parts = [group for group in results.loaded.table.parts if results.in_part(group.code)]

@@ -121,7 +121,7 @@ def _find_deadline(turn: Turn, period: Period) -> datetime:
 
 @on.act("swap.apply")
 def apply_criteria_table_swap(
-    turn: Turn, period_id: int, fingerprint: str, due_at: datetime, same: str = view.UNASKED
+    turn: Turn, period_id: int, fingerprint: str, due_at: datetime, same: str
 ) -> Screen:
     """Swap the table as it was previewed."""
     reason = str(

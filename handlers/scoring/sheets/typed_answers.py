@@ -80,7 +80,7 @@ def save_typed_answer(
     After a second question, the text is the count of deduction `fault` or the target of `result`.
     A sentence is only proposed. So is any answer with `is_guarded`: the item has one already,
     which nobody chose to edit. `listed` is the running number of the first item in the list that
-    the writer has read; a list of version 0.6.0 has none, as it showed the running numbers.
+    the writer has read; without it, a number is read as a running number.
     """
     if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
         beside = int(key) if key and key.isdecimal() else listed

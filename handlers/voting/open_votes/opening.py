@@ -192,7 +192,7 @@ def ask_motions(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen:
 
 @on.act("voting.pick", light=True)
 def toggle_motion_to_open(
-    turn: Turn, session_id: int, motion_id: int, wanted: bool, page: PageNumber = 0
+    turn: Turn, session_id: int, motion_id: int, wanted: bool, page: PageNumber
 ) -> Screen:
     """Add a motion to the plan, or remove it."""
     state = _load_opening(turn, session_id)
@@ -207,7 +207,7 @@ def toggle_motion_to_open(
 
 
 @on.act("voting.all", light=True)
-def pick_all_motions(turn: Turn, session_id: int, wanted: bool, page: PageNumber = 0) -> Screen:
+def pick_all_motions(turn: Turn, session_id: int, wanted: bool, page: PageNumber) -> Screen:
     """Put all drafts into the plan, or none."""
     state = _load_opening(turn, session_id)
     versions = {draft.motion_id: draft.version for draft in state.drafts} if wanted else {}

@@ -17,6 +17,7 @@ from handlers.voting.papers.printed_ballots import print_ballots
 from handlers.voting.words import format_title
 from handlers.year.layout_parts import make_rows
 from models.people.access import Right
+from models.shared.refusals import UnknownButton
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper
 from models.voting.queries.agenda import load_agenda
 from models.voting.queries.motion import list_session_motions, session_for
@@ -30,8 +31,10 @@ from models.voting.tables import MotionState
 
 
 @on.act("voting.paper")
-def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
+def move_to_paper(turn: Turn, session_id: int, opens: bool) -> Screen:
     """Move the remaining secret motions to paper, open those on screen, and send the ballots."""
+    if not opens:  # no vote is opened by a button that has not said so
+        raise UnknownButton
     session_for(turn.session, turn.me, session_id, Right.RUN)
     plan = get_vote_opening_plan(turn.kept, session_id)
     if plan is None:  # a second press
@@ -41,12 +44,7 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
     plan = replace(
         plan, versions={draft.motion_id: draft.version for draft in plan.list_chosen(state)}
     )
-    preview = (
-        opening.open_selected_motions(turn, state, plan)
-        if opens
-        else opening.preview_motions_to_open(turn, session_id)
-    )
-    screen = preview or follow_session(turn, session_id)
+    screen = opening.open_selected_motions(turn, state, plan) or follow_session(turn, session_id)
     if not turn.by_zalo:  # it carries no files
         screen = screen.with_files(_make_ballots(turn, session_id))
     return screen.with_notice(opening.announce_paper(turn))

@@ -147,8 +147,8 @@ def play_sheet(play):
     leader.upload("evidence.take:2:2")
     leader.type("evidence.typed:2:2", "https://example.org/bao-cao")
     leader.type("evidence.described:1", "12/QĐ-UBND ngày 05/10/2026 của UBND tỉnh")
-    leader.press("evidence.move:1:3", "evidence.signed:1", keep=False)
-    leader.type("evidence.moved:1", "I.3", keep=False)
+    leader.press("evidence.move:1:3:0", "evidence.signed:1:0", keep=False)
+    leader.type("evidence.moved:1::0", "I.3", keep=False)
     leader.press("evidence.see:1", "evidence.send:1", "evidence.all:2:2", "evidence.remove:1")
     leader.upload("sheetfiles.take:2")
     play.edit(Cluster, 1, points_visible=PointsVisible.ALWAYS)
@@ -272,7 +272,7 @@ def play_cross(play):
     leader.type("cross.because:*")
     leader.press("cross.save:*")
     leader.press(f"cross.sure:{task}", "cross.rest:*", "cross.submit:*", f"cross.withdraw:{task}")
-    play.attempt("cross.sheets:1", "cross.results:2", case="blind")
+    play.attempt("cross.sheets:1", "cross.results:2:0", case="blind")
     head.press("cross.closed:1:1")
 
 

@@ -53,7 +53,7 @@ def add_motion(play, kind, *, about="", lines="", **terms):
 
 def open_votes(play):
     with play.preparing():
-        play.head.press("voting.all:1:1", "voting.open:1", "voting.opened:*")
+        play.head.press("voting.all:1:1:0", "voting.open:1", "voting.opened:*")
 
 
 def cast_votes(play, motion, choose=lambda _unit: 0, but=()):
@@ -104,7 +104,7 @@ def play_vote(play):
     add_motion(play, "choice", lines="Sầm Sơn\nBỉm Sơn\nNghi Sơn", form="open", seats=2)
     add_motion(play, "ranking", lines="Sầm Sơn\nBỉm Sơn\nNghi Sơn")
     add_motion(play, "question")
-    head.press("voting.pick:1:1:0", "voting.all:1:1")
+    head.press("voting.pick:1:1:0:0", "voting.all:1:1:0")
     head.type("voting.typed:1", "18/11/2026")
     head.press(f"voting.until:1:{DUE}", "voting.opened:*")
     play.wait(hours=1)
@@ -180,7 +180,7 @@ def play_slip(play):
     head, leader = play.head, play.leader
     with play.preparing():
         open_roll(play)
-        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders), "agenda.make:1:1:0:1")
+        head.press(*(f"rollcall.in:1:{unit}:0:0" for unit in play.leaders), "agenda.make:1:1:0:1")
     for honour in (1, 2):
         add_motion(play, "honour", about=f"3:{honour}", form="paper", absent="none")
     open_votes(play)
@@ -194,7 +194,7 @@ def play_late_arrival(play):
     head, leader = play.head, play.leader
     with play.preparing():
         open_roll(play)
-        head.press(*(f"rollcall.in:1:{unit}:0" for unit in range(1, 6)), "agenda.make:1:1:0:1")
+        head.press(*(f"rollcall.in:1:{unit}:0:0" for unit in range(1, 6)), "agenda.make:1:1:0:1")
         add_motion(play, "honour", about="3:1", form="paper", absent="none")
         open_votes(play)
         leader.type("tellers.typed:1", "6 6 0 6 0 0")
@@ -210,7 +210,7 @@ def play_tellers(play):
     head, leader = play.head, play.leader
     with play.preparing():
         open_roll(play)
-        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders), "agenda.make:1:1:0:1")
+        head.press(*(f"rollcall.in:1:{unit}:0:0" for unit in play.leaders), "agenda.make:1:1:0:1")
     add_motion(play, "honour", about="3:1", form="paper", absent="none")
     open_votes(play)
     head.press("voting.ballots:1")
@@ -238,17 +238,17 @@ def play_tellers(play):
     add_motion(play, "document", form="secret")
     play.attempt("voting.slips:1")
     with play.preparing():
-        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders))
+        head.press(*(f"rollcall.in:1:{unit}:0:0" for unit in play.leaders))
     head.press("voting.open:1")
     head.press("voting.hands:*", keep=False)
-    head.press("voting.all:1:1", "voting.paper:1")
+    head.press("voting.all:1:1:0", "voting.paper:1:1")
 
 
 def play_hands(play):
     head = play.head
     with play.preparing():
         open_roll(play)
-        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders))
+        head.press(*(f"rollcall.in:1:{unit}:0:0" for unit in play.leaders))
     head.type("quick.typed:1", "Nghỉ giải lao?")
     head.press("quick.open:*", "hands.set:1:no:2:1")
     play.edit(Motion, 1, is_by_hands=True)

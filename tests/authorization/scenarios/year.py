@@ -42,7 +42,7 @@ def play_meeting(play):
     head.type("meeting.typed:1:programme")
     head.press("meeting.blank:1:programme", "meeting.share:1:1/2", "meeting.part:1:place")
     head.fill("meeting.filled:1", {"place": "Hội trường", "programme": WORDS})
-    head.press("meeting.pick:1:3:0", "meeting.everyone:1:1")
+    head.press("meeting.pick:1:3:0:0", "meeting.everyone:1:1")
     head.upload("meeting.paper:1")
     head.press("invited.papers:1", case="draft", keep=False)
     head.press("meeting.remove:1", "meeting.dropped:1", keep=False)
@@ -85,10 +85,10 @@ def play_rollcall(play):
     head = play.head
     open_roll(play)
     play.leader.press("rollcall.here:1:2:0", keep=False)
-    head.press("rollcall.in:1:2:0", "rollcall.who:1:2:1:7")
+    head.press("rollcall.in:1:2:0:0", "rollcall.who:1:2:1:7")
     play.attempt("rollcall.ending:1")
     play.attempt("rollcall.leaving:1:2")
-    play.attempt("rollcall.in:1:9:0", case="foreign-unit")
+    play.attempt("rollcall.in:1:9:0:0", case="foreign-unit")
     head.type("rollcall.name:1:2:1", "Lê Văn An")
     head.press("rollcall.leave:1:2:1", "rollcall.strike:1:2:1", keep=False)
     head.type("rollcall.said:1")
@@ -104,7 +104,9 @@ def play_announcement(play):
     head.type("announce.typed:1")
     head.upload("announce.take:1")
     head.press("announce.nofile:1", keep=False)
-    head.press("announce.all:1:0", "announce.pick:1:2:1", "announce.preview:1", "announce.send:*")
+    head.press(
+        "announce.all:1:0:0", "announce.pick:1:2:1:0", "announce.preview:1", "announce.send:*"
+    )
     play.database.do(lambda session: session.exec(update(Letter).values(state=LetterState.SENT)))
     play.wait(days=1)
     head.press("announce.remind:1")

@@ -92,7 +92,7 @@ async def test_evidence_that_is_handed_in_cannot_be_moved(stage):
     await phone.send_file("a.pdf", sample.pdf(), caption="95")
     await to_check(phone)
     await phone.tap(SUBMIT)
-    await phone.tap_data(f"evidence.move:{stage.rows(Evidence)[0].id}:2")
+    await phone.tap_data(f"evidence.move:{stage.rows(Evidence)[0].id}:2:0")
 
     assert any(text.startswith("⚠️") for text in phone.texts)
     assert list_evidence(stage) == [("I.1.1", None)]

@@ -31,6 +31,12 @@ def edit_newest(votes):
     return votes.by(lambda *args: save_edit(*args).id, row.id, row.stamp, make_table("Bảng sửa"))
 
 
+def pack_adoption(stage, set_id):
+    """Return the payload of the button that adopts a draft as it stands."""
+    (row,) = stage.rows(CriteriaSet, id=set_id)
+    return f"criteria.adopt:{row.id}:{row.stamp}"
+
+
 def decide_criteria(votes, marks, *, is_revote=False):
     motion_id = open_vote(votes, is_revote=is_revote)
     votes.cast_all(motion_id, *marks)

@@ -30,6 +30,7 @@ from tests.voting.conference.criteria_helpers import (
     list_versions,
     make_table,
     open_vote,
+    pack_adoption,
 )
 from tests.voting.corrections.repair_helpers import NO, YES, close, confirm_from_home, join_deputy
 from tests.voting.room import Room
@@ -149,7 +150,7 @@ async def test_a_later_change_is_not_called_adopted(stage):
     votes.cast_all(motion_id, *YES)
     votes.close_early(motion_id)
 
-    await head.tap_data(f"criteria.adopt:{edit_newest(votes)}")
+    await head.tap_data(pack_adoption(stage, edit_newest(votes)))
     await confirm_from_home(deputy)
     await stage.later(seconds=2)
     await head.tap_data("criteria.show:1:2027")
@@ -226,7 +227,7 @@ async def test_a_rejected_table_is_adopted_only_with_a_second_office(stage):
     plan = stage.do(lambda session: plan_carry_over(session, 1, 2027, stage.clock()))
     with pytest.raises(ConsentNeeded):
         votes.by(begin_next_year, votes.cluster_id, 2027, plan.fingerprint)
-    await head.tap_data(f"criteria.adopt:{rejected}")
+    await head.tap_data(pack_adoption(stage, rejected))
     assert ("không thông qua" in living(head), list_states(stage)) == (True, ["draft"])
     await confirm_from_home(deputy)
     assert list_states(stage) == ["adopted"]

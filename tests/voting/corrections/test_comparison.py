@@ -48,6 +48,7 @@ from tests.voting.conference.criteria_helpers import (
     list_states,
     make_table,
     open_vote,
+    pack_adoption,
 )
 from tests.voting.corrections.repair_helpers import (
     DEPUTY,
@@ -267,7 +268,7 @@ async def test_rejected_criteria_are_adopted_after_an_edit_only_with_a_second_of
     reject_criteria(stage, votes)
     await stage.later(minutes=1)
 
-    await presses(head, f"criteria.adopt:{edit_newest(votes)}")
+    await presses(head, pack_adoption(stage, edit_newest(votes)))
     assert "khác bảng các đơn vị đã biểu quyết" in living(head)
     assert "adopted" not in list_states(stage)
     await confirm_from_home(deputy)

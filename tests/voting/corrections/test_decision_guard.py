@@ -32,6 +32,7 @@ from tests.meetings.meetings import living
 from tests.people.consents import actor, sees
 from tests.record.record_helpers import checked
 from tests.scoring.sheets.submission_helpers import presses
+from tests.voting.conference.criteria_helpers import pack_adoption
 from tests.voting.corrections.repair_helpers import (
     NO,
     YES,
@@ -200,7 +201,7 @@ async def test_a_slip_in_voted_criteria_is_mended_with_the_deputy(stage):
     sitting.by(guard_criteria, voted)
     mended = draft_criteria(sitting, title_vi="Bảng đã sửa")
 
-    await head.tap_data(f"criteria.adopt:{mended}")
+    await head.tap_data(pack_adoption(stage, mended))
     assert "khác bảng các đơn vị đã biểu quyết" in living(head)
     assert stage.rows(CriteriaSet, id=mended)[0].state is SetState.DRAFT
     await confirm_from_home(deputy)
@@ -221,7 +222,7 @@ async def test_who_confirms_changed_criteria_reads_the_old_and_new_points_and_wo
     ending = " ".join(first["name_vi"].split()[-3:])
     first["name_vi"] += " đúng hạn"
 
-    await head.tap_data(f"criteria.adopt:{draft_criteria(sitting, sections=parts)}")
+    await head.tap_data(pack_adoption(stage, draft_criteria(sitting, sections=parts)))
     await deputy.send("/start")
 
     assert f"tối đa {old} → {old + 5} điểm" in living(deputy)

@@ -19,6 +19,7 @@ from tests.databases import CLUSTER
 from tests.meetings.meetings import living
 from tests.people import consents
 from tests.record.record_helpers import checked
+from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.open_votes.paper_fallback_helpers import read_pdf
 from tests.voting.open_votes.voting_helpers import buttons
 from tests.voting.room import Room, SparseSitting
@@ -124,6 +125,21 @@ async def test_a_button_drawn_before_the_shortage_shows_the_warning(stage):
     assert sitting.motion(motion).state is MotionState.OPEN
 
 
+@pytest.mark.parametrize("ending", ["", ":0"])
+async def test_a_button_that_only_promised_paper_opens_nothing(stage, ending):
+    head, room = await stage.head(), Room(stage)
+    motion = room.add(MotionKind.HONOUR, title="Tặng cờ", subject={"unit": room.unit("Kho bạc")})
+    await presses(head, f"voting.open:{room.id}")
+    await head.tap_data(f"voting.paper:{room.id}{ending}")
+
+    assert "Lựa chọn này không còn hiệu lực" in head.card
+    assert room.motion(motion).state is MotionState.DRAFT
+
+    await head.tap("phiếu giấy")
+
+    assert room.motion(motion).state is MotionState.OPEN
+
+
 async def test_one_press_prints_the_ballots_and_calls_two_tellers(either_stage):
     stage, names = either_stage, ("Hải quan", "Thống kê")
     head, _ = await stage.head(), await stage.joins("Kho bạc")
@@ -131,7 +147,7 @@ async def test_one_press_prints_the_ballots_and_calls_two_tellers(either_stage):
     room.add(MotionKind.HONOUR, title="Tặng cờ #1 <b>", subject={"unit": room.unit("Kho bạc")})
     room.add(MotionKind.HEAD, title="Bầu", options=room.unit_options("Cục Thuế", "Kho bạc"))
     later = room.add()
-    await head.tap_data(f"voting.pick:{room.id}:{later}:0")
+    await head.tap_data(f"voting.pick:{room.id}:{later}:0:0")
     await head.tap("Tiếp")
     await head.tap("phiếu giấy")
     await stage.later(seconds=2)

@@ -409,7 +409,7 @@ def _names_item(turn: Turn, evidence_id: int) -> bool:
 
 @on.act("evidence.move", light=True, amends=True)
 @on.text("evidence.moved", kind=OwnValue(_names_item))
-def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int = 0) -> Screen:
+def move_evidence(turn: Turn, evidence_id: int, pressed: str, first_id: int) -> Screen:
     """Move a piece, or all from `first_id` on, to the item that was pressed or typed."""
     piece = _load_piece(turn, evidence_id)
     sheet = _load_sheet_of(turn, piece)[1]
@@ -430,7 +430,7 @@ def move_evidence(turn: Turn, evidence_id: int, pressed: str = "", first_id: int
 
 
 @on.act("evidence.signed", light=True, amends=True)
-def move_to_signed_copy(turn: Turn, evidence_id: int, first_id: int = 0) -> Screen:
+def move_to_signed_copy(turn: Turn, evidence_id: int, first_id: int) -> Screen:
     """Make a file, or all from `first_id` on, the sheet's signed copy instead of evidence."""
     sheet_id = _load_sheet_of(turn, _load_piece(turn, evidence_id))[1].status.sheet_id
     piece_ids = act.list_sent_together(turn.session, turn.me, first_id, evidence_id)

@@ -335,7 +335,7 @@ def _attach_files(turn: Turn, sheet_id: int, code: str) -> Screen:
 
 
 @on.act("filing.drop", light=True, typable=True)
-def drop_asked_files(turn: Turn, sheet_id: int, stamp: str = "") -> Screen:
+def drop_asked_files(turn: Turn, sheet_id: int, stamp: str) -> Screen:
     """Drop the files that were asked about, and ask about any with later captions."""
     _check_stamp(turn, sheet_id, stamp)
     files, waiting = _split_files(get_held_files(turn.kept, sheet_id))
