@@ -337,7 +337,7 @@ async def test_the_head_opens_a_named_vote_which_no_letter_casts(stage):
     head, voter = await open_vote(stage, "công khai")
 
     assert "Họp ở đâu?" in head.last
-    assert NOT_ON_OFFER in await voter.send("X47")
+    assert "Chưa tính là phiếu" in await voter.send("X47")
     assert NOT_ON_OFFER in await voter.send("A")
 
     await voter.send("menu")
