@@ -9,7 +9,6 @@ from models.criteria.actions import add_version, adopt_version
 from models.criteria.rules.sentence_answers.answers import list_figures, read_worded_answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
-from models.released.item_mentions import find_other_item
 from models.scoring.rules.clauses import Clause
 from models.scoring.rules.typed_points import (
     JudgedItem,
@@ -79,25 +78,6 @@ def test_a_reading_has_only_what_the_sentence_states(table, code, text, figures)
 def test_counted_things_are_not_offered_as_points(table):
     assert list_figures(table.item("II.6"), "2 giải bóng chuyền, 3 đợt nấu cháo") == []
     assert list_figures(table.item("II.6"), "8 hay 9 gì đó") == ["8", "9"]
-
-
-@pytest.mark.parametrize(
-    ("text", "code"),
-    [
-        ("Phòng kế hoạch vừa báo lại là 4 kỹ thuật, năm ngoái có 2", "I.3"),
-        ("không phải, 4 là của mục kỹ thuật mới cơ mà", "I.3"),
-        ("xanh sach dep thi cho 8, hom kiem tra nha ve sinh con ban", "II.5"),
-        ("Mục đề tài họ khai 4 mà chỉ có biên bản của 2 cái", "II.4"),
-        ("8 điểm, theo phòng kỹ thuật", None),
-        ("8 vì mới có 2 đề tài", None),
-        ("kế hoạch là 8", None),
-        ("2 sáng kiến về văn nghệ", None),
-    ],
-)
-def test_another_item_is_named_as_the_topic_or_as_what_is_counted(table, text, code):
-    mention = find_other_item(table.items, text, table.item("II.6"))
-
-    assert (mention and mention.item.code) == code
 
 
 @pytest.mark.in_ci

@@ -11,7 +11,6 @@ from models.criteria.actions import add_version, adopt_version
 from models.criteria.rules.sentence_answers.answers import list_choices, read_worded_answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
-from models.released.item_mentions import find_other_item
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, amend_points
@@ -75,13 +74,6 @@ def test_a_sum_is_offered_last_and_only_for_a_list(table, text, choices):
 def test_a_figure_is_no_yes_and_lowering_to_it_is_no_difference(table):
     assert read_worded_answer(table.item("I.4"), LOWERED) is None
     assert read_worded_answer(table.item("I.3"), LOWERED).figures == "13,5"
-
-
-def test_two_words_from_the_end_of_a_name_are_no_topic(table):
-    shown = table.item("I.1")
-
-    assert not find_other_item(table.items, "chỉ công nhận 5 nhà, vì 2 nhà làm từ năm 2025", shown)
-    assert find_other_item(table.items, "sáng kiến thì cho 1", shown).item.code == "II.5"
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from tests.criteria.rules.criteria_tables import sample_document
 from tests.scoring.score_table.correcting_helpers import Counted, show
 from tests.scoring.sheets.proxy_helpers import Absent
 from tests.scoring.way import PeriodDriver
+from tests.voting.corrections.repair_helpers import join_deputy
 
 WORDING = "Mức độ hoàn thành nhiệm vụ được giao trong năm, kể cả việc đột xuất"
 
@@ -97,6 +98,7 @@ def test_a_lengthened_item_is_asked_about_wherever_it_moves_and_another_table_is
 
 @pytest.mark.by_page_too
 async def test_a_paper_sheet_moves_to_the_right_unit_in_four_taps(stage):
+    await join_deputy(stage)  # before the review, nobody has to confirm it
     head, way = await stage.head(), Absent(stage)
     way.enter()
     await show(head, f"proxy.units:{way.period_id}")

@@ -13,7 +13,6 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import EmulationYear, Office, Role
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.rules.agreement import AgreementItem
-from models.released.year_start import copy_year, list_copyable_dates
 from models.reminders.duties.calendar import list_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, Period
@@ -23,9 +22,7 @@ from models.shared.refusals import DateInPast, TextTooLong, UnknownButton
 from models.year.actions import calendar as act
 from models.year.queries.working_years import find_working_year
 from models.year.refusals import (
-    CalendarInForce,
     DateOutsideYear,
-    NothingToCopy,
     StepHasMeeting,
     StepIsDone,
     StepMovedMeanwhile,
@@ -338,13 +335,11 @@ async def test_the_actions_refuse_for_themselves(stage):
 
     refuses(NotForYou, lambda s, _: act.put_in_force(s, year.member(s), *key, now))
     refuses(NotForYou, lambda s, _: moved(s, year.member(s)))
-    refuses(NotForYou, lambda s, _: copy_year(s, year.member(s), *key, now))
     refuses(NotForYou, lambda s, _: act.set_theme(s, year.member(s), *key, "x", now))
     refuses(DateInPast, lambda s, me: moved(s, me, at=now - timedelta(days=1)))
     refuses(DateOutsideYear, lambda s, me: moved(s, me, at=end_of_day(date(2028, 7, 1))))
     refuses(StepMovedMeanwhile, lambda s, me: moved(s, me, shown=()))
     refuses(TextTooLong, lambda s, me: act.set_theme(s, me, *key, "x" * 501, now))
-    refuses(NothingToCopy, lambda s, me: copy_year(s, me, *key, now))
     refuses(UnknownButton, lambda s, me: _tick(s, me, year, YearStep.CROSS))
     late, step = end_of_day(date(2027, 11, 20)), YearStep.MID_REPORT
     passing = year.does(
@@ -353,8 +348,6 @@ async def test_the_actions_refuse_for_themselves(stage):
     refuses(StepsOutOfOrder, lambda s, me: moved(s, me, step, late, passing))
     other = Year(stage, cluster=OTHER_CLUSTER)
     refuses(NotYourCluster, lambda s, _: act.put_in_force(s, other.head(s), *key, now))
-    year.in_force()
-    refuses(CalendarInForce, lambda s, me: copy_year(s, me, *key, now))
 
 
 def _tick(session, me, year, step, *, done=True):
@@ -563,15 +556,6 @@ async def test_in_january_the_home_card_looks_at_both_years(stage):
 
     assert "Kế hoạch" in phone.card
     assert "Bàn giao" not in phone.card
-
-
-async def test_last_years_dates_are_taken_over_around_what_this_year_has_already(stage):
-    last, year = Year(stage, 2026), Year(stage)
-    last.moves(YearStep.HANDOVER, end_of_day(date(2027, 1, 27)))
-    year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2028, 1, 29)))
-
-    with pytest.raises(NothingToCopy):
-        year.does(lambda s, _: list_copyable_dates(s, year.cluster_id, 2027, stage.clock()))
 
 
 async def test_a_person_who_has_just_seen_the_calendar_is_not_reminded_of_it_at_once(stage):

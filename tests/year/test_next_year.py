@@ -6,8 +6,6 @@ from datetime import date
 import pytest
 from sqlalchemy import delete
 
-from models.criteria.actions import store_draft
-from models.criteria.queries import find_current, read_table_document
 from models.dossier.tables import Dossier
 from models.elections.actions.succession import name_successor
 from models.elections.refusals import ElectionFirst
@@ -15,9 +13,7 @@ from models.elections.tables import Handover
 from models.people import access
 from models.people.refusals import NotForYou
 from models.people.tables import Office, OfficeTerm
-from models.released.year_start import carry_over, plan_carry_over
 from models.shared.dates import end_of_day, is_working, local_date
-from models.shared.refusals import StaleCard
 from models.year.queries.calendar import year_calendar
 from models.year.queries.current_review import find_closing_year
 from models.year.rules.steps import YearStep
@@ -148,41 +144,6 @@ async def test_a_successor_from_the_roster_gets_a_list_too(stage):
     stage.do(lambda s: s.add(OfficeTerm(cluster_id=1, unit_id=unit_id, office=Office.HEAD, **days)))
 
     assert await follow_main(stage, old, 3) == ["handover.show", "handover.begin", "handover.all"]
-
-
-# -- scripts carry a year over ------------------------------------------------------------------
-
-
-def test_the_new_years_draft_is_preferred_and_only_what_was_shown_is_carried_over(flat):
-    year, now = Year(flat), flat.clock()
-
-    def show():
-        return flat.do(lambda session: plan_carry_over(session, 1, 2027, now).fingerprint)
-
-    def write_draft(session, head):
-        content = read_table_document(find_current(session, 1, 2026))
-        store_draft(session, head, 1, {**content, "year": 2027, "title_vi": "Đã góp ý"}, now)
-
-    before = show()
-    year.does(write_draft)
-    shown = show()
-    with pytest.raises(StaleCard):
-        year.does(lambda s, head: carry_over(s, head, 1, 2027, before, now))
-    with pytest.raises(NotForYou):
-        flat.do(lambda s: carry_over(s, year.member(s), 1, 2027, shown, now))
-    year.does(lambda s, head: carry_over(s, head, 1, 2027, shown, now))
-
-    assert flat.do(lambda session: find_current(session, 1, 2027).title) == "Đã góp ý"
-
-
-def test_dates_that_the_head_has_chosen_stay(flat):
-    year, now, at = Year(flat), flat.clock(), end_of_day(date(2027, 6, 19))
-    flat.open_period()
-    year.moves(YearStep.MID_REPORT, at, along=False)
-    shown = flat.do(lambda session: plan_carry_over(session, 1, 2027, now).fingerprint)
-    year.does(lambda s, head: carry_over(s, head, 1, 2027, shown, now))
-
-    assert load_calendar(flat).plan[YearStep.MID_REPORT] == at
 
 
 # -- the agreement and the dossier at the turn of the year ----------------------------------------

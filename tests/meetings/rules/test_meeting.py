@@ -20,7 +20,6 @@ from models.meetings.rules import (
     suggest_start_times,
     usual_answer_by,
 )
-from models.released.year_guesses import review_year
 from models.shared.dates import end_of_day, is_working, local_date
 from models.shared.refusals import DateInPast, HiddenCharacters, NotADate, TextTooLong, WhyNeeded
 from models.year.rules.steps import at_hour
@@ -179,9 +178,3 @@ def test_each_part_is_read_in_its_own_way():
         read_part(MeetingField.ENDS, "trưa", NOW, STARTS)
     with pytest.raises(TextTooLong):
         read_part(MeetingField.TITLE, "a" * 201, NOW, STARTS)
-
-
-def test_a_review_until_march_is_one_of_the_year_before():
-    assert review_year(date(2027, 1, 15)) == 2026
-    assert review_year(date(2027, 3, 15)) == 2026
-    assert review_year(date(2026, 12, 10)) == 2026

@@ -3,7 +3,6 @@
 import pytest
 
 from models.people.refusals import NotForYou
-from models.released.guarded_changes import cancel_scoring
 from models.scoring.actions.cancelling import cancel_period, restore_period, undo_return
 from models.scoring.actions.period import return_sheet
 from models.scoring.actions.sheets import evidence
@@ -61,11 +60,13 @@ async def test_a_cancelled_period_leaves_every_screen_and_can_be_opened_again(st
 
 
 async def test_the_head_alone_cancels_a_period_in_which_only_she_has_answered(stage):
+    head = await stage.head()
+    await join_deputy(stage)
     await stage.joins(UNIT)
     way = PeriodDriver(stage)
     as_head(way, sheet_act.record_answer, way.sheet_of("Cục Thuế"), "1", "95", None)
 
-    as_head(way, cancel_scoring, way.period_id)
+    await from_board(head, "Điều chỉnh đợt", "Hủy đợt này", "Đồng ý hủy")
 
     assert stage.period() is None
 

@@ -6,9 +6,7 @@ from models.autopilot.actions.opening import keep_last_table
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.tables import SetState
 from models.meetings.tables import Meeting, MeetingKind
-from models.people.refusals import ConsentNeeded
-from models.released.guarded_changes import adopt_criteria, begin_next_year
-from models.released.year_start import plan_carry_over
+from models.people.tables import ConsentRequest
 from models.voting.actions import witnessing
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands
@@ -197,17 +195,20 @@ async def test_a_table_that_lowers_the_voting_rule_needs_a_second_office(stage):
 
 @pytest.mark.in_ci
 @pytest.mark.parametrize("is_revised", [True, False])
-def test_voted_criteria_stay_guarded_after_a_new_vote_fails(either_stage, is_revised):
-    votes = SessionDriver(either_stage)
+async def test_voted_criteria_stay_guarded_after_a_new_vote_fails(either_stage, is_revised):
+    head, votes = await either_stage.head(), SessionDriver(either_stage)
     first = decide_criteria(votes, YES)
     revised = is_revised and edit_newest(votes)
     decide_criteria(votes, NO, is_revote=True)
-
     assert is_set_aside(votes.motion(first)) is not is_revised
-    with pytest.raises(ConsentNeeded) as needed:
-        votes.by(adopt_criteria, revised or edit_newest(votes))
-    details = needed.value.change.details
-    assert (details["is_voted"], "is_rejected" in details) == (True, is_revised)
+    await either_stage.later(minutes=1)
+
+    await presses(head, f"criteria.adopt:{revised or edit_newest(votes)}")
+
+    (request,) = either_stage.rows(ConsentRequest)
+    (change,) = request.details["differences"]
+    assert (change["is_voted"], "is_rejected" in change) == (True, is_revised)
+    assert list_states(either_stage) == ["adopted", "draft"]
 
 
 def test_a_revision_that_passes_replaces_the_first_vote(stage):
@@ -224,9 +225,6 @@ async def test_a_rejected_table_is_adopted_only_with_a_second_office(stage):
     votes = SessionDriver(stage)
     rejected = votes.motion(decide_criteria(votes, NO)).subject[VOTED_SET]
 
-    plan = stage.do(lambda session: plan_carry_over(session, 1, 2027, stage.clock()))
-    with pytest.raises(ConsentNeeded):
-        votes.by(begin_next_year, votes.cluster_id, 2027, plan.fingerprint)
     await head.tap_data(pack_adoption(stage, rejected))
     assert ("không thông qua" in living(head), list_states(stage)) == (True, ["draft"])
     await confirm_from_home(deputy)

@@ -11,13 +11,12 @@ from bot.jobs.unattended_votes import settle_unattended_votes
 from handlers import on
 from handlers.i18n import translator
 from handlers.people import second_office
-from models.criteria.actions import add_version, adopt_version
+from models.criteria.actions import add_version, adopt_version, copy_last_adopted_table
 from models.elections.actions.election import record_elected_term
 from models.people.actions.consent import record_consent
 from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.record.tables import RecordEntry
-from models.released.year_start import carry_over, plan_carry_over
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
@@ -276,17 +275,15 @@ async def test_rejected_criteria_are_adopted_after_an_edit_only_with_a_second_of
     assert list_states(stage)[-1] == "adopted"
 
 
-def test_the_head_alone_keeps_the_old_criteria_after_a_rejected_revision(stage):
-    votes = SessionDriver(stage)
+async def test_the_head_alone_keeps_the_old_criteria_after_a_rejected_revision(stage):
+    head, votes = await stage.head(), SessionDriver(stage)
     reject_criteria(stage, votes)
+    await stage.later(minutes=1)
+    kept = votes.by(lambda *args: copy_last_adopted_table(*args).id, 1, 2027)
 
-    def begin(session, me, now):
-        shown = plan_carry_over(session, 1, 2027, now).fingerprint
-        keep_decisions(session, me, [1], now, partial(carry_over, session, me, 1, 2027, shown, now))
+    await presses(head, f"criteria.adopt:{kept}")
 
-    votes.by(begin)
-
-    assert list_states(stage)[-1] == "adopted"
+    assert (list_states(stage)[-1], stage.rows(ConsentRequest)) == ("adopted", [])
 
 
 @pytest.mark.in_ci

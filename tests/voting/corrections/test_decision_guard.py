@@ -13,8 +13,7 @@ from models.honours.refusals import BallotNeeded
 from models.honours.rules.honour_plan import make_honour
 from models.honours.tables import HonourState
 from models.people.refusals import ConsentNeeded
-from models.people.tables import Cluster
-from models.released.guarded_changes import guard_criteria
+from models.people.tables import Cluster, ConsentRequest
 from models.shared.audit import Audit
 from models.shared.years import YearKind
 from models.voting.actions.corrections.decision_guard import guard_voting_rule
@@ -193,12 +192,20 @@ def draft_criteria(sitting, **changes):
     return sitting.by(lambda *args: store_draft(*args).id, sitting.cluster_id, document)
 
 
+async def adopt(head, set_id):
+    """Have the head adopt a table; return its state and the number of requests for consent."""
+    await head.stage.settle()  # a letter on its way would cover the card
+    await presses(head, f"criteria.adopt:{set_id}")
+    (table,) = head.stage.rows(CriteriaSet, id=set_id)
+    return table.state, len(head.stage.rows(ConsentRequest))
+
+
 async def test_a_slip_in_voted_criteria_is_mended_with_the_deputy(stage):
     head, deputy = await stage.head(), await join_deputy(stage)
     sitting = SessionDriver(stage)
     voted = draft_criteria(sitting)
     hold_vote(sitting, sitting.add(subject={"criteria": 2027}))
-    sitting.by(guard_criteria, voted)
+    assert await adopt(head, voted) == (SetState.ADOPTED, 0)
     mended = draft_criteria(sitting, title_vi="Bảng đã sửa")
 
     await head.tap_data(pack_adoption(stage, mended))
@@ -229,24 +236,23 @@ async def test_who_confirms_changed_criteria_reads_the_old_and_new_points_and_wo
     assert f"I.1.1: “…{ending}” → “…{ending} đúng hạn”" in living(deputy)
 
 
-def test_a_vote_without_a_draft_keeps_the_last_criteria(stage):
-    sitting = SessionDriver(stage)
+async def test_a_vote_without_a_draft_keeps_the_last_criteria(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
     hold_vote(sitting, sitting.add(subject={"criteria": 2027}))
-    changed = draft_criteria(sitting, title_vi="Bảng khác")
     kept = sitting.by(lambda *args: copy_last_adopted_table(*args).id, sitting.cluster_id, 2027)
+    assert await adopt(head, kept) == (SetState.ADOPTED, 0)
 
-    sitting.by(guard_criteria, kept)
-    with refused(stage, ConsentNeeded):
-        sitting.by(guard_criteria, changed)
+    changed = draft_criteria(sitting, title_vi="Bảng khác")
+    assert await adopt(head, changed) == (SetState.DRAFT, 1)
 
 
-def test_criteria_without_a_vote_need_a_second_office_only_to_lower_the_rule(stage):
-    sitting = SessionDriver(stage)
-    sitting.by(guard_criteria, draft_criteria(sitting, title_vi="Bảng đã sửa"))
+async def test_criteria_without_a_vote_need_a_second_office_only_to_lower_the_rule(stage):
+    head, sitting = await stage.head(), SessionDriver(stage)
+    renamed = draft_criteria(sitting, title_vi="Bảng đã sửa")
+    assert await adopt(head, renamed) == (SetState.ADOPTED, 0)
+
     lower = draft_criteria(sitting, ballot_defaults={"quorum": "1/10"})
-
-    with refused(stage, ConsentNeeded):
-        sitting.by(guard_criteria, lower)
+    assert await adopt(head, lower) == (SetState.DRAFT, 1)
 
 
 async def test_a_new_vote_outside_a_meeting_can_choose_its_end(stage):

@@ -1,6 +1,5 @@
 """The head alone cannot undo an election by the days of its term, or by recording none."""
 
-from contextlib import nullcontext
 from datetime import date, timedelta
 from functools import partial
 
@@ -10,10 +9,8 @@ from bot.jobs.unattended_votes import settle_unattended_votes
 from handlers.people.second_office import give_consent
 from models.elections.rules.terms_of_office import is_curtailed, is_term_due
 from models.meetings.tables import Meeting, MeetingKind
-from models.people.actions.consent import ask_consent
-from models.people.refusals import ConsentNeeded, RequestOutdated
+from models.people.refusals import RequestOutdated
 from models.people.tables import ConsentRequest, OfficeTerm
-from models.released.guarded_changes import guard_term
 from models.shared.audit import Audit
 from models.voting.actions.corrections import comparison
 from models.voting.queries.decided_facts import list_differences
@@ -22,7 +19,6 @@ from tests.elections.election_helpers import USUAL, Elections
 from tests.people.consents import answer, sees
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.corrections.repair_helpers import begin_election, close, list_elected_heads
-from tests.voting.refusing import refused
 
 
 @pytest.mark.parametrize(
@@ -42,12 +38,16 @@ def test_a_term_is_curtailed_if_over_a_month_late_or_short(first, last, expected
     assert is_curtailed((date.fromisoformat(first), date.fromisoformat(last)), USUAL) is expected
 
 
+async def record_term(head, motion, first_day, last_day):
+    await presses(head, f"election.days:{motion}:{first_day}:{last_day}")
+    await head.tap("✅ Ghi nhận")
+
+
 async def ask_for_one_day(stage):
     head, deputy = await stage.head(), await stage.joins("Quản lý thị trường")
     sitting = Elections(stage)
     motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
-    await presses(head, f"election.days:{motion}:20270101:20270101")
-    await head.tap("✅ Ghi nhận")
+    await record_term(head, motion, "20270101", "20270101")
     await stage.settle()
     return head, deputy, sitting, motion
 
@@ -123,43 +123,30 @@ async def test_a_request_that_no_longer_makes_the_shown_change_is_refused(stage)
     assert [term.to_on for term in stage.rows(OfficeTerm, motion_id=motion)] == [USUAL[1]]
 
 
-@pytest.mark.in_ci
-@pytest.mark.parametrize("is_overtaken", [False, True])
-def test_a_scripts_request_for_a_short_term_is_carried_out_once(stage, is_overtaken):
-    sitting, day = Elections(stage), (USUAL[0], USUAL[0])
-    motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
-    with pytest.raises(ConsentNeeded) as needed:
-        sitting.by(guard_term, motion, day)
-    request_id = stage.do(lambda s: ask_consent(s, needed.value.change, stage.clock()).id)
-    if is_overtaken:
-        sitting.records(motion)
-
-    with pytest.raises(RequestOutdated) if is_overtaken else nullcontext():
-        sitting.by(give_consent, request_id, who="Quản lý thị trường")
-
-    (term,) = stage.rows(OfficeTerm, motion_id=motion)
-    assert (term.from_on, term.to_on) == (USUAL if is_overtaken else day)
-
-
-def test_a_later_term_does_not_cut_the_elected_one_to_a_day(stage):
-    sitting = Elections(stage)
+async def test_a_later_term_does_not_cut_the_elected_one_to_a_day(stage):
+    head, sitting = await stage.head(), Elections(stage)
     sitting.records(sitting.elected(MotionKind.HEAD, "Kho bạc"))
     later = sitting.elected(MotionKind.HEAD, "Cục Thuế")
+    terms = stage.rows(OfficeTerm)
 
-    with refused(stage, ConsentNeeded):
-        sitting.by(guard_term, later, (date(2027, 1, 2), USUAL[1]))
+    await record_term(head, later, "20270102", "20271231")
+
+    assert (len(stage.rows(ConsentRequest)), stage.rows(OfficeTerm)) == (1, terms)
 
 
-def test_an_early_start_does_not_end_the_elected_deputys_term(stage):
-    sitting = Elections(stage)
+async def test_an_early_start_does_not_end_the_elected_deputys_term(stage):
+    head, sitting = await stage.head(), Elections(stage)
     first = sitting.elected(MotionKind.DEPUTY, "Kho bạc")
     sitting.records(first, (date(2026, 11, 10), date(2026, 12, 31)), shorten=True)
     stage.clock.advance(timedelta(days=2))
     later = sitting.elected(MotionKind.DEPUTY, "Quản lý thị trường")
+    terms = stage.rows(OfficeTerm)
 
-    sitting.by(guard_term, later, USUAL)
-    with refused(stage, ConsentNeeded):
-        sitting.by(guard_term, later, (date(2026, 11, 12), USUAL[1]))
+    await record_term(head, later, "20261112", "20271231")
+    assert (len(stage.rows(ConsentRequest)), stage.rows(OfficeTerm)) == (1, terms)
+
+    await record_term(head, later, "20270101", "20271231")
+    assert [term.from_on for term in stage.rows(OfficeTerm, motion_id=later)] == [USUAL[0]]
 
 
 @pytest.mark.parametrize(

@@ -1,25 +1,22 @@
 """Under review, no way round the editor favours the head's unit or undoes a vote."""
 
-from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 
 from handlers.people.second_office import give_consent
-from models.people.actions.consent import ask_consent
-from models.people.refusals import ConsentNeeded, RequestOutdated
-from models.people.rules.consent import ConsentKind
-from models.people.rules.unit_change import ChangeKind, UnitRequest
+from models.people.refusals import RequestOutdated
+from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest
-from models.released import guarded_changes as guarded
 from models.scoring.actions.score_table import review
 from models.scoring.queries.score_table.changes import list_changes
 from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import Agreed, Ineligible, ProxySheet, Sheet
-from models.shared.dates import local_date
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import is_set_aside
 from tests.documents.minutes.minutes_helpers import words
 from tests.meetings.meetings import living
+from tests.people.repairs_helpers import count_taps
 from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.conference.sitting_helpers import WHY, Sitting, score_units
@@ -27,21 +24,16 @@ from tests.voting.corrections.repair_helpers import confirm_from_home, join_depu
 from tests.voting.corrections.table_votes_helpers import Review
 
 
-def record_ground(room, unit, ground):
-    args = (room.way.period_id, room.unit(unit), ground, WHY)
-    room.by(lambda s, me, now: guarded.change_ground(s, me, *args, now, is_lifted=False))
+def read_request(stage):
+    """Return the one request that waits for a second office, and the change that it shows."""
+    (request,) = stage.rows(ConsentRequest, state=ConsentState.WAITING)
+    (change,) = request.details["differences"]
+    assert change["kind"] == "ranking"
+    return request, change
 
 
-def ask(stage, attempt):
-    """Return the request that an attempt leads to."""
-    with pytest.raises(ConsentNeeded) as needed:
-        attempt()
-    assert needed.value.change.kind is ConsentKind.RANKING
-    return stage.do(lambda session: ask_consent(session, needed.value.change, stage.clock()))
-
-
-async def toggle_ground(head, sheet_id, why):
-    await head.tap_data(f"agreeing.ground:{sheet_id}:1")
+async def toggle_ground(head, sheet_id, why, ground=1):
+    await head.tap_data(f"agreeing.ground:{sheet_id}:{ground}")
     await head.send(why)
     await head.tap("Xác nhận")
 
@@ -51,22 +43,25 @@ async def read_minutes(head, room):
     return " ".join(words(head.files[-2][1]).split())
 
 
-@pytest.mark.parametrize("ground", ["K.1", "K.5"])
-def test_a_ground_needs_a_second_office_only_if_it_favours_the_head(either_stage, ground):
-    stage, room = either_stage, Sitting(either_stage)
-    record_ground(room, "Hải quan", ground)
+@pytest.mark.parametrize("ground", [1, 5])
+async def test_a_ground_needs_a_second_office_only_if_it_favours_the_head(either_stage, ground):
+    stage = either_stage
+    head, room = await stage.head(), Sitting(stage)
+    await toggle_ground(head, room.way.sheet_of("Hải quan"), WHY, ground)
     before = (room.read_units(), stage.period().version)
 
-    request = ask(stage, lambda: record_ground(room, "Kho bạc", ground))
+    await toggle_ground(head, room.sheet_id, WHY, ground)
+    request, _ = read_request(stage)
     assert (room.read_units(), stage.period().version) == before
     room.by(give_consent, request.id, who=DEPUTY)
-    assert len(stage.rows(Ineligible)) == 2
+    assert [row.ground for row in stage.rows(Ineligible)] == [f"K.{ground}"] * 2
 
 
 @pytest.mark.in_ci
-def test_a_request_lapses_with_the_version_that_it_was_weighed_on(stage):
-    room = Sitting(stage)
-    request = ask(stage, lambda: record_ground(room, "Kho bạc", "K.1"))
+async def test_a_request_lapses_with_the_version_that_it_was_weighed_on(stage):
+    head, room = await stage.head(), Sitting(stage)
+    await toggle_ground(head, room.sheet_id, WHY)
+    request, _ = read_request(stage)
     room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", WHY)
 
     with pytest.raises(RequestOutdated):
@@ -97,37 +92,40 @@ async def test_the_minutes_name_a_ground_and_who_confirmed_it(stage):
 
 @pytest.mark.in_ci
 async def test_a_rival_that_never_joined_loses_its_rank_only_with_a_second_office(stage):
-    await stage.head()
-    deputy, way = await join_deputy(stage), score_units(stage)
+    head, deputy, way = await stage.head(), await join_deputy(stage), score_units(stage)
     way.open()
-    (sheet,) = stage.rows(Sheet, id=way.sheet_of("Kho bạc"))
-    day = local_date(stage.clock()) + timedelta(days=1)
-    change = UnitRequest(ChangeKind.END, day, sheet.unit_id, unranked=True)
+    sheet_id = way.sheet_of("Kho bạc")
+    await presses(head, f"ranking.show:{way.period_id}")
 
-    guard = guarded.guard_unranking
-    ask(stage, lambda: stage.do(lambda s: guard(s, way.head(s), 1, change, stage.clock())))
+    await count_taps(head, "Kho bạc", "Sửa đơn vị", "Giải thể, rời cụm", "không xếp hạng")
+    assert read_request(stage)[1]["is_favoured"] is True
     assert stage.rows(Sheet, unranked=True) == []
     await confirm_from_home(deputy)
-    assert [row.id for row in stage.rows(Sheet, unranked=True)] == [sheet.id]
+    assert [row.id for row in stage.rows(Sheet, unranked=True)] == [sheet_id]
 
 
-def change_paper(room, step, total=949):
-    way = room.way
-    if step == "enter":
-        room.by(guarded.enter_paper_sheet, way.sheet_id, way.paper(**{WHOLE: total}), 1)
-    else:
-        room.by(guarded.remove_paper_sheet, way.sheet_id, 1)
+async def enter_paper(head, way, total):
+    await presses(head, f"proxy.show:{way.sheet_id}")
+    await head.send(total)
+    await head.tap("Lưu")
+
+
+async def remove_paper(head, way):
+    await presses(head, f"proxy.drop:{way.sheet_id}")
+    await head.tap("Xóa bản nhập thay")
 
 
 @pytest.mark.in_ci
-@pytest.mark.parametrize(("step", "points"), [("enter", 949), ("remove", None)])
-def test_a_paper_sheet_undoes_a_vote_only_with_a_second_office(either_stage, step, points):
-    stage, room = either_stage, Review(either_stage)
-    room.by(guarded.enter_paper_sheet, room.way.sheet_id, room.way.paper(), 0)
+@pytest.mark.parametrize("points", [949, None], ids=["enter", "remove"])
+async def test_a_paper_sheet_undoes_a_vote_only_with_a_second_office(either_stage, points):
+    stage = either_stage
+    head, room = await stage.head(), Review(stage)
+    await enter_paper(head, room.way, "950")
     room.vote_on_paper_total("951")
 
-    request = ask(stage, lambda: change_paper(room, step))
-    assert (request.details["voted"], request.details["is_favoured"]) == ([WHOLE], False)
+    await (enter_paper(head, room.way, str(points)) if points else remove_paper(head, room.way))
+    request, change = read_request(stage)
+    assert (change["voted"], change["is_favoured"]) == ([WHOLE], False)
     assert [row.points for row in stage.rows(Agreed)] == [951]
     room.by(give_consent, request.id, who=DEPUTY)
 
@@ -136,14 +134,17 @@ def test_a_paper_sheet_undoes_a_vote_only_with_a_second_office(either_stage, ste
 
 
 @pytest.mark.in_ci
-def test_a_paper_sheet_is_corrected_alone_unless_that_favours_the_head(stage):
-    room = Review(stage)
-    way = room.way
-    room.by(guarded.enter_paper_sheet, way.sheet_id, way.paper(**{WHOLE: 1000}), 0)
+async def test_a_paper_sheet_is_corrected_alone_unless_that_favours_the_head(stage):
+    head, way = await stage.head(), Review(stage).way
+    await enter_paper(head, way, "1000")
 
-    assert ask(stage, lambda: change_paper(room, "enter", 1)).details["is_favoured"] is True
-    change_paper(room, "enter", "999.5")
+    await enter_paper(head, way, "tổng 1")
+    assert read_request(stage)[1]["is_favoured"] is True
+    assert way.sheet.points == 1000
+
+    await enter_paper(head, way, "999,5")
     assert [row.number for row in stage.rows(ProxySheet)] == [2]
+    assert way.sheet.points == Decimal("999.5")
 
 
 async def test_the_minutes_say_that_a_paper_sheet_has_overwritten_a_voted_change(stage):
@@ -151,8 +152,7 @@ async def test_the_minutes_say_that_a_paper_sheet_has_overwritten_a_voted_change
     room = Review(stage)
     room.enter_sheet()
     room.vote_on_paper_total("951")
-    await presses(head, f"proxy.drop:{room.way.sheet_id}")
-    await head.tap("Xóa bản nhập thay")
+    await remove_paper(head, room.way)
     assert "951" in living(head)
     await confirm_from_home(deputy)
 

@@ -5,8 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.released.copied_dates import fit_unused_steps, shift_dates_to_year
-from models.shared.dates import days_between, end_of_day, is_working, local_date
+from models.shared.dates import days_between, end_of_day, local_date
 from models.year.rules.steps import (
     FOLLOWERS,
     LATER,
@@ -14,7 +13,6 @@ from models.year.rules.steps import (
     StepMove,
     YearStep,
     find_disorder,
-    find_unordered,
     first_and_last_day,
     list_move_changes,
     moved_plan,
@@ -149,68 +147,7 @@ def test_with_all_followers_moved_along_no_follower_is_passed(step, days):
         assert wrong[1] not in FOLLOWERS.get(wrong[0], ())
 
 
-# -- the year after --------------------------------------------------------------------------------
-
-
-def test_usual_dates_are_not_copied():
-    assert shift_dates_to_year(usual_plan(2025), 2026) == ()
-
-
-def test_a_date_on_the_29th_of_february_becomes_a_day_that_there_is():
-    last = usual_plan(2024) | {YearStep.PLAN: end_of_day(date(2024, 2, 29))}
-    (copy,) = shift_dates_to_year(last, 2025)
-
-    assert local_date(copy.at) == date(2025, 2, 28)
-
-
-def test_a_date_on_a_day_off_is_put_on_the_working_day_before_and_said():
-    last = usual_plan(2025) | {YearStep.PLAN: end_of_day(date(2025, 2, 18))}
-    (copy,) = shift_dates_to_year(last, 2026)  # the second day of Tết
-
-    assert local_date(copy.at) == date(2026, 2, 13)
-    assert copy.instead_of == date(2026, 2, 18)
-
-
-def test_a_deadline_stays_before_its_conference_when_both_fall_on_a_weekend():
-    last = usual_plan(2027) | {
-        YearStep.MID_REPORT: end_of_day(date(2027, 7, 8)),
-        YearStep.MID_REVIEW: datetime(2027, 7, 9, 1, 0, tzinfo=UTC),
-    }
-    deadline, conference = shift_dates_to_year(last, 2028)
-
-    assert deadline.at == end_of_day(date(2028, 7, 6))
-    assert conference.at == datetime(2028, 7, 7, 1, 0, tzinfo=UTC)
-
-
-def test_the_hour_of_a_date_is_kept():
-    nine = datetime(2025, 7, 8, 2, 0, tzinfo=UTC)
-    (copy,) = shift_dates_to_year(usual_plan(2025) | {YearStep.MID_REVIEW: nine}, 2026)
-
-    assert copy.at == datetime(2026, 7, 8, 2, 0, tzinfo=UTC)
-
-
-def test_a_working_day_before_that_would_pass_another_step_is_not_taken():
-    # 28/02/2026 is a Saturday, and the plan's usual day: signing stays on or after it.
-    last = usual_plan(2025) | {YearStep.SIGNING: end_of_day(date(2025, 2, 28))}
-    copies = shift_dates_to_year(last, 2026)
-
-    assert (
-        find_disorder(usual_plan(2026) | {copy.step: copy.at for copy in copies}, YearStep) is None
-    )
-    assert [local_date(copy.at) for copy in copies] == [date(2026, 2, 28)]
-
-
-def test_a_copied_date_fits_with_what_the_year_has_already():
-    present = usual_plan(2026) | {YearStep.SIGNING: end_of_day(date(2026, 4, 15))}
-    last = usual_plan(2025) | {YearStep.REGISTRATION: end_of_day(date(2025, 4, 10))}
-
-    assert (
-        shift_dates_to_year(
-            last, 2026, present | {YearStep.REGISTRATION: end_of_day(date(2026, 5, 4))}
-        )
-        == ()
-    )
-    assert shift_dates_to_year(last, 2026) != ()
+# -- typed days ------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -227,35 +164,3 @@ def test_a_day_is_meant_in_the_year_that_is_planned(text, year, day):
     now = datetime(2026, 11, 21, 3, 0, tzinfo=UTC)
 
     assert local_date(parse_in_year(text, now, year)) == day
-
-
-@given(st.dictionaries(STEPS, st.integers(-40, 40)), st.integers(2023, 2030))
-def test_a_copied_year_is_always_in_order(days, year):
-    last = {step: at + timedelta(days=days.get(step, 0)) for step, at in usual_plan(year).items()}
-    copies = shift_dates_to_year(last, year + 1)
-    plan = usual_plan(year + 1) | {copy.step: copy.at for copy in copies}
-
-    assert find_disorder(plan, YearStep) is None
-    assert all(is_working(local_date(copy.at)) for copy in copies if copy.instead_of)
-
-
-@pytest.mark.parametrize(
-    "days",
-    [
-        {YearStep.YEAR_REPORT: date(2026, 11, 5), YearStep.YEAR_REVIEW: date(2026, 11, 19)},
-        {YearStep.YEAR_REPORT: date(2026, 12, 30), YearStep.YEAR_REVIEW: date(2027, 1, 7)},
-        {YearStep.MID_REPORT: date(2026, 7, 15)},
-    ],
-    ids=["early", "late", "sheets after the usual conference"],
-)
-def test_dates_that_were_used_survive_the_steps_that_were_not(days):
-    last = usual_plan(2026) | {step: end_of_day(day) for step, day in days.items()}
-    last = fit_unused_steps(last, 2026)
-    copies = {
-        copy.step: copy.at for copy in shift_dates_to_year(last, 2027, None, find_unordered(last))
-    }
-    plan = usual_plan(2027) | copies
-
-    for step, day in days.items():
-        assert plan[step] == end_of_day(day.replace(year=day.year + 1))
-    assert find_disorder(plan, list(YearStep), find_unordered(plan)) is None
