@@ -124,9 +124,10 @@ class App:
         reading: timedelta = MIN_READING_TIME,
         page: DirectChannel | None = None,
         address: str = "",
-        notifiers: Mapping[AddressKind, Notifier] | None = None,
         zalo: Channel | None = None,
         pusher: Pusher | None = None,
+        *,
+        notifiers: Mapping[AddressKind, Notifier],
     ) -> None:
         self.database = database
         self.clock = clock
@@ -135,7 +136,7 @@ class App:
             self._data_paths.append(Path(str(database.engine.url.database)))
         self.holder = holder or uuid.uuid4().hex
         rng = rng or SystemRandom()
-        self.traffic = TrafficLog(database, clock, notifiers or {})
+        self.traffic = TrafficLog(database, clock, notifiers)
         note_sent = partial(self.traffic.note, "telegram", "sent_at")
         ways = self.ways = ChannelRouter(keys, telegram, page, zalo, note_sent)
         self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._record_card_results, gather)
@@ -162,7 +163,7 @@ class App:
             limiter=pace or RateLimiter(),
             address=address,
         )
-        self.notifiers = notifiers or {}
+        self.notifiers = notifiers
         notifications = self.notification_sender = NotificationSender(
             database=database,
             notifiers=self.notifiers,

@@ -9,7 +9,7 @@ from handlers.layout import Entry, Layout
 from handlers.screen import Button, Rows, Screen, compose, join_lines
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Correction:
     """A change that is about to be made, in the words of its screen."""
 
@@ -18,9 +18,9 @@ class Correction:
     change: str
     """Old and new, as the title: `I.2.3: 24 → 30 điểm`."""
     reason: str = ""
-    consequences: Sequence[Entry | str | None] = ()
+    consequences: Sequence[Entry | str | None]
     """What follows from it. A text becomes a plain row; None and empty texts are skipped."""
-    stays: str = ""
+    stays: str
     """What it leaves as it is: `Bản đã gửi và nhật ký giữ nguyên.`"""
     context: str = ""
     """A light line beside the title, such as the wording of the item."""

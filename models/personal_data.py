@@ -148,9 +148,9 @@ class PersonalData:
     work: tuple[Work, ...]
     papers: tuple[str, ...]
     """The keys of `NAMED_IN` whose papers name the person."""
-    reminders: tuple[tuple[datetime, str], ...] = ()
+    reminders: tuple[tuple[datetime, str], ...]
     """The time and words of each reminder that the person has written."""
-    paper_addresses: tuple[str, ...] = ()
+    paper_addresses: tuple[str, ...]
     """Where the person has had papers mailed."""
 
 

@@ -115,7 +115,13 @@ class Stage:
         for channel, probe in self.probes.items():
             app.watch_channel(channel, probe)
         self.site = Site(
-            self.database, self.page, app.accept, self.keys, self.clock, store=self.store
+            self.database,
+            self.page,
+            app.accept,
+            self.keys,
+            self.clock,
+            store=self.store,
+            has_zalo=False,
         ).app()
         return app
 

@@ -54,8 +54,8 @@ class Services:
     store: Store
     clock: Clock
     visits: AdminVisits
-    bot_name: Callable[[], str] = str
-    notifier_contacts: Mapping[str, str] = field(default_factory=dict)
+    bot_name: Callable[[], str]
+    notifier_contacts: Mapping[str, str]
     lost_times: LostTimes = field(default_factory=LostTimes)
 
 

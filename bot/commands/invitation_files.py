@@ -85,7 +85,7 @@ def write_invitations(
             print_line(f"{path}: {len(for_it)}")
 
 
-def load_page_url_and_bot_name(config: Config, database: Database | None = None) -> WaysIn:
+def load_page_url_and_bot_name(config: Config, database: Database | None) -> WaysIn:
     """Return where codes can be used; warn if the links will not work for others.
 
     Zalo is asked only with a `database`, which holds an Official Account's tokens.

@@ -50,9 +50,9 @@ def convert_own_table(
     today: date,
     before: Mapping[str, Any],
     ask: Ask | None,
-    file_name: str = "",
-    default_year: int | None = None,
-    closing: ClosingYear | None = None,
+    file_name: str,
+    default_year: int | None,
+    closing: ClosingYear | None,
 ) -> dict[str, Any]:
     """Convert a cluster's own table into a criteria document. Raises UnsettledError, Refusal.
 

@@ -127,7 +127,13 @@ def make_roster_defaults(t: Translator, today: date) -> RosterDefaults:
     """Return the values that the set-up pages would give a new cluster."""
     council = t("Emulation and Commendation Council").striptags()
     year = YearKind.CALENDAR.year_of(today)
-    return RosterDefaults(year, t.locale, council, partial(make_placeholder_name, t=t), today=today)
+    return RosterDefaults(
+        year=year,
+        language=t.locale,
+        council=council,
+        name_representative=partial(make_placeholder_name, t=t),
+        today=today,
+    )
 
 
 def find_stored_roster(session: Session, data: Mapping[str, Any]) -> dict[str, Any] | None:

@@ -38,7 +38,7 @@ class ReminderJobs:
     """Queues and edits reminders. Safe in several processes: work is claimed in the database."""
 
     def __init__(
-        self, database: Database, channel: Channel, clock: Clock, rng: Random, address: str = ""
+        self, database: Database, channel: Channel, clock: Clock, rng: Random, address: str
     ) -> None:
         self._database = database
         self._channel = channel

@@ -32,7 +32,7 @@ class VoteCounter:
     """Counts due votes. Safe in any number of processes: a vote is locked while it is counted."""
 
     def __init__(
-        self, database: Database, keys: KeyStore, clock: Clock, presence: Presence | None = None
+        self, database: Database, keys: KeyStore, clock: Clock, presence: Presence | None
     ) -> None:
         self._database = database
         self._keys = keys

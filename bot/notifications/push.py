@@ -58,8 +58,8 @@ class WebPusher:
     def __init__(
         self,
         public_url: str,
+        contact: str,
         transport: "httpx.AsyncBaseTransport | None" = None,
-        contact: str = "",
     ) -> None:
         self._contact = contact or f"postmaster@{urlsplit(public_url).hostname}"
         self._tokens = dict[tuple[str | None, str], tuple[float, str]]()

@@ -95,7 +95,7 @@ class NotificationQueue:
     rng: Random
     page: str
     kinds: Collection[AddressKind]
-    get_bot_name: Callable[[], str] = str
+    get_bot_name: Callable[[], str]
 
     def claim_due(self, session: Session, now: datetime, most: int) -> list[OutgoingNotification]:
         """Hold and render the notifications that are due, dropping those no longer true."""

@@ -65,7 +65,7 @@ class NotificationSender:
         rng: Random,
         holder: str,
         address: str,
-        get_bot_name: Callable[[], str] = str,
+        get_bot_name: Callable[[], str],
     ) -> None:
         self._database = database
         self._notifiers = notifiers

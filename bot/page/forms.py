@@ -143,7 +143,7 @@ def to_updates(
     chat: int,
     browser: Mapping[str, str],
     file_keys: Sequence[str],
-    language: str = "",
+    language: str,
 ) -> list[Mapping[str, Any]]:
     """Return the form's parts in Telegram's shape. The same form always gets the same ids."""
     marks = posted.marks

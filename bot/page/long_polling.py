@@ -15,7 +15,7 @@ from itertools import islice
 from sqlmodel import Session
 from starlette.requests import Request
 
-from bot.clock import Clock, system_clock
+from bot.clock import Clock
 from bot.database import Database
 from bot.page.errors import SignedOutError
 from bot.supervisor import supervise
@@ -81,7 +81,7 @@ class Changes:
     and a lost one is made up for by a sweep, which takes all waiters in turn.
     """
 
-    def __init__(self, database: Database, clock: Clock = system_clock) -> None:
+    def __init__(self, database: Database, clock: Clock) -> None:
         self._database = database
         self._clock = clock
         self._waiters: OrderedDict[_Waiter, None] = OrderedDict()

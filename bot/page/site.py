@@ -54,7 +54,7 @@ class Site:
         store: Store | None = None,
         plain_http: bool = False,
         more_routes: Sequence[Route] = (),
-        has_zalo: bool = False,
+        has_zalo: bool,
     ) -> None:
         self._plain_http = plain_http
         self._more_routes = more_routes

@@ -76,7 +76,7 @@ def _is_local(scope: Scope) -> bool:
     return True
 
 
-def create_app(world: World, first_routes: Sequence[BaseRoute] = ()) -> Starlette:
+def create_app(world: World, first_routes: Sequence[BaseRoute]) -> Starlette:
     """Build the app that serves the Bot API, the people's side and the page.
 
     `first_routes` come before its own. If they take `/`, the page is still at `/explore`.

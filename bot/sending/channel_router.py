@@ -20,8 +20,8 @@ class ChannelRouter:
         keys: Keys,
         telegram: Channel | None,
         page: Channel | None,
-        zalo: Channel | None = None,
-        on_telegram_send: Callable[[], None] = lambda: None,
+        zalo: Channel | None,
+        on_telegram_send: Callable[[], None],
     ) -> None:
         self.telegram = telegram
         self.page = page

@@ -155,9 +155,9 @@ def claim_due_letters(
     now: datetime,
     rng: Random,
     bot_name: str,
-    most: int = 100,
-    page: str = "",
-    but: Collection[int] = (),
+    most: int,
+    page: str,
+    but: Collection[int],
 ) -> list[OutgoingLetter]:
     """Hold and render the due letters except `but`, dropping those that are no longer true."""
     waiting = select(Letter).where(
@@ -289,7 +289,7 @@ def _find_quiet_hours_end(turn: Turn, letter: Letter) -> datetime:
 
 
 def claim_outdated_letters(
-    session: Session, now: datetime, rng: Random, bot_name: str, page: str = ""
+    session: Session, now: datetime, rng: Random, bot_name: str, page: str
 ) -> list[OutgoingLetter]:
     """Hold and render again the sent letters that mention a duty which is done by now.
 

@@ -7,20 +7,15 @@ from datetime import datetime
 from typing import Any
 
 from bot.channel import Channel
-from bot.clock import Clock, system_clock
-from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
+from bot.clock import Clock
+from bot.jobs.receiver_lease import ReceiverLease
 from bot.jobs.webhook_watch import Report
-from models.shared.channel_status import Receiving
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 
 
 class TokenUnknownError(Exception):
     """Telegram does not know the token. Has no message, because the library's holds the token."""
-
-
-async def _report_nowhere(_receiving: Receiving, _fault: str) -> None:
-    """Do nothing."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,11 +27,11 @@ class Callbacks:
     is_ready: Callable[[], Awaitable[bool]]
     on_telegram: Callable[[Channel | None], None]
     """Given the channel once Telegram has answered, or None if it has not."""
-    on_token: Callable[[bool], None] = lambda _valid: None
+    on_token: Callable[[bool], None]
     """Told whether Telegram has accepted the token."""
-    on_receiving: Report = _report_nowhere
-    clock: Clock = system_clock
-    lease: ReceiverLease = UNRIVALLED
+    on_receiving: Report
+    clock: Clock
+    lease: ReceiverLease
 
 
 @dataclass(frozen=True, slots=True)

@@ -36,7 +36,7 @@ class AiohttpRequest(BaseRequest):
         self,
         api_url: str,
         connections: int,
-        calls: CallLog | None = None,
+        calls: CallLog | None,
     ) -> None:
         self._proxy = find_proxy(api_url)
         self._connections = connections

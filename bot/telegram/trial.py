@@ -62,9 +62,9 @@ class TelegramTrial(TrialRunner):
         if event is None or event.kind not in ("tap", "command", "text", "file"):
             return False
         message = TrialMessage(
-            str(event.user_id),
-            str(raw["update_id"]),
-            f"/{event.command} {event.text}" if event.command else event.text,
+            writer=str(event.user_id),
+            number=str(raw["update_id"]),
+            text=f"/{event.command} {event.text}" if event.command else event.text,
             photo=event.file.id if event.file else "",
             group="" if event.private else str(event.chat_id),
             event_name=" ".join(list_content_fields(raw)),

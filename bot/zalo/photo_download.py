@@ -33,7 +33,7 @@ def is_picture_url(address: str) -> bool:
     return is_plain and host.endswith(PICTURE_HOSTS)
 
 
-async def fetch_photo(wire: httpx.AsyncClient, address: str, calls: CallLog | None = None) -> bytes:
+async def fetch_photo(wire: httpx.AsyncClient, address: str, calls: CallLog | None) -> bytes:
     """Download a photo or a document from Zalo's hosts, which no redirect may leave.
 
     Raises ChannelUnavailable, MessageRejected, FileTooLarge.

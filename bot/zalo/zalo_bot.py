@@ -441,7 +441,7 @@ def _read_outcome(trial: object) -> str:
     return outcome if _OUTCOME.fullmatch(outcome) else "unknown"
 
 
-def read_update(update: object, bot_name: str = "") -> ZaloMessage | None:
+def read_update(update: object, bot_name: str) -> ZaloMessage | None:
     """Return the message in an update, in a group without its mention of the bot; else None."""
     event = get_json_path(update, "result") or update
     message = get_json_path(event, "message")

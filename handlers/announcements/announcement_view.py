@@ -42,7 +42,7 @@ def render_list(
     *,
     may_run: bool,
     sees_all: bool,
-    features: frozenset[Feature] = frozenset(),
+    features: frozenset[Feature],
 ) -> Screen:
     """List the announcements, the newest first, and the activities among these `features`."""
     pager = select_page(rows, page, PER_PAGE, "announce.list", cluster_id)

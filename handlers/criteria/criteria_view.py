@@ -67,15 +67,15 @@ class CriteriaScreenState:
     current: Outline | None
     versions: tuple[Version, ...]
     before: int | None
-    waiting: int | None = None
+    waiting: int | None
     """The cluster's own file that has been read and still raises questions."""
-    outdated: tuple[tuple[int, PeriodCode], ...] = ()
+    outdated: tuple[tuple[int, PeriodCode], ...]
     """The running periods that are scored by another version than the one in force."""
-    contradictions: tuple[RuleProposal, ...] = ()
+    contradictions: tuple[RuleProposal, ...]
     """The rules of the table in force that do not do what their words say."""
-    codes: tuple[str, ...] = ()
+    codes: tuple[str, ...]
     """The codes of the adopted table's items, by which a contradicted one is found."""
-    unvoted: frozenset[int] = frozenset()
+    unvoted: frozenset[int]
     """The ids of the versions that came into force after a vote that did not pass them."""
 
 
@@ -355,8 +355,8 @@ def render_draft(
     state: SentTable,
     table: Editable,
     t: Translator,
-    for_period: Button | None = None,
-    vote: Button | None = None,
+    for_period: Button | None,
+    vote: Button | None,
 ) -> Screen:
     """Render a draft: what it holds, what it changes, and the button that adopts it."""
     outline = state.outline

@@ -58,7 +58,7 @@ def render_reading(
     turn: Turn,
     *,
     needs_code: bool,
-    page: int = 0,
+    page: int,
 ) -> Screen:
     """Ask whether the file is read correctly: on its grid, or in a chat by a summary and a link.
 

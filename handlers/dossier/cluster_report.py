@@ -62,8 +62,8 @@ def build_cluster_report_paper(
     table: ScoreTable | None,
     before: ScoreTable | None,
     t: Translator,
-    mid_year: ScoreTable | None = None,
-    own: OwnParts | None = None,
+    mid_year: ScoreTable | None,
+    own: OwnParts | None,
 ) -> Official:
     """Write the report from the agreed `table`, that of the year `before`, and of `mid_year`."""
     report = cluster_report

@@ -187,9 +187,9 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
         revote = find_open_table_vote(turn.session, period) or revote
     closing_year = find_closing_year(turn.session, dossier.cluster_id, turn.today)
     return DossierProgress(
-        dossier,
-        tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
-        snapshot.details,
+        dossier=dossier,
+        checks=tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
+        details=snapshot.details,
         proposals=len(snapshot.report.proposals),
         stage=period.stage if period else None,
         needs_new_vote=_needs_new_vote(snapshot),
@@ -271,7 +271,7 @@ def find_signed_download(turn: Turn, dossier: DossierState, went_on: date) -> Ed
 
 
 def issue_dossier(
-    turn: Turn, cluster_id: int, year: int, dated: date, signed: Edition | None = None
+    turn: Turn, cluster_id: int, year: int, dated: date, signed: Edition | None
 ) -> None:
     """Store the next edition: the `signed` download, else the papers as they are now.
 

@@ -42,8 +42,8 @@ def build_submission_paper(
     t: Translator,
     *,
     replaces: date | None = None,
-    replaced_number: str = "",
-    corrections: Sequence[str] = (),
+    replaced_number: str,
+    corrections: Sequence[str],
 ) -> Official:
     """Write the submission: its grounds, who is proposed for what, and the enclosures."""
     subject = to_paper_text(t("On proposals for honours in %(year)s", year=year))

@@ -47,7 +47,7 @@ class PaperCheck:
         return bool(self.paper.sha256) or (self.is_final and not self.gaps)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class DossierProgress:
     """The dossier as its head sees it before she sends it, or its correction."""
 
@@ -65,14 +65,14 @@ class DossierProgress:
     is_downloaded: bool
     open_session: int | None
     """A session whose count minutes wait for a vote that is still open."""
-    bare_decrees: tuple[str, ...] = ()
+    bare_decrees: tuple[str, ...]
     """The numbers of the decrees that the submission cites without their subject."""
-    differences: Sequence[FactDifference] = ()
+    differences: Sequence[FactDifference]
     """Where the edition that was sent last is no longer true."""
     doubtful_honours: Sequence[DoubtfulHonour] = ()
-    open_revote: int | None = None
+    open_revote: int | None
     """A vote that is being held again, on the score table or on another result of the year."""
-    naming_route: str = ""
+    naming_route: str
     """The screen on which the signer's name is given, while it is only a placeholder."""
 
     def check(self, kind: PaperKind) -> PaperCheck:

@@ -392,7 +392,7 @@ def render_dossier(
     t: Translator,
     handover: Button | None = None,
     *,
-    differences: Sequence[FactDifference] = (),
+    differences: Sequence[FactDifference],
 ) -> Screen:
     """Draw what was sent and what came of it; `handover` is offered while that is still to do."""
     key = (dossier.cluster_id, dossier.year)

@@ -111,7 +111,7 @@ def draft_report(
     report: ClusterReport,
     head: Letterhead,
     table: ScoreTable | None,
-    own: OwnParts | None = None,
+    own: OwnParts | None,
 ) -> File:
     """Return the cluster's report with these agreed points as a Word file."""
     cluster_id, year, code = report.half

@@ -24,7 +24,7 @@ def render_report(
     has_points: bool,
     units_report: bool,
     is_downloaded: bool,
-    naming_route: str = "",
+    naming_route: str,
 ) -> Screen:
     """Draw the report's state. The main button leads to its details, its file, and then on."""
     cluster_id, year, code = report.half

@@ -35,7 +35,7 @@ def format_term(from_on: date, to_on: date, t: Translator) -> Markup:
 
 
 def render_election(
-    election: Election, tomorrow: date, t: Translator, revote: Button | None = None
+    election: Election, tomorrow: date, t: Translator, revote: Button | None
 ) -> Screen:
     """Show who was elected and, to the head, the term that is to be recorded."""
     return compose(

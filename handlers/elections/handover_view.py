@@ -336,7 +336,7 @@ def confirm_successor(
     unit: tuple[int, str],
     days: tuple[date, date],
     t: Translator,
-    deputy: str = "",
+    deputy: str,
 ) -> Screen:
     """Show the term that is about to be recorded, and the deputy unit if one stays."""
     unit_id, name = unit

@@ -45,8 +45,8 @@ def preview_beginning(turn: Turn, cluster_id: int, key: str) -> Screen:
     access.require(turn.me, cluster_id, Right.RUN)
     t = turn.t
     correction = Correction(
-        t("Change the emulation year"),
-        read_beginning(key, turn.today).said(t),
+        section=t("Change the emulation year"),
+        change=read_beginning(key, turn.today).said(t),
         consequences=(t("Dates must be chosen again, and any open self-scoring is cancelled."),),
         stays=t("Units, people, the criteria table and votes are kept."),
     )

@@ -30,16 +30,16 @@ class MenuFacts:
     seat: Seat
     year: int
     """The year under review, whose dossier the menus open."""
-    board: Board | None = None
-    sheet_id: int | None = None
+    board: Board | None
+    sheet_id: int | None
     """The unit's own sheet of the last period."""
-    unread: int = 0
-    has_dossier: bool = False
+    unread: int
+    has_dossier: bool
     """Something was scored or met on in that year."""
-    mid_review_year: int | None = None
+    mid_review_year: int | None
     """The year of the latest mid-year review, unless it is before `year`."""
-    by_page: bool = False
-    crossing: Crossing | None = None
+    by_page: bool
+    crossing: Crossing | None
     """The last period's cross-scoring, while it can take place."""
 
     @property

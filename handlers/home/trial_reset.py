@@ -38,8 +38,8 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
         else None
     )
     correction = Correction(
-        access.seat_in(turn.me, cluster_id).cluster_name,
-        t("Start again after a trial"),
+        section=access.seat_in(turn.me, cluster_id).cluster_name,
+        change=t("Start again after a trial"),
         consequences=(
             t(
                 "All work goes to the archive. Sheets begun: %(sheets)s, votes: %(votes)s, "

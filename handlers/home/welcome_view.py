@@ -145,7 +145,7 @@ def confirm_login(offer: LinkOffer, t: Translator) -> Screen:
     return compose(layout, rows, route="home.show", kept={"way": offer.code_hash})
 
 
-def render_declined_invitation(t: Translator, presented: object = None) -> Screen:
+def render_declined_invitation(t: Translator, presented: object) -> Screen:
     """Ask to return a code that was meant for somebody else; `presented` lets one look again."""
     layout = Layout(
         t("Nothing has been confirmed"),

@@ -33,7 +33,7 @@ def name_act(verb: Word, t: Translator) -> str:
     return to_plain_text(t("Confirm"))
 
 
-def ask_for_verb(verb: Word, label: str, t: Translator, number: int = 0) -> Markup:
+def ask_for_verb(verb: Word, label: str, t: Translator, number: int) -> Markup:
     """Say which verb does what a button's label says."""
     name = name_order(verb, number, t)
     return t("Send <b>%(verb)s</b> to %(act)s.", verb=name, act=_describe_act(label))
@@ -54,7 +54,7 @@ def _describe_act(label: str) -> str:
     return act[:1].lower() + act[1:]
 
 
-def offer_all_met(label: str, t: Translator, number: int = 0) -> Markup:
+def offer_all_met(label: str, t: Translator, number: int) -> Markup:
     """Say how a part's remaining items get their full points."""
     return t(
         "%(label)s: send <b>%(verb)s</b>.", label=label, verb=name_order(Word.ALL_MET, number, t)
@@ -127,9 +127,7 @@ def build_screen_url(page: str, route: str) -> str:
     return page and page.rstrip("/") + url_of(route)
 
 
-def refer_to_page(
-    title: str, url: str, back: str, t: Translator, seat: Seat | None = None
-) -> Screen:
+def refer_to_page(title: str, url: str, back: str, t: Translator, seat: Seat | None) -> Screen:
     """Say where to do what Zalo cannot; `back` is where the conversation goes on."""
     way = join_lines(t("Please do this in the web app:"), url) if url else _explain_detour(seat, t)
     rows = ((Button(to_plain_text(t("Go back")), back, role="back"),),)

@@ -301,7 +301,7 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
 
 
 def confirm_proposing_without_vote(
-    plan: HonourPlan, t: Translator, *, needs_consent: bool = False
+    plan: HonourPlan, t: Translator, *, needs_consent: bool
 ) -> Screen:
     """Read back the honours that become proposals without a vote in the bot."""
     key = (plan.cluster_id, plan.year)

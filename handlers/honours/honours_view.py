@@ -44,7 +44,7 @@ def render_proposal(
     *,
     may_run: bool,
     revote: Button | None = None,
-    may_undo: bool = False,
+    may_undo: bool,
 ) -> Screen:
     """Show a proposal; the head also gets the buttons that record its outcome."""
     proposal_id = proposal.proposal_id
@@ -162,8 +162,8 @@ def preview_award_undoing(proposal: ProposedHonour, t: Translator) -> Screen:
         "Decision %(number)s is taken off, and the unit is told", number=proposal.decision_no
     )
     correction = Correction(
-        label,
-        name_proposed_honour(proposal, t),
+        section=label,
+        change=name_proposed_honour(proposal, t),
         consequences=[outcome],
         stays=t("The proposal stands, and the record keeps both entries."),
         context=proposal.unit_name,
@@ -196,10 +196,10 @@ def preview_withdrawal(
     proposal_id = proposal.proposal_id
     is_sent = proposal.state is HonourState.FORWARDED
     correction = Correction(
-        t("Withdraw the proposal"),
-        name_proposed_honour(proposal, t),
-        reason,
-        [
+        section=t("Withdraw the proposal"),
+        change=name_proposed_honour(proposal, t),
+        reason=reason,
+        consequences=[
             t("The units voted for it, so another unit must confirm") if needs_consent else None,
             t("%(unit)s is told the reason", unit=proposal.unit_name),
             t("The minutes give the reason below the vote") if proposal.vote else None,
@@ -228,8 +228,8 @@ def render_honour_letter(
     cluster_name: str,
     t: Translator,
     *,
-    has_left: bool = False,
-    corrects: str = "",
+    has_left: bool,
+    corrects: str,
 ) -> Screen:
     """Tell a unit that its proposal was made, sent on, decided or withdrawn.
 

@@ -29,9 +29,9 @@ class Intent:
 
     targets: tuple[IntentTarget, ...]
     phrases: tuple[str, ...]
-    guide: str = ""
+    guide: str
     """Some words of the passage in the guides that says how it is done."""
-    is_about_scores: bool = False
+    is_about_scores: bool
     """It concerns a period's sheets or scores, and so also the units that have left since."""
 
 

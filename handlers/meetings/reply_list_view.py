@@ -103,7 +103,7 @@ def _format_counts(invited: Sequence[InvitedUnit], t: Translator) -> Markup:
 
 
 def render_unit_answer(
-    state: MeetingState, invited_unit: InvitedUnit, t: Translator, *, may_invite: bool = False
+    state: MeetingState, invited_unit: InvitedUnit, t: Translator, *, may_invite: bool
 ) -> Screen:
     """Render one unit's full answer, with buttons for its substitute's code and authorisation."""
     args = (state.meeting_id, invited_unit.unit_id)

@@ -26,9 +26,9 @@ SEPARATOR = "-" * 40
 class WaysIn:
     """The page and the bots at which codes can be used; each may be missing."""
 
-    page: str = ""
-    bot_name: str = ""
-    zalo: str = ""
+    page: str
+    bot_name: str
+    zalo: str
     """The link that opens the chat in Zalo. It cannot carry a code."""
     language: str = ""
     """The language of the invitations, where they all have the same."""

@@ -25,9 +25,9 @@ def ask_if_same_person(
     representative: Speaker,
     name: str,
     t: Translator,
-    dossier_note: str = "",
+    dossier_note: str,
     *,
-    may_replace: bool = True,
+    may_replace: bool,
 ) -> Screen:
     """Ask whether a typed name corrects this person's or names a successor."""
     replacement_note = (
@@ -39,8 +39,8 @@ def ask_if_same_person(
         else t("Only the head in office can give the seat to somebody else.")
     )
     correction = Correction(
-        t("Correct the name"),
-        f"{representative.name} → {name}",
+        section=t("Correct the name"),
+        change=f"{representative.name} → {name}",
         consequences=(
             t("The corrected name will appear in all lists and new documents."),
             dossier_note,
@@ -78,8 +78,8 @@ def confirm_seat_handover(
     name: str,
     t: Translator,
     *,
-    is_voting: bool = False,
-    is_own: bool = False,
+    is_voting: bool,
+    is_own: bool,
 ) -> Screen:
     """Ask before giving the seat to somebody else.
 

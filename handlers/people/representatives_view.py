@@ -44,8 +44,8 @@ def render_units(
     *,
     alone: Sequence[Unrepresented],
     approve: bool,
-    has_changes: bool = False,
-    leavers: Sequence[MemberUnit] = (),
+    has_changes: bool,
+    leavers: Sequence[MemberUnit],
 ) -> Screen:
     """List the units, each with the number of its people who have joined.
 
@@ -261,7 +261,7 @@ def render_unit(
 
 
 def render_former_unit(
-    cluster_id: int, unit: MemberUnit, left_on: date, t: Translator, people: Sequence[Speaker] = ()
+    cluster_id: int, unit: MemberUnit, left_on: date, t: Translator, people: Sequence[Speaker]
 ) -> Screen:
     """Show a unit that has left, with the `people` who still speak in its last review.
 
@@ -324,7 +324,7 @@ def render_person(
     *,
     until: datetime | None = None,
     needs_consent: bool = False,
-    is_head: bool = True,
+    is_head: bool,
 ) -> Screen:
     """Render one person, with the buttons that invite, rename, move or remove them.
 

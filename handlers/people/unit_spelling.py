@@ -37,8 +37,8 @@ def ask_if_misspelt(turn: Turn, cluster_id: int, unit_id: int, typed: str) -> Sc
     t = turn.t
     respelling = check_respelling(turn.session, turn.me, cluster_id, unit_id, typed, turn.today)
     correction = Correction(
-        t("Correct the unit's name"),
-        f"{respelling.old_name} → {respelling.name}",
+        section=t("Correct the unit's name"),
+        change=f"{respelling.old_name} → {respelling.name}",
         context=t("Short name: %(name)s", name=respelling.short_name),
         consequences=(
             t("A corrected spelling holds for all dates, on screens and new papers."),

@@ -183,8 +183,8 @@ def render_preview(
 ) -> Screen:
     """Say what the change does, and take another effective day."""
     correction = Correction(
-        _name_kind(request.kind, t),
-        describe_unit_change(request, effects.names, t),
+        section=_name_kind(request.kind, t),
+        change=describe_unit_change(request, effects.names, t),
         consequences=(
             *_list_notes(request, effects, t),
             *_list_office_notes(kind, request, effects, t),
@@ -340,8 +340,8 @@ def render_unit_change_letter(
     cluster_name: str,
     change: UnitChange,
     t: Translator,
-    kind: ClusterKind = ClusterKind.CUM,
-    periods: Sequence[AffectedPeriod] = (),
+    kind: ClusterKind,
+    periods: Sequence[AffectedPeriod],
 ) -> Screen:
     """Tell the cluster's people of a change, or that it was taken back."""
     description = _describe_change(change, t)

@@ -20,9 +20,9 @@ def build_agreement_paper(
     basis: Sequence[str],
     head: Letterhead,
     t: Translator,
-    notes: Sequence[str] = (),
-    codes: Sequence[str] = (),
-    venue: str = "",
+    notes: Sequence[str],
+    codes: Sequence[str],
+    venue: str,
 ) -> Official:
     """Build the paper: contents, targets, the units' signatures, and the head's at the end.
 

@@ -30,7 +30,7 @@ TITLES_PER_PAGE = 5
 """Titles on a page: each has a row of its own, as their names are long."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationDraft:
     """An unsent registration. `expected_version`: the id of the one it replaces, or 0."""
 
@@ -41,7 +41,7 @@ class RegistrationDraft:
     titles: tuple[str, ...] = ()
     targets: tuple[AgreementItem, ...] = ()
     why: str = ""
-    expected_version: int = 0
+    expected_version: int
 
     @property
     def at(self) -> tuple[int, int, int]:

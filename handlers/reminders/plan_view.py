@@ -50,7 +50,7 @@ def format_moment(at: datetime, now: datetime, t: Translator) -> Markup:
 
 
 def render_reminder_plan(
-    state: PlanState, page: int, now: datetime, t: Translator, requested: Sequence[Entry] = ()
+    state: PlanState, page: int, now: datetime, t: Translator, requested: Sequence[Entry]
 ) -> Screen:
     """Render a page of the planned reminders, below the rows of the `requested` ones."""
     planned = (_make_entry(reminder, state.desk, now, t) for reminder in state.planned)

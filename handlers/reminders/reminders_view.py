@@ -1,7 +1,7 @@
 """The letters that remind of duties, and the list of a person's own duties."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from markupsafe import Markup
@@ -261,7 +261,7 @@ def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry
 PEOPLE_SHOWN = 12
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Silent:
     """Units that no notification of a reminder reaches, and their duties."""
 
@@ -272,9 +272,9 @@ class Silent:
     page: str
     """The address of the page, if others can open it."""
     checkpoint: str = ""
-    others: Sequence[Duty] = ()
+    others: Sequence[Duty]
     """The further duties for the group's text, also those of units that are reached."""
-    units: Mapping[int, str] = field(default_factory=dict)
+    units: Mapping[int, str]
     """The short names of all member units."""
 
 
@@ -318,10 +318,10 @@ def render_follow_up(
     missed: Sequence[str],
     now: datetime,
     t: Translator,
-    lapsed: Sequence[str] = (),
-    remaining: Screen | None = None,
+    lapsed: Sequence[str],
+    remaining: Screen | None,
     *,
-    is_for_office: bool = False,
+    is_for_office: bool,
 ) -> Screen:
     """Render a sent reminder again: finished duties are marked, the others remain.
 
@@ -424,7 +424,7 @@ def _list_mentioned_duties(state: Reminder, t: Translator) -> Iterable[tuple[str
         yield item.duty.key, str(label.striptags())
 
 
-def format_snoozed(until: datetime, t: Translator, now: datetime | None = None) -> Markup:
+def format_snoozed(until: datetime, t: Translator, now: datetime | None) -> Markup:
     """Say when a requested reminder will come."""
     when = f"{t.time(until)} {t.day(until, now)}"
     return t("⏰ You will be reminded at <b>%(when)s</b>.", when=when)
@@ -436,7 +436,7 @@ def render_own_duties(
     page: int,
     now: datetime,
     t: Translator,
-    request_ids: Sequence[int] = (),
+    request_ids: Sequence[int],
 ) -> Screen:
     """List the requests to answer, then the duties of the person's units, the nearest first."""
     requests = (

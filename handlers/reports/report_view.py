@@ -77,7 +77,7 @@ def render_report(
     last: str = "",
     untold: int = 0,
     told: bool = False,
-    is_suggested: bool = False,
+    is_suggested: bool,
 ) -> Screen:
     """Show a report's recorded facts and written parts and, to its unit, the next step.
 
@@ -279,7 +279,7 @@ def render_report_list(
     *,
     runs: bool,
     late: int,
-    is_suggested: bool = False,
+    is_suggested: bool,
 ) -> Screen:
     """List who has handed in, with the head's actions.
 

@@ -97,7 +97,7 @@ def list_subjects(
     shown: int | None,
     just_saved: int | None,
     judge: Callable[[int], JudgedItem],
-    listed: int = 0,
+    listed: int,
 ) -> list[Subject]:
     """Find the items that the text names or corrects, else the `shown` one.
 

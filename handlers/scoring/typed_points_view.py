@@ -75,7 +75,7 @@ def ask_for_points(item: Item, t: Translator) -> Markup:
     )
 
 
-def explain_quick_entry(t: Translator, code: str = "I.1", points: str = "8") -> Markup:
+def explain_quick_entry(t: Translator, code: str, points: str) -> Markup:
     """Explain how to change an item without opening it, by this example."""
     return t(
         "To change points, type something like: %(code)s=%(points)s because evidence is missing",

@@ -37,7 +37,7 @@ class SentFile:
     """It was sent before the screen could be read, and so does not answer it."""
     interrupted_handler: str
     """The route that awaited a file when news took the place of its screen."""
-    album: str = ""
+    album: str
     """The id that it shares with any files that are sent together with it."""
 
 

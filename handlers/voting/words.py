@@ -77,7 +77,7 @@ def label_motion_kind(kind: MotionKind, cluster: ClusterKind, t: Translator) -> 
 
 
 def make_motion_wording(
-    locale: str, cluster: ClusterKind, year: int, year_kind: YearKind = YearKind.CALENDAR
+    locale: str, cluster: ClusterKind, year: int, year_kind: YearKind
 ) -> tuple[Wording, str]:
     """Return a writer of titles and the default source of majorities, in the cluster's language."""
     t = translator(locale, year_kind)
@@ -93,7 +93,7 @@ def make_cluster_wording(cluster: Cluster, year: int) -> tuple[Wording, str]:
     return make_motion_wording(cluster.locale, cluster.kind, year, cluster.year_kind)
 
 
-def make_session_title(locale: str, year: int, year_kind: YearKind = YearKind.CALENDAR) -> str:
+def make_session_title(locale: str, year: int, year_kind: YearKind) -> str:
     """Return a session's default title in the given language."""
     t = translator(locale, year_kind)
     return t("Voting session %(year)s", year=year).unescape()

@@ -29,14 +29,14 @@ CODE = "KH"
 
 
 def render_plan_file(
-    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator, warning: str = ""
+    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator, warning: str
 ) -> bytes:
     """Render the plan as a Word file, which the head can add to."""
     return render_docx(build_plan_paper(calendar, basis, head, t, warning), t)
 
 
 def build_plan_paper(
-    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator, warning: str = ""
+    calendar: YearCalendar, basis: Sequence[str], head: Letterhead, t: Translator, warning: str
 ) -> Official:
     """Build the plan: legal basis, theme, each step with its day, and the head's signature."""
     paper = Official(to_paper_text(t("Plan %(year)s", year=calendar.year)), head.issuer)

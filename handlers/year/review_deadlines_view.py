@@ -79,7 +79,7 @@ def ask_which_conference(
 
 
 def make_replan_button(
-    cluster_id: int, code: PeriodCode, at: datetime, t: Translator, year: int = 0
+    cluster_id: int, code: PeriodCode, at: datetime, t: Translator, year: int
 ) -> Button:
     """Make the button that proposes deadlines for a year's conference `at` that moment."""
     label = t("Recalculate the deadlines")
@@ -92,8 +92,8 @@ def render_proposed_deadlines(
     proposal: ScheduleProposal,
     t: Translator,
     *,
-    is_changed: bool = False,
-    is_derived: bool = False,
+    is_changed: bool,
+    is_derived: bool,
 ) -> Screen:
     """Show the proposed deadlines and all that adopting them changes."""
     at = proposal.conference_at
@@ -195,8 +195,8 @@ def render_adopted_deadlines_letter(
     schedule: Schedule,
     t: Translator,
     *,
-    is_moved: bool = False,
-    is_derived: bool = False,
+    is_moved: bool,
+    is_derived: bool,
 ) -> Screen:
     """Tell a member of the deadlines that the head has adopted, and if the conference has moved."""
     layout = _lay_out_deadlines(year, code, schedule, t, is_derived=is_derived)
@@ -211,7 +211,7 @@ def render_adopted_deadlines_letter(
 
 
 def _lay_out_deadlines(
-    year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, is_derived: bool = False
+    year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, is_derived: bool
 ) -> Layout:
     """List a review's dates. One that is derived from shorter periods has none for sheets."""
     first = Milestone.APPRAISAL if is_derived else Milestone.SCORING
@@ -233,9 +233,7 @@ def _lay_out_deadlines(
     return Layout(title, entries=tuple(entries))
 
 
-def describe_conference_start(
-    at: datetime, t: Translator, code: PeriodCode = PeriodCode.YEAR_END
-) -> Markup:
+def describe_conference_start(at: datetime, t: Translator, code: PeriodCode) -> Markup:
     """Name a review's conference, and say when it begins."""
     return describe_step_start(REVIEW_OF[code].conference, at, t)
 

@@ -55,7 +55,7 @@ class SlotState:
     """The units that also have the duty, but nobody who can be reached."""
     reader_unit: int
     items: Sequence[ReminderItem]
-    is_due_now: bool = True
+    is_due_now: bool
     """Whether the units have the duty already, so that they can be reminded of it at once."""
 
 
@@ -78,7 +78,7 @@ def list_changed_schedules(session: Session, cluster_id: int) -> frozenset[DutyK
 
 
 def plan_state(
-    session: Session, me: Actor, cluster_id: int, now: datetime, *, foresees: bool = False
+    session: Session, me: Actor, cluster_id: int, now: datetime, *, foresees: bool
 ) -> PlanState:
     """Load the cluster's planned reminders; `foresees`: also of duties that have yet to arise."""
     at = load_reminder_scope(session, me, cluster_id)
@@ -93,7 +93,7 @@ def _load_plan(
 
 
 def list_next_times(
-    session: Session, cluster_id: int, kind: DutyKind, now: datetime, *, foresees: bool = False
+    session: Session, cluster_id: int, kind: DutyKind, now: datetime, *, foresees: bool
 ) -> list[datetime]:
     """List in order when one kind of duty will be reminded; `foresees` is as for `plan_state`."""
     planned = _load_plan(session, cluster_id, now, foresees=foresees)

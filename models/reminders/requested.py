@@ -67,7 +67,7 @@ class PendingReminder:
     at: datetime
     text: str
     addressees: Addressees | None
-    timing: Timing | None = None
+    timing: Timing | None
 
     @property
     def is_snooze(self) -> bool:

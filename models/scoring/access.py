@@ -132,11 +132,11 @@ class OpenSheet:
     unit_name: str
     targets: Mapping[str, Decimal | None]
     """Item code -> the unit's assigned target (none: *không giao chỉ tiêu*)."""
-    entry: ProxyEntry | None = None
+    entry: ProxyEntry | None
     """The proxy entry made on the unit's behalf, which counts in place of its own answers."""
-    item_by_item: bool = False
+    item_by_item: bool
     """The cluster requires each item to be answered by itself."""
-    midyear_id: int | None = None
+    midyear_id: int | None
     """For a year-end sheet: the sheet that its unit has itself submitted at mid-year."""
 
     @property

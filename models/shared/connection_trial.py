@@ -57,7 +57,7 @@ class TrialStep(StrEnum):
     ENDED = "ended"
 
 
-@dataclass(frozen=True, slots=True, repr=False)
+@dataclass(frozen=True, slots=True, repr=False, kw_only=True)
 class TrialMessage:
     """An incoming message or press. Ids are the channel's."""
 
@@ -69,7 +69,7 @@ class TrialMessage:
     sent_at: int = 0
     """Milliseconds by the channel's clock; 0 if it does not say."""
     has_paused_polling: bool = False
-    event_name: str = ""
+    event_name: str
     """The channel's own words for the kind of message."""
 
 

@@ -49,8 +49,8 @@ class Number(NamedTuple):
     value: Decimal
     start: int
     stop: int
-    is_percent: bool = False
-    is_absolute: bool = False
+    is_percent: bool
+    is_absolute: bool
     """It was said in millions or billions, whatever the unit of the question."""
 
 

@@ -7,9 +7,7 @@ from models.shared.dates import local_date
 from models.shared.years import YearKind
 
 
-def find_period_days(
-    code: str, year: int, year_kind: YearKind = YearKind.CALENDAR
-) -> tuple[date, date]:
+def find_period_days(code: str, year: int, year_kind: YearKind) -> tuple[date, date]:
     """Return the first and last day of a quarter (Q1), month (T1), half (SK6) or year (TK).
 
     Quarters and months are the calendar's, and belong to the year in which they end. Not for weeks,

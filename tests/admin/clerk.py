@@ -27,7 +27,7 @@ async def served(stage, folder, **settings):
     services = Services(stage.config, database, stage.store, clock, visits, str, contacts)
     site = Site(
         database, stage.page, stage.app.accept, stage.keys, clock,
-        store=stage.store, more_routes=list_admin_routes(services),
+        store=stage.store, more_routes=list_admin_routes(services),has_zalo=False,
     )  # fmt: skip
     async with serve_page(site.app(), stage.page, "127.0.0.1:0") as url:
         yield url

@@ -13,10 +13,12 @@ from models.admin.rules.unit_list import ListedUnit
 from models.admin.tables import AdminRole
 from models.criteria.tables import CriteriaSet, SetState
 from models.dossier.tables import Dossier
+from models.people.rules.beginning import FirstStep
 from models.people.tables import Cluster, Role
 from models.scoring.actions.score_table import correcting
 from models.scoring.tables import Reopening, Sheet, SheetState
 from models.shared.issued_papers import Edition, add_edition
+from models.shared.years import YearKind
 from models.voting.tables import HandCheck
 from models.year.tables import CalendarStep
 from tests.admin.clerk import CODE
@@ -34,7 +36,15 @@ def add_clusters(stage, numbers):
 
     def work(session):
         for number in numbers:
-            new = NewCluster(f"Cụm xã số {number}", "Hội đồng", 2026, units)
+            new = NewCluster(
+                f"Cụm xã số {number}",
+                "Hội đồng",
+                2026,
+                units,
+                locale="vi",
+                year_kind=YearKind.CALENDAR,
+                first_step=FirstStep.START,
+            )
             create_cluster(session, new, stage.clock())
 
     stage.do(work)

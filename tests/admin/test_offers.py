@@ -9,6 +9,7 @@ from models.admin.rules.unit_list import ListedUnit
 from models.criteria.actions import adopt_version, store_draft
 from models.criteria.queries import find_current, newest_version
 from models.criteria.tables import CriteriaSet
+from models.people.rules.beginning import FirstStep
 from models.people.tables import Cluster
 from models.shared.messaging_tables import Letter
 from models.shared.years import YearKind
@@ -21,7 +22,9 @@ from tests.scoring.way import PeriodDriver
 
 def add_cluster(stage, name, year_kind=YearKind.CALENDAR):
     units = [ListedUnit("Xã An", "An", "Lan", "head"), ListedUnit("Xã Bình", "Bình", "Huệ")]
-    new = NewCluster(name, "Hội đồng", 2026, units, year_kind=year_kind)
+    new = NewCluster(
+        name, "Hội đồng", 2026, units, year_kind=year_kind, locale="vi", first_step=FirstStep.START
+    )
     stage.do(lambda session: create_cluster(session, new, stage.clock()))
     return stage.rows(Cluster, name=name)[0]
 

@@ -74,7 +74,7 @@ def test_the_command_line_asks_zalo_for_its_link(monkeypatch):
     )
 
     assert (known.page, known.zalo.rpartition("/")[0]) == ("", "https://zalo.me")
-    assert refused == WaysIn()
+    assert refused == WaysIn(page="", bot_name="", zalo="")
 
 
 @pytest.fixture
@@ -96,14 +96,18 @@ def telegram_config(tmp_path):
 
 @pytest.mark.usefixtures("telegram")
 def test_the_command_line_asks_telegram_for_the_bots_name(telegram_config, capsys):
-    assert load_page_url_and_bot_name(telegram_config) == WaysIn("", "river_bot")
+    assert load_page_url_and_bot_name(telegram_config, database=None) == WaysIn(
+        "", "river_bot", zalo=""
+    )
     assert "Telegram does not answer" not in capsys.readouterr().err
 
 
 def test_the_command_line_warns_if_telegram_does_not_answer(telegram, telegram_config, capsys):
     telegram.faults.order({"method": "getMe", "error_code": 502})
 
-    assert load_page_url_and_bot_name(telegram_config) == WaysIn()
+    assert load_page_url_and_bot_name(telegram_config, database=None) == WaysIn(
+        page="", bot_name="", zalo=""
+    )
     assert "Telegram does not answer" in capsys.readouterr().err
 
 
@@ -111,7 +115,9 @@ def test_the_command_line_warns_if_telegram_does_not_answer(telegram, telegram_c
 def test_a_noted_name_spares_the_question_to_telegram(telegram_config):
     note_bot_name(telegram_config, "noted_bot")
 
-    assert load_page_url_and_bot_name(telegram_config) == WaysIn("", "noted_bot")
+    assert load_page_url_and_bot_name(telegram_config, database=None) == WaysIn(
+        "", "noted_bot", zalo=""
+    )
 
 
 async def test_a_saved_address_has_a_qr_code_and_a_warning(admin):

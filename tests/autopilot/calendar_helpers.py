@@ -33,7 +33,7 @@ def set_conference(stage, day=date(2027, 1, 13), code=PeriodCode.YEAR_END):
     def adopt(session, head):
         now = stage.clock()
         shown = propose_schedule(session, head, 1, code, at_hour(day), now).fingerprint
-        adopt_schedule(session, head, 1, code, at_hour(day), shown, now)
+        adopt_schedule(session, head, 1, code, at_hour(day), shown, now, year=None)
 
     Year(stage).does(adopt)
 

@@ -38,6 +38,9 @@ class Desk:
             Random(1),  # noqa: S311 - codes of nobody
             "bench",
             reading=timedelta(),  # a screen is pressed as soon as it is drawn
+            keys=None,
+            page="",
+            notifier_contacts={},
         )
         self._updates = time.time_ns() // 1000  # greater than those of an earlier desk
 

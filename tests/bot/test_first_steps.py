@@ -126,7 +126,7 @@ def test_another_name_that_gives_the_same_code_renames_no_cluster(place):
 
 def test_completing_and_checking_take_any_values():
     rng = Random(3)  # noqa: S311 - the same values each time
-    defaults = RosterDefaults(2026, "en", "Council")
+    defaults = RosterDefaults(year=2026, language="en", council="Council", today=None)
     keys = ["name", "code", "unit", "office", "year", "from", "settings", "short_name"]
 
     def draw(depth):

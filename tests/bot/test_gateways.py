@@ -146,7 +146,7 @@ class RedirectingHosts(httpx.AsyncBaseTransport):
 
     async def fetch(self):
         async with httpx.AsyncClient(transport=self) as client:
-            return await fetch_photo(client, "https://f.dlfl.vn/1")
+            return await fetch_photo(client, "https://f.dlfl.vn/1", calls=None)
 
 
 async def test_a_zalo_document_is_followed_through_three_redirects():

@@ -69,7 +69,7 @@ def test_the_authority_may_be_named_in_the_env_file(monkeypatch, tmp_path):
 
 async def test_a_socks_proxy_is_passed_by_and_stops_no_client(monkeypatch, caplog):
     monkeypatch.setenv("ALL_PROXY", "socks5://127.0.0.1:1080")
-    pusher = WebPusher("https://thidua.example.vn")
+    pusher = WebPusher("https://thidua.example.vn", contact="")
 
     assert not pusher._client.is_closed
 

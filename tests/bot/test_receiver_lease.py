@@ -14,7 +14,7 @@ from sqlalchemy.exc import OperationalError
 from bot.clock import system_clock
 from bot.database import Database
 from bot.jobs.dead_processes import ProcessLiveness
-from bot.jobs.receiver_lease import ReceiverLease
+from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.user_actions import send_user_text
@@ -32,6 +32,10 @@ from tests.zalo.zalo_bot_helpers import sees
 
 pytestmark = pytest.mark.race
 ROUND = 0.02
+
+
+async def report_nowhere(*_args):
+    pass
 
 
 @pytest.fixture
@@ -60,7 +64,16 @@ async def poll_telegram(url, lease, taken, answers):
     async def accept(raws):
         taken.extend(raw["message"]["text"] for raw in raws)
 
-    callbacks = Callbacks(accept, lambda: answers.append(1), None, lambda _: None)
+    callbacks = Callbacks(
+        accept,
+        lambda: answers.append(1),
+        None,
+        lambda _: None,
+        on_token=lambda _valid: None,
+        on_receiving=report_nowhere,
+        clock=system_clock,
+        lease=UNRIVALLED,
+    )
     connection = Connection(make_bot(DEFAULT_TOKEN, url))
     listening = connection.listen(replace(callbacks, lease=lease), asyncio.Event(), None)
     async with run_until_left(listening):

@@ -243,7 +243,7 @@ async def test_the_web_server_answers_again(fail_once, caplog, step):
 
 async def test_a_waiting_page_still_hears_of_its_change(stage, fail_once, monkeypatch, caplog):
     monkeypatch.setattr("bot.page.long_polling.SWEEP_SECONDS", 0)
-    changes = Changes(stage.database)
+    changes = Changes(stage.database, clock=system_clock)
     fail_once(changes, "_look")
     request = SimpleNamespace(headers={}, receive=asyncio.Future)
 

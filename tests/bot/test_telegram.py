@@ -6,8 +6,10 @@ import pytest
 from telegram import error as of_telegram
 
 from bot import channel
+from bot.clock import system_clock
 from bot.commands.startup_checks import require_usable_webhook_url
 from bot.config import TELEGRAM
+from bot.jobs.receiver_lease import UNRIVALLED
 from bot.outbound_proxy import find_proxy
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
@@ -19,6 +21,10 @@ from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
 from bot.telegram.service import Connection
 from bot.turns.events import parse_event
 from bot.web_server import bind_socket
+
+
+async def report_nowhere(*_args):
+    pass
 
 
 @pytest.mark.parametrize(
@@ -161,7 +167,18 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, receive):
         with pytest.raises(TokenUnknownError):
             await service.initialise_bot(bot)
         await receive(
-            bot, Callbacks(app.accept, app.on_alive, app.is_ready, app.on_telegram, on_token), stop
+            bot,
+            Callbacks(
+                app.accept,
+                app.on_alive,
+                app.is_ready,
+                app.on_telegram,
+                on_token,
+                on_receiving=report_nowhere,
+                clock=system_clock,
+                lease=UNRIVALLED,
+            ),
+            stop,
         )
         await bot.shutdown()
 
@@ -182,7 +199,16 @@ async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds
     async def is_ready():
         return True
 
-    callbacks = Callbacks(accept, lambda: None, is_ready, lambda _: None)
+    callbacks = Callbacks(
+        accept,
+        lambda: None,
+        is_ready,
+        lambda _: None,
+        on_token=lambda _valid: None,
+        on_receiving=report_nowhere,
+        clock=system_clock,
+        lease=UNRIVALLED,
+    )
     async with serve(world) as url:
         for fault in (
             {"method": "getMe", "drop": "before"},

@@ -127,7 +127,17 @@ def test_a_total_in_the_column_of_codes_is_compared_with_the_sum(label):
     content = f"{text}{label},KẾT QUẢ CẢ NĂM,100".encode()
 
     with pytest.raises(UnsettledError) as refusal:
-        convert_own_table(content, "txt", translator("en"), date(2026, 11, 9), {}, None)
+        convert_own_table(
+            content,
+            "txt",
+            translator("en"),
+            date(2026, 11, 9),
+            {},
+            None,
+            file_name="",
+            default_year=None,
+            closing=None,
+        )
 
     (question,) = refusal.value.lines
     assert re.findall("[0-9]+", question) == ["100", "101"]

@@ -126,7 +126,17 @@ def test_the_readmes_table_imports_without_a_warning(separator):
     readme = (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
     text = dedent(re.search(r"```csv\n(.*?) *```", readme, re.DOTALL)[1]).replace(",", separator)
     owner = read_text(text)
-    data = convert_own_table(text.encode(), "txt", EN, date(2026, 3, 1), {}, None)
+    data = convert_own_table(
+        text.encode(),
+        "txt",
+        EN,
+        date(2026, 3, 1),
+        {},
+        None,
+        file_name="",
+        default_year=None,
+        closing=None,
+    )
     report = report_import(data, EN)
 
     assert list_items(owner) == [("Plan fulfilled", 60), ("Reports on time", 40)]

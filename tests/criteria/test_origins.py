@@ -19,6 +19,7 @@ from models.criteria.rules.setting_origins import (
 from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table
 from models.people.tables import ClusterKind
+from models.shared.years import YearKind
 from models.voting.rules.motion import MotionKind, VotingForm, usual_terms
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
 from tests.criteria.imported import OPEN_BONUS, imported
@@ -59,7 +60,9 @@ def test_default_grades_do_not_become_the_clusters_by_being_inherited():
 
 @pytest.mark.parametrize("locale", ["vi", "en"])
 def test_a_changed_majority_no_longer_cites_the_table(locale):
-    _, source = make_motion_wording(locale, next(iter(ClusterKind)), 2026)
+    _, source = make_motion_wording(
+        locale, next(iter(ClusterKind)), 2026, year_kind=YearKind.CALENDAR
+    )
     terms = usual_terms(MotionKind.CHOICE, read_table(TABLE).ballot, source)
     motion = MotionContent(MotionKind.CHOICE, VotingForm.OPEN, "Chọn", (), terms)
     typed = edit_content(motion, MotionPart.SOURCE, "Điều 5 Quy chế")

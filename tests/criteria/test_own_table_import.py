@@ -39,7 +39,9 @@ def test_the_report_names_what_is_unused_and_ticks_only_a_confirmed_total(total)
 
 def import_unsigned(ask):
     content, t = f"BẢNG ĐIỂM NĂM 2026{UNSIGNED}".encode(), translator("vi")
-    data = convert_own_table(content, "txt", t, date(2026, 3, 1), {}, ask)
+    data = convert_own_table(
+        content, "txt", t, date(2026, 3, 1), {}, ask, file_name="", default_year=None, closing=None
+    )
     return [item["kind"] for item in data["sections"][0]["children"]], report_import(data, t)
 
 

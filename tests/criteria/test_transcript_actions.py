@@ -46,7 +46,7 @@ async def test_a_chat_links_to_the_grid_and_offers_a_code_for_the_page(stage):
     review = review_file(transcript.rows, (), 2026)
     turn = SimpleNamespace(t=translator("vi"), by_page=False, page="https://thidua.example")
 
-    screen = render_reading(transcript, review.draft, review, turn, needs_code=True)
+    screen = render_reading(transcript, review.draft, review, turn, needs_code=True, page=0)
     targets = [button.url or button.to for row in screen.rows for button in row]
 
     assert targets[1:3] == ["https://thidua.example/s/transcript.show:1", "ways.code"]

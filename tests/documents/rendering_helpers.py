@@ -20,8 +20,10 @@ def render_count_minutes_pdf(state, t):
 
 
 def render_minutes_docx(state, t, table=None):
-    return render_docx(build_minutes_paper(state, t, table), t)
+    return render_docx(build_minutes_paper(state, t, table, with_annex=True, closing_table=None), t)
 
 
 def render_minutes_pdf(state, t, now, table=None):
-    return render_pdf(build_minutes_paper(state, t, table), t, now)
+    return render_pdf(
+        build_minutes_paper(state, t, table, with_annex=True, closing_table=None), t, now
+    )

@@ -127,7 +127,9 @@ def test_each_step_of_scoring_has_its_own_difference_and_reason(points, differen
     steps = (Layer.SELF, Layer.STANDING, Layer.AGREED)
     layers = dict(zip(steps, map(Decimal, points), strict=True))
     reasons = {Layer.STANDING: "PAR giảm.", Layer.AGREED: "đính chính"}
-    item = TableItem(layers, layers[Layer.AGREED], reasons=reasons)
+    item = TableItem(
+        layers, layers[Layer.AGREED], reasons=reasons, not_assigned=False, why="", gap=None
+    )
     row = replace(table.rows[0], layers=layers, items={"I.1.1": item})
     data = build_score_paper_data(replace(table, rows=(row,), layers=steps), VI, NOW)
 
@@ -421,6 +423,11 @@ def test_a_grade_lower_than_the_total_says_why_on_the_screen_and_on_paper():
     table = replace(table, rows=(replace(table.rows[0], held_back=held), *table.rows[1:]))
     why = "vì Phần III đạt 68,4%, cần 85% mỗi phần để được HTXSNV"
 
-    assert why in ranking_view.render_table(table, 0, (), VI).text
+    assert (
+        why
+        in ranking_view.render_table(
+            table, 0, (), VI, own_unit_id=None, warnings=(), is_head=False
+        ).text
+    )
     assert why in unit_result_view.render_unit(table, table.rows[0], 0, (), VI).text
     assert any(why in note for note in build_score_paper_data(table, VI, NOW)["notes"])

@@ -33,7 +33,9 @@ def test_a_sheet_shows_the_points_of_each_block():
 
 def test_the_criteria_name_a_ceiling_and_the_score_table_applies_it():
     table = read_table(read(CAPPED_GROUP))
-    criteria = build_criteria_pdf(table, Letterhead("Cụm 1"), None, VI, NOW)
+    criteria = build_criteria_pdf(
+        table, Letterhead("Cụm 1"), None, VI, NOW, lacks_vote=False, passed_at=None
+    )
     scores = build_score_pdf(score_table(3, table=table), VI, NOW)
 
     assert "tính tối đa 20 điểm" in " ".join(find_row(criteria, "I.1")[-1].split())
@@ -42,6 +44,11 @@ def test_the_criteria_name_a_ceiling_and_the_score_table_applies_it():
 
 def test_the_criteria_name_the_limit_of_a_part_s_deductions():
     table = read_table(read(SHARED_LOSSES))
-    rows = read_rows(build_criteria_pdf(table, Letterhead("Cụm 1"), None, VI, NOW), "pdf")
+    rows = read_rows(
+        build_criteria_pdf(
+            table, Letterhead("Cụm 1"), None, VI, NOW, lacks_vote=False, passed_at=None
+        ),
+        "pdf",
+    )
 
     assert "từ II.1 đến II.3 không quá 5 điểm" in " ".join(row.text for row in rows)

@@ -43,7 +43,11 @@ def test_a_councils_name_never_breaks_inside_a_word(case):
 def test_a_tables_own_title_is_not_said_twice():
     scores = score_table(2)
     table = replace(scores.table, title_vi="BẢNG TIÊU CHÍ CHẤM ĐIỂM THI ĐUA NĂM 2026")
-    criteria = read_text(build_criteria_pdf(table, Letterhead("Cụm 11"), None, VI, MONDAY))
+    criteria = read_text(
+        build_criteria_pdf(
+            table, Letterhead("Cụm 11"), None, VI, MONDAY, lacks_vote=False, passed_at=None
+        )
+    )
     summary = read_text(build_score_pdf(replace(scores, table=table), VI, MONDAY))
 
     assert criteria.count("BẢNG TIÊU CHÍ") == 1
@@ -131,7 +135,9 @@ def test_a_short_submission_is_signed_on_its_first_page(tmp_path, monkeypatch):
         head="Nguyễn Thị Lan",
         head_post="Sở Tài chính",
     )
-    paper = dossier_papers.build_submission_paper([], basis, enclosed, year, head, VI)
+    paper = dossier_papers.build_submission_paper(
+        [], basis, enclosed, year, head, VI, replaced_number="", corrections=()
+    )
     (tmp_path / "submission.docx").write_bytes(render_docx(paper, VI))
     convert([tmp_path / "submission.docx"], tmp_path, "pdf")
 

@@ -29,6 +29,7 @@ from models.scoring.tables import Period, PeriodCode
 from models.scoring.visibility import build_reader
 from models.shared.dates import ZONE, end_of_day, local_date
 from models.shared.messaging_tables import Letter
+from models.shared.years import YearKind
 from models.voting.actions.open_votes import declare_void
 from models.voting.refusals import NotClosed, NotOpenYet, StillOpen, VoteVoid
 from models.voting.rules.motion import MotionKind, VotingForm
@@ -334,8 +335,11 @@ def test_days_that_no_term_can_have(first, last):
 
 
 def test_the_usual_term_is_the_year_after():
-    assert usual_term(2026, date(2026, 12, 20)) == USUAL
-    assert usual_term(2026, date(2027, 1, 15)) == (date(2027, 1, 16), date(2027, 12, 31))
+    assert usual_term(2026, date(2026, 12, 20), year_kind=YearKind.CALENDAR) == USUAL
+    assert usual_term(2026, date(2027, 1, 15), year_kind=YearKind.CALENDAR) == (
+        date(2027, 1, 16),
+        date(2027, 12, 31),
+    )
 
 
 # -- nobody elected in time -------------------------------------------------------------------
@@ -440,7 +444,11 @@ def test_the_former_head_runs_nothing_of_the_new_year(flat):
     tries(lambda s, me, now: calendar_act.put_in_force(s, me, number, 2027, now))
     tries(lambda s, me, now: calendar_act.set_theme(s, me, number, 2027, "Kỷ cương", now))
     period = flat.do(lambda s: _next_year(s, period))
-    tries(lambda s, me, now: stage_act.publish_table(s, me, period, now))
+    tries(
+        lambda s, me, now: stage_act.publish_table(
+            s, me, period, now, delivery=None, is_approved=None
+        )
+    )
     tries(lambda s, me, now: stage_act.lock_agreed_table(s, me, period, now))
     tries(lambda s, me, now: stage_act.close_scoring(s, me, period, now))
     me = flat.do(lambda s: sitting.actor(s, "Cục Thuế"))

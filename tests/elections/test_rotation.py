@@ -48,7 +48,9 @@ def read_minutes(hall):
 
 def read_report(hall):
     report = hall.meeting.by(cluster_report, Half(1, 2026, PeriodCode.YEAR_END))
-    paper = build_cluster_report_paper(report, Letterhead("Cụm 10"), None, None, VI)
+    paper = build_cluster_report_paper(
+        report, Letterhead("Cụm 10"), None, None, VI, mid_year=None, own=None
+    )
     return "\n".join(read(render_docx(paper, VI))[0])
 
 

@@ -30,7 +30,11 @@ async def correct(hall, deputy, unit, percent):
     now = stage.clock()
     head = actor(hall.phone)
     second = actor(deputy)
-    stage.do(lambda s: ask_correction(s, head, sheet.id, "I.1.1", percent, "cộng nhầm", now))
+    stage.do(
+        lambda s: ask_correction(
+            s, head, sheet.id, "I.1.1", percent, "cộng nhầm", now, exchange_id=None
+        )
+    )
     [request] = stage.rows(Reopening)
     stage.do(lambda s: confirm_correction(s, second, hall.period_id, request.id, now))
     await hall.show()

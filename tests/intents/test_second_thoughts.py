@@ -14,6 +14,7 @@ from models.criteria.rules.transcript.structure.tables import find_criteria_tabl
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer, amend_points
+from models.shared.years import YearKind
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import has_main_button, read_draft, route_of
 from tests.meetings.meetings import Gathering
@@ -120,7 +121,12 @@ def test_agreeing_with_the_rest_may_name_who_scored_it():
     ],
 )
 def test_a_year_whose_figure_is_told_is_not_asked_about(text, key):
-    assert read_period_key(mark_periods(Sentence.read(text), date(2026, 12, 1))) == key
+    assert (
+        read_period_key(
+            mark_periods(Sentence.read(text), date(2026, 12, 1), year_kind=YearKind.CALENDAR)
+        )
+        == key
+    )
 
 
 async def test_a_figure_after_a_save_is_offered_for_both_items(communes):

@@ -66,7 +66,7 @@ class Installation:
         )  # fmt: skip
         stage.site = Site(
             database, stage.page, app.accept, stage.keys, clock,
-            store=stage.store, more_routes=list_admin_routes(services),
+            store=stage.store, more_routes=list_admin_routes(services),has_zalo=False,
         ).app()  # fmt: skip
         self.door = ObservedDoorway(database, clock, stage.address, app.accept, stage.quota)
         if stage.notifiers:

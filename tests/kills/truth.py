@@ -7,7 +7,7 @@ from collections import Counter
 from sqlmodel import Session, col, func, select
 
 from bot.clock import system_clock
-from bot.turns.dispatch import Dispatcher
+from bot.turns.dispatch import MIN_READING_TIME, Dispatcher
 from handlers.i18n import translator
 from models.people.tables import Account
 from models.shared.audit import Audit
@@ -119,7 +119,15 @@ def check_card(database, person, outcome):
         if plain(text) != seen["text"] or keyboard(rows) != keyboard(seen["buttons"]):
             outcome.problems.append(f"{person.id}: the card shows {seen['text']!r}, not {text!r}")
         now = system_clock()
-        dispatcher = Dispatcher(offline_bot(), None, "examiner")
+        dispatcher = Dispatcher(
+            offline_bot(),
+            None,
+            "examiner",
+            keys=None,
+            reading=MIN_READING_TIME,
+            page="",
+            notifier_contacts=None,
+        )
         card.held_by = None
         dispatcher.redrawer.redraw_card(session, person.id, now)
         fresh = card.screen

@@ -725,10 +725,30 @@ def test_thirty_units_with_long_reasons_fit_on_a_phone():
                  Reply.EXCUSED, "", "", why, (), 0)
         for n in range(30)
     )  # fmt: skip
-    state = Roll(10**8, 1, "Cụm", MeetingKind.THEMATIC, "T" * 200, "P" * 300, "", "2/3", EIGHT,
-                 None, EIGHT, None, at(-30), at(60), None, units,
-                 (units[0].unit_id, units[1].unit_id),
-                 may_run=True, may_tick=True, may_look=True)  # fmt: skip
+    state = Roll(
+        meeting_id=10**8,
+        cluster_id=1,
+        cluster_name="Cụm",
+        kind=MeetingKind.THEMATIC,
+        title="T" * 200,
+        place="P" * 300,
+        programme="",
+        share="2/3",
+        starts_at=EIGHT,
+        ends_at=None,
+        called_at=EIGHT,
+        cancelled_at=None,
+        opened_at=at(-30),
+        until=at(60),
+        closed_at=None,
+        units=units,
+        mine=(units[0].unit_id, units[1].unit_id),
+        may_run=True,
+        may_tick=True,
+        may_look=True,
+        reader_name="",
+        is_closed_late=False,
+    )
     t = translator("vi")
     first, last = (view.render_attendance(state, page, at(0), t) for page in (0, 99))
 

@@ -85,10 +85,18 @@ class Cluster:
     def _make_site(self):
         stage, config = self.stage, self._config
         database, clock = stage.database, stage.clock
-        services = Services(config, database, stage.store, clock, AdminVisits(database, clock))
+        services = Services(
+            config,
+            database,
+            stage.store,
+            clock,
+            AdminVisits(database, clock),
+            bot_name=str,
+            notifier_contacts={},
+        )
         return Site(
             database, stage.page, stage.app.accept, stage.keys, clock,
-            store=stage.store, more_routes=list_admin_routes(services),
+            store=stage.store, more_routes=list_admin_routes(services),has_zalo=False,
         ).app()  # fmt: skip
 
     async def site(self, *call):

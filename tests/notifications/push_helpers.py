@@ -14,7 +14,7 @@ PAGE = "https://thidua.tinh.gov.vn"
 async def pushing(stage):
     service = PushService()
     async with service.listening() as transport:
-        stage.pusher, stage.address = WebPusher(PAGE, transport), PAGE
+        stage.pusher, stage.address = WebPusher(PAGE, "", transport), PAGE
         await stage.restart()
         async with served(stage) as service.url:
             yield service

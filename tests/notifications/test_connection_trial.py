@@ -218,7 +218,9 @@ async def test_an_album_and_a_paste_are_measured_without_their_content(
 async def test_the_report_says_how_a_paste_has_come(stage, pieces, result):
     begin(stage)
     for text, photo in ((WORDS, ""), *pieces, ("xong", "")):
-        message = TrialMessage("lan", "", text, photo, event_name="user 12345")
+        message = TrialMessage(
+            writer="lan", number="", text=text, photo=photo, event_name="user 12345"
+        )
         move = partial(advance_trial, channel="zalo-bot", message=message, now=stage.clock())
         stage.do(partial(move, steps=[TrialStep.PASTE]))
 
@@ -254,7 +256,10 @@ async def test_a_trial_takes_only_its_code_and_its_chat_for_half_an_hour(either_
     stage = either_stage
 
     def is_taken(writer, text, **more):
-        message, steps = TrialMessage(writer, "", text, **more), [TrialStep.BURST]
+        message, steps = (
+            TrialMessage(writer=writer, number="", text=text, event_name="", **more),
+            [TrialStep.BURST],
+        )
         return bool(
             stage.do(
                 lambda session: advance_trial(session, "zalo-bot", message, steps, stage.clock())
@@ -276,9 +281,11 @@ async def test_a_trial_takes_only_its_code_and_its_chat_for_half_an_hour(either_
 async def test_a_message_after_the_pause_proves_nothing(stage):
     begin(stage)
     for message in (
-        TrialMessage("lan", "", WORDS),
-        TrialMessage("lan", "", "1", sent_at=1000, has_paused_polling=True),
-        TrialMessage("lan", "", "2", sent_at=11_000),
+        TrialMessage(writer="lan", number="", text=WORDS, event_name=""),
+        TrialMessage(
+            writer="lan", number="", text="1", sent_at=1000, has_paused_polling=True, event_name=""
+        ),
+        TrialMessage(writer="lan", number="", text="2", sent_at=11_000, event_name=""),
     ):
         stage.do(
             partial(

@@ -94,11 +94,15 @@ async def test_two_processes_send_one_notification(postgresql_stage):
     person = await with_bells(stage, AddressKind.MAIL)
     bell = stage.notifiers[AddressKind.MAIL]
     database = Database(stage.url)
-    other = NotificationSender(database, stage.notifiers, stage.clock, stage.rng, "b" * 32, "")
+    other = NotificationSender(
+        database, stage.notifiers, stage.clock, stage.rng, "b" * 32, "", get_bot_name=str
+    )
     [opened] = stage.rows(Letter, kind="opened", person_id=person)
     for _ in range(5):
         stage.do(
-            lambda session: enqueue_notifications(session, {person: [opened.id]}, stage.clock())
+            lambda session: enqueue_notifications(
+                session, {person: [opened.id]}, stage.clock(), urgent=()
+            )
         )
         stage.clock.advance(timedelta(minutes=1))
         await asyncio.gather(stage.app.notification_sender.send_due(), other.send_due())
@@ -117,7 +121,11 @@ async def test_letters_that_arrive_during_a_notification_cause_another(either_st
         await real(sound)
         if len(bell.arrived) == 1:
             now = stage.clock()
-            stage.do(lambda session: enqueue_notifications(session, {person: [opened.id]}, now))
+            stage.do(
+                lambda session: enqueue_notifications(
+                    session, {person: [opened.id]}, now, urgent=()
+                )
+            )
 
     bell.notify = slowly
     await hears(stage, person)

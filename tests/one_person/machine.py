@@ -22,9 +22,11 @@ from models.admin.actions.clusters import NewCluster, create_cluster
 from models.admin.rules.unit_list import ListedUnit
 from models.admin.tables import AdminRole
 from models.people import access
+from models.people.rules.beginning import FirstStep
 from models.people.tables import Cluster
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
+from models.shared.years import YearKind
 from models.voting.actions.show_of_hands import TELL_AFTER
 from tests.admin.clerk import CODE, NAME, Clerk
 from tests.stage import Stage
@@ -53,7 +55,15 @@ class OnePerson(RuleBasedStateMachine):
         self.run(stage.begin())
         offices = {HEAD: "head", DEPUTY: "deputy", SECRETARY: "secretary"}
         units = [ListedUnit(f"Sở {x}", x, f"Lãnh đạo {x}", offices.get(x, "")) for x in UNITS]
-        new = NewCluster(NAME, "Hội đồng", stage.clock().year, units)
+        new = NewCluster(
+            NAME,
+            "Hội đồng",
+            stage.clock().year,
+            units,
+            locale="vi",
+            year_kind=YearKind.CALENDAR,
+            first_step=FirstStep.START,
+        )
         stage.do(lambda session: create_cluster(session, new, stage.clock()))
         self.cluster_id = stage.rows(Cluster, code=CODE)[0].id
         self._site = self._build_site(folder)
@@ -68,10 +78,18 @@ class OnePerson(RuleBasedStateMachine):
 
         stage = self.stage
         database, clock, config = stage.database, stage.clock, Config(_env_file=None).placed(folder)
-        services = Services(config, database, stage.store, clock, AdminVisits(database, clock))
+        services = Services(
+            config,
+            database,
+            stage.store,
+            clock,
+            AdminVisits(database, clock),
+            bot_name=str,
+            notifier_contacts={},
+        )
         return Site(
             database, stage.page, stage.app.accept, stage.keys, clock,
-            sleep=never_wait, more_routes=list_admin_routes(services),
+            sleep=never_wait, more_routes=list_admin_routes(services),has_zalo=False,
         ).app()  # fmt: skip
 
     def teardown(self):

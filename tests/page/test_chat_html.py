@@ -1,5 +1,6 @@
 """How screens become HTML: components for a layout, and the default rendering for plain text."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
 from random import Random
 
@@ -23,7 +24,8 @@ WORDS = Markup("Nội dung")
 def draw(screen, route="a.b", **view):
     stored = serialize_screen(screen)
     hidden = {"form": "1", "drawn": "1"}
-    page = fromstring(chat_html.render_tab(View(stored, route, hidden, **view), translator("vi")))
+    tab = View(screen=stored, route=route, hidden=hidden, has_encrypted_choice=False)
+    page = fromstring(chat_html.render_tab(replace(tab, **view), translator("vi")))
     assert_shows(page.get_element_by_id("card"), stored, "press")
     assert len(page.xpath("//h1")) == 1
     return page
@@ -95,7 +97,18 @@ def test_the_way_back_moves_to_the_header_unless_it_is_an_answer(label, on_card)
 def test_one_button_is_filled_at_most_even_below_a_letter():
     screen = Screen(WORDS, column("Một", "Hai", style="primary"))
     page = draw(
-        screen, letters=[LetterView(1, serialize_screen(screen), NOW, unread=True, is_open=True)]
+        screen,
+        letters=[
+            LetterView(
+                1,
+                serialize_screen(screen),
+                NOW,
+                unread=True,
+                is_open=True,
+                is_new_echo=False,
+                is_missed=False,
+            )
+        ],
     )
 
     assert [button.get("form") for button in page.find_class("primary")] == ["press"]
@@ -105,7 +118,12 @@ def test_unread_letters_are_open_and_announced_in_the_header():
     stored = serialize_screen(Screen(WORDS))
     page = draw(
         Screen(WORDS),
-        letters=[LetterView(1, stored, NOW), LetterView(2, stored, NOW, True, is_open=True)],
+        letters=[
+            LetterView(
+                1, stored, NOW, unread=False, is_open=False, is_new_echo=False, is_missed=False
+            ),
+            LetterView(2, stored, NOW, True, is_open=True, is_new_echo=False, is_missed=False),
+        ],
     )
 
     assert page.xpath("//details//article/@id") == ["letter-1"]
@@ -113,7 +131,15 @@ def test_unread_letters_are_open_and_announced_in_the_header():
 
 
 def test_an_unread_letter_stands_below_what_was_said_before_it():
-    letter = LetterView(1, serialize_screen(Screen(WORDS)), NOW, unread=True, is_open=True)
+    letter = LetterView(
+        1,
+        serialize_screen(Screen(WORDS)),
+        NOW,
+        unread=True,
+        is_open=True,
+        is_new_echo=False,
+        is_missed=False,
+    )
     page = draw(Screen(WORDS), letters=[letter], bubbles=[Bubble("Xin chào", True)])
 
     assert texts(page, "//*[@id='letter-1']/preceding-sibling::p") == ["Xin chào", "Tin mới"]
@@ -121,7 +147,15 @@ def test_an_unread_letter_stands_below_what_was_said_before_it():
 
 
 def test_earlier_letters_and_answers_stand_in_the_order_of_their_time():
-    letter = LetterView(1, serialize_screen(Screen(WORDS)), NOW)
+    letter = LetterView(
+        1,
+        serialize_screen(Screen(WORDS)),
+        NOW,
+        unread=False,
+        is_open=False,
+        is_new_echo=False,
+        is_missed=False,
+    )
     answers = [Bubble("92", True, NOW.replace(hour=hour)) for hour in (1, 3)]
     page = draw(Screen(WORDS), letters=[letter], folded_bubbles=answers)
 

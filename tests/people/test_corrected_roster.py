@@ -72,7 +72,14 @@ def test_a_corrected_name_keeps_the_unit_and_its_seat(import_with, misspelt):
 )
 def test_a_joined_or_ambiguous_unit_is_not_renamed(names, unjoined, is_corrected):
     unit = {"code": "x", "name": "Xã Tan An", "short_name": "Tan An", "from": date(2026, 1, 1)}
-    defaults = RosterDefaults(2026, "vi", "", stored={"units": [unit]}, unjoined_codes=unjoined)
+    defaults = RosterDefaults(
+        year=2026,
+        language="vi",
+        council="",
+        stored={"units": [unit]},
+        unjoined_codes=unjoined,
+        today=None,
+    )
 
     roster = complete_roster({"cluster": "Cụm 1", "units": names}, defaults)
 

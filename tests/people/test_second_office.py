@@ -19,7 +19,7 @@ async def test_any_unit_is_a_second_office_until_one_with_an_office_has_joined(
     await stage.joins(joined)
     args = (seat.cluster_id, {seat.unit_id}, local_date(stage.clock()))
 
-    units = stage.do(lambda session: list_second_offices(session, *args))
+    units = stage.do(lambda session: list_second_offices(session, *args, gaining=()))
 
     assert len(units) == count
     assert any(joined in unit.name for unit in units)

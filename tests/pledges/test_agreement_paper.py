@@ -83,7 +83,7 @@ def build_paper(units, clauses=4):
         units=tuple(units),
         left=(),
     )
-    return build_agreement_paper(agreement, (), LETTERHEAD, VI)
+    return build_agreement_paper(agreement, (), LETTERHEAD, VI, notes=(), codes=(), venue="")
 
 
 def read_pages(paper, suffix, folder):

@@ -58,7 +58,9 @@ class Target:
 
     def read_counts(self, code=PeriodCode.YEAR_END):
         report = self.people.by(cluster_report, Half(1, 2026, code))
-        paper = build_cluster_report_paper(report, Letterhead("Cụm 10"), None, None, VI)
+        paper = build_cluster_report_paper(
+            report, Letterhead("Cụm 10"), None, None, VI, mid_year=None, own=None
+        )
         _, tables = read(render_docx(paper, VI))
         return [row[-1] for table in tables for row in table if row[0] == "1"]
 

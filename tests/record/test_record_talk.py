@@ -184,5 +184,21 @@ def test_every_kind_has_its_words():
 
     t, plain = translator("vi"), "Mục nhật ký"
     for kind in (*verify.KINDS, "honour-decided", "handover"):
-        assert describe_milestone(RecordEntryView(1, kind, MONDAY, "0" * 64), t) != plain
-    assert describe_milestone(RecordEntryView(1, "other", MONDAY, "0" * 64), t) == plain
+        assert (
+            describe_milestone(
+                RecordEntryView(
+                    1, kind, MONDAY, "0" * 64, title="", number=0, state="", absent_until=None
+                ),
+                t,
+            )
+            != plain
+        )
+    assert (
+        describe_milestone(
+            RecordEntryView(
+                1, "other", MONDAY, "0" * 64, title="", number=0, state="", absent_until=None
+            ),
+            t,
+        )
+        == plain
+    )

@@ -152,12 +152,14 @@ def draw_requests(stage, rng, member_id):
     def schedule(session, head):
         member = load_person_as_actor(session, member_id, local_date(now))
         units = rng.choice([(), (member.seat.unit_id,), (head.seat.unit_id,)])
-        schedule_units_reminder(session, head, Addressees(1, units), "mang dấu", draw_moment(), now)
+        schedule_units_reminder(
+            session, head, Addressees(1, units), "mang dấu", draw_moment(), now, timing=None
+        )
         meeting = make_conference_subject(2027, YearStep.MID_REVIEW)
         for whom in (Addressees(1, matter=Matter.SHEET), Addressees(1, meeting=meeting)):
-            schedule_units_reminder(session, head, whom, "", draw_moment(), now)
+            schedule_units_reminder(session, head, whom, "", draw_moment(), now, timing=None)
 
-        schedule_own_reminder(session, member, "xin chữ ký", draw_moment(), now)
+        schedule_own_reminder(session, member, "xin chữ ký", draw_moment(), now, timing=None)
         rhythm = Rhythm(Frequency.QUARTERLY, rng.randint(1, 31), time(15, 45))
         schedule_own_reminder(session, member, "gửi số liệu", rhythm.find_next(now), now, rhythm)
 

@@ -185,7 +185,9 @@ async def test_a_reminder_becomes_stale_if_its_duty_is_done_while_it_is_sent(sta
     await until(stage, 20, 8)
     stage.clock.advance(timedelta(hours=1))
     await stage.app.reminders.enqueue_due_reminders()
-    claimed = stage.do(lambda s: claim_due_letters(s, stage.clock(), stage.rng, "bot"))
+    claimed = stage.do(
+        lambda s: claim_due_letters(s, stage.clock(), stage.rng, "bot", most=100, page="", but=())
+    )
     (letter,) = [letter for letter in claimed if letter.chat_id == officer.user_id]
     stage.do(lambda s: s.execute(update(Letter).values(open=False)))
     stage.clock.advance(timedelta(seconds=1))

@@ -89,7 +89,7 @@ class Year(QuickPlay):
                 letter.state = LetterState.DROPPED
         session.flush()
         results = []
-        for sent in claim_due_letters(session, self.now, self.rng, "", page=PAGE):
+        for sent in claim_due_letters(session, self.now, self.rng, "", page=PAGE, most=100, but=()):
             letter = session.get_one(Letter, sent.letter_id)
             lines = Markup(sent.stored["text"]).splitlines()  # noqa: S704 - a stored screen
             text = "\n".join(line.striptags() for line in lines)
@@ -100,7 +100,7 @@ class Year(QuickPlay):
         record_letter_results(session, results, self.now)
 
     def _notify(self, session):
-        queue = NotificationQueue(self.rng, PAGE, [AddressKind.MAIL])
+        queue = NotificationQueue(self.rng, PAGE, [AddressKind.MAIL], get_bot_name=str)
         for mail in queue.claim_due(session, self.now, len(READERS)):
             letters = load_letters(session, mail.letters)
             self._keep("mail", letters, mail.content.text, calendars=mail.content.calendars)

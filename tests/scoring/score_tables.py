@@ -89,17 +89,31 @@ def score_table(
     if units > 6:
         rows[-1] = replace(rows[-1], grounds=("K.1",))
     return ScoreTable(
-        PeriodState(
-            1, 1, "Cụm thi đua số 10", 2026, PeriodCode.YEAR_END, DUE, DUE + timedelta(days=5),
-            5, Decimal("1.5"), Decimal(12), published=stage is Stage.PUBLISHED, over=True,
+        period=PeriodState(
+            period_id=1,
+            cluster_id=1,
+            cluster_name="Cụm thi đua số 10",
+            year=2026,
+            code=PeriodCode.YEAR_END,
+            due_at=DUE,
+            closes_at=DUE + timedelta(days=5),
+            grace_days=5,
+            late_per_day=Decimal("1.5"),
+            late_cap=Decimal(12),
+            published=stage is Stage.PUBLISHED,
+            over=True,
+            is_unreviewed=False,
+            is_review_over=False,
         ),
-        stage,
-        table,
-        tuple(rows),
-        tuple(layers),
+        stage=stage,
+        table=table,
+        rows=tuple(rows),
+        layers=tuple(layers),
         version=2,
         ranked=True,
-    )  # fmt: skip
+        asked_of_peers=frozenset(),
+        keeps_self_scores=False,
+    )
 
 
 def _row(table, number, layers, rng, names):
@@ -120,6 +134,7 @@ def _row(table, number, layers, rng, names):
             if item.code in points and _differs(points[item.code])
             else "",
             reasons={Layer.STANDING: "Đối chiếu theo tài liệu kiểm chứng"},
+            gap=None,
         )
         for item in table.items
     }
@@ -136,6 +151,9 @@ def _row(table, number, layers, rng, names):
         number + 1, number + 1, *names, True, items, agreed.by_part,
         {layer: sums[layer].final for layer in layers},
         late_points=ZERO, final=agreed.final, grade="HTXSNV" if agreed.final > 920 else "HTTNV",
+        rank=None, tied=False, honour="", decided_by="", grounds=(), held_back=None, proxy=None,
+        collapsed=None, further_honours=(), withheld=False, unranked=False, left_on=None,
+        lacks_cross_scores=False, of_periods=False,
     )  # fmt: skip
 
 

@@ -199,7 +199,9 @@ class PeriodDriver:
     @remembered
     def publish(self):
         self._in(
-            lambda s: stage_act.publish_table(s, self.head(s), self.period_id, self.stage.clock())
+            lambda s: stage_act.publish_table(
+                s, self.head(s), self.period_id, self.stage.clock(), delivery=None, is_approved=None
+            )
         )
 
 

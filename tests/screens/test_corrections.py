@@ -10,8 +10,8 @@ CONFIRM = button("Sửa", "thing.change", 7)
 
 def test_a_correction_shows_its_reason_what_follows_and_what_stays():
     correction = Correction(
-        "Sửa điểm",
-        "I.2.3: 24 → 30",
+        section="Sửa điểm",
+        change="I.2.3: 24 → 30",
         reason="cộng <nhầm>",
         consequences=[None, Entry("Kho bạc lên hạng 2", "3 → 2"), "", "Cụm phó xác nhận"],
         stays="Nhật ký giữ nguyên.",
@@ -29,6 +29,11 @@ def test_a_correction_shows_its_reason_what_follows_and_what_stays():
 
 
 def test_a_correction_without_consequences_has_no_heading_for_them():
-    screen = preview_correction(Correction("Sửa", "A → B"), CONFIRM, "home.show", translator("vi"))
+    screen = preview_correction(
+        Correction(section="Sửa", change="A → B", consequences=(), stays=""),
+        CONFIRM,
+        "home.show",
+        translator("vi"),
+    )
 
     assert screen.text == "<b>A → B</b>"

@@ -274,7 +274,9 @@ class VotingInstallation:
 
     async def tick(self):
         """What the bot's clock does each second."""
-        return await VoteCounter(self.database, self.keys, self.clock).count_due_votes()
+        return await VoteCounter(
+            self.database, self.keys, self.clock, presence=None
+        ).count_due_votes()
 
     def motion(self, motion_id):
         return self.do(lambda session: session.get_one(Motion, motion_id))

@@ -222,7 +222,7 @@ class SessionDriver:
     async def count(self):
         """What the bot's clock does each second."""
         return await VoteCounter(
-            self.stage.database, self.stage.keys, self.stage.clock
+            self.stage.database, self.stage.keys, self.stage.clock, presence=None
         ).count_due_votes()
 
     async def run_out(self, motion_id):

@@ -98,7 +98,7 @@ def test_a_typed_preparatory_meeting_is_reminded_and_deadlines_end_before_it(fla
     def adopt(session, head):
         args = (session, head, year.cluster_id, PeriodCode.YEAR_END, at_hour(date(2027, 1, 22)))
         proposal = propose_schedule(*args, flat.clock())
-        adopt_schedule(*args, proposal.fingerprint, flat.clock())
+        adopt_schedule(*args, proposal.fingerprint, flat.clock(), year=None)
         assert local_date(max(proposal.deadlines.values())) == date(2027, 1, 14)
 
     year.does(adopt)
@@ -137,7 +137,9 @@ async def test_a_preparatory_meeting_that_nobody_dated_shows_no_date(stage):
 
     def adopt(session, me):
         args = (session, me, year.cluster_id, PeriodCode.YEAR_END, at_hour(date(2027, 1, 21)))
-        adopt_schedule(*args, propose_schedule(*args, stage.clock()).fingerprint, stage.clock())
+        adopt_schedule(
+            *args, propose_schedule(*args, stage.clock()).fingerprint, stage.clock(), year=None
+        )
 
     year.does(adopt)
 

@@ -38,14 +38,14 @@ class Progress:
     done: frozenset[TourStep]
     minutes: str
     """The key under which the page keeps the newest minutes as a PDF; empty if there are none."""
-    motion_id: int = 0
+    motion_id: int
     """The open vote on the scores; 0 if there is none."""
-    is_secret: bool = False
-    voted: frozenset[int] = frozenset()
+    is_secret: bool
+    voted: frozenset[int]
     """The units that have cast that vote."""
-    meeting_id: int = 0
+    meeting_id: int
     """The meeting that reviews the scores; 0 until it begins."""
-    is_filled_in: bool = False
+    is_filled_in: bool
     """The unit in Zalo has answered every item of its sheet."""
 
     @property

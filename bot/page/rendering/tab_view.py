@@ -18,13 +18,13 @@ class LetterView:
     id: int
     screen: StoredScreen = field(repr=False)
     at: datetime
-    unread: bool = False
+    unread: bool
     """It has never been on screen."""
-    is_open: bool = False
+    is_open: bool
     """It stands below the screen, and not among the folded earlier messages."""
-    is_new_echo: bool = False
+    is_new_echo: bool
     """It repeats the screen, so the browser reports it as seen once it has shown that."""
-    is_missed: bool = False
+    is_missed: bool
     """It came before her last act, so the page does not scroll away from the screen to it."""
 
 
@@ -56,7 +56,7 @@ class Bubble:
     """Gives it its place among the earlier letters."""
 
 
-@dataclass(frozen=True, slots=True, repr=False)
+@dataclass(frozen=True, slots=True, repr=False, kw_only=True)
 class View:
     """One tab: its screen, the chat around it, and what its forms send back."""
 
@@ -75,7 +75,7 @@ class View:
     """The route that takes a typed answer."""
     takes: bool = False
     """The screen asks for a file."""
-    has_encrypted_choice: bool = False
+    has_encrypted_choice: bool
     """The screen is the paper of a secret ballot."""
     letters: Sequence[LetterView] = ()
     bubbles: Sequence[Bubble] = ()

@@ -81,7 +81,7 @@ class Door:
         press: Press,
         *,
         mails: bool,
-        has_zalo: bool = False,
+        has_zalo: bool,
     ) -> None:
         self._database = database
         self._clock = clock

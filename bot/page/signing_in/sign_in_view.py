@@ -22,7 +22,7 @@ def render_code_form(
     typed: str = "",
     in_zalo: bool = False,
     was_signed_out: bool = False,
-    has_zalo: bool = False,
+    has_zalo: bool,
 ) -> str:
     """Render the form that asks for a code. It reveals nothing about clusters or people.
 
@@ -98,15 +98,15 @@ class Devices:
     place: str
     """The page's own address."""
     in_zalo: bool
-    zalo: Sequence[ZaloLink] = ()
-    error: Markup | str = ""
+    zalo: Sequence[ZaloLink]
+    error: Markup | str
 
     def draw_qr(self) -> Markup:
         """Draw the link for the other device. The code is its fragment, which no log sees."""
         return draw_qr_code(f"{self.place}/vao#{self.code}")
 
 
-def render_devices(shown: Devices, t: Translator, new_letters: int = 0) -> str:
+def render_devices(shown: Devices, t: Translator, new_letters: int) -> str:
     """Render the list of devices, with buttons to sign each out and to add another."""
     return render_template(
         "sign_in/devices.html", t, shown=shown, error=shown.error, new_letters=new_letters

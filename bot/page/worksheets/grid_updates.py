@@ -42,7 +42,7 @@ _JUST_AFTER = timedelta(milliseconds=50)
 """A deadline's own instant is still in time."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class GridState:
     """A worksheet as it was last read, and what would outdate that."""
 
@@ -51,7 +51,7 @@ class GridState:
     watch: Watch
     ticket: str = ""
     stamps: dict[str, str] | None = None
-    new_letters: int = 0
+    new_letters: int
 
     @property
     def shown(self) -> tuple[str, str, str]:
@@ -114,7 +114,13 @@ class GridNews:
         watch = self._page.tickets.redeem(ticket, subject)
         if watch is None:
             return None
-        return GridState(revision, ballot_url, watch, ticket, new_letters=int(count))
+        return GridState(
+            revision=revision,
+            ballot_url=ballot_url,
+            watch=watch,
+            ticket=ticket,
+            new_letters=int(count),
+        )
 
     async def _hold(self, request: Request, changes: Changes, first: GridState) -> GridState | None:
         """Wait for a change or the time limit, and return the last state; None if turned away."""
@@ -180,7 +186,7 @@ def _build_state(
     lasts = min(_count_quiet_seconds(turn, deadlines), longest)
     watch = Watch(counts.keys(), sum(counts.values()), lasts, own)
     new_letters = count_new_letters(turn.session, turn.chat_id, turn.device)
-    return GridState(revision, ballot_url, watch, new_letters=new_letters)
+    return GridState(revision=revision, ballot_url=ballot_url, watch=watch, new_letters=new_letters)
 
 
 def _count_each(turn: Turn, topics: set[str]) -> dict[str, int]:

@@ -89,7 +89,7 @@ def choose_code_prefix(turn: Turn, screen: Screen) -> str:
 
 
 def choose_code_letter(
-    answers: Sequence[str], questions: Mapping[str, Question], prefix: str = ""
+    answers: Sequence[str], questions: Mapping[str, Question], prefix: str
 ) -> str:
     """Return the letter that a question's codes already have, or else a free one.
 

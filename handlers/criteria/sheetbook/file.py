@@ -3,7 +3,7 @@
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from decimal import Decimal
 from io import BytesIO
@@ -76,11 +76,11 @@ class OpenedWorkbook:
     unit_id: int
     checksum: str
     rows: Mapping[str, Mapping[str, WorkbookCell]]
-    criteria: str = ""
+    criteria: str
     """The hash of the criteria table that it was made from."""
-    before: Mapping[str, Before] = field(default_factory=dict)
+    before: Mapping[str, Before]
     """What the sheet said when the workbook was made; workbooks of 0.1.0 do not tell."""
-    numbers_levels: bool = True
+    numbers_levels: bool
     """It is of a release in which a small number stood for the position of a level."""
 
 

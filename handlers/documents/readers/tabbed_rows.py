@@ -53,7 +53,7 @@ class _Columns(NamedTuple):
         return sum(_classify(cell) not in usual for cell, usual in pairs)
 
 
-def make_rows(lines: Sequence[Cells], *, is_spaced: bool = False) -> list[Cells]:
+def make_rows(lines: Sequence[Cells], *, is_spaced: bool) -> list[Cells]:
     """Join the lines of each row, and remove the tabs that separate nothing.
 
     With `is_spaced`, the tabs stand for pairs of spaces, and a row that cannot be fitted to the

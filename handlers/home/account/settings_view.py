@@ -33,7 +33,7 @@ def render_settings(
     t: Translator,
     *,
     by_page: bool = False,
-    offers_notifications: bool = False,
+    offers_notifications: bool,
 ) -> Screen:
     """Render the settings, each as a row with its present value.
 
@@ -114,7 +114,7 @@ def render_name_prompt(present: str, t: Translator) -> Screen:
     return compose(layout, rows, route="settings.name", asks="settings.named")
 
 
-def render_quiet_hours(rest: Rest, t: Translator, links: Sequence[Button] = ()) -> Screen:
+def render_quiet_hours(rest: Rest, t: Translator, links: Sequence[Button]) -> Screen:
     """Offer the hours in which messages that can wait are held back."""
     layout = Layout(
         t("Quiet hours"),

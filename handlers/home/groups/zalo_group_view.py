@@ -44,9 +44,7 @@ _PROBLEMS = {
 }
 
 
-def render_group(
-    group: GroupState, t: Translator, *, can_join: bool, has_telegram: bool = False
-) -> Screen:
+def render_group(group: GroupState, t: Translator, *, can_join: bool, has_telegram: bool) -> Screen:
     """Show the state of the link, and the kinds of post."""
     cluster_id = group.cluster_id
     if not group.is_linked:

@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.formatting import bold, quote
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
-from handlers.screen import NO_WORDS, Rows, Screen, button, compose, join_lines
+from handlers.screen import Rows, Screen, button, compose, join_lines
 
 CONFIRM = "ask.confirm"
 APPEND = "ask.append"
@@ -21,8 +21,8 @@ def propose_text(
     t: Translator,
     *,
     is_own: bool,
-    doubt: Markup = NO_WORDS,
-    is_long: bool = False,
+    doubt: Markup,
+    is_long: bool,
 ) -> Screen:
     """Ask whether a text is to be saved or, if it concerns somebody else, to take effect."""
     label, prompt = (
@@ -37,7 +37,7 @@ def propose_text(
 
 
 def offer_replace_or_append(
-    question: Screen, text: str, digest: str, main: str, t: Translator, replacing: Markup = NO_WORDS
+    question: Screen, text: str, digest: str, main: str, t: Translator, replacing: Markup
 ) -> Screen:
     """Ask what a further text is to do to the draft, which the question's screen shows.
 

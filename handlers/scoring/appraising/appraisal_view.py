@@ -58,9 +58,9 @@ def render_sheet(
     *,
     may_run: bool,
     t: Translator,
-    others: Sequence[int] = (),
-    total: Decimal | None = None,
-    number: int = 0,
+    others: Sequence[int],
+    total: Decimal | None,
+    number: int,
 ) -> Screen:
     """List a sheet's changed and doubtful items above the button that accepts it.
 

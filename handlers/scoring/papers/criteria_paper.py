@@ -31,8 +31,8 @@ def build_criteria_pdf(
     t: Translator,
     now: datetime,
     *,
-    lacks_vote: bool = False,
-    passed_at: datetime | None = None,
+    lacks_vote: bool,
+    passed_at: datetime | None,
 ) -> bytes:
     """Build the criteria table's paper as a PDF."""
     paper = build_criteria_paper(
@@ -47,8 +47,8 @@ def build_criteria_paper(
     changes: Changes,
     t: Translator,
     *,
-    lacks_vote: bool = False,
-    passed_at: datetime | None = None,
+    lacks_vote: bool,
+    passed_at: datetime | None,
 ) -> Official:
     """Build the paper: each part's items and scoring, the changes since last time, the signers."""
     paper = Official(t.pick(table.title_vi, table.title_en), head.issuer)

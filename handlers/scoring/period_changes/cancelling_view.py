@@ -117,9 +117,7 @@ def render_restored_letter(period: PeriodState, t: Translator) -> Screen:
     return compose(layout, ((home_button(t),),), duty=f"sheet:{period.period_id}")
 
 
-def render_return_undone_letter(
-    status: SheetStatus, t: Translator, *, is_lapsed: bool = False
-) -> Screen:
+def render_return_undone_letter(status: SheetStatus, t: Translator, *, is_lapsed: bool) -> Screen:
     """Tell a unit that the return of its sheet was taken back, or that its time has run out."""
     if is_lapsed:
         title = t("Your sheet counts as you last submitted it")

@@ -59,7 +59,7 @@ def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:
     return tuple(rows)
 
 
-def find_own_unit(turn: Turn, cluster_id: int, period_id: int = 0) -> int | None:
+def find_own_unit(turn: Turn, cluster_id: int, period_id: int) -> int | None:
     """Return the id of the unit that the reader represents in a cluster, or in its period."""
     seats = (seat for seat in turn.me.for_period(period_id).seats if seat.cluster_id == cluster_id)
     return next((seat.unit_id for seat in seats if seat.unit_id is not None), None)

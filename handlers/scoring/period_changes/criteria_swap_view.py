@@ -164,9 +164,9 @@ def preview_criteria_table_swap(
     page: int,
     t: Translator,
     *,
-    draft_id: int = 0,
-    same: str = UNASKED,
-    doubts: Sequence[tuple[str, str]] = (),
+    draft_id: int,
+    same: str,
+    doubts: Sequence[tuple[str, str]],
 ) -> Screen:
     """Show what each unit keeps, and every item whose answers are lost.
 
@@ -183,8 +183,8 @@ def preview_criteria_table_swap(
         t("Please adopt it only when the members have agreed to it.") if swap.draft_id else ""
     )
     correction = Correction(
-        t("Swap the criteria table"),
-        t("New table: %(title)s", title=format_table_title(plan.criteria.title, t)),
+        section=t("Swap the criteria table"),
+        change=t("New table: %(title)s", title=format_table_title(plan.criteria.title, t)),
         consequences=[
             *warnings,
             *_warn_of_losses(plan, due_at, t),

@@ -159,7 +159,7 @@ def render_time_limit_letter(
     until: datetime,
     now: datetime,
     t: Translator,
-    returned: Sequence[str] = (),
+    returned: Sequence[str],
 ) -> Screen:
     """Tell a unit that a time limit has changed. `returned` names the units that may correct."""
     body = join_lines(

@@ -100,7 +100,7 @@ def _list_item(item: Item, code: str, t: Translator) -> Entry:
 
 
 def render_adopted_letter(
-    state: Outline, cluster: str, t: Translator, *, lacks_vote: bool = False, changes: str = ""
+    state: Outline, cluster: str, t: Translator, *, lacks_vote: bool, changes: str
 ) -> Screen:
     """Tell the members that a criteria table is in force; a vote tells them by its result."""
     layout = Layout(

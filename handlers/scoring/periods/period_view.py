@@ -59,12 +59,12 @@ class PeriodPlan:
     people: int
     missing: tuple[str, ...]
     """Units of which nobody has joined yet."""
-    is_head: bool = True
+    is_head: bool
     """False for the deputy, who can neither invite nor change the criteria."""
-    items: int = 0
-    points: Decimal = Decimal(0)
+    items: int
+    points: Decimal
     """The standard points of the table's `items`."""
-    unreached: int = 0
+    unreached: int
     """How many of the units have nobody whom a message reaches."""
 
 
@@ -184,7 +184,7 @@ def render_component_periods(
     code: PeriodCode,
     parts: PeriodParts,
     t: Translator,
-    warnings: Sequence[Entry] = (),
+    warnings: Sequence[Entry],
 ) -> Screen:
     """Show the shorter periods that make up a result; offer its table once all are agreed."""
     explanation = (
@@ -390,7 +390,7 @@ def _list_deadline(due_at: datetime, t: Translator) -> Entry:
     return Entry(t("Submit by"), t.moment(due_at))
 
 
-def render_opened(period: PeriodState, t: Translator, sheet_id: int | None = None) -> Screen:
+def render_opened(period: PeriodState, t: Translator, sheet_id: int | None) -> Screen:
     """Confirm to the head that the period is open, and lead to her own unit's sheet."""
     own = None if sheet_id is None else button(t("📋 Start self-scoring"), "sheet.next", sheet_id)
     return _render_receipt(t("Self-scoring is open"), period, t, own)
@@ -456,7 +456,7 @@ def confirm_deadline_change(
 
 
 def render_opened_letter(
-    period: PeriodState, sheet_id: int | None, t: Translator, now: datetime | None = None
+    period: PeriodState, sheet_id: int | None, t: Translator, now: datetime | None
 ) -> Screen:
     """Announce that the period is open; with `now`, also how many days are left."""
     layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t, now)

@@ -58,8 +58,8 @@ def render_board(
     page: int,
     now: datetime,
     t: Translator,
-    own_unit_id: int | None = None,
-    links: Rows = (),
+    own_unit_id: int | None,
+    links: Rows,
 ) -> Screen:
     """Show who has submitted, is under way, has not begun or has never joined; `links` go last."""
     period = state.period
@@ -222,7 +222,7 @@ def render_unit(
     t: Translator,
     *,
     undoable: bool = False,
-    warnings: tuple[Entry, ...] = (),
+    warnings: tuple[Entry, ...],
 ) -> Screen:
     """Show one unit's progress, its representatives and what can be done for it.
 
@@ -306,7 +306,7 @@ def render_sheet(
     t: Translator,
     *,
     proven: bool = False,
-    warnings: tuple[Entry, ...] = (),
+    warnings: tuple[Entry, ...],
 ) -> Screen:
     """Show one page of a unit's sheet with its answers, points and notes.
 

@@ -48,21 +48,21 @@ class ChangeEffect:
     needs_vote: bool
     has_honours: bool
     is_sent: bool
-    is_alone: bool = False
+    is_alone: bool
     """No other unit has ever joined, so the head needs no confirmation."""
-    needs_approval: bool = True
+    needs_approval: bool
     """It takes a vote or a second office."""
-    is_head: bool = True
-    is_chairing: bool = False
-    earlier_points: Decimal | None = None
+    is_head: bool
+    is_chairing: bool
+    earlier_points: Decimal | None
     """The item's points before its last change, if that can be taken back."""
-    running_vote: MotionKind | None = None
+    running_vote: MotionKind | None
     """The open vote on the scores, if the reader is the head; no other can be opened beside it."""
-    outdates_vote: bool = False
+    outdates_vote: bool
     """The units are voting on the table as it is before the change."""
-    result: str = ""
+    result: str
     """The new result with its unit, as plain text, if the item's points are computed."""
-    needs_seconding: bool = False
+    needs_seconding: bool
     """After one of the `confirmers`, another unit must confirm it too."""
 
     @property
@@ -119,7 +119,7 @@ def ask_right_points(
     t: Translator,
     links: Sequence[Button] = (),
     *,
-    for_vote: bool = False,
+    for_vote: bool,
 ) -> Screen:
     """Ask for the right points and the reason; once there are points, for the reason alone."""
     if typed := ruling.value:
@@ -161,8 +161,8 @@ def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = No
         else t("The record keeps the earlier points and the reason.")
     )
     return Correction(
-        t("Correct the points of %(unit)s", unit=old.short_name),
-        name_change(change.item.code, *change.points, t),
+        section=t("Correct the points of %(unit)s", unit=old.short_name),
+        change=name_change(change.item.code, *change.points, t),
         reason=change.reason,
         consequences=[
             *list_moves(change, t),

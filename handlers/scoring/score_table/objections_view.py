@@ -88,7 +88,7 @@ def confirm_objection(
     number: int,
     text: str,
     t: Translator,
-    typed: str = "",
+    typed: str,
     read_back: str = "",
 ) -> Screen:
     """Read the objection back before it is sent, with the points that it proposes.
@@ -173,7 +173,7 @@ def render_objection(
     *,
     answers: bool,
     runs: bool,
-    change: ChangeEffect | None = None,
+    change: ChangeEffect | None,
 ) -> Screen:
     """Show one objection, and ask for the answer if the reader `answers` for that sheet.
 
@@ -252,7 +252,7 @@ def confirm_answer(
     typed: str,
     why: str,
     t: Translator,
-    change: ChangeEffect | None = None,
+    change: ChangeEffect | None,
 ) -> Screen:
     """Read the answer to an objection back before it is sent; ask for a missing reason."""
     verdict = t("Accept the objection") if typed else t("The points stay as they are.")

@@ -63,10 +63,10 @@ def render_table(
     page: int,
     ways: Rows,
     t: Translator,
-    own_unit_id: int | None = None,
-    warnings: Sequence[Entry] = (),
+    own_unit_id: int | None,
+    warnings: Sequence[Entry],
     *,
-    is_head: bool = False,
+    is_head: bool,
 ) -> Screen:
     """Show one page of the score table; `ways` are the buttons for the reader's next steps.
 
@@ -326,7 +326,7 @@ def format_layers(
     layers: tuple[Layer, ...],
     t: Translator,
     *,
-    of_periods: bool = False,
+    of_periods: bool,
 ) -> Markup:
     """Format each layer's points in order, with a dash for a layer that has none."""
     return Markup(" · ").join(

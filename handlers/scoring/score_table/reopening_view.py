@@ -125,8 +125,8 @@ def render_declined_letter(
     by: str,
     t: Translator,
     *,
-    is_change: bool = False,
-    is_withdrawn: bool = False,
+    is_change: bool,
+    is_withdrawn: bool,
 ) -> Screen:
     """Tell the head that a request to reopen was declined, or withdrawn by the person who asked."""
     who = address_as_comrade(by, t)

@@ -40,8 +40,8 @@ def list_next_steps(
     me: Actor,
     t: Translator,
     *,
-    is_early: bool = False,
-    pending: PendingVote | None = None,
+    is_early: bool,
+    pending: PendingVote | None,
 ) -> Rows:
     """Offer the head's next step with the table, and the objections once it is open.
 
@@ -96,10 +96,10 @@ def confirm_closing(
     missing: Sequence[str],
     t: Translator,
     *,
-    can_skip: bool = False,
-    usually_appraises: bool = False,
-    returned: Sequence[str] = (),
-    is_for_table: bool = False,
+    can_skip: bool,
+    usually_appraises: bool,
+    returned: Sequence[str],
+    is_for_table: bool,
 ) -> Screen:
     """Ask before self-scoring is closed; with `can_skip`, also whether an appraisal follows."""
     layout = lay_out_period(
@@ -246,7 +246,7 @@ def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translato
 
 
 def confirm_publishing(
-    state: ScoreTable, t: Translator, *, records_terms: bool = False, undecided: str = ""
+    state: ScoreTable, t: Translator, *, records_terms: bool, undecided: str
 ) -> Screen:
     """Ask before the result is published; `undecided` names the matters that have no winner."""
     period = state.period

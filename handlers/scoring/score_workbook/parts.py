@@ -353,7 +353,7 @@ def _convert_to_pixels(width: float) -> int:
     return int(width * 7 + 0.5) + 5
 
 
-def name_column(column: Column, t: Translator, *, of_periods: bool = False) -> str:
+def name_column(column: Column, t: Translator, *, of_periods: bool) -> str:
     """Return the header of a column of points."""
     if column == FINAL:
         return unescape_text(t("Final points"))

@@ -153,7 +153,7 @@ def add_validation(page: "Worksheet", block: ItemBlock, t: Translator) -> None:
 # -- book -----------------------------------------------------------------------------------------
 
 
-def name_sheet_workbook(view: SheetView, year_kind: YearKind = YearKind.CALENDAR) -> str:
+def name_sheet_workbook(view: SheetView, year_kind: YearKind) -> str:
     """Return the file name of the sheet's workbook."""
     period = name_period_in_file(view.status.period, year_kind)
     return build_file_name("bang-tu-cham-diem", view.status.unit_name, period, "xlsx")

@@ -97,8 +97,8 @@ def propose_answer(
     answer: Answer,
     t: Translator,
     *,
-    is_doubtful: bool = False,
-    remark: str = "",
+    is_doubtful: bool,
+    remark: str,
 ) -> Screen:
     """Ask in place of an item's `screen` whether to save an answer, naming the one it replaces.
 

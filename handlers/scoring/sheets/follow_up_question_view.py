@@ -37,7 +37,7 @@ def _lay_out_question(
 
 
 def ask_target(
-    view: SheetView, state: ItemState, result: str, t: Translator, known: KnownTarget | None = None
+    view: SheetView, state: ItemState, result: str, t: Translator, known: KnownTarget | None
 ) -> Screen:
     """Ask against which target `result` was reached; nothing is saved before the reply."""
     item = state.item

@@ -129,7 +129,7 @@ def _format_counts(item: Item, answer: Answer, t: Translator) -> Markup:
 
 
 def format_calculation(
-    item: Item, working: Working, t: Translator, answer: Answer | None = None
+    item: Item, working: Working, t: Translator, answer: Answer | None
 ) -> Markup:
     """Format an item's points with their calculation; empty if the `answer` is these points."""
     if answer and is_in_points(item, answer) and working.points == working.raw:

@@ -80,8 +80,8 @@ def render_part(
     page: int,
     t: Translator,
     *,
-    by_zalo: bool = False,
-    now: datetime | None = None,
+    by_zalo: bool,
+    now: datetime | None,
 ) -> Screen:
     """List a page of a part's items; `number` is the part's position. `now` adds the deadline.
 

@@ -78,9 +78,9 @@ def ask_item(
     goal: GoalOffer | None,
     *,
     by_page: bool,
-    is_edit: bool = False,
-    by_zalo: bool = False,
-    listed: int = 0,
+    is_edit: bool,
+    by_zalo: bool,
+    listed: int,
 ) -> Screen:
     """Show an item's question and choices, with its rules folded.
 

@@ -57,7 +57,7 @@ def save_form(turn: Turn, sheet_id: int) -> Screen:
 
 
 def save_typed_lines(
-    turn: Turn, sheet_id: int, pairs: list[tuple[str, str]], beside: int = 0
+    turn: Turn, sheet_id: int, pairs: list[tuple[str, str]], beside: int
 ) -> Screen:
     """Save lines such as `3=8`; ask first if they are ambiguous, implausible or cost points.
 

@@ -112,8 +112,8 @@ def render_hands(
     answer: str,
     t: Translator,
     *,
-    takes_numbers: bool = False,
-    has_taps: bool = True,
+    takes_numbers: bool,
+    has_taps: bool,
 ) -> Screen:
     """Ask for the units that raise a hand for one answer, by a tap on each or by their numbers."""
     progress = state.board.progress

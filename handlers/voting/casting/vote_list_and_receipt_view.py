@@ -191,7 +191,7 @@ def format_cast_count(done: int, whole: int, t: Translator) -> Markup:
     return t("Votes you have cast: %(done)s of %(count)s.", done=done, count=whole)
 
 
-def shorten_label(sign: str, words: str, others: Sequence[str] = ()) -> str:
+def shorten_label(sign: str, words: str, others: Sequence[str]) -> str:
     """Join a sign and a text, and cut them to a label that a small phone shows in full.
 
     The text keeps the words that tell it from the `others`.
@@ -217,8 +217,8 @@ def render_receipt(
     votes: Sequence[Vote],
     now: datetime,
     t: Translator,
-    offers: Rows = (),
-    remark: str = "",
+    offers: Rows,
+    remark: str,
 ) -> Screen:
     """Render the receipt of a vote. Nothing on it shows that a secret vote was cast again."""
     paper = [vote for vote in list_joint_votes(votes, state, line) if vote[1].voted]
@@ -357,7 +357,7 @@ def render_no_vote(state: BallotState, why: Sequence[Markup], t: Translator) -> 
     return _compose_motion(state, layout, ((counts,),) if is_counted else (), t)
 
 
-def render_ended(state: BallotState, t: Translator, outcome: str = "") -> Screen:
+def render_ended(state: BallotState, t: Translator, outcome: str) -> Screen:
     """Show an ended vote, its outcome, and whether the reader's units have voted."""
     rows = []
     if state.state is not MotionState.OPEN:

@@ -468,7 +468,7 @@ def add_own_hands(
     reader: WitnessReader,
     t: Translator,
     *,
-    by_zalo: bool = False,
+    by_zalo: bool,
 ) -> Screen:
     """End a message about results with the reader's hands, and offer to dispute them."""
     lines = [_state_counted(hand, t) for hand in hands]

@@ -35,8 +35,8 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
         "The minutes note the closing at %(time)s and the reopening", time=t.time(meeting.closed_at)
     )
     correction = Correction(
-        t("Reopen the meeting"),
-        meeting.title,
+        section=t("Reopen the meeting"),
+        change=meeting.title,
         consequences=[
             t("The roll is called again before the meeting continues"),
             *(describe_unfinished_step(turn.session, conference, x.kind, t) for x in unfinished),

@@ -264,10 +264,10 @@ def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: st
 
     names = to_plain_text(t.joined([option.label for option in question.options]), _TITLE_SHOWN)
     correction = Correction(
-        name_revote(vote.motion.kind, t),
-        question.title,
-        reason,
-        [*plans.list_consequences(vote, mistake, choice)],
+        section=name_revote(vote.motion.kind, t),
+        change=question.title,
+        reason=reason,
+        consequences=[*plans.list_consequences(vote, mistake, choice)],
         stays=join_lines(
             t("The earlier result stands until the new vote is counted."),
             t("To change the reason, type it again."),

@@ -104,10 +104,10 @@ def _preview_cancelling(turn: Turn, motion: Motion, reason: str) -> Screen:
         else t("This cannot be undone: you would have to open a new vote.")
     )
     correction = Correction(
-        t("Cancel the vote"),
-        format_title(motion.title, motion.round, t),
-        reason,
-        [
+        section=t("Cancel the vote"),
+        change=format_title(motion.title, motion.round, t),
+        reason=reason,
+        consequences=[
             consent_note,
             t("Votes already cast are not counted, and sealed ballots stay unopened"),
             t("All units are notified, and the minutes give the reason"),

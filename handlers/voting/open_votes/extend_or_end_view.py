@@ -130,7 +130,7 @@ def confirm_ending_all(
     title: str,
     votes: Sequence[VoteProgress],
     t: Translator,
-    doubted: Sequence[OnRoll] = (),
+    doubted: Sequence[OnRoll],
 ) -> Screen:
     """Name the finished votes, and ask once before all of them are counted."""
     layout = Layout(

@@ -86,7 +86,7 @@ def _make_voter_row(unit: VotingUnit, session_id: int, t: Translator, *, can_cha
 
 
 def render_voters(
-    state: Opening, plan: OpeningPlan, page: int, t: Translator, changeable: Collection[int] = ()
+    state: Opening, plan: OpeningPlan, page: int, t: Translator, changeable: Collection[int]
 ) -> Screen:
     """List who would vote for each unit now. The `changeable` units have somebody else who can."""
     current_page = select_page(

@@ -62,7 +62,7 @@ _ROUND_UP = timedelta(seconds=59)
 
 
 def render_turnout_board(
-    state: VoteBoard, now: datetime, t: Translator, *, is_reminded: bool = False
+    state: VoteBoard, now: datetime, t: Translator, *, is_reminded: bool
 ) -> Screen:
     """Show who has not voted, and what the head can do next; `is_reminded`: a moment ago."""
     progress = state.progress
@@ -460,7 +460,7 @@ def render_open_votes(
     *,
     may_vote: bool,
     to_end: int = 0,
-    may_cancel: bool = False,
+    may_cancel: bool,
 ) -> Screen:
     """List a session's open votes with their turnout.
 

@@ -25,7 +25,7 @@ def render_reminder(
     now: datetime,
     t: Translator,
     *,
-    is_extended: bool = False,
+    is_extended: bool,
 ) -> Screen:
     """Remind a voter of the motions that still wait for their unit's vote."""
     layout = Layout(

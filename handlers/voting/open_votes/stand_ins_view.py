@@ -92,7 +92,7 @@ def render_code(
     back: Button,
     t: Translator,
     *,
-    may_rename: bool = True,
+    may_rename: bool,
 ) -> Screen:
     """Render the card of a substitute's code, short enough to leave its QR code in sight.
 

@@ -168,7 +168,7 @@ def render_count_minutes(
     t: Translator,
     *,
     more: bool,
-    obstacle: str = "",
+    obstacle: str,
 ) -> Screen:
     """List the numbered count minutes.
 

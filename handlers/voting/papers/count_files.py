@@ -22,7 +22,7 @@ from models.shared.issued_papers import Edition, list_editions
 from models.voting.queries.minutes import CountMinutes, count_minutes
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class _Fingerprint:
     """What an edition of count minutes knew, stored as `gaps:0;…;corrections:1;name:57;t:2`."""
 
@@ -35,7 +35,7 @@ class _Fingerprint:
     """The audit entry of the last corrected name that the edition has."""
     table_corrections: int | None = None
     """None up to version 0.4.0."""
-    change_of_chair: int = 0
+    change_of_chair: int
     """The audit entry that last changed the meeting's chair."""
 
     @classmethod

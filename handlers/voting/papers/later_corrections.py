@@ -78,7 +78,7 @@ def _join_totals(table: ScoreTable, t: Translator) -> str:
 
 
 def explain_corrected_table(
-    state: Minutes, table: ScoreTable, t: Translator, *, is_as_closed: bool = False
+    state: Minutes, table: ScoreTable, t: Translator, *, is_as_closed: bool
 ) -> str:
     """Say what has changed in the minutes' table since the meeting; nothing if nothing has."""
     sentences = []

@@ -66,8 +66,8 @@ def build_minutes_paper(
     t: Translator,
     table: ScoreTable | None = None,
     *,
-    with_annex: bool = True,
-    closing_table: ScoreTable | None = None,
+    with_annex: bool,
+    closing_table: ScoreTable | None,
 ) -> Official:
     """Write the minutes: place, attendance, quorum, programme, points and votes.
 

@@ -16,7 +16,7 @@ def print_ballots(
     motions: Sequence[MotionItem],
     now: datetime,
     t: Translator,
-    together: Sequence[Sequence[int]] = (),
+    together: Sequence[Sequence[int]],
 ) -> bytes:
     """Return a PDF in which each kind of slip begins on a new page.
 

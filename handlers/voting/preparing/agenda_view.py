@@ -61,7 +61,7 @@ def render_sessions(
     t: Translator,
     *,
     prepares: bool,
-    runs: bool = False,
+    runs: bool,
 ) -> Screen:
     """List the cluster's sessions, with links to the honours, the record and the handover."""
     current_page = select_page(sessions, page, SESSIONS_PER_PAGE, "agenda.list", cluster_id)
@@ -144,7 +144,7 @@ def render_office_agenda(
     *,
     runs: bool,
     votes: bool,
-    can_fill: bool = True,
+    can_fill: bool,
 ) -> Screen:
     """Render the agenda for those who prepare it. `can_fill`: usual motions can be added."""
     session_id = agenda.session_id

@@ -57,7 +57,7 @@ WITH_OPTIONS = frozenset(
 
 
 def ask_motion_kind(
-    agenda: Agenda, t: Translator, *, may_elect: bool = True, criteria_years: Sequence[int] = ()
+    agenda: Agenda, t: Translator, *, may_elect: bool, criteria_years: Sequence[int]
 ) -> Screen:
     """Ask which kind of motion is to be added."""
     session_id = agenda.session_id

@@ -100,7 +100,7 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
 
 
 def ask_for_options(
-    question: QuickQuestion, minutes: int, t: Translator, *, may_be_proposal: bool = False
+    question: QuickQuestion, minutes: int, t: Translator, *, may_be_proposal: bool
 ) -> Screen:
     """Ask for the options of a question in which they cannot be told apart."""
     layout = Layout(
@@ -153,11 +153,11 @@ def render_question_preview(
     t: Translator,
     warnings: Sequence[Entry] = (),
     *,
-    needs_paper: bool = False,
-    units: int = 0,
-    now: datetime | None = None,
-    is_in_review: bool = False,
-    outlasts_meeting: bool = False,
+    needs_paper: bool,
+    units: int,
+    now: datetime | None,
+    is_in_review: bool,
+    outlasts_meeting: bool,
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
     cluster_id = question.cluster_id

@@ -48,7 +48,7 @@ class PeriodProgress:
     sheets: int
     handed_in: int
     late: int
-    is_unapproved: bool = False
+    is_unapproved: bool
     """Its table is locked, but the units have yet to approve this version."""
 
 
@@ -65,9 +65,9 @@ class DeskRow:
     conference_at: datetime | None
     dossier: SentDossier | None
     kind: ClusterKind
-    conference: YearStep = YearStep.YEAR_REVIEW
+    conference: YearStep
     """The conference that is held at `conference_at`."""
-    year_kind: YearKind = YearKind.CALENDAR
+    year_kind: YearKind
 
 
 def list_years(session: Session, today: date) -> tuple[list[int], int]:

@@ -72,12 +72,12 @@ class Setup:
     conference_at: datetime | None
     head_joined: bool
     removable: bool
-    head_invites: bool = False
-    conference: YearStep = YearStep.YEAR_REVIEW
+    head_invites: bool
+    conference: YearStep
     """The conference that is held at `conference_at`."""
-    is_office_vacant: bool = False
+    is_office_vacant: bool
     """Nobody has a term as head or is being elected, so the administrator may name one."""
-    beginning: Beginning | None = None
+    beginning: Beginning | None
     """What the cluster begins with, while that can be corrected."""
 
 

@@ -27,7 +27,7 @@ _YEAR_FIELDS = ("year", "year_kind", "next")
 """The cluster's fields that may also stand at the top, beside `cluster: NAME`."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RosterDefaults:
     """The values that a roster need not state."""
 
@@ -40,7 +40,7 @@ class RosterDefaults:
     """Codes that a new unit must not get."""
     stored: Mapping[str, Any] = field(default_factory=dict)
     """The roster of the cluster, if it exists. No default replaces what it has set."""
-    today: date | None = None
+    today: date | None
     """Set if the roster may choose how its cluster begins, by `year_kind` and `next`."""
     unjoined_codes: Collection[str] = ()
     """The stored units that nobody has joined, whose misspelt names the roster may correct."""

@@ -31,9 +31,9 @@ class Comparison:
     """The groups differ in code, name, maximum or nesting."""
     resettled: bool
     """The scale, grades, honours or any other setting differs."""
-    settings: frozenset[str] = frozenset()
+    settings: frozenset[str]
     """The document's keys of those settings."""
-    changed: tuple[tuple[Item, Item], ...] = ()
+    changed: tuple[tuple[Item, Item], ...]
     """The old and the new item of each code that is revalued or reworded."""
 
     @property

@@ -113,7 +113,7 @@ def table_of_periods(
     how: str,
     parts: Mapping[str, Decimal],
     highest: Decimal,
-    weights: Weights = NO_WEIGHTS,
+    weights: Weights,
 ) -> Data:
     """Build the criteria document of a derived period, with one item for each of its parts.
 
@@ -172,7 +172,7 @@ def is_weighted(derived: CriteriaTable) -> bool:
     return is_averaged(derived) and derived.scale.base_max != plain_mean
 
 
-def raise_highest(derived: Data, highest: Decimal, weights: Weights = NO_WEIGHTS) -> Data:
+def raise_highest(derived: Data, highest: Decimal, weights: Weights) -> Data:
     """Return a derived period's document in which each part can have up to `highest` points."""
     (section,) = derived["sections"]
     items = []

@@ -203,11 +203,11 @@ class BallotRules:
     secret: bool
     own_unit_vote_allowed: bool
     reopen_on_tie: bool
-    citable: bool = True
+    citable: bool
     """Whether the cluster's own table states this majority, so that a paper may cite it."""
-    is_form_binding: bool = False
+    is_form_binding: bool
     """Whether the cluster's own table states `secret`, so that no chair may choose otherwise."""
-    is_majority_set: bool = False
+    is_majority_set: bool
     """Whether the cluster has set the majority, also if in an earlier table or in the workbook."""
 
 

@@ -33,7 +33,7 @@ class Violation:
     points: Decimal
     cap: Decimal | None
     auto_from: str | None
-    every: int = 1
+    every: int
 
 
 @dataclass(frozen=True)

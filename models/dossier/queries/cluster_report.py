@@ -58,7 +58,7 @@ class Figures:
     movements: int
     meetings: int
     proposals: int
-    asked_to_sign: int = 0
+    asked_to_sign: int
     """The agreement's units, which may be others than those of the review."""
 
 
@@ -70,7 +70,7 @@ class HeldMeeting:
     starts_at: datetime
     present: int
     invited: int
-    is_confirmed: bool = True
+    is_confirmed: bool
     """Whether anybody has recorded that it took place."""
 
 
@@ -80,9 +80,9 @@ class OfficeHolder:
 
     office: Office
     unit_name: str
-    elected_name: str = ""
+    elected_name: str
     """The name under which the unit was elected, if it has been renamed since."""
-    is_elected: bool = True
+    is_elected: bool
     """False if no vote here has given it the office."""
 
 
@@ -103,22 +103,22 @@ class ClusterReport:
     figures: Figures
     before: Figures | None
     """The previous year's figures, if there is any data on it."""
-    theme: str = ""
-    tasks: tuple[AgreementItem, ...] = ()
+    theme: str
+    tasks: tuple[AgreementItem, ...]
     """The contents of next year's agreement, if it exists by the year's end."""
-    honours: tuple[HonourCard, ...] = ()
-    offices: tuple[OfficeHolder, ...] = ()
-    next_offices: tuple[OfficeHolder, ...] = ()
+    honours: tuple[HonourCard, ...]
+    offices: tuple[OfficeHolder, ...]
+    next_offices: tuple[OfficeHolder, ...]
     """Who has been elected for the next year, or named as its head."""
-    tasks_signed: int = 0
+    tasks_signed: int
     """How many units have signed the next year's agreement."""
-    until: datetime | None = None
+    until: datetime | None
     """The cut-off: later events are left out, however late the report is written."""
-    sign_by: datetime | None = None
+    sign_by: datetime | None
     """The deadline of the next year's agreement, while units still have time to sign it."""
-    next_criteria: CriteriaChanges | None = None
+    next_criteria: CriteriaChanges | None
     """The next year's criteria, if the units have passed them."""
-    tasks_asked: int = 0
+    tasks_asked: int
     """How many units are asked to sign the next year's agreement."""
 
     def covers(self, moment: datetime) -> bool:

@@ -69,7 +69,7 @@ class DossierPaperState:
         return bool(self.sha256) or (self.drafted and not self.missing)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class DossierState:
     """The dossier of a cluster's year, with the day on which it was sent and its receipt."""
 
@@ -93,8 +93,8 @@ class DossierState:
     """The drafts that were incomplete when the last edition was stored."""
     returned_why: str = ""
     """Why the standing body has returned it, until a correction is sent."""
-    conference: ConferenceStatus = ConferenceStatus.AHEAD
-    is_table_voted: bool = False
+    conference: ConferenceStatus
+    is_table_voted: bool
     """Whether the score table is locked as the units approved it."""
 
     def can_omit(self, kind: PaperKind) -> bool:
@@ -144,11 +144,11 @@ def dossier_state(
     approval = find_approval(session, period) if period and period.stage.is_fixed else None
     calendar = year_calendar(session, cluster_id, year, now)
     return DossierState(
-        cluster_id,
-        session.get_one(Cluster, cluster_id).name,
-        year,
-        _papers(session, cluster_id, year, now),
-        may(me, cluster_id, Right.MANAGE, year),
+        cluster_id=cluster_id,
+        cluster_name=session.get_one(Cluster, cluster_id).name,
+        year=year,
+        papers=_papers(session, cluster_id, year, now),
+        may_run=may(me, cluster_id, Right.MANAGE, year),
         sent_on=row.sent_on if row else None,
         receipt_no=row.receipt_no if row else "",
         received_on=row.received_on if row else None,

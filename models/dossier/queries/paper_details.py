@@ -37,11 +37,11 @@ class PaperDetails:
     meeting_id: int | None
     downloaded: str
     """The fingerprint of the dossier that the head last downloaded."""
-    sent_numbers: Mapping[PaperDetail, str] = field(default_factory=dict, hash=False)
+    sent_numbers: Mapping[PaperDetail, str] = field(hash=False)
     """The numbers that the papers of the sent dossier bear."""
-    renumbered: frozenset[str] = frozenset()
+    renumbered: frozenset[str]
     """Those of them that the head has given anew."""
-    preparatory_id: int | None = None
+    preparatory_id: int | None
     """The preparatory meeting, if `meeting_id` is the conference that followed it."""
     coming_id: int | None = None
     """The called meeting that is to hear the report, until it is over."""

@@ -43,12 +43,12 @@ class HandoverState:
     incoming_at: datetime | None
     gives: bool
     takes: bool
-    stands_in: bool = False
+    stands_in: bool
     """Nobody of the other unit has joined, so the reader enters what both signed on paper."""
-    invites: bool = False
+    invites: bool
     """The reader hands over to a unit that has neither joined nor been invited."""
-    given_on_paper: bool = False
-    taken_on_paper: bool = False
+    given_on_paper: bool
+    taken_on_paper: bool
 
     @property
     def done(self) -> bool:

@@ -30,9 +30,9 @@ class HandoverMinutes:
     giver: Signatory
     taker: Signatory
     lines: tuple[HandoverLine, ...]
-    elected_name: str = ""
+    elected_name: str
     """The name under which the incoming unit was elected, if it has been renamed since."""
-    is_taken_on_paper: bool = False
+    is_taken_on_paper: bool
     """The outgoing unit has noted the other's signature, so nobody knows the day of completion."""
 
 

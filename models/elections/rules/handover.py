@@ -39,7 +39,7 @@ class HandoverLine:
     title: str
     given: bool
     note: str
-    is_recorded: bool = True
+    is_recorded: bool
     """The thing is known to exist. Any other is handed over only by a tick of its own."""
 
     @property

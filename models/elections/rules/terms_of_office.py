@@ -20,9 +20,7 @@ LEEWAY = timedelta(days=31)
 """By how much the head alone may postpone or shorten an elected term."""
 
 
-def usual_term(
-    year: int, today: date, year_kind: YearKind = YearKind.CALENDAR
-) -> tuple[date, date]:
+def usual_term(year: int, today: date, year_kind: YearKind) -> tuple[date, date]:
     """Return the first and last day of the term that follows an emulation year.
 
     Clusters elect for one year, in rotation, at the year-end review. If the next year has begun
@@ -32,9 +30,7 @@ def usual_term(
     return max(first, today + timedelta(days=1)), last
 
 
-def is_term_due(
-    year: int, elected_on: date, today: date, year_kind: YearKind = YearKind.CALENDAR
-) -> bool:
+def is_term_due(year: int, elected_on: date, today: date, year_kind: YearKind) -> bool:
     """Tell whether an election of this emulation year can wait no longer for its term.
 
     It stays due while that term could begin, because the last head would otherwise act on.

@@ -30,10 +30,10 @@ class DoubtfulHonour:
     """The successor, if the proposed unit has fallen below it; else empty."""
     motion_id: int | None
     """The vote that made the proposal, if it can be held again now."""
-    honour: Honour | None = None
-    successor_name: str = ""
+    honour: Honour | None
+    successor_name: str
     """The unit that the new ranks suggest; empty if they name no single one."""
-    is_barred: bool = False
+    is_barred: bool
     """The proposed unit no longer qualifies."""
 
 

@@ -86,7 +86,7 @@ class HonourPlan:
     ground: ProposalBasis
     rows: tuple[PlanRow, ...]
     ties: tuple[Tie, ...]
-    lacks_level: bool = False
+    lacks_level: bool
     """The head has yet to say whose honours the cluster proposes."""
     beyond_chair: frozenset[Pair] = frozenset()
     """The planned honours that the deputy in the chair cannot record, and so puts to the vote."""
@@ -372,8 +372,8 @@ def list_honour_drafts(
     year: int,
     source: str,
     *,
-    asks_level: bool = False,
-    meeting: Meeting | None = None,
+    asks_level: bool,
+    meeting: Meeting | None,
 ) -> list[MotionDraft]:
     """List the motions that the year's plan asks for. `source` names the table's majority rule."""
     plan = load_plan(session, cluster_id, year, asks_level=asks_level, meeting=meeting)

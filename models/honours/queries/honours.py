@@ -58,7 +58,7 @@ from models.voting.tables import Motion, MotionState
 # -- what honours rest on -------------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Vote:
     """The last vote on a unit for an honour.
 
@@ -72,11 +72,11 @@ class Vote:
     base: int
     needed: int = 0
     waits: bool = False
-    is_open: bool = False
+    is_open: bool
     """The units voted by name or by hand, so there were no ballots."""
     correction: VoteCorrection | None = None
     """What has set it aside. A replaced vote has not `passed`; a withdrawn proposal's has."""
-    has_lost_tie: bool = False
+    has_lost_tie: bool
     """No winner had more votes: a tie step went against the unit, or none was left."""
 
     @property

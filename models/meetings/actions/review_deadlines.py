@@ -161,7 +161,7 @@ def adopt_schedule(
     shown: str,
     now: datetime,
     *,
-    year: int | None = None,
+    year: int | None,
     instead_of: YearStep | None = None,
 ) -> None:
     """Adopt the proposed deadlines whose fingerprint was `shown`.

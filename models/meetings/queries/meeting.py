@@ -75,8 +75,8 @@ class MeetingState:
     roll_opened_at: datetime | None
     closed_at: datetime | None
     papers: tuple[MeetingFile, ...]
-    is_held: bool = False
-    can_undo_start: bool = False
+    is_held: bool
+    can_undo_start: bool
     """It has called its roll, but can be moved, since its minutes hold nothing else."""
 
     @property
@@ -123,8 +123,8 @@ class ListedMeeting:
     is_cancelled: bool
     answered: int
     invited: int
-    is_held: bool = False
-    can_undo_start: bool = False
+    is_held: bool
+    can_undo_start: bool
     """It has called its roll, but can be moved, since its minutes hold nothing else."""
 
     @property

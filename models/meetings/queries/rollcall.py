@@ -43,7 +43,7 @@ class Stay:
     """Each attendee's name, with their title."""
     own: bool
     span: Span
-    is_chair: bool = False
+    is_chair: bool
     """The first of its people was named as the meeting's chair."""
 
     @property
@@ -83,7 +83,7 @@ class RollUnit:
         return last if last is not None and last.span.until is None else None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class Roll:
     """A meeting's roll call, as its reader may see it."""
 
@@ -113,8 +113,8 @@ class Roll:
     """The year that the meeting belongs to: one of January may close the year before."""
     said: tuple[str, ...] = ()
     """The notes of the discussion."""
-    reader_name: str = ""
-    is_closed_late: bool = False
+    reader_name: str
+    is_closed_late: bool
     """Whether it was closed on its first day, but after the bot had called it over."""
 
     def can_add_reader(self, unit: RollUnit) -> bool:

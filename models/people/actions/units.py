@@ -34,7 +34,7 @@ Edit = dict[str, Any]
 
 
 def write_change(
-    session: Session, me: Actor, cluster_id: int, request: UnitRequest, today: date | None = None
+    session: Session, me: Actor, cluster_id: int, request: UnitRequest, today: date | None
 ) -> tuple[int, list[Edit]]:
     """Apply a checked request; return the unit that results from it, and the edits made.
 

@@ -362,7 +362,7 @@ def list_second_offices(
     today: date,
     *,
     is_about_own_points: bool = False,
-    gaining: Collection[int] = (),
+    gaining: Collection[int],
 ) -> list[MemberUnit]:
     """List the units that are asked first to confirm what the units `own` may not do alone.
 

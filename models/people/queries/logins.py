@@ -41,9 +41,9 @@ class InvitationState:
     role: Role
     unit_name: str
     cluster_name: str
-    is_held: bool = False
+    is_held: bool
     """The seat's person has joined already."""
-    locale: str = "vi"
+    locale: str
     """The cluster's language."""
 
 
@@ -231,7 +231,7 @@ def list_telegram_accounts(session: Session, user_id: int) -> tuple[SignIn, ...]
     return tuple(SignIn(str(row.id), "Telegram", None) for row in rows)
 
 
-def list_channels(session: Session, person_id: int, *, signed_in: bool = False) -> frozenset[str]:
+def list_channels(session: Session, person_id: int, *, signed_in: bool) -> frozenset[str]:
     """Return the channels of a person's accounts; with `signed_in`, no page without a browser."""
     query = select_columns(Account.channel).where(col(Account.person_id) == person_id)
     if signed_in:

@@ -52,7 +52,7 @@ class Speaker:
     unit_id: int | None
     joined: bool
     reachable: bool
-    has_notifications: bool = False
+    has_notifications: bool
     """The person is notified of new letters; the page alone makes no sound."""
 
 

@@ -46,8 +46,8 @@ class RosterCluster:
     theme: str | None
     points_visible: str  # published | always
     language: str
-    year_kind: YearKind = YearKind.CALENDAR
-    first_step: FirstStep | None = None
+    year_kind: YearKind
+    first_step: FirstStep | None
     """What comes next, if the document says so."""
 
 

@@ -72,7 +72,7 @@ def compare_people(
     *,
     past: bool,
     same_people: bool = False,
-    year_kind: YearKind = YearKind.CALENDAR,
+    year_kind: YearKind,
 ) -> PeopleChanges:
     """Match the roster's people with the stored mandates, and return the changes.
 

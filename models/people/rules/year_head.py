@@ -35,9 +35,7 @@ def find_year_head(terms: Iterable[HeadTerm], year: int, year_kind: YearKind) ->
     return max(own or begun, key=lambda term: term.from_on, default=None)
 
 
-def is_successors_term(
-    from_on: date, to_on: date, year: int, year_kind: YearKind = YearKind.CALENDAR
-) -> bool:
+def is_successors_term(from_on: date, to_on: date, year: int, year_kind: YearKind) -> bool:
     """Tell whether a term as head is for the next year, even if it begins in this one.
 
     Who comes before the last quarter, or only for the year's rest, takes the year over.
@@ -46,7 +44,7 @@ def is_successors_term(
     return is_late and to_on > year_kind.end_of_month(year + 1, 6)
 
 
-def list_years_headed(from_on: date, to_on: date, year_kind: YearKind = YearKind.CALENDAR) -> range:
+def list_years_headed(from_on: date, to_on: date, year_kind: YearKind) -> range:
     """List a term's years. One that ends in the first quarter only ran on until the election."""
     last = year_kind.year_of(to_on)
     if to_on <= year_kind.closing_season(last - 1)[1]:

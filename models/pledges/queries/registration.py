@@ -54,10 +54,10 @@ class UnitRegistration:
     short_name: str
     due_at: datetime
     """The unit's deadline; a later change needs a reason."""
-    texts: tuple[Registered, ...] = ()
-    told: bool = False
+    texts: tuple[Registered, ...]
+    told: bool
     """Whether the calendar has the unit's step as done, by a registration or a manual tick."""
-    is_suggested: bool = False
+    is_suggested: bool
     """Whether `due_at` is a default that nobody chose, after which nothing counts as late."""
 
     @property
@@ -94,7 +94,7 @@ class RegistrationState:
     planned: bool
     """Whether the year's calendar is in force."""
     units: tuple[UnitRegistration, ...]
-    is_suggested: bool = False
+    is_suggested: bool
 
     @property
     def missing(self) -> tuple[UnitRegistration, ...]:

@@ -36,7 +36,7 @@ def enqueue_notifications(
     session: Session,
     letters: Mapping[int, Collection[int]],
     now: datetime,
-    urgent: Collection[int | None] = (),
+    urgent: Collection[int | None],
 ) -> None:
     """Queue notifications and pushes for letters delivered to pages, given by person id.
 

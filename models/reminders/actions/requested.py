@@ -45,7 +45,7 @@ def schedule_own_reminder(
     text: str,
     at: datetime,
     now: datetime,
-    timing: Timing | None = None,
+    timing: Timing | None,
 ) -> int:
     """Have the actor's own words sent back at a time, and return the letter's id.
 
@@ -66,7 +66,7 @@ def schedule_units_reminder(
     text: str,
     at: datetime,
     now: datetime,
-    timing: Timing | None = None,
+    timing: Timing | None,
 ) -> int:
     """Have units reminded at a time, and return the letter's id. A text goes as an announcement.
 

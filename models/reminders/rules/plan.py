@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import cached_property
 from zlib import crc32
@@ -38,7 +38,7 @@ class Recipient:
     zone: str
     quiet_from: int
     quiet_to: int
-    has_notifications: bool = True
+    has_notifications: bool
     """Whether the person is notified when a message arrives."""
 
     def skip_quiet_hours(self, moment: datetime) -> datetime:
@@ -65,13 +65,13 @@ class ReminderSnapshot:
     people: tuple[Recipient, ...]
     desk: frozenset[int]
     """Units whose people see who is behind: the head's and the secretary's."""
-    schedules: Mapping[DutyKind, ReminderSchedule] = field(default_factory=dict)
-    held: frozenset[tuple[str, datetime]] = frozenset()
-    more_at: datetime | None = None
+    schedules: Mapping[DutyKind, ReminderSchedule]
+    held: frozenset[tuple[str, datetime]]
+    more_at: datetime | None
     """When a new duty will next arise merely because time passes."""
-    stand_ins: frozenset[int] = frozenset()
+    stand_ins: frozenset[int]
     """The deputy's unit while nothing reaches the head; otherwise empty."""
-    stranded: frozenset[int] = frozenset()
+    stranded: frozenset[int]
     """Units that nobody should chase, as their newcomer waits for a consent that they lack."""
 
     @cached_property

@@ -63,9 +63,7 @@ class SheetPaper:
         )
 
 
-def list_papers(
-    session: Session, view: SheetView, today: date | None = None
-) -> tuple[SheetPaper, ...]:
+def list_papers(session: Session, view: SheetView, today: date | None) -> tuple[SheetPaper, ...]:
     """List a sheet's papers for its own unit: the report, the signed copy, then the others.
 
     The report and the signed copy are listed once, whoever asks for them and by whatever name.

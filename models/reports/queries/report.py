@@ -81,7 +81,7 @@ class Reports:
     """When the dossier was sent; no report changes after it."""
     mine: frozenset[int]
     may_see: bool
-    former: frozenset[int] = frozenset()
+    former: frozenset[int]
     """The reader's units that have left the cluster; they read their report, but cannot edit it."""
 
     @property

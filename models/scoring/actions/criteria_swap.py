@@ -51,7 +51,7 @@ def swap_table(
     why: str,
     due_at: datetime,
     now: datetime,
-    same: Collection[int] = (),
+    same: Collection[int],
 ) -> None:
     """Score a period by the table in force, keeping what units entered for matching items.
 

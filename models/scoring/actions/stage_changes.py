@@ -326,9 +326,9 @@ def publish_table(
     me: Actor,
     period_id: int,
     now: datetime,
-    delivery: Mapping[str, int] | None = None,
+    delivery: Mapping[str, int] | None,
     *,
-    is_approved: bool | None = None,
+    is_approved: bool | None,
 ) -> None:
     """Publish the agreed score table; the last two arguments are as in `lock_agreed_table`.
 

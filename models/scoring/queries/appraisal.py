@@ -1,7 +1,7 @@
 """Load one sheet's appraisal (*thẩm định*), with its questions and explanations."""
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
 from enum import Enum, auto
@@ -195,7 +195,7 @@ class AppraisedItem:
         return any(question.waits for question in self.of_kind(ExchangeKind.QUESTION))
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AppraisalView:
     """A sheet and its appraisal, without what the reader may not see yet."""
 
@@ -209,7 +209,7 @@ class AppraisalView:
     """The reader scores these items for a body from outside the cluster; the head does the rest."""
     unreachable: bool = False
     """Nobody of the unit receives messages, so the appraiser has to tell it the result."""
-    uncounted: UncountedAppraisal = field(default_factory=UncountedAppraisal)
+    uncounted: UncountedAppraisal
 
     @property
     def submitted(self) -> bool:
@@ -310,8 +310,8 @@ def appraisal_view(
     judgements = {row.code: _judgement(row) for row in rows}
     exchanges = list_exchanges(session, sheet_id)
     return AppraisalView(
-        sheet,
-        {
+        sheet=sheet,
+        items={
             code: AppraisedItem(
                 state,
                 sheet.totals.workings[code],
@@ -321,8 +321,8 @@ def appraisal_view(
             )
             for code, state in sheet.items.items()
         },
-        told,
-        open_sheet.sheet.explain_until,
+        told_at=told,
+        explain_until=open_sheet.sheet.explain_until,
         accepted=told is not None and (sheet_id, told) in accepted_by_units(session, [sheet_id]),
         from_outside=part is not None,
         uncounted=find_uncounted_appraisal(session, period, sheet_id),

@@ -63,13 +63,13 @@ class UnitAppraisal:
     mine: bool
     nobody: bool
     """There is nobody who could appraise it."""
-    awaited: tuple[str, ...] = ()
+    awaited: tuple[str, ...]
     """The short names of the outside bodies that have not scored their part of it."""
-    left: bool = True
+    left: bool
     """The reader still has to appraise something, or to send the result to the unit."""
-    unreachable: bool = False
+    unreachable: bool
     """Nobody of the unit receives messages."""
-    progress: tuple[int, int] = (0, 0)
+    progress: tuple[int, int]
     """`done` and `whole` as the sheet counts them: without bonuses and deductions."""
 
 
@@ -279,6 +279,7 @@ def _row(
         nobody=nobody and progress.part is None,
         awaited=progress.awaited(sheet_id),
         left=progress.left(sheet),
+        unreachable=False,
         progress=(len(progress.done[sheet_id] & progress.counted), len(progress.counted)),
     )
 

@@ -1,7 +1,7 @@
 """The total of a sheet while it is being appraised."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from sqlmodel import Session
@@ -21,7 +21,7 @@ class AppraisedSums:
 
     by_part: Mapping[str, Decimal]
     total: Decimal
-    by_group: Mapping[str, Decimal] = field(default_factory=dict)
+    by_group: Mapping[str, Decimal]
 
 
 def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:

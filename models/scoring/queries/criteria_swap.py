@@ -95,7 +95,7 @@ class SwapPlan:
     lost_appraisals: int
     moved_targets: tuple[str, ...]
     """Codes that have assigned targets and no longer name the same item."""
-    rewordings: tuple[tuple[str, str], ...] = ()
+    rewordings: tuple[tuple[str, str], ...]
     """(Old code, new code) of items that may be the same criterion in other words."""
 
     @property

@@ -28,7 +28,7 @@ from models.shared.dates import local_date
 from models.shared.points import ZERO, round_points
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class PeriodParts:
     """The shorter periods that make up a longer one.
 
@@ -44,10 +44,10 @@ class PeriodParts:
     """Parts whose score table is not agreed yet."""
     left_out: tuple[PeriodCode, ...] = ()
     """Weeks that nobody opened: holidays, or weeks to come. They count nothing."""
-    units: Mapping[PeriodCode, frozenset[int]] = field(default_factory=dict)
+    units: Mapping[PeriodCode, frozenset[int]]
     """The units that owed a sheet in each agreed period."""
     weights: Weights = field(default_factory=dict)
-    corrected: Mapping[PeriodCode, frozenset[int]] = field(default_factory=dict)
+    corrected: Mapping[PeriodCode, frozenset[int]]
     """The units whose total in `agreed` was changed in a longer period's table, by part."""
 
     def weigh(self, code: str, points: Decimal) -> Decimal:

@@ -41,9 +41,9 @@ class Glance:
     submitted: int
     to_remind: int
     """Units that may still hand in, have a representative, and were not reminded today."""
-    unjoined: int = 0
+    unjoined: int
     """Units that have not submitted, and of which nobody has joined."""
-    awaits_others: bool = True
+    awaits_others: bool
     """Another unit has joined, and has not submitted."""
 
 

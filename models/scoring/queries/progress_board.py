@@ -86,14 +86,14 @@ class Board:
     rows: tuple[UnitRow, ...]
     may_run: bool
     may_remind: bool
-    may_read: bool = False
+    may_read: bool
     """The reader holds an office or observes, and may read the score table from appraisal on."""
-    may_appraise: bool = False
+    may_appraise: bool
     """The period is being appraised, and the reader may appraise at least one sheet."""
-    may_invite: bool = False
-    has_uninvited: bool = False
+    may_invite: bool
+    has_uninvited: bool
     """The reader may invite, and some unit has not joined and has no valid code."""
-    is_chair_only: bool = False
+    is_chair_only: bool
     """The reader runs the period only as the deputy who chairs its meeting."""
     awaits_new_vote: bool = False
     """The table is locked, but the units have yet to approve it."""

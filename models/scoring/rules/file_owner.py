@@ -29,7 +29,7 @@ def list_file_owners(
     labels: Sequence[str],
     names: Mapping[int, Collection[str]],
     cluster_name: str,
-    heads: Collection[int] = (),
+    heads: Collection[int],
 ) -> set[int]:
     """Return the ids of the units on which heading and labels agree, else all that either names.
 

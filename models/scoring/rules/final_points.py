@@ -159,19 +159,19 @@ class UnitScores:
 
     unit_id: int
     layers: Mapping[Layer, Points]
-    not_assigned: frozenset[str] = NO_CODES
-    late_points: Decimal = ZERO
-    grounds: tuple[str, ...] = ()
-    submitted: bool = True
-    asked_of_peers: frozenset[str] = NO_CODES
-    blank_parts: frozenset[str] = NO_CODES
-    collapsed: CriteriaTable | None = None
+    not_assigned: frozenset[str]
+    late_points: Decimal
+    grounds: tuple[str, ...]
+    submitted: bool
+    asked_of_peers: frozenset[str]
+    blank_parts: frozenset[str]
+    collapsed: CriteriaTable | None
     """The table that scores this unit, if only totals are known of it: see `totals_only.py`."""
-    unranked: bool = False
+    unranked: bool
     """The unit has left the cluster, and the head has decided that it gets no rank."""
-    uncounted: frozenset[str] = NO_CODES
+    uncounted: frozenset[str]
     """Items that a locked table was agreed without. Only agreed points count for them."""
-    keeps_self_scores: bool = False
+    keeps_self_scores: bool
     """See `Period.keeps_self_scores`."""
 
 

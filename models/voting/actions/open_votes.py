@@ -313,9 +313,7 @@ def record_void(
     append_entry(session, motion.cluster_id, find_year(session, motion), "void", facts, now, me)
 
 
-def announce_result(
-    session: Session, motion: Motion, now: datetime, me: Actor | None = None
-) -> None:
+def announce_result(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
     """Invalidate an ended motion's screens and, if it was its opening's last, send the results.
 
     The units on the roll and the group each get one letter per opening. Call it late in the

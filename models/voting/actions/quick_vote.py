@@ -31,8 +31,8 @@ def add_quick_vote(
     session_title: str,
     idempotency_key: str,
     now: datetime,
-    minutes: int = 0,
-    closes_at: datetime | None = None,
+    minutes: int,
+    closes_at: datetime | None,
 ) -> Motion:
     """Add a quick vote as a draft; the same stamp again returns the first one.
 

@@ -87,7 +87,7 @@ def lock_voted_period(session: Session, motion: Motion) -> None:
 
 
 def apply_table_vote(
-    session: Session, motion: Motion, now: datetime, me: Actor | None, *, publishes: bool = True
+    session: Session, motion: Motion, now: datetime, me: Actor | None, *, publishes: bool
 ) -> None:
     """Lock the table that a counted motion has approved, or whose last objection it has declined.
 

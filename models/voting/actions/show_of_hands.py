@@ -204,7 +204,7 @@ def announce_written(
     _announce(session, me, [motion], {unit_id}, now)
 
 
-def find_entering_seat(me: Actor, cluster_id: int, year: int | None = None) -> Seat:
+def find_entering_seat(me: Actor, cluster_id: int, year: int | None) -> Seat:
     """Return the seat by which somebody enters other units' votes."""
     seats = me.as_chair().seats
     return next(

@@ -211,7 +211,7 @@ def may_confirm(
     cluster_id: int,
     typed_by: int,
     now: datetime,
-    winners: Collection[int] = (),
+    winners: Collection[int],
 ) -> bool:
     """Return whether the actor may confirm a lot that `typed_by` entered, by today's offices.
 

@@ -33,7 +33,7 @@ def list_asked_votes(session: Session, me: Actor, now: datetime) -> list[int]:
 
 
 def find_unanswered_letter_kind(
-    session: Session, me: Actor, chat_id: int, now: datetime, message_id: int = 0
+    session: Session, me: Actor, chat_id: int, now: datetime, message_id: int
 ) -> str:
     """Return the kind of the last letter sent since the actor used a chat; empty if none was.
 

@@ -109,26 +109,26 @@ class BallotState:
     comment_id: int
     """The comment on a draft that it is about; 0 for none."""
     lines: tuple[RollLine, ...]
-    programme_no: str = ""
-    is_quick: bool = False
+    programme_no: str
+    is_quick: bool
     """It is a question put on the spot, so its screens lead to no list of motions."""
-    replaces_why: str = ""
-    replaced_title: str = ""
-    replaced_at: datetime | None = None
+    replaces_why: str
+    replaced_title: str
+    replaced_at: datetime | None
     """When the vote that this one repeats was counted; None if it repeats none."""
-    criteria: CriteriaChanges | None = None
-    score_motion: ScoreMotion | None = None
-    score_changes: tuple[ListedChange, ...] = ()
+    criteria: CriteriaChanges | None
+    score_motion: ScoreMotion | None
+    score_changes: tuple[ListedChange, ...]
     """For a vote on the score table: what was changed since the table was presented."""
-    is_secret_honour: bool = False
-    is_poll: bool = False
-    is_restored: bool = False
+    is_secret_honour: bool
+    is_poll: bool
+    is_restored: bool
     """It was open in a restored backup, and can only be cancelled."""
-    ranking: tuple[RankedUnit, ...] = ()
-    terms: MotionTerms | None = None
-    takes_objections: bool = False
+    ranking: tuple[RankedUnit, ...]
+    terms: MotionTerms | None
+    takes_objections: bool
     """It is an open vote on a score table whose time for objections still runs."""
-    is_about_scores: bool = False
+    is_about_scores: bool
     """It approves a score table, or changes points in one."""
 
     def takes(self, now: datetime) -> bool:

@@ -71,7 +71,7 @@ class Term(NamedTuple):
     rivals: frozenset[int]
     """The units that hold the office although they have not won it."""
     has_left: bool
-    year_kind: YearKind = YearKind.CALENDAR
+    year_kind: YearKind
 
 
 class Scores(NamedTuple):
@@ -81,7 +81,7 @@ class Scores(NamedTuple):
     version: int
     approval: TableApproval
     table: ScoreTable | None
-    is_unsettled: bool = False
+    is_unsettled: bool
     """The units were asked, and neither a passed vote nor a second office has answered."""
 
 
@@ -101,9 +101,9 @@ class DecidedFacts:
     score_counts: frozenset[int]
     """The counted votes on a score table or on a change of points."""
     consents: frozenset[int]
-    unvoted_honours: frozenset[int] = frozenset()
+    unvoted_honours: frozenset[int]
     """The standing proposals without any vote, in the `honour_years`."""
-    honour_years: frozenset[int] = frozenset()
+    honour_years: frozenset[int]
     """The years in which a vote on an honour has been opened."""
 
     def list_changed_kinds(self, later: "DecidedFacts") -> set[str]:

@@ -68,7 +68,7 @@ class OnRoll:
     voted: bool
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class VoteProgress:
     """The turnout of an opened motion: who has voted, but never how."""
 
@@ -89,17 +89,17 @@ class VoteProgress:
     place: int
     roll: tuple[OnRoll, ...]
     programme_no: str = ""
-    options: tuple[Option, ...] = ()
-    is_quick: bool = False
+    options: tuple[Option, ...]
+    is_quick: bool
     """It is a question put on the spot, so its screens lead to no list of motions."""
-    group_title: str = ""
+    group_title: str
     """What a chat group reads, if the title is not for it."""
     is_by_hands: bool = False
     """It is a show of hands. In any other vote, a unit's silence says nothing."""
-    is_restored: bool = False
+    is_restored: bool
     """It was open in a restored backup, and can only be cancelled."""
     held_until: datetime | None = None
-    unheard_ids: frozenset[int] = frozenset()
+    unheard_ids: frozenset[int]
 
     @property
     def is_interrupted(self) -> bool:
@@ -160,15 +160,15 @@ class VoteBoard:
     may_run: bool
     may_prepare: bool
     may_remind: bool
-    hands_missing: tuple[OnRoll, ...] = ()
+    hands_missing: tuple[OnRoll, ...]
     """Units at the meeting, joined or not, that have no vote yet and could raise a hand."""
-    at_meeting: bool = False
-    hand_list: HandList | None = None
-    marking: frozenset[int] = frozenset()
+    at_meeting: bool
+    hand_list: HandList | None
+    marking: frozenset[int]
     """Of `hands_missing`, the units whose voter has chosen and not yet confirmed."""
-    there: frozenset[int] = frozenset()
+    there: frozenset[int]
     """The units that are at the meeting now."""
-    doubted: tuple[OnRoll, ...] = ()
+    doubted: tuple[OnRoll, ...]
     """For the head only; see `list_doubted_units`."""
     offers_last_call: bool = False
     """The reader can announce the last five minutes; see `queries.last_call.add_last_call`."""

@@ -40,7 +40,7 @@ def read_question(
     text: str,
     form: VotingForm,
     now: datetime,
-    closes_at: datetime | None = None,
+    closes_at: datetime | None,
 ) -> MotionContent:
     """Return the motion that this text would become now. Raises what `parse_question` does."""
     meeting = find_meeting_of_vote(session, cluster_id, now, closes_at)

@@ -41,7 +41,7 @@ class Decisions:
     unit_change: UnitChange | None
     announcement: Announcement | None
     dossier: Dossier | None
-    next_criteria: CriteriaSet | None = None
+    next_criteria: CriteriaSet | None
     """The newest version of next year's table, if one was lately adopted and has no period yet."""
 
 

@@ -55,9 +55,9 @@ class ShowOfHands:
     options: tuple[Option, ...]
     hands: Mapping[int, Hand]
     """The entered hands, by unit id."""
-    there: frozenset[int] = frozenset()
+    there: frozenset[int]
     """The units at the meeting."""
-    meeting_id: int | None = None
+    meeting_id: int | None
 
     @property
     def listed(self) -> list[OnRoll]:
@@ -134,7 +134,7 @@ def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, C
     for check in session.exec(select(HandCheck).where(col(HandCheck.motion_id).in_(motion_ids))):
         witness = check.witness_unit_id
         checked[check.motion_id] = CheckedHands(
-            witness,
+            witness=witness,
             is_unwitnessed=witness is None and not check.is_pending,
             is_provisional=check.is_pending,
         )
@@ -186,9 +186,9 @@ class OwnHand(NamedTuple):
     marks: tuple[str, ...]
     entered_at: datetime
     is_disputed: bool
-    is_written: bool = False
-    said: str = ""
-    entered_by: int = 0
+    is_written: bool
+    said: str
+    entered_by: int
     """The id of the person who entered it."""
 
 

@@ -76,15 +76,15 @@ class HandList:
     """When the head asked for a witness; None if she has not since the hands were entered."""
     objectors: tuple[int, ...]
     """The units that have called this very list wrong."""
-    asked_by: int | None = None
-    is_counted: bool = False
+    asked_by: int | None
+    is_counted: bool
     """The vote has a provisional result, so the list can no longer change."""
-    subjects: frozenset[int] = frozenset()
+    subjects: frozenset[int]
     """The units that the vote is about, or that stand in it."""
-    replaces_result: bool = False
+    replaces_result: bool
     """The vote puts a decided question again, so no notice period can stand in for a witness."""
-    year: int | None = None
-    acting_unit_id: int | None = None
+    year: int | None
+    acting_unit_id: int | None
     """The deputy's unit, if it chairs the vote's meeting in the head's place."""
 
     @property

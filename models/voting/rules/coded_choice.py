@@ -89,7 +89,7 @@ def only_states_codes(
     spans: Sequence[tuple[int, int]],
     labels: Mapping[str, str],
     choices: Sequence[str],
-    unit_names: Sequence[str] = (),
+    unit_names: Sequence[str],
 ) -> bool:
     """Say whether a message plainly votes by the codes at `spans`, which stand for `choices`.
 

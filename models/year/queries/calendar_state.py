@@ -1,7 +1,7 @@
 """A year's calendar and its steps, as screens and duties read them."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 from types import MappingProxyType
@@ -72,7 +72,7 @@ class Link:
     """Whether moving the step moves this date; a meeting is rescheduled on its own screen."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class StepState:
     """A step of a cluster's year."""
 
@@ -83,22 +83,22 @@ class StepState:
     done_by: frozenset[int] = frozenset()
     """The current members that have done their part of the step."""
     link: Link | None = None
-    is_skipped: bool = False
+    is_skipped: bool
     """Whether it counts as done only because the year has gone on without it."""
-    is_suggested: bool = False
+    is_suggested: bool
     """Whether its date is only expected, as nobody chose it for this year. It is never overdue."""
-    is_chosen: bool = False
+    is_chosen: bool
     """Whether the head has typed its date."""
     is_sent: bool = False
     """Whether its date is that of an agreement which the units were sent."""
-    source: DateSource = DateSource.CALENDAR
+    source: DateSource
     is_void: bool = False
     """Whether it is a meeting whose day does not count, as it was called off or has lapsed."""
     is_waived: bool = False
     """Whether it is a conference without a day, of a review decided without a meeting."""
     is_on_paper: bool = False
     """Whether it is a conference that is held by the head's word, which she can take back."""
-    has_all_sheets: bool = False
+    has_all_sheets: bool
     """Whether it is a self-scoring in which every unit has submitted, even if it is still open."""
     is_called_off: bool = False
     """Whether it is a conference that was cancelled; `at` is then the day that it had."""
@@ -165,18 +165,18 @@ class YearCalendar:
     """Unit id -> short name, in the roster's order."""
     heads: frozenset[int]
     """The units that are the cluster's head today."""
-    scheduled: frozenset[YearStep] = frozenset()
+    scheduled: frozenset[YearStep]
     """The conferences from which deadlines were counted backwards."""
-    features: frozenset[Feature] = frozenset(Feature)
-    hidden: tuple[StepState, ...] = ()
+    features: frozenset[Feature]
+    hidden: tuple[StepState, ...]
     """The steps of what the cluster does without, and of meetings that it never held."""
-    reviews: Mapping[PeriodCode, Schedule] = field(default_factory=dict)
+    reviews: Mapping[PeriodCode, Schedule]
     """Each review's meetings, and the dates that bind in its unfinished stages."""
-    scoring_scope: ScoringScope = ScoringScope.ALL
-    opening_mode: OpeningMode = OpeningMode.AUTOMATIC
-    reminds_of_reviews: bool = True
-    year_kind: YearKind = YearKind.CALENDAR
-    launch: StepState | None = None
+    scoring_scope: ScoringScope
+    opening_mode: OpeningMode
+    reminds_of_reviews: bool
+    year_kind: YearKind
+    launch: StepState | None
     """The launch as a conference, if the cluster has given it a day."""
 
     def has_begun(self, now: datetime) -> bool:

@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import StepState, YearCalendar
-from models.year.rules.steps import first_and_last_day
+from models.year.rules.steps import YearStep, first_and_last_day
 
 
 def list_running_years(records: YearRecords, today: date) -> list[int]:
@@ -14,7 +14,8 @@ def list_running_years(records: YearRecords, today: date) -> list[int]:
     return [
         year
         for year in (this_year - 1, this_year)
-        if records.has_year(year) and today <= first_and_last_day(year, year_kind=year_kind)[1]
+        if records.has_year(year)
+        and today <= first_and_last_day(year, YearStep.HANDOVER, year_kind)[1]
     ]
 
 

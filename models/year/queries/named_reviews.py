@@ -23,7 +23,7 @@ class ReviewDate:
     at: datetime
     is_expected: bool
     """Nobody has chosen the date for that year."""
-    is_called_off: bool = False
+    is_called_off: bool
 
 
 def find_meeting_step(kind: str) -> YearStep | None:

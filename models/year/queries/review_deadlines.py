@@ -116,7 +116,7 @@ def choose_review(
     cluster_id: int,
     year: int,
     now: datetime,
-    year_kind: YearKind = YearKind.CALENDAR,
+    year_kind: YearKind,
 ) -> PeriodCode:
     """Return the mid-year review while a day entered for it lies ahead, else the year-end one."""
     mid_year = _find_entered_day(schedules, cluster_id, year, PeriodCode.MID_YEAR, year_kind)
@@ -128,7 +128,7 @@ def choose_conference(
     cluster_id: int,
     year: int,
     now: datetime,
-    year_kind: YearKind = YearKind.CALENDAR,
+    year_kind: YearKind,
 ) -> datetime | None:
     """Return the day that was entered for the conference of `choose_review`, if any."""
     code = choose_review(schedules, cluster_id, year, now, year_kind)

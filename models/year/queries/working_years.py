@@ -55,5 +55,5 @@ def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int
     year_kind = load_year_kind(session, cluster_id)
     year = year_kind.year_of(today)
     planned = is_calendar_in_force(session, cluster_id, year - 1)
-    going_on = today <= first_and_last_day(year - 1, year_kind=year_kind)[1]
+    going_on = today <= first_and_last_day(year - 1, YearStep.HANDOVER, year_kind)[1]
     return year - (planned or going_on), year + 1

@@ -215,9 +215,9 @@ class ScheduleProposal:
     """Whoever adopts it still heads the cluster on the day of the conference."""
     leaving: tuple[str, ...]
     """The units that are no members any more by then."""
-    replaces: YearStep | None = None
+    replaces: YearStep | None
     """The conference of another kind whose day and deadlines are removed."""
-    drops_roll: bool = False
+    drops_roll: bool
     """The meeting that moves has begun, and loses its attendance list."""
 
     @property

@@ -120,9 +120,7 @@ def usual_moment(step: YearStep, year: int, year_kind: YearKind = YearKind.CALEN
     return end_of_day(year_kind.usual_day(step, year))
 
 
-def usual_working_moment(
-    step: YearStep, year: int, year_kind: YearKind = YearKind.CALENDAR
-) -> datetime:
+def usual_working_moment(step: YearStep, year: int, year_kind: YearKind) -> datetime:
     """Return the end of the step's usual day, or of the last working day before it."""
     return end_of_day(working_day_by(year_kind.usual_day(step, year)))
 
@@ -133,9 +131,7 @@ def compute_meeting_start(at: datetime) -> datetime:
     return at_hour(day) if at == end_of_day(day) else at
 
 
-def is_usual(
-    step: YearStep, year: int, at: datetime, year_kind: YearKind = YearKind.CALENDAR
-) -> bool:
+def is_usual(step: YearStep, year: int, at: datetime, year_kind: YearKind) -> bool:
     """Return whether `at` is the step's default deadline, or that moved to a working day."""
     return at in (usual_moment(step, year, year_kind), usual_working_moment(step, year, year_kind))
 
@@ -221,9 +217,7 @@ class MoveMode(StrEnum):
     ALONE = "alone"
 
 
-def first_and_last_day(
-    year: int, step: YearStep = YearStep.HANDOVER, year_kind: YearKind = YearKind.CALENDAR
-) -> tuple[date, date]:
+def first_and_last_day(year: int, step: YearStep, year_kind: YearKind) -> tuple[date, date]:
     """Return the first and last day on which that step of the emulation year may lie.
 
     A year's reviews end with its closing season. The handover may take a quarter longer.
@@ -234,9 +228,7 @@ def first_and_last_day(
     return first_day, year_kind.closing_season(year)[1]
 
 
-def parse_in_year(
-    text: str, now: datetime, year: int, year_kind: YearKind = YearKind.CALENDAR
-) -> datetime:
+def parse_in_year(text: str, now: datetime, year: int, year_kind: YearKind) -> datetime:
     """Parse a typed moment; if `year` has not begun, a date such as “15/11” falls in that year.
 
     Raises what `parse_moment` raises.
@@ -254,7 +246,7 @@ def parse_in_year(
     return later if (day.month, day.day) == (same.month, same.day) else moment
 
 
-def usual_plan(year: int, year_kind: YearKind = YearKind.CALENDAR) -> dict[YearStep, datetime]:
+def usual_plan(year: int, year_kind: YearKind) -> dict[YearStep, datetime]:
     """Return the default deadline of every step of the year."""
     return {step: usual_moment(step, year, year_kind) for step in YearStep}
 
@@ -284,7 +276,7 @@ def list_move_changes(
     fixed: Collection[YearStep] = (),
     *,
     along: bool = True,
-    year_kind: YearKind = YearKind.CALENDAR,
+    year_kind: YearKind,
 ) -> tuple[StepMove, ...]:
     """Return the changes that moving `step` to `at` causes, in the order of the year.
 
@@ -350,9 +342,7 @@ DAYS_FOR_DOSSIER = 7
 """Working days after the conference, whose minutes the dossier needs."""
 
 
-def place_dossier(
-    plan: Plan, year: int, *, has_preparatory: bool, year_kind: YearKind = YearKind.CALENDAR
-) -> datetime:
+def place_dossier(plan: Plan, year: int, *, has_preparatory: bool, year_kind: YearKind) -> datetime:
     """Return the day of a dossier that nobody has dated: after the meeting whose minutes it holds.
 
     That is the conference, unless a preparatory meeting is planned in time for the usual day.

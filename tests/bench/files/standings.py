@@ -12,6 +12,7 @@ from statistics import median
 from tempfile import TemporaryDirectory
 
 from tests.bench.memory import read_peak_mib
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
 UNITS, ITEMS, CLUSTERS, MEMBERS = 30, 60, 3000, 8
 
@@ -184,14 +185,13 @@ def _open(session, period_id):
 def ranking(_times):
     """3,000 clusters of eight units ranked one after the other: ms for all of them."""
     from models.criteria.rules.settings import Layer
-    from models.scoring.rules.final_points import UnitScores
     from models.scoring.rules.ranking import rank_cluster
     from tests.scoring.score_tables import sample_table
 
     table = sample_table()
     rng = Random(7)  # noqa: S311 - points of nobody
     clusters = [
-        [UnitScores(unit, {Layer.SELF: _points(table, rng)}) for unit in range(MEMBERS)]
+        [make_unit_scores(unit, {Layer.SELF: _points(table, rng)}) for unit in range(MEMBERS)]
         for _ in range(100)
     ]
     began = time.perf_counter()

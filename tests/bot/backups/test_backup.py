@@ -75,7 +75,7 @@ async def the_clock_counts_no_restored_vote(there, secret, named, now, folder):
     database = Database(there.database_url)
     before = database.do(lambda session: session.get(Motion, secret))
     later = before.closes_at + timedelta(seconds=150)
-    counting = VoteCounter(database, KeyStore(there.keys_dir), lambda: later)
+    counting = VoteCounter(database, KeyStore(there.keys_dir), lambda: later, presence=None)
     assert before.state is MotionState.OPEN
     assert await counting.count_due_votes() == 0
     motions = database.do(

@@ -390,7 +390,7 @@ async def test_an_answer_without_end_is_not_read_to_its_end():
 
     server = await asyncio.start_server(endless, "127.0.0.1", 0)
     port = server.sockets[0].getsockname()[1]
-    async with server, AiohttpRequest("http://127.0.0.1", 1) as request:
+    async with server, AiohttpRequest("http://127.0.0.1", 1, calls=None) as request:
         with pytest.raises(NetworkError) as trouble:
             await request.retrieve(f"http://127.0.0.1:{port}/file")
 

@@ -11,10 +11,10 @@ from models.criteria.rules.points import HeldBack, sum_sheet
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table
-from models.scoring.rules.final_points import UnitScores
 from models.scoring.rules.ranking import rank_cluster
 from models.shared.refusals import OutOfRange, TooLow
 from tests.criteria.rules.criteria_tables import document_of
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
 
 def points(document, **typed):
@@ -106,7 +106,7 @@ def test_a_grade_may_ask_something_of_every_item():
 
     def graded(b):
         scores = {"a": Decimal(90), "b": Decimal(b)}
-        (standing,) = rank_cluster(table, [UnitScores(1, {Layer.SELF: scores})]).standings
+        (standing,) = rank_cluster(table, [make_unit_scores(1, {Layer.SELF: scores})]).standings
         return standing.grade, standing.held_back
 
     best = table.grades[0].code

@@ -204,13 +204,33 @@ def test_of_several_officers_none_is_named_the_secretary(sqlite_url):
 
 def test_units_that_were_never_there_together_are_no_quorum(held):
     _, meeting = held
-    stays = [Stay(n, "", (), own=False, span=Span(at(n), at(n + 1))) for n in range(6)]
+    stays = [
+        Stay(n, "", (), own=False, span=Span(at(n), at(n + 1)), is_chair=False) for n in range(6)
+    ]
     units = tuple(
         RollUnit(n, f"U{n}", f"U{n}", None, "", "", "", (stays[n],) if n < 6 else (), 0)
         for n in range(8)
     )
-    roll_ = Roll(meeting.id, 1, "Cụm", MeetingKind.THEMATIC, TITLE, "", "", "2/3", at(0), None,
-                 at(0), None, at(0), at(9), at(9), units)  # fmt: skip
+    roll_ = Roll(
+        meeting_id=meeting.id,
+        cluster_id=1,
+        cluster_name="Cụm",
+        kind=MeetingKind.THEMATIC,
+        title=TITLE,
+        place="",
+        programme="",
+        share="2/3",
+        starts_at=at(0),
+        ends_at=None,
+        called_at=at(0),
+        cancelled_at=None,
+        opened_at=at(0),
+        until=at(9),
+        closed_at=at(9),
+        units=units,
+        reader_name="",
+        is_closed_late=False,
+    )
 
     assert "cùng lúc có mặt nhiều nhất 1/8 đơn vị" in describe_meeting_quorum(
         roll_, translator("vi")

@@ -152,7 +152,9 @@ def test_notes_on_hands_have_a_heading_and_name_the_units_unless_all_raised_one(
     assert (
         f"\nViệc ghi nhận biểu quyết:\n- Về nội dung 1: Đồng chí {hand.entered_by} ghi nhận {unit} "
         f"giơ tay “Đồng ý”. {vote.witness} đã xác nhận danh sách giơ tay.\n"
-    ) in words(render_docx(build_minutes_paper(state, VI, with_annex=False), VI))
+    ) in words(
+        render_docx(build_minutes_paper(state, VI, with_annex=False, closing_table=None), VI)
+    )
 
 
 def test_minutes_give_the_totals_that_were_reviewed_and_name_the_first_signers(flat):

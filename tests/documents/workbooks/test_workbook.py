@@ -53,6 +53,7 @@ from models.shared.refusals import (
     TooManyDecimals,
     WholeNumberNeeded,
 )
+from models.shared.years import YearKind
 from tests.criteria.rules.criteria_tables import PROVINCES, small_document
 from tests.scoring.sheets.workbooks import NOW, WorkbookEditor, any_answers, view_of
 
@@ -654,7 +655,7 @@ def test_the_same_sheet_at_the_same_moment_is_the_same_file():
     ],
 )
 def test_the_files_name_is_safe_everywhere(unit, name):
-    assert name_sheet_workbook(view_of(unit_name=unit)) == name
+    assert name_sheet_workbook(view_of(unit_name=unit), year_kind=YearKind.CALENDAR) == name
 
 
 def test_the_two_sheets_of_a_year_have_two_names():
@@ -662,4 +663,7 @@ def test_the_two_sheets_of_a_year_have_two_names():
     period = replace(view.status.period, code=PeriodCode.MID_YEAR)
     half = replace(view, status=replace(view.status, period=period))
 
-    assert name_sheet_workbook(half) == "bang-tu-cham-diem_cuc-thue_6-thang-2026.xlsx"
+    assert (
+        name_sheet_workbook(half, year_kind=YearKind.CALENDAR)
+        == "bang-tu-cham-diem_cuc-thue_6-thang-2026.xlsx"
+    )

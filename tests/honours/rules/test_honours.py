@@ -3,9 +3,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.criteria.rules.settings import Layer
-from models.scoring.rules.final_points import UnitScores
 from models.scoring.rules.ranking import rank_cluster
 from tests.scoring.rules.cluster_scores import FULL, clusters, d, scored, with_honours, worth
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
 BY_POINTS = {
     "ranking": {
@@ -40,7 +40,7 @@ def less(unit_id, *codes, cross=None, **added):
     layers = {Layer.AGREED: points}
     if cross is not None:
         layers[Layer.CROSS] = {code: d(figure) for code, figure in cross.items()}
-    return UnitScores(unit_id, layers)
+    return make_unit_scores(unit_id, layers)
 
 
 def honours(table, units):

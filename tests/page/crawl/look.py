@@ -29,9 +29,9 @@ COLUMNS, ROWS, CAPTION = 5, 2, 24
 
 def render(sighting, *, fragment=True):
     view = View(
-        sighting.stored,
-        sighting.route,
-        {"form": ""},
+        screen=sighting.stored,
+        route=sighting.route,
+        hidden={"form": ""},
         cluster=sighting.cluster,
         unit=sighting.unit,
         asks=sighting.asks,

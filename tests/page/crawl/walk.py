@@ -220,7 +220,9 @@ class Walk:
         kinds = {number: kind for kind, number in fresh.items()}
         others = [letter.id for letter in waiting if letter.id not in kinds]
         self.letter_kinds.update(fresh)
-        due = claim_due_letters(self.session, self.now, self.rng, "", page=ADDRESS, but=others)
+        due = claim_due_letters(
+            self.session, self.now, self.rng, "", page=ADDRESS, but=others, most=100
+        )
         sender = self.user_id
         for letter in due:
             route, stored = f"letter.{kinds[letter.letter_id]}", dict(letter.stored)

@@ -3,6 +3,7 @@ from datetime import date
 
 from models.people.rules.roster import PersonEntry
 from models.people.rules.roster_people import StoredMandate, compare_people
+from models.shared.years import YearKind
 
 TODAY = date(2026, 12, 20)
 LAST = date(2026, 12, 31)
@@ -17,7 +18,7 @@ def held(name, unit="thue", role="officer", start=date(2026, 1, 1), to=None, **m
 
 
 def compared(people, seats, year=2026, *, past=False, today=TODAY):
-    changes = compare_people(people, seats, year, today, past=past)
+    changes = compare_people(people, seats, year, today, past=past, year_kind=YearKind.CALENDAR)
     pairs = {
         "stays": changes.stays, "returns": changes.returns, "moves": changes.moves,
         "comes": [(newcomer, None) for newcomer in changes.comes],
@@ -37,7 +38,12 @@ def test_an_omitted_seat_ends_unless_it_was_added_in_chat():
 def test_next_years_file_doubles_nobody_and_waits_for_new_year():
     next_year = [entry("An", start=date(2027, 1, 1)), entry("Dung", start=date(2027, 1, 1))]
     changes = compare_people(
-        next_year, [held("An", to=LAST), held("Bình")], 2027, TODAY, past=False
+        next_year,
+        [held("An", to=LAST), held("Bình")],
+        2027,
+        TODAY,
+        past=False,
+        year_kind=YearKind.CALENDAR,
     )
 
     assert changes.since == date(2027, 1, 1)
@@ -86,13 +92,15 @@ def test_another_role_or_unit_is_a_move():
 
 def test_a_name_written_in_another_way_is_the_same_person_and_another_mark_is_not():
     for before, after in (("Lê Hoà", "Lê Hòa"), ("Nguyen Van Hung", "Nguyễn Văn Hùng")):
-        changes = compare_people([entry(after)], [held(before)], 2026, TODAY, past=False)
+        changes = compare_people(
+            [entry(after)], [held(before)], 2026, TODAY, past=False, year_kind=YearKind.CALENDAR
+        )
 
         assert [(new.name, old.name) for new, old in changes.corrected] == [(after, before)]
         assert not changes.comes + changes.ends
 
     other = [entry("Nguyễn Văn Hưng")], [held("Nguyễn Văn Hùng")], 2026, TODAY
-    changes = compare_people(*other, past=False)
+    changes = compare_people(*other, past=False, year_kind=YearKind.CALENDAR)
 
     assert [(new.name, old.name) for new, old in changes.alike] == [
         ("Nguyễn Văn Hưng", "Nguyễn Văn Hùng")
@@ -100,5 +108,14 @@ def test_a_name_written_in_another_way_is_the_same_person_and_another_mark_is_no
     assert len(changes.comes) == len(changes.ends) == 1, (
         "somebody else, unless it is said otherwise"
     )
-    assert len(compare_people(*other, past=False, same_people=True).corrected) == 1
-    assert not compare_people([entry("Trần Bình")], [held("Lê An")], 2026, TODAY, past=False).alike
+    assert (
+        len(
+            compare_people(
+                *other, past=False, same_people=True, year_kind=YearKind.CALENDAR
+            ).corrected
+        )
+        == 1
+    )
+    assert not compare_people(
+        [entry("Trần Bình")], [held("Lê An")], 2026, TODAY, past=False, year_kind=YearKind.CALENDAR
+    ).alike

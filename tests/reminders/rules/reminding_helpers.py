@@ -14,7 +14,7 @@ HEAD, UNIT, OTHER = 1, 2, 3
 
 
 def person(number, unit, *, leader=False, zone=ZONE.key):
-    return Recipient(number, unit, leader, zone, 21, 7)
+    return Recipient(number, unit, leader, zone, 21, 7, has_notifications=True)
 
 
 HEAD_OFFICER = person(10, HEAD)
@@ -29,7 +29,17 @@ def sheet(unit, due=DUE, cluster=1):
 
 
 def book(*duties, people=PEOPLE, held=frozenset(), cluster=1):
-    return ReminderSnapshot(cluster, duties, people, frozenset({HEAD}), {}, held)
+    return ReminderSnapshot(
+        cluster,
+        duties,
+        people,
+        frozenset({HEAD}),
+        {},
+        held,
+        more_at=None,
+        stand_ins=frozenset(),
+        stranded=frozenset(),
+    )
 
 
 def at(day, hour, month=11):

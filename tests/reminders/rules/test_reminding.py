@@ -132,6 +132,11 @@ def test_a_person_with_three_duties_in_two_clusters_sees_all_of_them_once():
         ),
         (OFFICER,),
         frozenset(),
+        schedules={},
+        held=frozenset(),
+        more_at=None,
+        stand_ins=frozenset(),
+        stranded=frozenset(),
     )
     items = list_reminder_items([first, second], OFFICER.person_id, at(10, 9))
 

@@ -5,9 +5,9 @@ from decimal import Decimal
 from hypothesis import strategies as st
 
 from models.criteria.rules.settings import Layer
-from models.scoring.rules.final_points import UnitScores
 from models.shared.points import from_hundredths, to_hundredths
 from tests.criteria.rules.criteria_tables import small_document, small_table
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
 SMALL = small_table()
 FULL = {item.code: Decimal("0.00") if item.code[0] in "BT" else item.max for item in SMALL.items}
@@ -39,7 +39,7 @@ def with_honours(*honours, **changes):
 
 def scored(unit_id, points=FULL, layer=Layer.AGREED, **facts):
     """A unit with one layer of scores."""
-    return UnitScores(unit_id, {layer: points}, **facts)
+    return make_unit_scores(unit_id, {layer: points}, **facts)
 
 
 def worth(unit_id, final, **facts):
@@ -78,7 +78,7 @@ def _any_of(rng, codes):
 
 def _unit(rng, unit_id):
     """In any state: some layers whole, some partial, some facts that stand against it."""
-    return UnitScores(
+    return make_unit_scores(
         unit_id,
         {
             Layer.SELF: rng.choice([_whole, _whole, _some])(rng),

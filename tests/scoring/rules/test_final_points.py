@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import FINAL_METHODS, Layer
 from models.scoring.rules.final_points import (
-    UnitScores,
     counts_cross_scores,
     drop_cross_scores,
     final_points,
@@ -26,6 +25,7 @@ from tests.scoring.rules.cluster_scores import (
     scored,
     with_method,
 )
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
 WEIGHTS = {"self": 0.2, "cross": 0.3, "standing": 0.5}
 METHODS = [with_method(method, weights=WEIGHTS) for method in sorted(FINAL_METHODS)]
@@ -38,7 +38,7 @@ def unit(**layers):
 
 def plan(table, asked=(), **layers):
     points, missing = final_points(
-        table, UnitScores(1, unit(**layers), asked_of_peers=frozenset(asked))
+        table, make_unit_scores(1, unit(**layers), asked_of_peers=frozenset(asked))
     )
     return None if "plan" in missing else points["plan"]
 

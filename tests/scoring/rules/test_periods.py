@@ -7,6 +7,7 @@ import pytest
 from models.scoring.rules.periods import usual_due
 from models.shared.dates import local_date
 from models.shared.period_days import find_period_days
+from models.shared.years import YearKind
 
 
 @pytest.mark.parametrize(
@@ -20,6 +21,9 @@ from models.shared.period_days import find_period_days
     ],
 )
 def test_a_period_has_its_days_and_a_usual_deadline(code, first, last, due):
-    assert find_period_days(code, 2026) == (date(2026, *first), date(2026, *last))
+    assert find_period_days(code, 2026, year_kind=YearKind.CALENDAR) == (
+        date(2026, *first),
+        date(2026, *last),
+    )
     if due is not None:
         assert local_date(usual_due(code, 2026)) == due

@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.criteria.rules.settings import Layer
-from models.scoring.rules.final_points import UnitScores, layer_total
+from models.scoring.rules.final_points import layer_total
 from models.scoring.rules.ranking import rank_cluster
 from tests.criteria.rules.criteria_tables import sample_table, small_document, small_table
 from tests.scoring.rules.cluster_scores import (
@@ -18,6 +18,7 @@ from tests.scoring.rules.cluster_scores import (
     with_method,
     worth,
 )
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
 FINALS = st.lists(st.integers(30, 36), min_size=1, max_size=8)
 UNRANKED = small_table(ineligibility=[{"code": "X.5", "effect": "unranked", "vi": "Không nộp"}])
@@ -183,8 +184,8 @@ def test_the_units_own_zero_counts_but_silence_of_the_appraisers_does_not():
     own = {Layer.SELF: {code: d("0.00") for code in FULL}}
     table = with_method("standing")
 
-    assert finals(SMALL, [UnitScores(1, own)]) == {1: 0}
-    assert finals(table, [UnitScores(1, own)]) == {1: None}
+    assert finals(SMALL, [make_unit_scores(1, own)]) == {1: 0}
+    assert finals(table, [make_unit_scores(1, own)]) == {1: None}
 
 
 def test_without_lateness_the_final_score_is_the_total_of_the_layer_that_counts():

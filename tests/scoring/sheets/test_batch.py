@@ -40,8 +40,12 @@ def test_a_name_is_found_in_any_spelling_but_not_inside_another():
         name = choose([str, str.upper, fold_text])(choose(NAMES[unit]))
         file_name = f"tu cham_{name.replace(' ', choose(['', '-', '_']))}2026.docx"
 
-        assert list_file_owners([CLUSTER_NAME, name], ["a.docx"], NAMES, CLUSTER_NAME) == {unit}
-        assert list_file_owners([CLUSTER_NAME], [file_name], NAMES, CLUSTER_NAME) == {unit}
+        assert list_file_owners(
+            [CLUSTER_NAME, name], ["a.docx"], NAMES, CLUSTER_NAME, heads=()
+        ) == {unit}
+        assert list_file_owners([CLUSTER_NAME], [file_name], NAMES, CLUSTER_NAME, heads=()) == {
+            unit
+        }
 
 
 @pytest.mark.in_ci
@@ -49,7 +53,7 @@ def test_a_name_is_found_in_any_spelling_but_not_inside_another():
     ("heading", "owners"), [(["Phòng Tài chính"], {1, 4}), (["Gửi Phòng Tài chính", "An Hòa"], {1})]
 )
 def test_a_files_name_settles_an_unclear_heading_but_does_not_overrule_one(heading, owners):
-    assert list_file_owners(heading, ["an-hoa.docx"], NAMES, CLUSTER_NAME) == owners
+    assert list_file_owners(heading, ["an-hoa.docx"], NAMES, CLUSTER_NAME, heads=()) == owners
 
 
 @pytest.mark.parametrize(

@@ -55,7 +55,9 @@ def test_evidence_that_is_moved_to_its_own_item_stays(way, flat):
     piece = way.do(way.unit, evidence.attach_link, ITEM, LINK)
 
     def move(session):
-        evidence.move_evidence(session, way.unit(session), piece.evidence_id, ITEM, flat.clock())
+        evidence.move_evidence(
+            session, way.unit(session), piece.evidence_id, ITEM, flat.clock(), album=""
+        )
 
     flat.do(move)
 

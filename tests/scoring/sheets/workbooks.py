@@ -66,7 +66,20 @@ def view_of(
     }
     due = NOW + timedelta(days=14)
     period = PeriodState(
-        5, 2, "Cụm thi đua số 10", 2026, code, due, due, 0, ZERO, ZERO, published=False, over=False
+        period_id=5,
+        cluster_id=2,
+        cluster_name="Cụm thi đua số 10",
+        year=2026,
+        code=code,
+        due_at=due,
+        closes_at=due,
+        grace_days=0,
+        late_per_day=ZERO,
+        late_cap=ZERO,
+        published=False,
+        over=False,
+        is_unreviewed=False,
+        is_review_over=False,
     )
     status = SheetStatus(
         sheet_id,

@@ -65,7 +65,7 @@ def test_a_reason_is_kept_as_it_was_typed():
     ],
 )
 def test_a_complaint_leaves_no_doubt_about_a_no(text, choice, is_cast):
-    assert only_states_codes(text, [(0, 2)], LABELS, [choice]) is is_cast
+    assert only_states_codes(text, [(0, 2)], LABELS, [choice], unit_names=()) is is_cast
 
 
 async def test_a_reason_in_zalo_reaches_the_head_only_when_she_sends_it(stage):

@@ -43,7 +43,9 @@ class Sitting(Room):
     def draft(self, typed, exchange_id=None, code="I.1.1"):
         change = ScoreMotion(self.sheet_id, code, typed, WHY, exchange_id, "", "Không thông qua")
         return self.by(
-            lambda session, me, now: draft_score_motion(session, me, change, "Sửa điểm", now).id
+            lambda session, me, now: (
+                draft_score_motion(session, me, change, "Sửa điểm", now, session_title="").id
+            )
         )
 
     def decide(self, motion, mark):

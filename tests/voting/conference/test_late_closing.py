@@ -58,7 +58,7 @@ def read_minutes(meeting):
 
 
 def count_gaps(meeting):
-    paper = build_minutes_paper(load(meeting), VI)
+    paper = build_minutes_paper(load(meeting), VI, with_annex=True, closing_table=None)
     return count_dotted_blanks(make_deferred_paper_file("a.docx", paper, VI, STARTS))
 
 

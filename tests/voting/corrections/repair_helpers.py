@@ -67,7 +67,11 @@ def correct_points(hall, deputy):
     stage, head, second = hall.stage, actor(hall.phone), actor(deputy)
     (sheet,) = stage.rows(Sheet, unit_id=hall.votes.unit("Kho bạc"))
     now = stage.clock()
-    stage.do(lambda s: ask_correction(s, head, sheet.id, "I.1.1", "96,5", "cộng nhầm", now))
+    stage.do(
+        lambda s: ask_correction(
+            s, head, sheet.id, "I.1.1", "96,5", "cộng nhầm", now, exchange_id=None
+        )
+    )
     (request,) = stage.rows(Reopening)
     stage.do(lambda s: confirm_correction(s, second, hall.period_id, request.id, now))
 

@@ -80,7 +80,11 @@ class Review(SessionDriver):
 
     def vote_on_paper_total(self, points):
         change = ScoreMotion(self.way.sheet_id, WHOLE, points, WHY)
-        motion = self.by(lambda s, me, now: draft_score_motion(s, me, change, "Sửa điểm", now).id)
+        motion = self.by(
+            lambda s, me, now: (
+                draft_score_motion(s, me, change, "Sửa điểm", now, session_title="").id
+            )
+        )
         self.open(motion)
         self.cast_all(motion, *["yes"] * 8)
         self.close_early(motion)

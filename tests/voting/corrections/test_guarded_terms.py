@@ -12,6 +12,7 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.people.refusals import RequestOutdated
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.shared.audit import Audit
+from models.shared.years import YearKind
 from models.voting.actions.corrections import comparison
 from models.voting.queries.decided_facts import list_differences
 from models.voting.rules.motion import MotionKind
@@ -161,7 +162,15 @@ async def test_an_early_start_does_not_end_the_elected_deputys_term(stage):
     ],
 )
 def test_a_term_is_due_from_its_eve_while_it_could_begin(elected_on, today, expected):
-    assert is_term_due(2026, date.fromisoformat(elected_on), date.fromisoformat(today)) is expected
+    assert (
+        is_term_due(
+            2026,
+            date.fromisoformat(elected_on),
+            date.fromisoformat(today),
+            year_kind=YearKind.CALENDAR,
+        )
+        is expected
+    )
 
 
 async def record_terms_after(stage, days):

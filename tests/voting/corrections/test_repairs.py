@@ -436,7 +436,11 @@ async def test_a_reminder_of_a_new_vote_is_no_main_button_while_it_would_be_refu
 async def test_the_hall_is_not_led_to_the_honours_while_a_score_is_being_corrected(stage):
     hall = await reach_honours(stage, percents=DISTINCT)
     head = actor(hall.phone)
-    stage.do(lambda s: ask_correction(s, head, 3, "I.1.1", "50", "cộng nhầm", stage.clock()))
+    stage.do(
+        lambda s: ask_correction(
+            s, head, 3, "I.1.1", "50", "cộng nhầm", stage.clock(), exchange_id=None
+        )
+    )
     await hall.show()
 
     assert "Đề nghị sửa bảng điểm đang chờ xác nhận" in hall.text
@@ -537,7 +541,11 @@ async def test_the_name_of_the_way_back_is_not_taken_for_a_question(stage):
 async def test_the_score_table_names_a_request_only_while_it_waits(stage):
     hall = await reach_honours(stage, percents=DISTINCT)
     deputy, head = await join_deputy(stage), actor(hall.phone)
-    stage.do(lambda s: ask_correction(s, head, 3, "I.1.1", "50", "cộng nhầm", stage.clock()))
+    stage.do(
+        lambda s: ask_correction(
+            s, head, 3, "I.1.1", "50", "cộng nhầm", stage.clock(), exchange_id=None
+        )
+    )
     await hall.phone.tap_data("ranking.show:1:0")
     assert "Đề nghị sửa bảng điểm đang chờ" in hall.text
 

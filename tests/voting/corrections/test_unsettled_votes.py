@@ -256,7 +256,9 @@ def test_a_vote_that_declines_the_last_objection_applies_the_passed_one(stage, m
     review.close_early(on_table)
 
     change = ScoreMotion(review.sheet_id, "I.1.1", "29", WHY, exchange_id=1)
-    motion = review.by(lambda s, me, now: draft_score_motion(s, me, change, "Sửa điểm", now).id)
+    motion = review.by(
+        lambda s, me, now: draft_score_motion(s, me, change, "Sửa điểm", now, session_title="").id
+    )
     review.open(motion)
     review.cast_all(motion, *[mark] * 8)
     review.close_early(motion)

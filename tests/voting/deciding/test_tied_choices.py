@@ -9,6 +9,7 @@ from models.elections.actions.election import record_elected_term
 from models.elections.rules.terms_of_office import usual_term
 from models.people.tables import ConsentRequest
 from models.shared.dates import local_date
+from models.shared.years import YearKind
 from models.voting.queries.results import load_group_result
 from models.voting.tables import Motion
 from tests.honours.honour_years import edit_honours, list_proposed, reach_honours
@@ -136,7 +137,11 @@ async def test_an_elected_head_keeps_the_term_until_a_new_election_has_its_winne
     winner = hall.votes.unit("Kho bạc")
     await hall.open_free_election()
     await hall.vote(*[f"u{winner}"] * 8)
-    hall.meeting.by(record_elected_term, 1, usual_term(2026, local_date(stage.clock())))
+    hall.meeting.by(
+        record_elected_term,
+        1,
+        usual_term(2026, local_date(stage.clock()), year_kind=YearKind.CALENDAR),
+    )
     await hall.phone.tap_data(f"revote.preview:1:gone:{winner}")
     await hall.tap("Mở bầu lại")
     await hall.vote(*SPLIT)

@@ -254,7 +254,7 @@ async def test_a_press_that_came_too_late_holds_nothing_up(town):
 
 
 async def test_the_count_waits_for_pending_updates_only_for_a_limited_time(town):
-    clock = VoteCounter(town.database, town.keys, town.clock)
+    clock = VoteCounter(town.database, town.keys, town.clock, presence=None)
     motion_id = voted(town)
     town.now = town.motion(motion_id).closes_at
     waiting(town, town.now - timedelta(seconds=1))
@@ -268,7 +268,7 @@ async def test_after_an_outage_what_was_written_down_in_time_is_served_first(tow
     motion_id = voted(town)
     town.now = town.motion(motion_id).closes_at + timedelta(hours=1)
     serve = waiting(town, town.motion(motion_id).closes_at - timedelta(seconds=1))
-    clock = VoteCounter(town.database, town.keys, town.clock)
+    clock = VoteCounter(town.database, town.keys, town.clock, presence=None)
     assert await clock.count_due_votes() == 0
     serve()
     assert await clock.count_due_votes() == 1
@@ -293,7 +293,7 @@ async def test_a_store_that_is_away_is_waited_for(town):
     motion_id = voted(town)
     town.now += timedelta(minutes=61)
     away = town.keys.root.rename(town.keys.root.with_name("away"))
-    clock = VoteCounter(town.database, town.keys, town.clock)
+    clock = VoteCounter(town.database, town.keys, town.clock, presence=None)
 
     with pytest.raises(KeysUnavailable):
         town.close_early(motion_id)

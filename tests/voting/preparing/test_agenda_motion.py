@@ -510,21 +510,22 @@ def test_thirty_one_units_are_picked_from_page_by_page():
         Option(f"u{member.unit_id}", member.name, member.unit_id) for member in members[:30]
     )
     item = MotionItem(
-        99_999_999,
-        99_999_999,
-        12,
-        MotionKind.CHOICE,
-        VotingForm.SECRET,
-        "x" * 300,
-        MotionState.DRAFT,
-        1,
-        9999,
-        {},
-        options,
-        USUAL,
-        None,
-        "",
-        None,
+        motion_id=99_999_999,
+        session_id=99_999_999,
+        place=12,
+        kind=MotionKind.CHOICE,
+        form=VotingForm.SECRET,
+        title="x" * 300,
+        state=MotionState.DRAFT,
+        round=1,
+        version=9999,
+        subject={},
+        options=options,
+        terms=USUAL,
+        closes_at=None,
+        file_name="",
+        missing=None,
+        standing_correction=None,
     )
     seen = []
     for page in range(9):

@@ -8,7 +8,6 @@ import pytest
 
 from models.criteria.rules.points import Sums
 from models.criteria.rules.settings import read_ballot
-from models.scoring.rules.final_points import UnitScores
 from models.scoring.rules.ties_and_honours import Candidate
 from models.shared.ranks import parse_merits
 from models.voting.rules.motion import (
@@ -36,6 +35,7 @@ from models.voting.rules.usual_motions import (
     map_merits,
     unit_option,
 )
+from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 from tests.scoring.score_tables import sample_table
 
 TABLE = sample_table()
@@ -56,7 +56,9 @@ def unit(number, final=None, rank=None, honour="", *, first=ZERO, grade="HTXSNV"
             {"I": Decimal(600), "III": Decimal(100)},
             ZERO, ZERO, ZERO, ZERO, ZERO, Decimal(final),
         )  # fmt: skip
-        candidate = Candidate(UnitScores(number, {}, grounds=grounds), sums, Decimal(final), grade)
+        candidate = Candidate(
+            make_unit_scores(number, {}, grounds=grounds), sums, Decimal(final), grade
+        )
     return Ranked(number, f"Đơn vị {number}", rank, honour, grounds, candidate)
 
 

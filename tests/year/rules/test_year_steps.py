@@ -6,6 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.shared.dates import days_between, end_of_day, local_date
+from models.shared.years import YearKind
 from models.year.rules.steps import (
     FOLLOWERS,
     LATER,
@@ -21,7 +22,7 @@ from models.year.rules.steps import (
     usual_plan,
 )
 
-PLAN = usual_plan(2026)
+PLAN = usual_plan(2026, year_kind=YearKind.CALENDAR)
 STEPS = st.sampled_from(list(YearStep))
 
 
@@ -30,7 +31,7 @@ def later(step, days):
 
 
 def test_the_usual_year_is_in_order_and_inside_its_days():
-    first, last = first_and_last_day(2026)
+    first, last = first_and_last_day(2026, YearStep.HANDOVER, YearKind.CALENDAR)
 
     assert find_disorder(PLAN, list(YearStep)) is None
     assert all(first <= local_date(at) <= last for at in PLAN.values())
@@ -58,7 +59,9 @@ def test_no_step_follows_itself():
 
 
 def test_the_report_moved_a_week_moves_the_rest_of_the_year_a_week():
-    changes = list_move_changes(PLAN, YearStep.YEAR_REPORT, later(YearStep.YEAR_REPORT, 7))
+    changes = list_move_changes(
+        PLAN, YearStep.YEAR_REPORT, later(YearStep.YEAR_REPORT, 7), year_kind=YearKind.CALENDAR
+    )
 
     assert [change.step for change in changes] == list(YearStep)[6:]
     assert all(change.new - change.old == timedelta(days=7) for change in changes)
@@ -67,7 +70,9 @@ def test_the_report_moved_a_week_moves_the_rest_of_the_year_a_week():
 def test_room_that_there_was_is_used_up_first():
     roomy = PLAN | {YearStep.SIGNING: later(YearStep.SIGNING, 30)}
     roomy[YearStep.REGISTRATION] = later(YearStep.REGISTRATION, 30)
-    changes = list_move_changes(roomy, YearStep.PLAN, later(YearStep.PLAN, 20))
+    changes = list_move_changes(
+        roomy, YearStep.PLAN, later(YearStep.PLAN, 20), year_kind=YearKind.CALENDAR
+    )
 
     assert [change.step for change in changes] == [YearStep.PLAN]
 
@@ -76,22 +81,34 @@ def test_a_step_moved_earlier_moves_alone():
     at = later(YearStep.YEAR_REPORT, -5)
     change = StepMove(YearStep.YEAR_REPORT, PLAN[YearStep.YEAR_REPORT], at)
 
-    assert list_move_changes(PLAN, YearStep.YEAR_REPORT, at) == (change,)
+    assert list_move_changes(PLAN, YearStep.YEAR_REPORT, at, year_kind=YearKind.CALENDAR) == (
+        change,
+    )
 
 
 def test_another_hour_of_the_same_day_moves_nothing_along():
     at = PLAN[YearStep.PLAN] - timedelta(hours=7)
 
-    assert [change.step for change in list_move_changes(PLAN, YearStep.PLAN, at)] == [YearStep.PLAN]
+    assert [
+        change.step
+        for change in list_move_changes(PLAN, YearStep.PLAN, at, year_kind=YearKind.CALENDAR)
+    ] == [YearStep.PLAN]
 
 
 def test_the_same_moment_is_no_change():
-    assert list_move_changes(PLAN, YearStep.PLAN, PLAN[YearStep.PLAN]) == ()
+    assert (
+        list_move_changes(PLAN, YearStep.PLAN, PLAN[YearStep.PLAN], year_kind=YearKind.CALENDAR)
+        == ()
+    )
 
 
 def test_a_fixed_step_stays_and_holds_up_its_followers():
     changes = list_move_changes(
-        PLAN, YearStep.PREPARATORY, later(YearStep.PREPARATORY, 4), {YearStep.YEAR_REVIEW}
+        PLAN,
+        YearStep.PREPARATORY,
+        later(YearStep.PREPARATORY, 4),
+        {YearStep.YEAR_REVIEW},
+        year_kind=YearKind.CALENDAR,
     )
 
     assert [change.step for change in changes] == [YearStep.PREPARATORY, YearStep.DOSSIER]
@@ -99,7 +116,9 @@ def test_a_fixed_step_stays_and_holds_up_its_followers():
 
 def test_mid_year_after_year_end_is_out_of_order_and_both_are_named():
     at = later(YearStep.YEAR_REVIEW, 3)
-    plan = moved_plan(PLAN, list_move_changes(PLAN, YearStep.MID_REVIEW, at))
+    plan = moved_plan(
+        PLAN, list_move_changes(PLAN, YearStep.MID_REVIEW, at, year_kind=YearKind.CALENDAR)
+    )
     only = {**PLAN, YearStep.MID_REVIEW: at}
     for step in (YearStep.YEAR_REPORT, YearStep.APPRAISAL, YearStep.CROSS):
         only[step] = at
@@ -125,7 +144,9 @@ def test_a_finished_step_causes_no_disorder():
 
 @given(STEPS, st.integers(-120, 120), st.sets(STEPS))
 def test_only_following_steps_move_and_they_keep_their_distance(step, days, fixed):
-    changes = list_move_changes(PLAN, step, later(step, days), fixed - {step})
+    changes = list_move_changes(
+        PLAN, step, later(step, days), fixed - {step}, year_kind=YearKind.CALENDAR
+    )
     moved = {change.step for change in changes}
     plan = moved_plan(PLAN, changes)
 
@@ -140,7 +161,9 @@ def test_only_following_steps_move_and_they_keep_their_distance(step, days, fixe
 
 @given(STEPS, st.integers(1, 120))
 def test_with_all_followers_moved_along_no_follower_is_passed(step, days):
-    plan = moved_plan(PLAN, list_move_changes(PLAN, step, later(step, days)))
+    plan = moved_plan(
+        PLAN, list_move_changes(PLAN, step, later(step, days), year_kind=YearKind.CALENDAR)
+    )
     wrong = find_disorder(plan, [step])
 
     if wrong is not None:
@@ -163,4 +186,4 @@ def test_with_all_followers_moved_along_no_follower_is_passed(step, days):
 def test_a_day_is_meant_in_the_year_that_is_planned(text, year, day):
     now = datetime(2026, 11, 21, 3, 0, tzinfo=UTC)
 
-    assert local_date(parse_in_year(text, now, year)) == day
+    assert local_date(parse_in_year(text, now, year, year_kind=YearKind.CALENDAR)) == day

@@ -131,10 +131,10 @@ def render_list(
     uses: Uses,
     page: int,
     t: Translator,
-    fresh: Sequence[Piece] = (),
-    other: int = 0,
+    fresh: Sequence[Piece],
+    other: int,
     *,
-    folds: bool = True,
+    folds: bool,
 ) -> Screen:
     """List an item's evidence, with the ways to add more and to go on.
 
@@ -393,7 +393,7 @@ def list_destinations(view: SheetView, piece: Piece) -> list[ItemState]:
 
 
 def ask_item_to_move_evidence_to(
-    view: SheetView, piece: Piece, t: Translator, first_id: int = 0, count: int = 1
+    view: SheetView, piece: Piece, t: Translator, first_id: int, count: int
 ) -> Screen:
     """Ask to which item a piece is to move, or the `count` pieces from `first_id` up to it."""
     entries = tuple(

@@ -68,15 +68,15 @@ def ask_item(
     takers: Sequence[ItemState],
     files: Sequence[Mapping[str, Any]],
     t: Translator,
-    papers: Sequence[SheetPaper] = (),
-    origin: FileOrigin = NOWHERE,
+    papers: Sequence[SheetPaper],
+    origin: FileOrigin,
     *,
-    papers_lead: bool = False,
-    page: int = 0,
-    named: Collection[str] = (),
-    caption: str = "",
-    hint: str = "",
-    others_wait: bool = False,
+    papers_lead: bool,
+    page: int,
+    named: Collection[str],
+    caption: str,
+    hint: str,
+    others_wait: bool,
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 

@@ -149,7 +149,7 @@ def add_grid(
     table: CriteriaTable,
     fills: str,
     t: Translator,
-    mismatches: int | None = None,
+    mismatches: int | None,
 ) -> Screen:
     """Return the screen with the file's grid, whose changes go to the route `fills`."""
     starts = find_table_starts(filled_table.file)

@@ -70,27 +70,27 @@ class Preview:
     checksum: str
     changes: tuple[WorkbookChange, ...]
     faults: tuple[CellFault, ...]
-    both: tuple[WorkbookChange, ...] = ()
+    both: tuple[WorkbookChange, ...]
     """Changes to items that were also changed in the sheet after the workbook was made."""
-    total: str = ""
+    total: str
     """The sheet's total once a filled table is saved; empty for our own workbook."""
-    heading: str = ""
+    heading: str
     """That of the filled table's column."""
-    unread: tuple[str, ...] = ()
+    unread: tuple[str, ...]
     """The items for which the filled table gives no points."""
-    other_unit: str = ""
+    other_unit: str
     """The unit that the file names, if that is not the sheet's."""
-    unread_columns: tuple[str, ...] = ()
+    unread_columns: tuple[str, ...]
     """The headings of the filled table's columns from which nothing is taken."""
-    lost_notes: tuple[str, ...] = ()
+    lost_notes: tuple[str, ...]
     """Its items or rows whose explanation is not taken."""
-    is_rounded: bool = False
+    is_rounded: bool
     """It has points with more than two decimals."""
-    paste: KeptPaste | None = None
+    paste: KeptPaste | None
     """It was pasted, and is no file."""
-    adds_up: bool = False
+    adds_up: bool
     """The answers that the sheet will have add up to the total that the table states."""
-    corrected: tuple[str, ...] = ()
+    corrected: tuple[str, ...]
     """The items whose typed answer has replaced the table's."""
 
 

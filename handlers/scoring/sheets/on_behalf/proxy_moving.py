@@ -79,8 +79,8 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
         else None
     )
     correction = Correction(
-        t("Move the sheet"),
-        Markup("{} → {}").format(source.unit_name, target.unit_name),
+        section=t("Move the sheet"),
+        change=Markup("{} → {}").format(source.unit_name, target.unit_name),
         consequences=[
             Entry(target.unit_name, Markup("{} → {}").format(other, moved)),
             Entry(source.unit_name, Markup("{} → {}").format(moved, other)),

@@ -59,9 +59,9 @@ def list_units(
     state: Board,
     page: int,
     t: Translator,
-    own_unit_id: int | None = None,
+    own_unit_id: int | None,
     *,
-    takes_files: bool = False,
+    takes_files: bool,
 ) -> Screen:
     """Offer the units without a sheet, then those whose entry can be corrected."""
     period_id = state.period.period_id
@@ -128,7 +128,7 @@ def render_draft(
     t: Translator,
     *,
     by_page: bool,
-    is_saved: bool = False,
+    is_saved: bool,
 ) -> Screen:
     """Show what saving the draft would submit: warnings first, then parts, then items."""
     status = view.status

@@ -29,7 +29,7 @@ from models.shared.topic_names import sheet_topic
 
 
 def render_approval_request(
-    view: SheetView, now: datetime, t: Translator, papers: Sequence[SheetPaper] = ()
+    view: SheetView, now: datetime, t: Translator, papers: Sequence[SheetPaper]
 ) -> Screen:
     """Render the letter that asks the leader to approve the sheet, with its totals."""
     status = view.status

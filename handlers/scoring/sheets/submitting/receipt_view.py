@@ -121,7 +121,7 @@ def offer_missing_papers(view: SheetView, papers: Sequence[SheetPaper], t: Trans
     return split_into_rows(buttons, 2)
 
 
-def render_receipt(view: SheetView, t: Translator, papers: Sequence[SheetPaper] = ()) -> Screen:
+def render_receipt(view: SheetView, t: Translator, papers: Sequence[SheetPaper]) -> Screen:
     """Render the letter that tells the submitter's colleagues of the submission."""
     link = button(t("📋 See the submitted sheet"), "sheet.show", view.status.sheet_id)
     layout = replace(

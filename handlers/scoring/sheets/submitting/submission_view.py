@@ -219,9 +219,9 @@ def render_checklist(
     view: SheetView,
     now: datetime,
     t: Translator,
-    uses: Uses = NOT_USED_TWICE,
-    leader: str = "",
-    papers: Sequence[SheetPaper] = (),
+    uses: Uses,
+    leader: str,
+    papers: Sequence[SheetPaper],
 ) -> Screen:
     """Render the check before submitting: the total, what is amiss, and a row for each paper.
 

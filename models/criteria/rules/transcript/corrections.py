@@ -151,7 +151,7 @@ class FileTable:
     names: Sequence[str]
     """How each of the file's tables begins; `chosen` is an index, or ALL_TABLES."""
     chosen: str
-    last_corrected: Collection[int] = ()
+    last_corrected: Collection[int]
     """The rows that the last correction names."""
 
 

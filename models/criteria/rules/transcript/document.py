@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from decimal import ROUND_DOWN, Decimal
 from textwrap import wrap
 from typing import Any
@@ -88,15 +88,15 @@ class Written:
     """The prices that need a direction or count nowhere."""
     unsettled: Collection[int]
     """The lines of those prices about which nothing has been chosen."""
-    times: Mapping[int, str] = field(default_factory=dict)
+    times: Mapping[int, str]
     """How often the amounts without a stated rate count; empty for one that is given freely."""
-    figures: Mapping[int, Decimal] = field(default_factory=dict)
+    figures: Mapping[int, Decimal]
     """The first number of a line that no score depends on."""
-    provisos: Mapping[int, Proviso] = field(default_factory=dict)
+    provisos: Mapping[int, Proviso]
     """The words that no rule can count, until the owner has seen to them."""
-    owners: Mapping[int, int] = field(default_factory=dict)
+    owners: Mapping[int, int]
     """The line that each explanation or level belongs to."""
-    ruled: Mapping[int, bool] = field(default_factory=dict)
+    ruled: Mapping[int, bool]
     """The lines with a rule of the row editor, and whether that has the numbers that it needs."""
 
 

@@ -39,7 +39,7 @@ def ask_correction(
     typed: str,
     why: str,
     now: datetime,
-    exchange_id: int | None = None,
+    exchange_id: int | None,
 ) -> None:
     """Ask a second office to confirm other points, or another result, for an item.
 

@@ -266,7 +266,7 @@ def remove_evidence(session: Session, me: Actor, evidence_id: int, now: datetime
 
 
 def move_evidence(
-    session: Session, me: Actor, evidence_id: int, code: str, now: datetime, album: str = ""
+    session: Session, me: Actor, evidence_id: int, code: str, now: datetime, album: str
 ) -> Attached:
     """Move evidence, with its decision and caption, to another item of its sheet.
 

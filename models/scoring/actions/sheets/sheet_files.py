@@ -14,7 +14,6 @@ from models.scoring.queries.sheets.proxy import list_files
 from models.scoring.queries.sheets.sheet import sheet_view
 from models.scoring.refusals import SheetFilesFull, WrongStage
 from models.scoring.rules.evidence import shown_name
-from models.scoring.rules.sheet_papers import SIGNED
 from models.scoring.tables import SheetFile
 from models.shared.dates import local_date
 from models.shared.topic_names import sheet_topic
@@ -25,7 +24,7 @@ Files = Mapping[str, str]
 
 
 def attach_files(
-    session: Session, me: Actor, sheet_id: int, files: Files, now: datetime, paper: str = SIGNED
+    session: Session, me: Actor, sheet_id: int, files: Files, now: datetime, paper: str
 ) -> None:
     """Attach the unit's signed sheet, another `paper`, or the table that it filled in.
 

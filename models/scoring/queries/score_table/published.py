@@ -35,7 +35,7 @@ class PublicTable:
     stage: Stage
     review_due_at: datetime | None
     places: tuple[PublishedPlace, ...]
-    replaces_earlier: bool = False
+    replaces_earlier: bool
     """Another version of it was published before."""
 
 

@@ -247,7 +247,10 @@ def _row(
         held_back=standing.held_back,
         proxy=entry.proxy if entry else None,
         collapsed=unit.collapsed,
+        further_honours=(),
+        withheld=False,
         unranked=sheet.unranked,
+        left_on=None,
         lacks_cross_scores=was_cross_scored and unit.submitted and not unit.asked_of_peers,
         of_periods=is_of_periods(scores.declared.period),
     )
@@ -424,7 +427,7 @@ def serialize_score_table(session: Session, period: Period, now: datetime) -> di
 # -- objections ------------------------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Objection:
     """A unit's objection to an item's points, and its answer if it has one."""
 
@@ -440,11 +443,11 @@ class Objection:
     at: datetime
     answer: str
     accepted: bool | None
-    is_about_own_points: bool = False
-    by_unit_id: int = 0
+    is_about_own_points: bool
+    by_unit_id: int
     typed: str = ""
     """The proposed points or result; empty for none."""
-    voted_points: Decimal | None = None
+    voted_points: Decimal | None
     """The item's points by the passed vote that has answered it; None for any other answer."""
 
     @property

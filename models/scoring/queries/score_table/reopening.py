@@ -72,7 +72,7 @@ def list_confirming_units(
     asker: Actor,
     unit_id: int | None,
     today: date,
-    gaining: Collection[int] = (),
+    gaining: Collection[int],
 ) -> list[MemberUnit]:
     """List the second offices of a new request; `unit_id` is the unit whose points it changes."""
     own = list_own_unit_ids(asker.for_period(period.id), period.cluster_id)
@@ -87,7 +87,7 @@ def list_joined_confirmers(
     asker: Actor,
     unit_id: int | None,
     today: date,
-    gaining: Collection[int] = (),
+    gaining: Collection[int],
 ) -> list[str]:
     """Name those of `list_confirming_units` that have somebody to confirm."""
     return [
@@ -124,9 +124,7 @@ def list_awaited_confirmers(
     return [unit.short_name for unit in members if unit.unit_id in unit_ids]
 
 
-def may_correct_alone(
-    session: Session, me: Actor, cluster_id: int, year: int | None = None
-) -> bool:
+def may_correct_alone(session: Session, me: Actor, cluster_id: int, year: int | None) -> bool:
     """Say whether the actor is a head with nobody to ask: no other unit has ever joined."""
     return may(me, cluster_id, Right.RUN, year) and not needs_second_office(session, me, cluster_id)
 

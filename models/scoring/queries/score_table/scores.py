@@ -68,9 +68,9 @@ class PeriodScores:
     """Sheet id -> item code -> rater unit id -> points, from submitted tasks."""
     asked: frozenset[str]
     """Items that peers were asked for; none without a round."""
-    layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]] = field(default_factory=dict)
+    layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]]
     """(Sheet id, item code) -> the appraisal's reason and the agreed one, where there are any."""
-    uncounted: Mapping[int, frozenset[str]] = field(default_factory=dict)
+    uncounted: Mapping[int, frozenset[str]]
     """Sheet id -> the appraised items that its locked table was agreed without."""
 
     def left_out(self, sheet: Sheet) -> frozenset[str]:
@@ -319,11 +319,11 @@ class TableItem:
 
     layers: Mapping[Layer, Decimal]
     final: Decimal | None
-    not_assigned: bool = False
-    why: str = ""
-    reasons: Mapping[Layer, str] = field(default_factory=dict, hash=False)
+    not_assigned: bool
+    why: str
+    reasons: Mapping[Layer, str] = field(hash=False)
     """Each layer's own reason: a later change may undo a part of an earlier one."""
-    gap: PeriodGap | None = None
+    gap: PeriodGap | None
     """Only in a derived period, whose items are shorter periods."""
 
     @property
@@ -353,29 +353,29 @@ class TableRow:
     layers: Mapping[Layer, Decimal]
     late_points: Decimal
     final: Decimal | None
-    grade: str = ""
-    rank: int | None = None
-    tied: bool = False
-    honour: str = ""
-    decided_by: str = ""
-    grounds: tuple[str, ...] = ()
-    held_back: HeldBack | None = None
+    grade: str
+    rank: int | None
+    tied: bool
+    honour: str
+    decided_by: str
+    grounds: tuple[str, ...]
+    held_back: HeldBack | None
     """Why the grade is lower than the total would give."""
-    proxy: Proxy | None = None
+    proxy: Proxy | None
     """Who entered the sheet on the unit's behalf."""
-    collapsed: CriteriaTable | None = None
+    collapsed: CriteriaTable | None
     """The table that `items` belong to, if only totals are known of the unit."""
-    further_honours: tuple[str, ...] = ()
+    further_honours: tuple[str, ...]
     """What the unit is proposed for besides `honour`."""
-    withheld: bool = False
+    withheld: bool
     """The reader may not see the final points yet."""
-    unranked: bool = False
+    unranked: bool
     """The unit gets no rank because it leaves the cluster."""
-    left_on: date | None = None
+    left_on: date | None
     """The unit's first day outside the cluster, if it has left."""
-    lacks_cross_scores: bool = False
+    lacks_cross_scores: bool
     """Cross-scoring is closed, and the unit has received no scores, or too few to count."""
-    of_periods: bool = False
+    of_periods: bool
     """Its first layer is not self-scored, but comes from the tables of shorter periods."""
 
     @property
@@ -399,8 +399,8 @@ class TableCorrection:
     code: str
     old_points: Decimal | None
     new_points: Decimal | None
-    at: datetime | None = None
-    confirmer: str = ""
+    at: datetime | None
+    confirmer: str
     """Who confirmed it, unless the head had nobody to ask."""
 
     def is_after(self, moment: datetime | None) -> bool:
@@ -408,7 +408,7 @@ class TableCorrection:
         return self.at is not None and moment is not None and self.at > moment
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ScoreTable:
     """The score table (*bảng tổng hợp điểm*) as one reader may see it, best first.
 
@@ -436,9 +436,9 @@ class ScoreTable:
     are_honours_decided: bool = False
     """The units have decided every honour in the rows; none only follows from a rank."""
     takes_objections_until_count: bool = False
-    asked_of_peers: frozenset[str] = frozenset()
+    asked_of_peers: frozenset[str]
     """The items of the period's cross-scoring; none unless that has been opened."""
-    keeps_self_scores: bool = False
+    keeps_self_scores: bool
     """See `Period.keeps_self_scores`."""
 
     def table_for(self, row: TableRow) -> CriteriaTable:

@@ -46,7 +46,7 @@ def draft_score_motion(
     change: ScoreMotion,
     title: str,
     now: datetime,
-    session_title: str = "",
+    session_title: str,
 ) -> Motion:
     """Put a change of points on its review's agenda, under the cluster's voting rule.
 

@@ -4,7 +4,7 @@ Nothing here checks rights, and the motions include drafts, which only the offic
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from sqlmodel import Session, col, select
@@ -48,7 +48,7 @@ from models.voting.queries.score_table_votes import find_unsettled_vote
 from models.voting.queries.secret_ballot_access import excludes_any_voter
 from models.voting.queries.shortened_votes import list_shortened_votes
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress, order_steps
-from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm
+from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.rules.tally import read_count
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
@@ -85,7 +85,7 @@ class Step:
         return [motion for motion in (*self.drafts, *self.undecided) if motion.replaces_id]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Conference:
     """A meeting with its steps in order. Its rows are valid within the transaction only."""
 
@@ -96,15 +96,15 @@ class Conference:
     agreement_year: int
     agreement: AgreementState | None
     steps: tuple[Step, ...] = ()
-    ballot: BallotRules = USUAL_BALLOT
+    ballot: BallotRules
     """The voting rules of the year's criteria table."""
-    with_voters: frozenset[int] = frozenset()
+    with_voters: frozenset[int]
     """The units that can vote on a phone."""
-    honour_choices: tuple[tuple[int, str], ...] = ()
+    honour_choices: tuple[tuple[int, str], ...]
     """The head's changes to the suggested honours, as unit id and code."""
-    voters: Mapping[int, int] = field(default_factory=dict)
+    voters: Mapping[int, int]
     """The voter of each of those units."""
-    is_paper_only: bool = False
+    is_paper_only: bool
     """Secret votes are held on paper, since some voter could not cast them otherwise."""
 
     @property
@@ -266,7 +266,7 @@ def was_locked(session: Session, period: Period) -> bool:
     return bool(session.exec(select(TableVersion.version).filter_by(period_id=period.id)).first())
 
 
-def must_lock_before_vote(session: Session, period: Period, meeting: Meeting | None = None) -> bool:
+def must_lock_before_vote(session: Session, period: Period, meeting: Meeting | None) -> bool:
     """Say whether a table was reopened and the head may lock it, which comes before its vote.
 
     If a deputy chairs the running `meeting`, only the vote locks it.

@@ -90,7 +90,7 @@ def group_by_step(
     meeting: Meeting,
     period: Period | None,
     motions: Iterable[Motion],
-    spoken: Iterable[StepKind] = (),
+    spoken: Iterable[StepKind],
 ) -> dict[StepKind, list[Motion]]:
     """Map a meeting's steps, in the order of their numbers, to their motions."""
     usual = _USUAL_STEPS[meeting.kind] - (set() if period and not period.is_unreviewed else _SCORED)

@@ -61,9 +61,9 @@ class MembershipEffects:
     """A leaving unit also belongs to another cluster."""
     voting: bool
     """A vote is open in the cluster."""
-    stages: frozenset[Stage] = frozenset()
+    stages: frozenset[Stage]
     """The stages of the recent score tables in which a leaving unit has a place."""
-    periods: tuple[AffectedPeriod, ...] = ()
+    periods: tuple[AffectedPeriod, ...]
     """The periods that are under way or next."""
 
     @property

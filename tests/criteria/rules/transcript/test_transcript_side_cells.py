@@ -128,7 +128,9 @@ def test_the_command_reports_words_that_no_rule_applies(rule, is_open):
     lines = (f"{HEADINGS} | Cách chấm", f"1 | Trực ban | 20 | {rule}", f"{OTHER} | ", f"{TOTAL} | ")
     content = "\n".join(("BẢNG TIÊU CHÍ NĂM 2026", *lines)).replace(" | ", "\t").encode()
 
-    data = convert_own_table(content, "txt", T, date(2026, 3, 1), {}, None)
+    data = convert_own_table(
+        content, "txt", T, date(2026, 3, 1), {}, None, file_name="", default_year=None, closing=None
+    )
 
     assert bool(list_unused(data, "open")) == is_open
 

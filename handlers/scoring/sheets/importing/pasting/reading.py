@@ -51,16 +51,16 @@ class PastedTable(NamedTuple):
     """What the pieces of a table say so far."""
 
     filled: FilledTable
-    stretches: Sequence[Stretch] = ()
-    cut_codes: Sequence[str] = ()
+    stretches: Sequence[Stretch]
+    cut_codes: Sequence[str]
     """The items whose figure may be incomplete, because a message ends in their row."""
-    has_remarks: bool = False
+    has_remarks: bool
     """Words beside the points were not taken."""
-    rest_codes: Sequence[str] = ()
+    rest_codes: Sequence[str]
     """The items from the row at which the text breaks off; none if it reaches the table's end."""
-    blank_codes: Sequence[str] = ()
+    blank_codes: Sequence[str]
     """The items without points whose cell has surely arrived as she left it."""
-    is_doubtful: bool = False
+    is_doubtful: bool
     """It has points, but no column of them is surely hers."""
 
 

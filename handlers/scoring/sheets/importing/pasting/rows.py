@@ -41,7 +41,7 @@ _MOST_NAME_WORDS = 1_000
 """No criterion's name is so long, and comparing such a text with the names is slow."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class PastedRow:
     """A row's cells, and the places of the criteria that it may stand for."""
 
@@ -53,7 +53,7 @@ class PastedRow:
     """Its empty cells are known. Otherwise it has a number, a name and then only figures."""
     has_remark: bool = False
     """Words behind its figures were left out, since their column is unknown."""
-    is_spaced: bool = False
+    is_spaced: bool
     """Its cells were split at pairs of spaces, of which one may stand inside a cell."""
 
     @cached_property
@@ -147,7 +147,7 @@ def _make_row(
     texts = [cell for cell in cells if cell and not _is_bare(cell)]
     exact = next(filter(None, map(names.find_exact, texts)), [])
     places = exact or next(filter(None, map(names.find_alike, texts[:1])), [])
-    return PastedRow(cells, places, is_exact=bool(exact), is_spaced=is_spaced)
+    return PastedRow(cells=cells, places=places, is_exact=bool(exact), is_spaced=is_spaced)
 
 
 def _is_bare(text: str) -> bool:
