@@ -73,7 +73,7 @@ Replies = Sequence[Row[Any]]
 
 
 def list_letters(
-    turn: Turn, last_act: datetime | None, route: str, screen: StoredScreen | None
+    turn: Turn, last_act: datetime | None, route: str, screen: StoredScreen
 ) -> list[LetterView]:
     """Return the latest letters, oldest first.
 

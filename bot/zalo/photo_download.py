@@ -33,7 +33,7 @@ def is_picture_url(address: str) -> bool:
     return is_plain and host.endswith(PICTURE_HOSTS)
 
 
-async def fetch_photo(wire: httpx.AsyncClient, address: str, calls: CallLog | None) -> bytes:
+async def fetch_photo(wire: httpx.AsyncClient, address: str, calls: CallLog) -> bytes:
     """Download a photo or a document from Zalo's hosts, which no redirect may leave.
 
     Raises ChannelUnavailable, MessageRejected, FileTooLarge.
@@ -41,8 +41,7 @@ async def fetch_photo(wire: httpx.AsyncClient, address: str, calls: CallLog | No
     try:
         return await _follow_redirects(wire, address)
     except (ChannelUnavailable, MessageRejected) as error:
-        if calls is not None:
-            calls.note_error(CallError("download", error.code))
+        calls.note_error(CallError("download", error.code))
         raise
 
 

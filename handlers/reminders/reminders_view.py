@@ -424,7 +424,7 @@ def _list_mentioned_duties(state: Reminder, t: Translator) -> Iterable[tuple[str
         yield item.duty.key, str(label.striptags())
 
 
-def format_snoozed(until: datetime, t: Translator, now: datetime | None) -> Markup:
+def format_snoozed(until: datetime, t: Translator, now: datetime) -> Markup:
     """Say when a requested reminder will come."""
     when = f"{t.time(until)} {t.day(until, now)}"
     return t("⏰ You will be reminded at <b>%(when)s</b>.", when=when)

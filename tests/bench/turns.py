@@ -18,6 +18,7 @@ from bot.turns import inbox
 from bot.turns.dispatch import Dispatcher
 from bot.turns.outcome import TurnRefused
 from models.shared.messaging_tables import Card
+from models.voting.ballot_sealing import NoKeys
 from tests.bench.clusters import FIRST_PERSON
 from tests.bench.programs import TOKEN
 from tests.bench.stored import (
@@ -38,7 +39,7 @@ class Desk:
             Random(1),  # noqa: S311 - codes of nobody
             "bench",
             reading=timedelta(),  # a screen is pressed as soon as it is drawn
-            keys=None,
+            keys=NoKeys(),
             page="",
             notifier_contacts={},
         )

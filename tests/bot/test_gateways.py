@@ -10,6 +10,7 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
 from bot.channel import (
+    CallLog,
     ChannelError,
     ChannelUnavailable,
     ChatUnreachable,
@@ -146,7 +147,7 @@ class RedirectingHosts(httpx.AsyncBaseTransport):
 
     async def fetch(self):
         async with httpx.AsyncClient(transport=self) as client:
-            return await fetch_photo(client, "https://f.dlfl.vn/1", calls=None)
+            return await fetch_photo(client, "https://f.dlfl.vn/1", CallLog())
 
 
 async def test_a_zalo_document_is_followed_through_three_redirects():

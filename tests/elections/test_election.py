@@ -446,7 +446,7 @@ def test_the_former_head_runs_nothing_of_the_new_year(flat):
     period = flat.do(lambda s: _next_year(s, period))
     tries(
         lambda s, me, now: stage_act.publish_table(
-            s, me, period, now, delivery=None, is_approved=None
+            s, me, period, now, delivery=None, is_approved=False
         )
     )
     tries(lambda s, me, now: stage_act.lock_agreed_table(s, me, period, now))

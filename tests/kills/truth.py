@@ -13,6 +13,7 @@ from models.people.tables import Account
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Card, Inbox, Letter, LetterState, Mark
 from models.shared.refusals import Unread
+from models.voting.ballot_sealing import NoKeys
 from tests.bench.turns import offline_bot
 
 UNREAD = str(Unread().said(translator("vi")))
@@ -123,10 +124,10 @@ def check_card(database, person, outcome):
             offline_bot(),
             None,
             "examiner",
-            keys=None,
+            keys=NoKeys(),
             reading=MIN_READING_TIME,
             page="",
-            notifier_contacts=None,
+            notifier_contacts={},
         )
         card.held_by = None
         dispatcher.redrawer.redraw_card(session, person.id, now)

@@ -200,7 +200,12 @@ class PeriodDriver:
     def publish(self):
         self._in(
             lambda s: stage_act.publish_table(
-                s, self.head(s), self.period_id, self.stage.clock(), delivery=None, is_approved=None
+                s,
+                self.head(s),
+                self.period_id,
+                self.stage.clock(),
+                delivery=None,
+                is_approved=False,
             )
         )
 

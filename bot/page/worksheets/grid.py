@@ -66,7 +66,7 @@ class Grids:
         reader: PageReader,
         store: Store,
         visits: Visits,
-        page: PageChannel | None,
+        page: PageChannel,
     ) -> None:
         self._database = database
         self._reader = reader

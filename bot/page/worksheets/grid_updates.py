@@ -60,9 +60,9 @@ class GridState:
 
 
 class GridNews:
-    """Answers `/bang/ROUTE/moi`. Without a `page` it holds no request."""
+    """Answers `/bang/ROUTE/moi`."""
 
-    def __init__(self, reader: PageReader, visits: Visits, page: PageChannel | None) -> None:
+    def __init__(self, reader: PageReader, visits: Visits, page: PageChannel) -> None:
         self._reader = reader
         self._visits = visits
         self._page = page
@@ -80,7 +80,7 @@ class GridNews:
         state = self._redeem(request) or await self.read(request, route, asked.get("seen", ""))
         count = str(state.new_letters)
         is_current = state.ballot_url == asked.get("ballot") and count == asked.get("unread")
-        if state.stamps is None and self._page and is_current:
+        if state.stamps is None and is_current:
             if latest := await self._hold(request, self._page.changes, state):
                 state = latest
             else:
@@ -98,12 +98,12 @@ class GridNews:
     def issue_ticket(self, request: Request, route: str, state: GridState) -> str:
         """Return the ticket with which a browser that shows this state can wait."""
         subject = self._visits.token(request), route, *state.shown
-        return self._page.tickets.issue(state.watch, subject) if self._page else ""
+        return self._page.tickets.issue(state.watch, subject)
 
     def _redeem(self, request: Request) -> GridState | None:
         """Return the state that the request's ticket vouches for."""
         asked = request.query_params
-        if self._page is None or not {"seen", "ballot", "unread", "ticket"} <= asked.keys():
+        if not {"seen", "ballot", "unread", "ticket"} <= asked.keys():
             return None
         revision = asked["seen"]
         ballot_url = asked["ballot"]

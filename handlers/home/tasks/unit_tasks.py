@@ -244,10 +244,10 @@ def describe_objection_time(here: Situation, period: Period) -> str:
     return describe_objection_deadline(period, here.t, here.now)
 
 
-def describe_objection_deadline(period: Period, t: Translator, now: datetime | None) -> str:
+def describe_objection_deadline(period: Period, t: Translator, now: datetime) -> str:
     """Say until when the units may object to the open table, unless that time is past."""
     due_at = period.review_due_at
-    if period.stage is not Stage.REVIEW or due_at is None or (now and now > due_at):
+    if period.stage is not Stage.REVIEW or due_at is None or now > due_at:
         return ""
     return t("Objections close at %(when)s.", when=t.moment(due_at))
 

@@ -456,7 +456,7 @@ def confirm_deadline_change(
 
 
 def render_opened_letter(
-    period: PeriodState, sheet_id: int | None, t: Translator, now: datetime | None
+    period: PeriodState, sheet_id: int | None, t: Translator, now: datetime
 ) -> Screen:
     """Announce that the period is open; with `now`, also how many days are left."""
     layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t, now)

@@ -81,7 +81,7 @@ def render_part(
     t: Translator,
     *,
     by_zalo: bool,
-    now: datetime | None,
+    now: datetime,
 ) -> Screen:
     """List a page of a part's items; `number` is the part's position. `now` adds the deadline.
 

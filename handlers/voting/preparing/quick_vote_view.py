@@ -155,7 +155,7 @@ def render_question_preview(
     *,
     needs_paper: bool,
     units: int,
-    now: datetime | None,
+    now: datetime,
     is_in_review: bool,
     outlasts_meeting: bool,
 ) -> Screen:
@@ -203,9 +203,7 @@ def render_question_preview(
     kept = {"quick": list(question), "quick_minutes": minutes}
     stated = list_unbound_terms(content, is_secret=question.is_secret, units=units)
     unbound = [
-        words
-        for words in stated
-        if not (now and names_deadline(words, minutes, question.closes_at, now))
+        words for words in stated if not names_deadline(words, minutes, question.closes_at, now)
     ]
     if offer := _offer_wanted_term(question, content, minutes, units, t):
         layout = replace(layout, question=_ask_to_apply_terms(unbound, t))

@@ -328,19 +328,16 @@ def publish_table(
     now: datetime,
     delivery: Mapping[str, int] | None,
     *,
-    is_approved: bool | None,
+    is_approved: bool,
 ) -> None:
     """Publish the agreed score table; the last two arguments are as in `lock_agreed_table`.
 
-    This layer cannot read votes. If `is_approved` is not given, it is enough that the table was put
-    to the vote as it stands; `score_table_votes.publish_table` checks the result.
+    This layer cannot read votes, so `score_table_votes.publish_table` checks the result.
 
     Who: the cluster's head. When: the table is agreed and locked. Does: publishes, tells everybody.
     Refuses: NotForYou, NotYourCluster, WrongStage, ChairNeedsVote.
     """
     period = _period(session, me, period_id, Stage.LOCKED)
-    if is_approved is None:
-        is_approved = period.is_locked_as_voted
     access.require_head_or_vote(me, period, is_approved=is_approved)
     mark_published(session, me, period, now, delivery)
 

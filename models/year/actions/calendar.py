@@ -185,7 +185,7 @@ def set_theme(
 
 
 def require_seat_for_step(
-    me: Actor, cluster_id: int, step: YearStep, unit_id: int | None, year: int | None
+    me: Actor, cluster_id: int, step: YearStep, unit_id: int | None, year: int
 ) -> Seat:
     """Return the seat with which the actor may mark a step as done.
 

@@ -124,7 +124,7 @@ def list_awaited_confirmers(
     return [unit.short_name for unit in members if unit.unit_id in unit_ids]
 
 
-def may_correct_alone(session: Session, me: Actor, cluster_id: int, year: int | None) -> bool:
+def may_correct_alone(session: Session, me: Actor, cluster_id: int, year: int) -> bool:
     """Say whether the actor is a head with nobody to ask: no other unit has ever joined."""
     return may(me, cluster_id, Right.RUN, year) and not needs_second_office(session, me, cluster_id)
 
