@@ -38,6 +38,7 @@ REVIEW_MOVED = datetime(YEAR + 1, 1, 13, 8, tzinfo=ZONE).astimezone(UTC)
 """The new date of the year's review, which is usually on the 15th."""
 CALLED_ON = date(YEAR, 11, 6)
 LINK = "https://maps.app.goo.gl/ThanhHoaCucThue"
+MID_YEAR_BEGINS = datetime(YEAR, 7, 9, 8, tzinfo=ZONE).astimezone(UTC)
 MID_YEAR: Changes = {
     MeetingField.ENDS: datetime(YEAR, 7, 9, 11, tzinfo=ZONE).astimezone(UTC),
     MeetingField.PLACE: "Hội trường Cục Thuế Thanh Hóa",

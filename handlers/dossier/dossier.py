@@ -267,12 +267,6 @@ def accept_dossier_spellings(turn: Turn, cluster_id: int, year: int) -> Screen:
     )
 
 
-@on.show("dossier.preview", needs="file")
-def preview_correction(turn: Turn, cluster_id: int, year: int) -> Screen:
-    """Send the draft of the correction as one ZIP."""
-    return _send_draft(turn, load_dossier(turn, cluster_id, year))
-
-
 @on.act("dossier.corrected")
 def send_correction(turn: Turn, cluster_id: int, year: int, number: int) -> Screen:
     """Record that the correction went today, and store it; pressed twice, once."""

@@ -85,12 +85,6 @@ def show_honours(turn: Turn, cluster_id: int, year: int, page: int = 0) -> Scree
     return render_planned_honours(honours, plan, turn.t, is_head=is_head)
 
 
-@on.show("honours.one")
-def show_honours_for_one(turn: Turn, cluster_id: int, year: int) -> Screen:
-    """Serve the buttons of earlier versions, which had a screen for each honour."""
-    return show_honours(turn, cluster_id, year)
-
-
 def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Screen:
     """Return to the ranking on which the change began."""
     if meeting_id == view.BEFORE_VOTE:
@@ -212,18 +206,6 @@ def confirm_proposing_without_vote(turn: Turn, cluster_id: int, year: int) -> Sc
 def record_honour_proposals(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Propose exactly the honours that were read back."""
     picks = [(int(unit_id), str(code)) for unit_id, code in turn.kept.get("picks", [])]
-    return _record_proposals(turn, cluster_id, year, picks)
-
-
-@on.act("honours.pick")
-def record_honour(turn: Turn, cluster_id: int, year: int, code: str, unit_id: int) -> Screen:
-    """Serve the button of earlier versions that proposed one unit."""
-    return _record_proposals(turn, cluster_id, year, [(unit_id, code)])
-
-
-def _record_proposals(
-    turn: Turn, cluster_id: int, year: int, picks: list[tuple[int, str]]
-) -> Screen:
     count = propose_units(turn.session, turn.me, cluster_id, year, picks, turn.now)
     t = turn.t
     notice = t.n(
@@ -241,7 +223,7 @@ def list_quotas(turn: Turn, cluster_id: int, year: int) -> Screen:
     return view.render_quotas(_require_plan(turn, cluster_id, year), turn.t)
 
 
-@on.show("honours.quota", "honours.source")
+@on.show("honours.quota")
 def ask_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     """Ask how many units may be proposed for one honour."""
     plan = _require_plan(turn, cluster_id, year)
@@ -254,17 +236,6 @@ def save_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     number = turn.text.strip()
     if not (number.isascii() and number.isdecimal() and len(number) <= MAX_DIGITS):
         raise WholeNumberNeeded(number[:30])
-    set_quota(turn.session, turn.me, cluster_id, year, code, int(number), "", turn.now)
-    return _confirm_quota(turn, cluster_id, year)
-
-
-@on.text("honours.sourced", kind=OwnValue())
-def save_quota_source(turn: Turn, cluster_id: int, year: int, code: str, count: int) -> Screen:
-    """Take the answer to an earlier version's question which document gives the number."""
-    set_quota(turn.session, turn.me, cluster_id, year, code, count, turn.text, turn.now)
-    return _confirm_quota(turn, cluster_id, year)
-
-
-def _confirm_quota(turn: Turn, cluster_id: int, year: int) -> Screen:
+    set_quota(turn.session, turn.me, cluster_id, year, code, int(number), turn.now)
     notice = turn.t("✅ The number of places has been recorded.")
     return show_honours(turn, cluster_id, year).with_notice(notice)

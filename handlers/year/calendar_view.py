@@ -19,7 +19,6 @@ from handlers.screen import (
     WideTable,
     button,
     compose,
-    join_lines,
 )
 from handlers.year.calendar_words import (
     format_short_date,
@@ -169,14 +168,14 @@ def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
     )
 
 
-def find_next_step(
-    calendar: YearCalendar, reader: CalendarReader | None, now: datetime
+def _find_next_step(
+    calendar: YearCalendar, reader: CalendarReader, now: datetime
 ) -> StepState | None:
     """Return the first required step ahead that is not done, by all or by the reader's units."""
     ahead = (
         state
         for state in calendar.steps
-        if calendar.is_coming(state, now) and not (reader and reader.has_done(state))
+        if calendar.is_coming(state, now) and not reader.has_done(state)
     )
     return next(ahead, None)
 
@@ -206,7 +205,7 @@ def _find_pending_status(
         late = Status(t("Not done")) if state.is_suggested else Status(t("Overdue"), "bad")
         return Status(t("Past")) if calendar.passed(state, now) else late
     return (
-        Status(t("Up next"), "waiting") if state is find_next_step(calendar, reader, now) else None
+        Status(t("Up next"), "waiting") if state is _find_next_step(calendar, reader, now) else None
     )
 
 
@@ -280,38 +279,6 @@ def _make_year_row(calendar: YearCalendar, reader: CalendarReader) -> tuple[Butt
 # -- letters ---------------------------------------------------------------------------------------
 
 
-def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
-    """Format the message that everybody gets when the calendar is put in force."""
-    state = find_next_step(calendar, None, now)
-    return join_lines(
-        t(
-            "%(cluster)s has announced its emulation calendar for %(year)s.",
-            cluster=calendar.cluster_name,
-            year=calendar.year,
-        ),
-        state
-        and t(
-            "Next step: %(step)s, %(when)s.",
-            step=name_calendar_step(state.step, t),
-            when=format_step_date(state.at, t),
-        ),
-        t("This is just for information. Your unit will be reminded of each task."),
-    )
-
-
-def render_issue_letter(calendar: YearCalendar, now: datetime, t: Translator) -> Screen:
-    """Render the letter that says that the calendar is in force."""
-    title = t("Calendar for %(year)s", year=calendar.year)
-    return _render_letter(calendar, Layout(title, body=format_issue_text(calendar, now, t)), t)
-
-
-def _render_letter(calendar: YearCalendar, layout: Layout, t: Translator) -> Screen:
-    key = get_calendar_key(calendar)
-    return compose(
-        layout, ((button(t("See the calendar"), "calendar.show", *key, style="primary"),),)
-    )
-
-
 def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Translator) -> Screen:
     """Render the letter that lists the steps' new dates."""
     layout = Layout(
@@ -326,7 +293,10 @@ def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Tra
             for step in steps
         ),
     )
-    return _render_letter(calendar, layout, t)
+    key = get_calendar_key(calendar)
+    return compose(
+        layout, ((button(t("See the calendar"), "calendar.show", *key, style="primary"),),)
+    )
 
 
 def ask_theme(calendar: YearCalendar, limit: int, t: Translator) -> Screen:

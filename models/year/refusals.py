@@ -26,24 +26,6 @@ class NotAMember(Refusal):
 
 
 @dataclass(eq=False)
-class CalendarNotMade(Refusal):
-    year: int
-    words = (
-        "The %(year)s calendar has not been issued yet. You will get a message when the head of "
-        "the cluster issues it."
-    )
-
-
-@dataclass(eq=False)
-class CalendarInForce(Refusal):
-    year: int
-    words = (
-        "The %(year)s calendar has already been issued. Please move its dates one by one, so that "
-        "the people concerned are notified."
-    )
-
-
-@dataclass(eq=False)
 class StepsOutOfOrder(Refusal):
     """Step `earlier` would follow step `later` (`YearStep` codes); `at` is the date in the way."""
 
@@ -93,13 +75,6 @@ class NoConferenceToCancel(Refusal):
 
 class StepMovedMeanwhile(Refusal):
     words = "The calendar has just changed. Please check the current dates here and confirm again."
-
-
-class NothingToCopy(Refusal):
-    words = (
-        "Last year's dates were the usual ones, so there is nothing to take over. Please move the "
-        "dates that are to change."
-    )
 
 
 # -- legal texts -----------------------------------------------------------------------------------

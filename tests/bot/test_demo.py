@@ -114,7 +114,7 @@ async def the_heads_home_card_leads_to_the_whole_year(played):
     assert head.buttons[0] == "Nhắc 4 đơn vị", "what comes next is the first button"
     for label, text in (
         ("Lịch năm", "Hội nghị sơ kết · ✅ Xong · 08:00 thứ Năm 09/07"),
-        ("Lịch năm", "Đã qua · thứ Hai 15/06"),  # July's review was held without it
+        ("Lịch năm", "Đã qua · dự kiến 17:00 thứ Tư 17/06"),  # July's review was held without it
         ("Cuộc họp", "Họp trù bị bình xét thi đua năm 2026 · ⏳ 3/8 đơn vị đã trả lời"),
         ("Thông báo", "4/8 đơn vị đã xác nhận"),
         ("Phong trào", "Thi đua cao điểm quý IV"),

@@ -84,8 +84,7 @@ INTERRUPTIONS = (ask_question, cast_vote, go_home, send_command, order_submittin
 
 
 def test_every_route_that_holds_input_is_tried():
-    old_names = {"objections.rechanged"}
-    assert HOLDING.keys() - old_names == WAYS.keys() | PASSING.keys()
+    assert HOLDING.keys() == WAYS.keys() | PASSING.keys()
 
 
 @pytest.mark.parametrize(("route", "channel"), CASES)

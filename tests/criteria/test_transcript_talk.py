@@ -72,18 +72,6 @@ async def test_a_csv_file_is_read_as_criteria_also_beside_an_open_sheet(stage, h
 
 
 @pytest.mark.telegram  # the page shows a grid instead
-async def test_the_buttons_of_the_former_screen_of_rules_still_work(stage, head):
-    await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
-    for data in ("transcript.read:1:1", "transcript.rules:1:0"):
-        await head.tap_data(data)
-        assert "0 lần → 12 điểm" in head.card
-    await head.tap_data("transcript.rule:1:1:0:0")
-    await head.tap_data("transcript.confirm:1:2")
-
-    assert list_kinds(stage) == ["subtract"]
-
-
-@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_chat_asks_about_each_open_row(stage, head):
     await paste(head, UNSIGNED.replace("Thu thuế | 40", "Thu thuế | 45"))
 
@@ -92,6 +80,8 @@ async def test_a_chat_asks_about_each_open_row(stage, head):
     await head.tap("Đến dòng cần chọn")
     assert "Xây không phép: 4 điểm/vụ" in head.card
     first = head.data("Trừ: cả 3 dòng")
+    await head.tap_data(first.rpartition(":")[0])  # as 0.5.0 sent it, for another answer
+    assert "không còn hiệu lực" in head.card
     await head.tap_data(first)
     await head.tap_data(first)
     assert "Ghi 100, các phần cộng lại 105" in head.card

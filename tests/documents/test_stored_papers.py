@@ -198,7 +198,7 @@ async def test_only_the_head_corrects_and_only_what_was_sent(stage):
     assert list_dossiers(stage) == []
 
     await year.send()
-    for payload in ("corrected:{}:2", "preview:{}", "zip:{}:1"):
+    for payload in ("corrected:{}:2", "zip:{}:1"):
         await year.act(f"dossier.{payload.format(year.key)}", member)
     assert list_dossiers(stage) == [1]
     assert not member.files

@@ -7,10 +7,10 @@ from models.elections.rules.handover import find_line_position
 from models.elections.tables import Handover, HandoverItem
 from models.reminders.duties.calendar import list_duties
 from models.voting.rules.motion import MotionKind
-from models.year.actions import calendar as calendar_act
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
 from tests.elections.election_helpers import Elections
+from tests.year.calendar_helpers import store_issued_calendar
 
 JANUARY = datetime(2027, 1, 10, 2, tzinfo=UTC)
 
@@ -22,7 +22,7 @@ class Handing:
         self.stage, self.sitting = stage, Elections(stage)
         motion = self.sitting.elected(MotionKind.HEAD, "Kho bạc")
         stage.do(
-            lambda s: calendar_act.put_in_force(
+            lambda s: store_issued_calendar(
                 s, self.sitting.actor(s, "Cục Thuế"), self.sitting.cluster_id_in(s), 2026,
                 stage.clock(),
             )

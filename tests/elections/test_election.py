@@ -441,7 +441,7 @@ def test_the_former_head_runs_nothing_of_the_new_year(flat):
     number, due = sitting.cluster_id, end_of_day(date(2027, 2, 1))
     tries(lambda s, me, now: period_act.open_period(
         s, me, number, 2027, PeriodCode.MID_YEAR, due, 10, now))  # fmt: skip
-    tries(lambda s, me, now: calendar_act.put_in_force(s, me, number, 2027, now))
+    tries(lambda s, me, now: calendar_act.drop_preparatory_date(s, me, number, 2027, now))
     tries(lambda s, me, now: calendar_act.set_theme(s, me, number, 2027, "Kỷ cương", now))
     period = flat.do(lambda s: _next_year(s, period))
     tries(

@@ -25,7 +25,7 @@ from models.shared.messaging_tables import Letter
 from models.voting.actions import counting
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, MotionState
-from models.year.actions.calendar import put_in_force, set_theme
+from models.year.actions.calendar import set_theme
 from tests.elections.handover_helpers import Handing
 from tests.elections.outgoing_head_helpers import YEAR_END, hand_over
 from tests.home.walking import draw, list_buttons
@@ -37,6 +37,7 @@ from tests.voting.conference.chairing import Hall
 from tests.voting.corrections.repair_helpers import begin_election, close, elect
 from tests.voting.corrections.table_votes_helpers import WHY, Review
 from tests.voting.sessions import SessionDriver
+from tests.year.calendar_helpers import store_issued_calendar
 
 
 @pytest.mark.parametrize(
@@ -63,7 +64,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     head = await stage.head()
     review = Review(stage)
     review.by(agreeing.object_to, review.sheet_id, "I.1.1", WHY, who="Hải quan")
-    review.by(put_in_force, review.cluster_id, 2026)
+    review.by(store_issued_calendar, review.cluster_id, 2026)
     hand_over(review)
     review.by(agreeing.reject_objection, stage.rows(Exchange)[0].id, WHY)
     with pytest.raises(NotForYou):

@@ -102,13 +102,13 @@ async def test_the_sidebar_opens_what_the_reader_may_see(stage, unit, role, hidd
     phone = await stage.joins(unit, role)
 
     def open_sections():
-        names = ("sheet", "results", "meeting")
+        names = ("scoring", "results", "meeting")
         return [draw(stage, phone, f"section.{name}").route.partition(":")[0] for name in names]
 
     assert open_sections() == ["menu.scoring", "section.results", "menu.meetings"]
     for name in play_period(stage):
         assert open_sections()[:2] == [
-            "sheet.show",
+            "menu.scoring",
             "section.results" if name in hidden else "ranking.show",
         ]
         assert [button.style for button in list_buttons(draw(stage, phone, "home.show"))].count(

@@ -3,8 +3,6 @@
 from collections import Counter
 from datetime import UTC, datetime, timedelta
 
-import pytest
-
 from handlers.home.main_menu import list_section_buttons
 from handlers.i18n import translator
 from handlers.route import get_route_name
@@ -126,16 +124,3 @@ async def test_a_dossier_is_offered_only_for_a_year_in_which_the_cluster_worked(
 
     PeriodDriver(stage)
     assert "dossier.show" in list_links(stage, head, "menu.meetings:1")
-
-
-@pytest.mark.parametrize(
-    ("held", "successor"),
-    [
-        ("menu.papers:1:1", "menu.meetings"),
-        ("section.papers", "menu.meetings"),
-        ("menu.cluster:1:0", "menu.all"),
-        ("menu.news:1", "announce.list"),
-    ],
-)
-async def test_a_held_button_of_a_former_menu_opens_its_successor(stage, held, successor):
-    assert get_route_name(draw(stage, await stage.head(), held).route) == successor

@@ -146,7 +146,7 @@ async def test_somebody_elses_seat_is_refused(stage):
     phone = await stage.joins("Cục Hải quan")
     await stage.head()
     for mandate in (1, 999999999):
-        await presses(phone, f"settings.seat:{mandate}")
+        await presses(phone, f"home.seat:{mandate}")
 
         assert "⚠️" in phone.card
         assert "Cục Hải quan" in phone.card

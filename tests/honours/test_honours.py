@@ -30,8 +30,6 @@ from models.scoring.tables import Period, TableVersion
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import (
     DateInFuture,
-    HiddenCharacters,
-    NothingTyped,
     OutOfRange,
     ReasonNeeded,
     UnknownButton,
@@ -170,13 +168,12 @@ async def test_members_see_proposals_and_do_nothing(stage):
     number = honours.cluster_id
     await presses(member, f"honours.show:{number}:2026")
     assert "Bảo hiểm" not in member.card
-    await presses(member, f"honours.one:{number}:2026:{FLAG}")
     assert "Cờ thi đua của Chính phủ (hạng 1, 8/8 phiếu): đề nghị tặng" in member.card
     proposal_id = honours.proposal("Cục Thuế").id
     for data in (f"honours.making:{number}:2026", f"honours.made:{number}:2026",
-                 f"honours.pick:{number}:2026:{PROVINCE}:{honours.unit('Kho bạc')}",
+                 f"honours.set:{number}:2026:{honours.unit('Kho bạc')}:{PROVINCE}:0",
                  f"honours.sending:{number}:2026", f"honours.sent:{number}:2026",
-                 f"honours.quota:{number}:2026:{FLAG}", f"honours.source:{number}:2026:{FLAG}:2",
+                 f"honours.quota:{number}:2026:{FLAG}",
                  f"honours.decision:{proposal_id}", f"honours.deciding:{proposal_id}",
                  f"honours.refused:{proposal_id}", f"honours.back:{proposal_id}"):  # fmt: skip
         await presses(member, data)
@@ -218,7 +215,7 @@ async def test_votes_that_were_not_enough_say_how_many_were(stage):
     honours.open(motion)
     honours.cast_all(motion, *["yes"] * 7, "no")
     honours.close_early(motion)
-    await presses(head, f"honours.one:{honours.cluster_id}:2026:{FLAG}")
+    await presses(head, f"honours.show:{honours.cluster_id}:2026")
 
     assert "7/8 phiếu: biểu quyết không đạt, cần ít nhất 8 phiếu" in head.card
 
@@ -263,7 +260,6 @@ async def test_before_the_table_is_agreed_nothing_is_offered(stage):
 
     assert "Đề nghị được lập sau khi thống nhất bảng điểm của năm" in head.card
     assert not any("bình xét" in label for label in head.buttons)
-    await presses(head, f"honours.one:{sitting.cluster_id}:2026:KHONG_CO")
     await presses(head, f"honours.unit:{sitting.unit('Kho bạc')}")
     assert "Chưa ghi nhận đề nghị khen thưởng nào" in head.card
 
@@ -373,7 +369,7 @@ async def test_a_quota_warns_and_drops_nobody(stage, second):
     assert warning in head.card
     assert [proposal.state for proposal in stage.rows(HonourProposal)] == [HonourState.PROPOSED] * 2
 
-    honours.by(act.set_quota, honours.cluster_id, 2026, FLAG, 2, "Kế hoạch số 12/KH-HĐTĐKT")
+    honours.by(act.set_quota, honours.cluster_id, 2026, FLAG, 2)
     await presses(head, page)
     assert "chỉ tiêu là" not in head.card
 
@@ -437,7 +433,7 @@ def test_honours_that_the_table_does_not_know_are_refused(flat):
     with pytest.raises(UnknownButton):
         honours.by(act.propose_units, honours.cluster_id, 2026, [(999_999, FLAG)])
     with pytest.raises(UnknownButton):
-        honours.by(act.set_quota, honours.cluster_id, 2026, "HUAN_CHUONG", 1, "Kế hoạch")
+        honours.by(act.set_quota, honours.cluster_id, 2026, "HUAN_CHUONG", 1)
 
 
 def test_a_secret_ballot_among_few_shows_no_numbers(flat):
@@ -544,7 +540,7 @@ def test_only_the_head_does_any_of_it(flat):
     proposal_id, number = honours.proposal("Cục Thuế").id, honours.cluster_id
     everything = (
         (act.propose_units, (number, 2026, honours.picks("Kho bạc"))),
-        (act.set_quota, (number, 2026, FLAG, 2, "Kế hoạch")),
+        (act.set_quota, (number, 2026, FLAG, 2)),
         (act.forward_proposals, (number, 2026, date(2026, 11, 9))),
         (act.record_award, (proposal_id, DECISION)),
         (act.undo_award, (proposal_id,)),
@@ -568,16 +564,24 @@ def test_places_that_cannot_be(flat):
     args = (honours.cluster_id, 2026, FLAG)
     for count in (-1, 100):
         with pytest.raises(OutOfRange):
-            honours.by(act.set_quota, *args, count, "Kế hoạch")
-    with pytest.raises(NothingTyped):
-        honours.by(act.set_quota, *args, 1, "  ")
-    with pytest.raises(HiddenCharacters):
-        honours.by(act.set_quota, *args, 1, "Kế\u202ehoạch")
-    honours.by(act.set_quota, *args, 3, "Kế hoạch")
-    honours.by(act.set_quota, *args, 3, "Kế hoạch")
-    honours.by(act.set_quota, *args, 0, "Công văn")
+            honours.by(act.set_quota, *args, count)
+    for count in (3, 3, 0):
+        honours.by(act.set_quota, *args, count)
 
-    assert [(quota.count, quota.source) for quota in flat.rows(HonourQuota)] == [(0, "Công văn")]
+    assert [quota.count for quota in flat.rows(HonourQuota)] == [0]
+
+
+async def test_the_stored_source_of_a_quota_is_shown_until_the_number_is_set_anew(stage):
+    head, honours = await stage.head(), Honours(stage, TWO)
+    honours.by(act.set_quota, 1, 2026, FLAG, 3)
+    stage.do(lambda s: setattr(s.get_one(HonourQuota, (1, 2026, FLAG)), "source", "Công văn 12"))
+    await presses(head, "honours.quotas:1:2026")
+    assert "Công văn 12" in head.card
+
+    await head.tap_data(f"honours.quota:1:2026:{FLAG}")
+    await head.send("2")
+
+    assert [(quota.count, quota.source) for quota in stage.rows(HonourQuota)] == [(2, "")]
 
 
 def test_a_reopened_table_keeps_the_proposals_and_takes_no_new_ones(flat):

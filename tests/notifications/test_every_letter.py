@@ -32,7 +32,7 @@ DATED = """
     delegate-released delegate-votes explained handed-back invitation invitation-reminder
     invitation-soon meeting-cancelled meeting-cancelled-soon meeting-changed meeting-changed-soon
     meeting-observed meeting-observed-soon meeting-papers moved movement objected opened pass-on
-    period-restored plan-made plan-moved registration remind reminder returned roll-open schedule
+    period-restored plan-moved registration remind reminder returned roll-open schedule
     stage:opened-table stage:reopened time-asked time-declined time-granted timer-set withdrawn
     calendar-question opening-planned conference-cancelled
     own-reminder units-reminder absence backup-restored ballot-again meeting-reminder

@@ -271,7 +271,6 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
     def _cast(self, phone, motion, answer, *, confirms=True):
         """Mark a ballot and perhaps confirm it; say whether it was cast."""
         self.press(phone, f"ballot.show:{motion.id}")
-        self.press_offered(phone, "ballot.read")
         self.press_offered(phone, "ballot.vote")
         if confirms and self.press_offered(phone, "ballot.tap", answer):
             return True

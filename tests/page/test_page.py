@@ -161,7 +161,8 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
     stage.open_period()
     await stage.settle()
     await visitor.say("/start")
-    await visitor.look("/s/section.sheet")
+    await visitor.look("/s/section.scoring")
+    await visitor.tap("Bảng tự chấm")
     fields = visitor.tree.xpath("//*[starts-with(@name, 'line.')]")
     numbers = [field.get("name").removeprefix("line.") for field in fields]
     good = {
@@ -236,7 +237,8 @@ async def test_files_go_both_ways(stage, url, visitor):
     stage.open_period()
     await stage.settle()
     await visitor.say("/start")
-    await visitor.look("/s/section.sheet")
+    await visitor.look("/s/section.scoring")
+    await visitor.tap("Bảng tự chấm")
     await visitor.tap("Tải về")
     label = next(label for label in visitor.buttons if "Excel" in label)
     await visitor.tap(label)

@@ -9,13 +9,13 @@ from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.rules.agreement import as_contents, read_contents
 from models.pledges.tables import Agreement
 from models.shared.messaging_tables import Card
-from models.year.actions.calendar import put_in_force
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
 from tests.documents.office_files import make_docx, paragraph
 from tests.documents.sample_files import picture
 from tests.pledges.agreement_helpers import put_up
 from tests.voting.sessions import SessionDriver
+from tests.year.calendar_helpers import store_issued_calendar
 from tests.year.unsent_drafts_helpers import NINE, WORDS, leave_draft
 
 LINES = (
@@ -117,5 +117,5 @@ async def test_signing_before_the_calendar_is_issued_completes_its_step(stage):
     sitting = SessionDriver(stage)
     year = (sitting.cluster_id, 2026)
     sitting.by(record_paper_signature, stage.rows(Agreement)[0].id, 0, "a" * 64, "trang-ky.pdf")
-    sitting.by(put_in_force, *year)
+    sitting.by(store_issued_calendar, *year)
     assert stage.do(lambda s: year_calendar(s, *year, stage.clock())).state(YearStep.SIGNING).done

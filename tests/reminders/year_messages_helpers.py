@@ -12,6 +12,7 @@ from sqlmodel import select
 
 from bot.notifications.queue import NotificationQueue, load_letters, record_delivery
 from bot.sending.outbox import LetterResult, claim_due_letters, record_letter_results
+from models.people.access import load_actor
 from models.people.tables import (
     AddressKind,
     Cluster,
@@ -28,6 +29,7 @@ from models.shared.messaging_tables import Alarm, Letter, LetterState
 from tests.authorization.cast import make_criteria
 from tests.authorization.scenarios.scoring import CHANGE, adopt
 from tests.notifications.letters_helpers import QuickPlay, write_for_zalo
+from tests.year.calendar_helpers import store_issued_calendar
 
 READERS = {1: "head", 3: "diligent", 4: "late"}
 """By the id of their person and unit."""
@@ -154,7 +156,9 @@ def play_first_half(year):
     head = year.head
     periods = [{"code": code, "name_vi": code, "ranked": True} for code in ("SK6", "TK")]
     adopt(year, make_criteria(periods=periods))
-    head.press("calendar.made:1:2026")
+    year.database.do(
+        lambda s: store_issued_calendar(s, load_actor(s, 1, year.now.date()), 1, 2026, year.now)
+    )
     year.go_to(17, 3)
     head.type("agreement.typed:1:2026", "Hưởng ứng các phong trào thi đua")
     head.press("agreement.sending:1:2026", "agreement.put:*")

@@ -10,10 +10,10 @@ from models.people.tables import Role
 from models.reports.tables import UnitReport
 from models.shared.audit import Audit
 from models.shared.dates import local_date
-from models.year.actions import calendar
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import EXE, docx
 from tests.reports.report_helpers import YEAR_END, cluster_in, opens
+from tests.year.calendar_helpers import store_issued_calendar
 
 
 def does(stage, head, act, *args):
@@ -31,7 +31,7 @@ def does(stage, head, act, *args):
 async def test_a_unit_that_owes_its_report_writes_it_and_the_head_reads_it(either_stage):
     stage = either_stage
     officer, head = await stage.joins("Kho bạc", Role.OFFICER), await stage.head()
-    does(stage, head, calendar.put_in_force)
+    does(stage, head, store_issued_calendar)
     await stage.later(seconds=1)
     await officer.send("/start")
     await officer.tap("Báo cáo tổng kết năm 2026")

@@ -25,7 +25,7 @@ SURFACES = (
     "sheet.part:{s}:0", "sheet.history:{s}:1", "sheet.check:{s}", "ranking.show:{p}:0",
     "ranking.unit:{s}:0", "ranking.item:{s}:1", "ranking.history:{s}:1",
     "ranking.imagine:{s}:1", "ranking.items:{s}:0", "ranking.own:{p}", "agreeing.next:{p}",
-    "agreeing.grounds:{s}", "objections.object:{s}:1", "objections.change:{s}:1",
+    "agreeing.grounds:{s}", "objections.object:{s}:1", "agreeing.correct:{s}:1",
     "objections.objections:{p}", "evidence.of:{s}:1", "appraisal.show:{p}", "appraisal.sheet:{s}:0",
     "appraisal.item:{s}:1", "explaining.show:{s}", "home.show",
 )  # fmt: skip

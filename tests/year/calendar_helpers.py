@@ -3,6 +3,7 @@
 from sqlmodel import select
 
 from models.people import access
+from models.people.outbox import recheck_reminders
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster
 from models.reminders.duties.calendar import list_duties
@@ -10,8 +11,19 @@ from models.reminders.queries import load_snapshots
 from models.shared.dates import local_date
 from models.year.actions import calendar as act
 from models.year.queries.calendar import year_calendar
-from models.year.rules.steps import MoveMode, YearStep
+from models.year.rules.steps import DateSource, MoveMode, YearStep
 from tests.databases import CLUSTER
+
+
+def store_issued_calendar(session, me, cluster_id, year, now):
+    """Store a calendar as earlier releases issued it: every date binds, chosen or not."""
+    act.start_calendar(session, cluster_id, year, now)
+    for state in year_calendar(session, cluster_id, year, now).steps:
+        if state.source is DateSource.DERIVED:
+            act.set_date(session, me, (cluster_id, year), state.step, state.at, now)
+    act.lock_year(session, cluster_id, year).is_tentative = False
+    act.invalidate_year_screens(session, me, cluster_id)
+    recheck_reminders(session, cluster_id, now)
 
 
 class Year:
@@ -53,7 +65,7 @@ class Year:
 
     def in_force(self):
         self.does(
-            lambda s, head: act.put_in_force(
+            lambda s, head: store_issued_calendar(
                 s, head, self.cluster_id, self.year, self.stage.clock()
             )
         )

@@ -89,11 +89,10 @@ async def test_a_limit_before_the_published_one_is_warned_of(stage, typed, warns
     assert ("Sớm hơn thời hạn đã báo cho các đơn vị" in head.card) is warns
 
 
-@pytest.mark.parametrize("route", ["schedule.show:1", "calendar.others:1:2026"])
-async def test_the_buttons_of_former_screens_open_the_calendar(stage, route):
+async def test_the_calendar_lists_the_deadlines_among_its_steps(stage):
     member = await stage.joins(UNIT)
     await adopt(stage)
-    await member.tap_data(route)
+    await member.tap_data("calendar.show:1")
 
     assert member.card.startswith("Lịch thi đua năm 2026")
     assert (

@@ -1,4 +1,4 @@
-"""Talks about the year's calendar: in force, moved, copied, done; and what it asks for."""
+"""Talks about the year's calendar: in force, moved, done; and what it asks for."""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -18,7 +18,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, Period
 from models.shared.dates import end_of_day, local_date, to_local_time
 from models.shared.messaging_tables import Alarm, Letter
-from models.shared.refusals import DateInPast, TextTooLong, UnknownButton
+from models.shared.refusals import DateInPast, TextTooLong
 from models.year.actions import calendar as act
 from models.year.queries.working_years import find_working_year
 from models.year.refusals import (
@@ -49,27 +49,6 @@ async def test_everybody_sees_the_expected_dates_although_the_head_has_done_noth
     assert "dự kiến thứ Sáu 26/02" in line(member, "Kế hoạch"), "28/02 is a Sunday"
     assert "14/01/2028" in line(member, "11. Hội nghị tổng kết")
     assert "Đổi ngày" not in "".join(member.buttons)
-
-
-async def test_a_held_button_still_issues_the_calendar_and_everybody_is_told_once(stage):
-    head = await stage.head()
-    member = await stage.joins("Cục Hải quan")
-    for _ in range(2):
-        await presses(head, "calendar.made:1:2027")
-
-    assert sum("trân trọng thông báo lịch" in text for text in member.texts) == 1
-    assert "dự kiến" not in head.card
-
-
-@pytest.mark.parametrize(
-    "payload", ["year.start:1:2027", "year.begin:1:2027:0a1b2c3d", "calendar.copied:1:2027"]
-)
-async def test_a_held_button_that_began_the_year_leads_to_its_calendar(stage, payload):
-    head = await stage.head()
-    await presses(head, payload)
-
-    assert "Không cần bước này nữa" in head.card
-    assert "Lịch thi đua năm 2027" in head.card
 
 
 async def test_every_step_opens_from_the_calendar(stage):
@@ -291,10 +270,8 @@ async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_noth
     year, member = Year(stage), await stage.joins("Cục Hải quan")
     await opens(member, year)
     for forged in (
-        f"calendar.made:{year.at()}",
-        f"calendar.copied:{year.at()}",
         f"calendar.moved:{year.at('plan', '20270310T1659Z', 'alone')}",
-        f"calendar.done:{year.at('plan', 1)}",
+        f"calendar.done:{year.at('guidance', 1)}",
         f"calendar.theme:{year.at()}",
         f"calendar.step:{year.at('plan')}",
         f"calendar.file:{year.at()}",
@@ -313,7 +290,8 @@ async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_noth
         f"calendar.sure:{year.at('plan', 'soon')}",
         f"calendar.show:{year.cluster_id}:9999",
         f"calendar.done:{year.at('year_report', 1)}",
-        f"calendar.done:{year.at('plan', 7)}",
+        f"calendar.done:{year.at('guidance', 7)}",
+        f"calendar.done:{year.at('guidance')}",
     ):
         await head.tap_data(forged)
 
@@ -323,7 +301,7 @@ async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_noth
 async def test_the_actions_refuse_for_themselves(stage):
     year = Year(stage)
     now, key = stage.clock(), (year.cluster_id, 2027)
-    at = end_of_day(date(2027, 3, 1))
+    at, guidance = end_of_day(date(2027, 3, 1)), YearStep.GUIDANCE
     shown = (StepMove(YearStep.PLAN, end_of_day(date(2027, 2, 26)), at),)
 
     def refuses(error, work):
@@ -333,26 +311,28 @@ async def test_the_actions_refuse_for_themselves(stage):
     def moved(session, me, step=YearStep.PLAN, at=at, shown=shown):
         return act.move_step(session, me, *key, step, at, shown, now)
 
-    refuses(NotForYou, lambda s, _: act.put_in_force(s, year.member(s), *key, now))
+    refuses(
+        NotForYou, lambda s, _: act.set_done(s, year.member(s), *key, guidance, done=True, now=now)
+    )
     refuses(NotForYou, lambda s, _: moved(s, year.member(s)))
     refuses(NotForYou, lambda s, _: act.set_theme(s, year.member(s), *key, "x", now))
     refuses(DateInPast, lambda s, me: moved(s, me, at=now - timedelta(days=1)))
     refuses(DateOutsideYear, lambda s, me: moved(s, me, at=end_of_day(date(2028, 7, 1))))
     refuses(StepMovedMeanwhile, lambda s, me: moved(s, me, shown=()))
     refuses(TextTooLong, lambda s, me: act.set_theme(s, me, *key, "x" * 501, now))
-    refuses(UnknownButton, lambda s, me: _tick(s, me, year, YearStep.CROSS))
     late, step = end_of_day(date(2027, 11, 20)), YearStep.MID_REPORT
     passing = year.does(
         lambda s, _: act.list_step_changes(year._calendar(s), step, late, now, along=True)
     )
     refuses(StepsOutOfOrder, lambda s, me: moved(s, me, step, late, passing))
     other = Year(stage, cluster=OTHER_CLUSTER)
-    refuses(NotYourCluster, lambda s, _: act.put_in_force(s, other.head(s), *key, now))
+    refuses(NotYourCluster, lambda s, _: moved(s, other.head(s)))
 
 
 def _tick(session, me, year, step, *, done=True):
-    key, now = (year.cluster_id, year.year), year.stage.clock()
-    act.set_done(session, me, *key, step, done=done, now=now)
+    """Store or remove the mark that the person's unit has done a step."""
+    mark = (year.cluster_id, year.year, step, me.seats[0].unit_id)
+    act.store_step_mark(session, me, mark, done=done, now=year.stage.clock())
 
 
 # -- what a step hangs on ---------------------------------------------------------------------
@@ -505,16 +485,6 @@ async def test_the_theme_of_the_year_is_typed_by_the_head_and_seen_by_all(stage)
 
 
 # -- done, and what is owed -----------------------------------------------------------------------
-
-
-async def test_an_old_tick_of_a_units_step_leads_to_where_the_unit_registers(stage):
-    year, member = Year(stage, 2026), await stage.joins("Cục Hải quan")
-    year.in_force()
-    await opens(member, year, "step", "registration")
-    await member.tap_data(f"calendar.done:{year.at('registration', 1)}")
-
-    assert "Đăng ký thi đua năm 2026" in member.card
-    assert not stage.rows(StepDone)
 
 
 async def test_the_home_card_names_the_next_step_that_the_unit_has_not_done(stage):
@@ -717,7 +687,7 @@ async def test_a_late_calendar_claims_nothing_that_did_not_happen(stage):
     assert "09/11" in line(head, "Hội nghị tổng kết")
 
 
-async def test_an_old_tick_leads_to_the_task_and_completes_nothing(stage):
+async def test_a_step_leads_to_its_task_and_only_the_guidance_can_be_ticked(stage):
     year, head = Year(stage), await stage.head()
     year.in_force()
     for step, route in (
@@ -729,6 +699,7 @@ async def test_an_old_tick_leads_to_the_task_and_completes_nothing(stage):
         await opens(head, year, "step", step)
         await head.tap_data(f"calendar.done:{year.at(step, 1)}")
 
+        assert "không còn hiệu lực" in head.card
         assert head.data(head.buttons[0]) == f"{route}:{year.at()}"
         assert "Đã hoàn thành" not in "".join(head.buttons)
     assert not stage.rows(StepDone)

@@ -59,15 +59,14 @@ def test_a_calendar_in_force_keeps_its_dossier_and_does_not_pass_it_on(flat):
 
 async def test_a_dossier_before_the_only_review_is_warned_of(stage):
     year, head = Year(stage), await stage.head()
-    await opens(head, year, "making")
+    await opens(head, year)
     assert WARNING not in head.card
 
     year.moves(YearStep.DOSSIER, end_of_day(date(2027, 12, 21)))
-    for route in ("calendar.making", "year.start"):
-        await head.tap_data(f"{route}:{year.at()}")
+    await opens(head, year)
 
-        assert WARNING in head.card
-        assert head.data("⚠️ Đổi ngày") == f"calendar.move:{year.at('dossier')}"
+    assert WARNING in head.card
+    assert head.data("⚠️ Đổi ngày") == f"calendar.move:{year.at('dossier')}"
 
 
 async def test_a_new_year_has_last_years_dates_in_order(stage):

@@ -66,7 +66,7 @@ async def test_before_his_term_the_next_head_reads_when_it_begins_and_has_no_rig
         assert "dùng tiếp bảng tiêu chí" in screen.text
         assert "dùng tiếp bảng tiêu chí" not in draw(stage, member, route).text
     with pytest.raises(NotForYou):
-        draw(stage, new, "year.start:1:2027")
+        draw(stage, new, "calendar.theme:1:2027")
 
 
 async def test_a_unit_that_stays_head_goes_straight_to_the_next_year(stage):

@@ -27,7 +27,7 @@ from models.voting.rules.conference import StepKind
 
 # The routes of the buttons that lead to a goal, the last step first.
 ON_BALLOT = ("ballot.cast", "ballot.tap", "ballot.pick")
-TO_BALLOT = ("ballot.read", "ballot.vote", "ballot.show", "ballot.list")
+TO_BALLOT = ("ballot.vote", "ballot.show", "ballot.list")
 TO_VOTE = (*ON_BALLOT, *TO_BALLOT)
 TO_FILL_IN = ("sheet.rest", "sheet.set")
 TO_SUBMIT = ("sheet.submit",)

@@ -63,13 +63,6 @@ def set_notice_style(turn: Turn, loud: bool) -> Screen:
     return show_settings(_reload_person(turn))
 
 
-@on.act("settings.seat", light=True)
-def set_current_seat(turn: Turn, mandate_id: int) -> Screen:
-    """Switch to another of the person's seats."""
-    act.switch_active_seat(turn.session, turn.me, mandate_id)
-    return show_settings(_reload_person(turn))
-
-
 @on.show("settings.seats")
 def list_own_seats(turn: Turn, page: PageNumber = 0) -> Screen:
     """Offer the clusters and units in which the person sits."""

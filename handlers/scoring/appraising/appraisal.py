@@ -123,8 +123,8 @@ def _list_other_sheets(turn: Turn, period_id: int, sheet_id: int) -> list[int]:
     return sorted(waiting, key=lambda other: (other < sheet_id, other))
 
 
-@on.show("appraisal.whole", "appraisal.sure", about={"appraisal"})
-def check_sheet(turn: Turn, sheet_id: int, _part: int = 0) -> Screen:
+@on.show("appraisal.whole", about={"appraisal"})
+def check_sheet(turn: Turn, sheet_id: int) -> Screen:
     """Show a sheet's list also on a PC, where it is the check before accepting."""
     screen = show_sheet(turn, sheet_id)
     return replace(screen, route=pack("appraisal.whole", sheet_id), grid_is_optional=True)

@@ -30,18 +30,12 @@ def read_overview(turn: Turn, period_id: int) -> AppraisalOverview:
     return state
 
 
-@on.show("appraisal.show", "appraisal.acceptable")
+@on.show("appraisal.show")
 def show_overview(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """Show how far the appraisal of each unit is."""
     state = read_overview(turn, period_id)
     screen = view.render_overview(state, page, turn.t)
     return replace(screen, table=view.tabulate_appraisal(state, turn.t)) if turn.by_page else screen
-
-
-@on.show("appraisal.accept_all")
-def answer_former_acceptance(turn: Turn, period_id: int, fingerprint: str) -> Screen:  # noqa: ARG001
-    """Lead a held button that accepted many sheets at once to the list of these sheets."""
-    return show_overview(turn, period_id)
 
 
 @on.act("appraisal.begin")

@@ -176,7 +176,7 @@ def _show_waiting_request(turn: Turn, period: Period) -> Screen | None:
     return show_request(turn, period, request).with_notice(notice)
 
 
-@on.show("agreeing.correct", "objections.change")
+@on.show("agreeing.correct")
 def ask_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
     """Ask for an item's points and the reason; in a locked table, show a request that waits.
 
@@ -208,7 +208,7 @@ def preview_retraction(turn: Turn, sheet_id: int, number: int) -> Screen:
     return preview_ruling(turn, sheet_id, number, ruling)
 
 
-@on.text("agreeing.corrected", "objections.changed", kind=ANSWER_FIELD)
+@on.text("agreeing.corrected", kind=ANSWER_FIELD)
 def read_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
     """Read the typed points, the reason or both into the unsaved change."""
     _, _, judged = load_editable_item(turn, sheet_id, number)
@@ -225,7 +225,7 @@ def read_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = F
     return preview_ruling(turn, sheet_id, number, ruling, for_vote=for_vote)
 
 
-@on.show("agreeing.correcting", "objections.rechanged", holds=describe_kept_text("typed", "why"))
+@on.show("agreeing.correcting", holds=describe_kept_text("typed", "why"))
 def preview_request(turn: Turn, sheet_id: int, number: int, for_vote: bool = False) -> Screen:
     """Show the unsaved change again."""
     return preview_ruling(turn, sheet_id, number, load_ruling(turn), for_vote=for_vote)

@@ -13,7 +13,6 @@ from handlers.documents.paper.letterhead import Letterhead, load_letterhead
 from handlers.documents.paper_content import make_deferred_template_pdf
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import OwnValue
-from handlers.formatting import PART_SHOWN
 from handlers.layout import Entry
 from handlers.navigation import make_back_row
 from handlers.people.representatives_view import offer_unit_correction
@@ -300,18 +299,6 @@ def _render_unit(turn: Turn, state: ScoreTable, row: TableRow, page: int) -> Scr
 def leads_period(turn: Turn, period: Period) -> bool:
     """Tell whether the reader is the head of a period's year."""
     return may_in_review(turn.me, period, Right.RUN)
-
-
-@on.show("ranking.part")
-def show_unit_at_part(turn: Turn, sheet_id: int, index: int, page: PageNumber = 0) -> Screen:
-    """Show a unit's items where a part begins. Only earlier messages have this button."""
-    state, row, _ = _load_unit(turn, sheet_id)
-    parts = state.table_for(row).parts
-    if not 0 <= index < len(parts):
-        raise UnknownButton
-    return show_unit(
-        turn, sheet_id, sum(len(part.codes) for part in parts[:index]) // PART_SHOWN + page
-    )
 
 
 def _may_object(turn: Turn, state: ScoreTable) -> bool:

@@ -230,13 +230,6 @@ def explain_secrecy(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     return secrecy_view.explain_secrecy(state, unit_id, turn.t, by_page=turn.by_page)
 
 
-@on.act("ballot.read", idempotent=True, light=True)
-def acknowledge_secrecy(turn: Turn, motion_id: int, unit_id: int | None = None) -> Screen:
-    """Open the ballot from the explanation that released versions showed before the first one."""
-    act.acknowledge_secrecy(turn.session, turn.me, turn.now)
-    return show_ballot(turn, motion_id, unit_id)
-
-
 # -- choosing -------------------------------------------------------------------------------------
 
 

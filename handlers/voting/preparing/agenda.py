@@ -143,7 +143,7 @@ def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) ->
         cluster.locale, cluster.kind, review.year, cluster.year_kind
     )
     count, waiting = act.add_usual_motions(
-        turn.session, turn.me, session_id, source, wording, turn.now, asks_level=True
+        turn.session, turn.me, session_id, source, wording, turn.now
     )
     state = _build_agenda(turn, review)
     notice = turn.t.n(

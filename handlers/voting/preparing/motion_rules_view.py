@@ -24,7 +24,7 @@ from handlers.voting.majority_words import (
     format_of_base,
     name_quorum,
 )
-from handlers.voting.preparing.motion_view import compose_motion_screen, list_rules
+from handlers.voting.preparing.motion_view import compose_motion_screen
 from handlers.voting.words import (
     as_links,
     describe_tie_steps,
@@ -301,7 +301,6 @@ PARTS: Mapping[str, Callable[[MotionItem, int, date, Translator], Screen]] = {
     "second": ask_second_majority,
     "quorum": ask_quorum,
     "own": ask_participation,
-    "rules": list_rules,
     "ties": ask_tie_breaks,
 }
 """A motion's parts, by the name under which a button asks for their screen."""

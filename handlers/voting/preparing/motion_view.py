@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import date
 from typing import Any
 
 from markupsafe import Markup
@@ -226,14 +225,6 @@ def _offer_vote_or_result(item: MotionItem, t: Translator) -> tuple[Button, ...]
     if item.state is MotionState.OPEN:
         return (button(t("📊 Follow the vote"), "voting.show", item.motion_id, style="primary"),)
     return (button(t("📊 Results"), "results.show", item.motion_id, style="primary"),)
-
-
-def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
-    """Show only a draft's rules, for the button that earlier versions had on its card."""
-    layout = Layout(t("Voting rules"), entries=tuple(_list_rules(item, units, t)))
-    return compose_motion_screen(
-        item, layout, (), t, route=pack("agenda.part", item.motion_id, "rules")
-    )
 
 
 def _list_order_buttons(item: MotionItem, last: int, t: Translator) -> tuple[Button, ...]:

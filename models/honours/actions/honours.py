@@ -51,7 +51,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.refusals import DateInFuture, OutOfRange, UnknownButton, WhyNeeded
-from models.shared.text import checked_reason, one_line
+from models.shared.text import checked_reason
 from models.shared.topic_names import cluster_topic
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
@@ -59,7 +59,6 @@ from models.voting.queries.provisional_results import is_provisional, require_fi
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import Motion, ReviewSession, get_ballot_id, is_set_aside
 
-SOURCE_AT_MOST = 300
 LIVE = frozenset({HonourState.PROPOSED, HonourState.FORWARDED})
 Pick = tuple[int, str]
 """Unit id and honour code."""
@@ -69,34 +68,26 @@ Pick = tuple[int, str]
 
 
 def set_quota(
-    session: Session,
-    me: Actor,
-    cluster_id: int,
-    year: int,
-    code: str,
-    count: int,
-    source: str,
-    now: datetime,
+    session: Session, me: Actor, cluster_id: int, year: int, code: str, count: int, now: datetime
 ) -> None:
-    """Set the year's quota of an honour and, optionally, the plan or letter that gives it.
+    """Set the year's quota of an honour, and clear the source of a stored one.
 
     A quota only warns. Who: the head. When: the year's table is agreed. Refuses: NotForYou,
-    NotYourCluster, NoAgreedTable, UnknownButton, OutOfRange, TextTooLong, HiddenCharacters.
+    NotYourCluster, NoAgreedTable, UnknownButton, OutOfRange.
     """
     ground, honour = _held(session, me, cluster_id, year, code)
     if not 0 <= count <= QUOTA_AT_MOST:
         raise OutOfRange(Decimal(QUOTA_AT_MOST))
-    words = one_line(source, SOURCE_AT_MOST) if source else ""
     old = ground.quota(honour)
     row = session.get(HonourQuota, (cluster_id, year, code))
-    if row is not None and (row.count, row.source) == (count, words):
+    if row is not None and (row.count, row.source) == (count, ""):
         return
-    facts: dict[str, Any] = {"count": count, "source": words, "by": me.person_id, "at": now}
+    facts: dict[str, Any] = {"count": count, "source": "", "by": me.person_id, "at": now}
     if row is None:
         row = HonourQuota(cluster_id=cluster_id, year=year, code=code, **facts)
     row.sqlmodel_update(facts)
     session.add(row)
-    new = {"count": count, "source": words}
+    new = {"count": count, "source": ""}
     note_honours(session, me, (cluster_id, year), "honour-quota", now, part=code, old=old, new=new)
 
 

@@ -372,11 +372,10 @@ def list_honour_drafts(
     year: int,
     source: str,
     *,
-    asks_level: bool,
     meeting: Meeting | None,
 ) -> list[MotionDraft]:
     """List the motions that the year's plan asks for. `source` names the table's majority rule."""
-    plan = load_plan(session, cluster_id, year, asks_level=asks_level, meeting=meeting)
+    plan = load_plan(session, cluster_id, year, asks_level=True, meeting=meeting)
     return draft_plan(session, plan, source) if plan else []
 
 

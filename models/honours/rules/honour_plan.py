@@ -56,7 +56,7 @@ LEVELS: Mapping[str, tuple[Honour, ...]] = {
 }
 """The flag and the certificate of each authority that a cluster may belong to."""
 DEFAULT_LEVEL = "province"
-"""For a script, which cannot ask the head of a cluster that has no level yet."""
+"""The level by which votes and proposals are read while their cluster has chosen none."""
 UNNAMED = make_honour("Khen thưởng", english="a commendation")
 """Stands for the honour of a motion that names none."""
 

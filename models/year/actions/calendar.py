@@ -1,4 +1,4 @@
-"""What the head and the units do with the year's calendar.
+"""What the head does with the year's calendar.
 
 A step is done when its task is done, and the head can tick it off only if the program has no task
 for it.
@@ -11,16 +11,15 @@ from datetime import datetime
 from sqlmodel import Session, delete
 
 from models.people import access
-from models.people.access import Actor, Right, Seat
+from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, list_other_people, office_people
-from models.people.refusals import NotForYou
+from models.people.queries.members import joined_people, office_people
 from models.people.tables import EmulationYear
 from models.scoring.actions import cross_round
 from models.scoring.actions import period as period_act
 from models.shared.audit import write_audit_entry
 from models.shared.dates import local_date
-from models.shared.refusals import DateInPast, UnknownButton
+from models.shared.refusals import DateInPast
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
@@ -115,30 +114,6 @@ def start_calendar(session: Session, cluster_id: int, year: int, now: datetime) 
     session.flush()  # the caller may read the calendar again
 
 
-def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
-    """Accept all dates of a calendar as they stand; do nothing if they are accepted already.
-
-    Who: the cluster's head. Does: expected dates bind from now on, and everybody is told once.
-    Refuses: NotForYou, NotYourCluster.
-    """
-    access.require(me, cluster_id, Right.MANAGE, year)
-    row = lock_year(session, cluster_id, year)
-    if row.planned_at is not None and not row.is_tentative:
-        return
-    start_calendar(session, cluster_id, year, now)
-    for state in year_calendar(session, cluster_id, year, now).steps:
-        if state.source is DateSource.DERIVED:
-            set_date(session, me, (cluster_id, year), state.step, state.at, now)
-    row.is_tentative = False
-    log_year_change(session, me, (cluster_id, year), "planned", now)
-    told = list_other_people(session, me, cluster_id, local_date(now))
-    enqueue_letters(
-        session, now, "plan-made", f"{cluster_id}:{year}", told, cluster=cluster_id, year=year
-    )
-    invalidate_year_screens(session, me, cluster_id)
-    recheck_reminders(session, cluster_id, now)
-
-
 def set_date(
     session: Session, me: Actor, key: tuple[int, int], step: YearStep, at: datetime, now: datetime
 ) -> None:
@@ -184,45 +159,22 @@ def set_theme(
 # -- marking steps as done -------------------------------------------------------------------------
 
 
-def require_seat_for_step(
-    me: Actor, cluster_id: int, step: YearStep, unit_id: int | None, year: int
-) -> Seat:
-    """Return the seat with which the actor may mark a step as done.
-
-    That is the head's for a step of the head, else a seat of one of the actor's units, or of
-    `unit_id`. Raises NotForYou, NotYourCluster, and UnknownButton for a step that is not `asked`.
-    """
-    if not USUAL[step].asked:
-        raise UnknownButton
-    if USUAL[step].who is Who.HEAD:
-        return access.require(me, cluster_id, Right.MANAGE, year)
-    access.seat_in(me, cluster_id)
-    for seat in (me.seat, *me.seats):
-        if seat is None or seat.cluster_id != cluster_id or seat.unit_id is None:
-            continue
-        if unit_id in (None, seat.unit_id):
-            return seat
-    raise NotForYou
-
-
 def set_done(
     session: Session,
     me: Actor,
     cluster_id: int,
     year: int,
     step: YearStep,
-    unit_id: int | None = None,
     *,
     done: bool,
     now: datetime,
 ) -> None:
-    """Mark a unit's part of a step as done or not done; `unit_id` picks one of the actor's units.
+    """Mark a step of the head as done or not done.
 
-    Who: the head's people for the head's steps, each unit's for the units' steps. Does: stores
-    the mark, which stops or resumes the reminders. Repeating it changes nothing. Refuses:
-    NotForYou, NotYourCluster, UnknownButton.
+    Who: the cluster's head. Does: stores the mark, which stops or resumes the reminders. Repeating
+    it changes nothing. Refuses: NotForYou, NotYourCluster.
     """
-    unit_id = require_seat_for_step(me, cluster_id, step, unit_id, year).unit_id or 0
+    unit_id = access.require(me, cluster_id, Right.MANAGE, year).unit_id or 0
     if not store_step_mark(session, me, (cluster_id, year, step, unit_id), done=done, now=now):
         return
     verb = "step-done" if done else "step-undone"

@@ -113,7 +113,5 @@ def play_chair(play):
     for office, unit in (("head", 3), ("deputy", 4)):
         head.press("chair.nominees:1", f"chair.nominate:1:{office}:{unit}:1")
         hold_vote(play)
-    skip = head.find("chair.skip:*")
-    head.press(skip.replace("chair.skip", "chair.elect"), keep=False)  # on no screen any more
-    head.press(skip, "chair.show:1:close", "chair.close:*")
+    head.press("chair.skip:*", "chair.show:1:close", "chair.close:*")
     head.press("chair.papers:1", "chair.bundle:1", "chair.reopening:1", "chair.reopen:1")

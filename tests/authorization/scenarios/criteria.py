@@ -15,10 +15,9 @@ def play_criteria(play):
     head = play.head
     head.press("criteria.paper:1", "criteria.file:1:2026")
     head.upload("criteria.take:1:2026", word_file(), "docx")
-    head.fill("transcript.decide:1", {"rule.I.1": "no"}, keep=False)
-    head.press("transcript.rule:1:1:0:0", "transcript.confirm:1:1", keep=False)
+    head.press("transcript.confirm:1:1", keep=False)
     head.type("transcript.paste:1:2026", WITH_GAPS)
-    head.press("transcript.file:1", "transcript.read:1:2", keep=False)
+    head.press("transcript.file:1", keep=False)
     head.press("transcript.choose:1:2:0:0:1", keep=False)
     head.type("transcript.points:1:2:0", "50", keep=False)
     head.press("transcript.skip:1:2", keep=False)

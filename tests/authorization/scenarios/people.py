@@ -23,7 +23,7 @@ CHANCE = SystemRandom()
 def play_settings(play):
     leader, do = play.leader, play.database.do
     leader.press("settings.language:en", "settings.loud:1", "settings.rest:22:6", keep=False)
-    leader.press("settings.seat:2", "home.seat:2", "personal.file", keep=False)
+    leader.press("home.seat:2", "personal.file", keep=False)
     leader.type("settings.named", "Lê Văn An")
     leader.type("settings.zone", "Asia/Tokyo", keep=False)
     with play.preparing():

@@ -297,7 +297,7 @@ def play_table(play):
     head.press("objections.send:1", case="cut", keep=False)
     head.type("objections.answer:1", f"giữ nguyên vì {WORDS}")
     head.press("objections.send:1")
-    head.type("objections.changed:2:2", CHANGE)
+    head.type("agreeing.corrected:2:2", CHANGE)
     head.press("objections.record:1:2", case="heads-sheet", keep=False)
     head.press("objections.record:2:2")
     play.wait(days=5)

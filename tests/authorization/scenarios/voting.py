@@ -9,7 +9,6 @@ from sqlmodel import select
 
 from handlers.route import pack
 from models.dossier.tables import Dossier
-from models.honours.rules.honour_plan import make_honour
 from models.people.access import find_actor, load_person_as_actor
 from models.people.actions.outside_bodies import insert_unit
 from models.people.tables import Cluster, Mandate, Membership, Office, OfficeTerm
@@ -62,7 +61,7 @@ def cast_votes(play, motion, choose=lambda _unit: 0, but=()):
         for unit, leader in play.leaders.items():
             if unit in but:
                 continue
-            leader.press(f"ballot.read:{motion}", f"ballot.vote:{motion}:{unit}")
+            leader.press(f"ballot.vote:{motion}:{unit}")
             leader.press(leader.list_buttons()[choose(unit)])
             leader.press(*(to for to in leader.list_buttons() if to.startswith("ballot.cast")))
 
@@ -112,7 +111,7 @@ def play_vote(play):
     head.type("voting.later:1", "25/11/2026")
     head.press(f"voting.extend:1:{LATER}", "voting.remind:1")
 
-    leader.press("ballot.read:1", "ballot.paper:1")
+    leader.press("ballot.paper:1")
     leader.press("ballot.vote:1:2", "ballot.pick:*")
     play.edit(Mandate, 2, unit_id=3)
     leader.press("ballot.cast:*", case="unseated", keep=False)
@@ -309,7 +308,6 @@ def play_honours(play):
     play.wait(days=5)
     head.press("agreeing.agreed:1", "agreeing.published:1")
     head.type("honours.named:1:2026:3:0", "Giấy khen")
-    head.press(f"honours.pick:1:2026:{make_honour('Giấy khen').code}:3", keep=False)
     head.press("honours.making:1:2026")
     head.press("honours.made:*", keep=False)
     head.press("agenda.make:1:0:0:1")
@@ -318,7 +316,6 @@ def play_honours(play):
     cast_votes(play, 1)
     head.press("voting.end:1")
     head.type("honours.counted:1:2026:CTD_TINH", "2")
-    head.type("honours.sourced:1:2026:CTD_TINH:3")
     head.press("honours.units:1:2026:0", "honours.row:1:2026:3:0", "honours.quotas:1:2026")
     head.press("honours.levels:1:2026:0", "honours.level:1:2026:central:0")
     head.press("honours.plan:1:2026:3:none:0", "honours.set:1:2026:3:CTD_CP:0")
@@ -343,12 +340,12 @@ def play_honours(play):
     head.press("honours.sent:1:2026", "dossier.zip:1:2026")
     head.press("dossier.unsent:1:2026", keep=False)
     head.press("dossier.show:1:2026", f"dossier.paper:{paper}", "dossier.receipt:1:2026")
-    head.press("dossier.correct:1:2026", "dossier.preview:1:2026", "dossier.correct:1:2026:1")
+    head.press("dossier.correct:1:2026", "dossier.correct:1:2026:1")
     head.press("dossier.corrected:*", "dossier.spelt:1:2026", keep=False)
     head.type("dossier.received:1:2026", "125 ngày 21/11/2026")
     head.press("dossier.unsent:1:2026", case="received", keep=False)
     play.attempt("honours.decision:1", "honours.refused:1", "honours.back:1")
-    play.attempt("honours.quota:1:2026:CTD_TINH", "honours.source:1:2026:CTD_TINH:2")
+    play.attempt("honours.quota:1:2026:CTD_TINH")
     head.type("honours.not_awarded:1", keep=False)
     head.type("honours.decided:1", "12/QĐ-UBND ngày 21/11/2026 của UBND tỉnh")
     head.press("honours.award:1")
@@ -398,7 +395,7 @@ def play_revote(play):
     head.press("agenda.make:1:0:0:1")
     add_motion(play, "score_table")
     open_votes(play)
-    head.type("objections.changed:2:2", scoring.CHANGE)
+    head.type("agreeing.corrected:2:2", scoring.CHANGE)
     head.press("objections.record:2:2")
     cast_votes(play, 1)
     head.press("voting.end:1", "agreeing.revote:1")

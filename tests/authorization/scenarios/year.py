@@ -15,17 +15,17 @@ ARTICLES = "Điều 1. Phạm vi\nÁp dụng cho cụm.\nĐiều 2. Hội nghị
 
 def play_calendar(play):
     head = play.head
-    head.press("calendar.made:1:2026", "calendar.file:1:2026", "basis.plan:1:2026")
+    head.press("calendar.file:1:2026", "basis.plan:1:2026")
     head.type("calendar.theme:1:2026")
     head.type("basis.show:1:2026")
     head.press("basis.usual:1:2026", "calendar.done:1:2026:guidance:1")
     head.press("autopilot.held:1:2026:SK6:1")
     head.type("calendar.move:1:2026:year_review", "28/12/2026")
-    head.press("calendar.moved:*", "calendar.copied:1:2027")
+    head.press("calendar.moved:*")
     head.type("schedule.day:1", "18/12/2026 8:00")
     head.press("schedule.adopt:*")
     head.type("calendar.move:1:2026:preparatory", "17/12/2026 14:00")
-    head.press("calendar.moved:*", "calendar.undate:1:2026", "year.begin:1:2027:0a1b2c3d")
+    head.press("calendar.moved:*", "calendar.undate:1:2026")
     head.press("autopilot.opening:1:0", "autopilot.opening:1:1")
     head.press("autopilot.show:1", "autopilot.postpone:*")
     head.press("calendar.cancel:1:2026:year_review", "calendar.cancelled:*")
@@ -94,7 +94,7 @@ def play_rollcall(play):
     head.type("rollcall.said:1")
     head.press("rollcall.unsaid:*", "rollcall.closed:1", "rollcall.minutes:1")
     head.press("mailing.ask:minutes:1", case="minutes")
-    head.press("rollcall.decisions:1", "rollcall.end:1")
+    head.press("rollcall.decisions:1")
     play.edit(Meeting, 1, closed_at=play.now)
     head.press("rollcall.minutes:1", "rollcall.decisions:1", case="closed")
 
@@ -154,7 +154,6 @@ def play_agreement(play):
 
 def play_registration(play):
     head, officer, place = play.head, play.officer, "1:2026:2"
-    head.press("calendar.made:1:2026")
     head.type("calendar.move:1:2026:registration", "12/11/2026")
     head.press("calendar.moved:*", "registration.remind:1:2026")
     officer.press(f"registration.titles:{place}", "registration.title:*")
@@ -176,7 +175,9 @@ def play_reports(play):
     open_period(play)
     with play.preparing():
         head.type("agreement.typed:1:2026", TARGETS)
-        head.press("agreement.sending:1:2026", "agreement.put:*", "calendar.made:1:2026")
+        head.press("agreement.sending:1:2026", "agreement.put:*")
+        head.type("calendar.move:1:2026:year_review", "28/12/2026")
+        head.press("calendar.moved:*")
     head.press("goal.remind:1:2026", "report.remind:1:2026:TK")
     leader.press("goal.list:1:2026:2")
     goals = [payload for payload in leader.list_buttons() if payload.startswith("goal.one")]

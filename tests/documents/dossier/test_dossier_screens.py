@@ -7,7 +7,6 @@ from models.voting.rules.motion import MotionKind, VotingForm
 from tests.documents.sample_files import docx
 from tests.documents.stored_papers_helpers import decided_year
 from tests.documents.years import forget_editions, unpack
-from tests.honours.honours_helpers import FLAG
 from tests.voting.sessions import SessionDriver
 
 WHY = "Cộng nhầm điểm thưởng"
@@ -76,6 +75,5 @@ async def test_a_reopening_warns_of_the_vote_the_dossier_and_the_old_ranks(stage
     year.by(steps.confirm_reopening, year.period_id, until, who="Quản lý thị trường")
     await stage.later(minutes=1)
     assert any("đã được mở lại hoặc sửa" in text for text in head.texts)
-    for payload in (f"honours.show:{year.key}", f"honours.one:{year.key}:{FLAG}"):
-        await year.act(payload)
-        assert "hạng hiện nay có thể đã khác" in head.card
+    await year.act(f"honours.show:{year.key}")
+    assert "hạng hiện nay có thể đã khác" in head.card

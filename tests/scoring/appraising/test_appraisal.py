@@ -16,7 +16,6 @@ from models.scoring.tables import Appointment, Appraisal, EvidenceKind, Period, 
 from models.shared.audit import Audit
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Inbox, Letter
-from models.year.actions.calendar import put_in_force
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
 from tests.databases import OTHER_CLUSTER
@@ -36,6 +35,7 @@ from tests.scoring.sheets.sheet_helpers import go_to, open_overview
 from tests.scoring.sheets.submission_helpers import presses
 from tests.scoring.short_table_helpers import COMPUTED, PLAIN, start_appraisal, start_scoring
 from tests.scoring.way import PeriodDriver
+from tests.year.calendar_helpers import store_issued_calendar
 
 
 @pytest.mark.by_page_too
@@ -662,7 +662,7 @@ async def test_every_screen_says_the_same_last_day_of_the_appraisal(stage, plann
     def work(session):
         cluster = session.get_one(Period, way.period_id).cluster_id
         if planned:
-            put_in_force(session, way.head(session), cluster, 2026, stage.clock())
+            store_issued_calendar(session, way.head(session), cluster, 2026, stage.clock())
         year = year_calendar(session, cluster, 2026, stage.clock())
         owed = own_duties(session, way.head(session), stage.clock())
         due = next(duty.due_at for duty in owed if duty.kind is DutyKind.APPRAISAL)
@@ -732,18 +732,6 @@ async def test_every_screen_counts_the_same_items(stage):
         await head.tap_data(route)
         assert "32 mục" in head.card
         assert "42" not in " ".join(head.buttons)
-
-
-async def test_held_buttons_of_former_screens_open_the_lists_and_accept_nothing(stage):
-    head, way = await closed(stage)
-    for held in (f"acceptable:{way.period_id}", f"accept_all:{way.period_id}:0a1b2c3d"):
-        await head.tap_data(f"appraisal.{held}")
-        assert "📋 Duyệt lần lượt 7 bảng" in head.buttons
-
-    await head.tap_data(f"appraisal.sure:{way.sheet_of(UNIT)}:2")
-
-    assert head.data(ACCEPT).startswith(f"appraisal.accept:{way.sheet_of(UNIT)}:")
-    assert not stage.rows(Appraisal)
 
 
 @pytest.mark.in_ci

@@ -214,11 +214,10 @@ OPEN = {
     *("join.done", "join.again", "reminders.pending", "reminders.plan", "reminders.list"),
     *("bells.show", "bells.device", "join.next", "ask.offer", "ask.guide", "reminders.mine"),
     *("section.scoring", "section.more", "settings.seats"),
-    *("section.sheet", "section.meeting", "section.results", "section.papers"),  # all show home
-    *("appraisal.show", "appraisal.sheet", "appraisal.whole", "appraisal.item", "appraisal.sure"),
+    *("section.meeting", "section.results"),  # all show home
+    *("appraisal.show", "appraisal.sheet", "appraisal.whole", "appraisal.item"),
     *("appraisal.answers", "appraisal.question", "appraisal.history", "appraisal.why"),
     *("evidence.of", "evidence.all", "ways.end"),
-    *("appraisal.acceptable", "appraisal.accept_all"),  # show appraisal.show
 }
 """All that somebody from outside can be shown; every other way in is refused."""
 

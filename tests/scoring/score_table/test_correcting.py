@@ -95,15 +95,6 @@ async def test_a_head_corrects_a_score_alone_if_no_other_unit_has_ever_joined(st
     assert (read_period(stage).stage, read_period(stage).version) == (Stage.LOCKED, 2)
 
 
-async def test_an_earlier_button_of_a_part_leads_to_its_items(stage):
-    head, review = await stage.head(), Review(stage)
-    review.lock()
-
-    await show(head, f"ranking.part:{review.sheet_id}:0:0")
-
-    assert head.data("Sửa I.1.1") == f"agreeing.correct:{review.sheet_id}:1"
-
-
 async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
     head, deputy = await stage.head(), await stage.joins(DEPUTY)
     review = await send_dossier(stage)

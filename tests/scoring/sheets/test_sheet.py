@@ -356,7 +356,7 @@ async def test_another_units_sheet_cannot_be_touched(stage):
         "board.show:99999",
         "period.open:1:2026:XX:20261115T1659Z:5",
         "people.add:1:1:boss",
-        "settings.seat:999",
+        "home.seat:999",
     ],
 )
 async def test_a_forged_button_is_refused_with_a_sentence(stage, data):

@@ -22,7 +22,7 @@ from models.voting.rules.motion import (
     OwnUnitRule,
     VotingForm,
 )
-from models.voting.tables import Acknowledgement, Motion, OpenVote, Substitute
+from models.voting.tables import Motion, OpenVote, Substitute
 from tests.databases import OTHER_CLUSTER
 from tests.meetings.meetings import OTHER_HEAD, Gathering, living
 from tests.voting.casting.ballot_helpers import VOTER, opened, ready
@@ -375,18 +375,6 @@ async def test_the_explanation_can_always_be_read_again(stage):
     assert "nếu chạy trên máy văn phòng, người đó thường là chủ trì" in phone.card
     await phone.tap("Trở lại phiếu")
 
-    assert phone.buttons[0] == "Đồng ý"
-
-
-@pytest.mark.slow
-async def test_the_released_button_below_the_explanation_opens_the_ballot(stage):
-    phone, sitting = await ready(stage, read=False)
-    motion = sitting.add()
-    await opened(stage, phone, sitting)
-    for _ in range(2):
-        await phone.tap_data(f"ballot.read:{motion}:{sitting.unit(VOTER)}")
-
-    assert len(stage.rows(Acknowledgement)) == 1
     assert phone.buttons[0] == "Đồng ý"
 
 

@@ -235,7 +235,7 @@ async def test_she_records_only_the_honours_that_the_table_gives_by_rank(stage):
 async def test_what_she_cannot_record_by_rank_goes_to_the_vote(stage):
     certificate = {"rank": 1, "code": "BK", "vi": "Bằng khen", "count": 1, "needs_ballot": False}
     hall = await pass_table_as_deputy(stage, [certificate])
-    hall.meeting.by(set_quota, 1, 2026, "BK", 2, "Công văn của Sở Nội vụ")
+    hall.meeting.by(set_quota, 1, 2026, "BK", 2)
 
     await hall.show()
     await hall.follow("Mở bình xét")
@@ -251,7 +251,7 @@ async def test_once_her_day_is_over_the_head_records_honours_without_a_vote(stag
     certificate = {"rank": 1, "code": "BK", "vi": "Bằng khen", "count": 1, "needs_ballot": False}
     hall = await pass_table_as_deputy(stage, [certificate])
     await stage.later(days=3)
-    hall.meeting.by(set_quota, 1, 2026, "BK", 2, "Công văn của Sở Nội vụ")
+    hall.meeting.by(set_quota, 1, 2026, "BK", 2)
 
     await order_vote(head, "Khen thưởng")
     await head.tap(next(iter(head.buttons)))

@@ -22,11 +22,10 @@ async def open_election(stage):
 
 @pytest.mark.in_ci
 @pytest.mark.telegram
-@pytest.mark.parametrize("route", ["rollcall.ending", "rollcall.end"])
-async def test_the_buttons_of_the_attendance_list_wait_for_an_open_vote(stage, route):
+async def test_the_button_of_the_attendance_list_waits_for_an_open_vote(stage):
     hall = await open_election(stage)
 
-    await hall.phone.tap_data(f"{route}:1", hall.card.message_id)
+    await hall.phone.tap_data("rollcall.ending:1", hall.card.message_id)
     assert "Bế mạc, biên bản" in hall.text
     assert not any("Bế mạc" in label for label in hall.phone.buttons)
     assert hall.meeting.row.closed_at is None
@@ -34,7 +33,7 @@ async def test_the_buttons_of_the_attendance_list_wait_for_an_open_vote(stage, r
     await hall.show()
     await hall.vote(*YES)
     await stage.later(seconds=20)
-    await hall.phone.tap_data(f"{route}:1", hall.card.message_id)
+    await hall.phone.tap_data("rollcall.ending:1", hall.card.message_id)
     await hall.tap("Bế mạc")
 
     assert hall.meeting.row.closed_at == stage.clock()

@@ -51,6 +51,14 @@ async def pass_honours(stage):
     return hall
 
 
+async def propose_without_vote(head, unit_id, code):
+    """Have the head put an honour beside a unit, and record it although no vote has passed it."""
+    await head.send("/start")
+    await head.tap_data(f"honours.plan:1:2026:{unit_id}:{code}:0")
+    await head.tap_data("honours.making:1:2026")
+    await head.tap("Xin xác nhận")
+
+
 async def outrank_third_honour(stage):
     """Return the hall after Kho bạc has fallen to rank 4, and the table has passed again."""
     deputy = await join_deputy(stage)

@@ -2,12 +2,15 @@
 
 import pytest
 
+from handlers.i18n import translator
 from models.criteria.actions import add_version
 from models.criteria.tables import CriteriaSet, SetState
+from models.people.refusals import RequestOutdated
 from models.people.tables import Cluster, ConsentRequest, Office, OfficeTerm
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.rules.motion import MotionKind
 from tests.honours.honour_years import edit_honours, list_proposed, reach_honours
+from tests.meetings.meetings import living
 from tests.voting.conference.criteria_helpers import make_table
 from tests.voting.corrections.repair_helpers import (
     DISTINCT,
@@ -16,6 +19,7 @@ from tests.voting.corrections.repair_helpers import (
     confirm_from_home,
     join_deputy,
     pass_honours,
+    propose_without_vote,
 )
 from tests.voting.corrections.table_votes_helpers import FIVE_AGAINST
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
@@ -67,14 +71,35 @@ async def test_a_vote_that_was_cancelled_before_any_ballot_has_asked_nobody(stag
     assert not any(ADDED in text for text in member.texts)
 
 
-async def test_a_further_honour_after_the_closing_waits_also_behind_an_old_button(stage):
+async def test_a_further_honour_after_the_closing_waits_for_a_second_office(stage):
     hall = await pass_honours(stage)
     await close(hall)
     flag = hall.votes.motion(2).subject["honour"]
 
-    await hall.phone.tap_data(f"honours.pick:1:2026:{flag}:{hall.votes.unit('Hải quan')}")
+    await propose_without_vote(hall.phone, hall.votes.unit("Hải quan"), flag)
 
     assert (len(list_proposed(stage)), len(stage.rows(ConsentRequest))) == (3, 1)
+
+
+@pytest.mark.parametrize(("route", "proposed"), [("honours.made", 4), ("honours.pick", 3)])
+async def test_a_stored_request_is_refused_with_a_sentence_if_its_route_has_gone(
+    stage, route, proposed
+):
+    deputy = await join_deputy(stage)
+    hall = await pass_honours(stage)
+    flag = hall.votes.motion(2).subject["honour"]
+    await propose_without_vote(hall.phone, hall.votes.unit("Hải quan"), flag)
+
+    def store_under_route(session):
+        request = session.get_one(ConsentRequest, 1)
+        repeat = request.details["repeat"] | {"route": route}
+        request.details = request.details | {"repeat": repeat}
+
+    stage.do(store_under_route)
+    await confirm_from_home(deputy)
+
+    assert len(list_proposed(stage)) == proposed
+    assert (RequestOutdated().said(translator("vi")) in living(deputy)) is (proposed == 3)
 
 
 def waive_lesser_votes(honours):
@@ -104,7 +129,7 @@ async def test_the_head_cannot_break_a_tie_that_was_put_to_the_units(stage):
 
     flag = choice.subject["honour"]
     await hall.show()
-    await hall.phone.tap_data(f"honours.pick:1:2026:{flag}:{rejected['unit_id']}")
+    await propose_without_vote(hall.phone, rejected["unit_id"], flag)
 
     assert (list_proposed(stage), len(stage.rows(ConsentRequest))) == ([], 1)
 

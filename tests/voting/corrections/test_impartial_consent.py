@@ -27,7 +27,12 @@ from models.voting.tables import LotDraw
 from tests.meetings.meetings import STARTS, Gathering, living
 from tests.people.consents import answer, seat
 from tests.scoring.way import PeriodDriver
-from tests.voting.corrections.repair_helpers import DEPUTY, DISTINCT, pass_honours
+from tests.voting.corrections.repair_helpers import (
+    DEPUTY,
+    DISTINCT,
+    pass_honours,
+    propose_without_vote,
+)
 from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.outcome.lots_helpers import SOURCE, confirm, tied, with_offices
 from tests.voting.room import SparseSitting
@@ -79,8 +84,7 @@ async def test_the_deputy_confirms_only_another_units_honour(stage, unit, asks_d
     await stage.joins("Kho bạc")
     hall = await pass_honours(stage)
     flag = stage.rows(HonourProposal)[0].code
-    await hall.phone.send("/start")
-    await hall.phone.tap_data(f"honours.pick:1:2026:{flag}:{hall.votes.unit(unit)}")
+    await propose_without_vote(hall.phone, hall.votes.unit(unit), flag)
 
     assert is_asked(hall.votes, DEPUTY) is asks_deputy
     assert is_asked(hall.votes, "Kho bạc") is not asks_deputy

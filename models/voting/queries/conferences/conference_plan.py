@@ -258,7 +258,7 @@ def _plan_honours(session: Session, review: ReviewState, step: Step, source: str
         return begun
     drafted = [draft.subject for draft in step.drafts]
     wanted = list_honour_drafts(
-        session, review.cluster.id, review.year, source, asks_level=True, meeting=review.meeting
+        session, review.cluster.id, review.year, source, meeting=review.meeting
     )
     return replace(begun, new=tuple(draft for draft in wanted if draft.subject not in drafted))
 
