@@ -10,7 +10,6 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
 from bot.channel import (
-    CallLog,
     ChannelError,
     ChannelUnavailable,
     ChatUnreachable,
