@@ -25,6 +25,7 @@ from tests.admin.clerk import CODE
 from tests.criteria.own_tables import word_file
 from tests.databases import CLUSTER
 from tests.honours.honours_helpers import TWO, Honours
+from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.voting.corrections.table_votes_helpers import Review
 
 DOSSIER = f"/cum/{CLUSTER}/ho-so/2026"
@@ -191,7 +192,7 @@ async def test_a_corrected_table_is_agreed_only_once_the_units_approve_it(either
     desk = await either_admin.sign_in(AdminRole.DESK)
     assert await read_agreement(desk) == ("Đã thống nhất", 8)
 
-    review.by(correcting.ask_correction, review.sheet_id, "I.1.1", "28", WHY)
+    review.by(ask_own_correction, review.sheet_id, "I.1.1", "28", WHY)
     request_id = stage.rows(Reopening)[-1].id
     review.by(correcting.apply_correction, review.period_id, request_id, who="Quản lý thị trường")
     assert await read_agreement(desk) == ("Chưa thống nhất bảng điểm", 0)

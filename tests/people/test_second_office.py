@@ -32,7 +32,7 @@ async def test_a_member_confirms_a_correction_while_the_deputy_has_not_joined(st
     await stage.later(days=7)
     way.agree()
     args = (actor(head), way.sheet_of("Kho bạc"), "I.1.1", "80", "cộng nhầm", stage.clock())
-    stage.do(lambda session: ask_correction(session, *args))
+    stage.do(lambda session: ask_correction(session, *args, exchange_id=None))
     await stage.later(seconds=2)
 
     await member.send("/start")

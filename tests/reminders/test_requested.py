@@ -241,7 +241,7 @@ async def test_limits_rights_and_erasure(stage):
     at = now + timedelta(days=2)
 
     def run(action, *args):
-        return stage.do(lambda session: action(session, *args, now))
+        return stage.do(lambda session: action(session, *args, now, timing=None))
 
     ids = [run(act.schedule_own_reminder, member, f"việc {n}", at) for n in range(10)]
     with pytest.raises(TooManyReminders):

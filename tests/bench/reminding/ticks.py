@@ -113,7 +113,14 @@ def _letters(session):
 def _claiming(database, batches=5):
     """Milliseconds of processor time for claiming and wording one reminder."""
     rng = Random(1)  # noqa: S311 - nobody's code
-    work = partial(claim_due_letters, now=NINE + timedelta(seconds=1), rng=rng, bot_name="bench")
+    work = partial(
+        claim_due_letters,
+        now=NINE + timedelta(seconds=1),
+        rng=rng,
+        bot_name="bench",
+        page="",
+        but=(),
+    )
     cpu, letters = time.process_time(), 0
     for _ in range(batches):
         letters += len(database.do(work))

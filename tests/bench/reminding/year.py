@@ -183,13 +183,13 @@ class Run:
             self.database.do(partial(self.year.happen, now=now))
         self._ring(now)
         while batch := self.database.do(
-            partial(claim_due_letters, now=now, rng=self.rng, bot_name="bench")
+            partial(claim_due_letters, now=now, rng=self.rng, bot_name="bench", page="", but=())
         ):
             self._die("after claim")
             self._send(batch, now)
         while self.mends and (
             batch := self.database.do(
-                partial(claim_outdated_letters, now=now, rng=self.rng, bot_name="bench")
+                partial(claim_outdated_letters, now=now, rng=self.rng, bot_name="bench", page="")
             )
         ):
             self._die("after stale")

@@ -158,7 +158,14 @@ def test_a_count_and_a_sender_meet_at_two_threads(postgresql_stage, monkeypatch)
     stage = postgresql_stage
     votes, motion_id, earlier_ids = prepare_count(stage)
     _, second_id = [stage.do(partial(add_next_in_thread, earlier_id=key)) for key in earlier_ids]
-    claim = partial(outbox.claim_due_letters, now=stage.clock(), rng=SystemRandom(), bot_name="bot")
+    claim = partial(
+        outbox.claim_due_letters,
+        now=stage.clock(),
+        rng=SystemRandom(),
+        bot_name="bot",
+        page="",
+        but=(),
+    )
 
     count_beside_sender(votes, motion_id, claim, monkeypatch)
 
@@ -213,7 +220,9 @@ async def test_the_sender_of_a_scheduled_announcement_waits_for_no_alarm(postgre
     stage.clock.advance(timedelta(days=1))
 
     run_beside_locked(
-        stage, Alarm, partial(outbox.claim_due_letters, rng=SystemRandom(), bot_name="bot")
+        stage,
+        Alarm,
+        partial(outbox.claim_due_letters, rng=SystemRandom(), bot_name="bot", page="", but=()),
     )
 
     assert len(stage.rows(Announcement)) == 1

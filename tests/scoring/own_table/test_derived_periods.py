@@ -37,6 +37,7 @@ from tests.scoring.own_table.own_table_helpers import (
     revenue,
 )
 from tests.scoring.period_changes.steps import as_deputy, as_head
+from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.scoring.short_table_helpers import adopt_short_table, derive_period, lock_table
 from tests.scoring.way import PeriodDriver
 
@@ -140,7 +141,7 @@ def start_year(stage, how="average"):
 
 def correct_customs(quarter, points, code="I.1"):
     sheet_id = quarter.sheet_of("Hải quan")
-    as_head(quarter, correcting.ask_correction, sheet_id, code, points, WHY)
+    as_head(quarter, ask_own_correction, sheet_id, code, points, WHY)
     request_id = max(request.id for request in quarter.stage.rows(Reopening))
     as_deputy(quarter, correcting.apply_correction, quarter.period_id, request_id)
 

@@ -1,6 +1,7 @@
 """The head swaps the criteria table of a running period."""
 
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
@@ -164,7 +165,7 @@ async def test_a_table_stays_once_other_units_have_worked_with_its_points(stage,
 
 def swap_to_adopted(way, due_at):
     fingerprint = way.stage.do(lambda s: plan_swap(s, s.get(Period, way.period_id)).fingerprint)
-    as_head(way, swap_table, way.period_id, fingerprint, WHY, due_at)
+    as_head(way, partial(swap_table, same=()), way.period_id, fingerprint, WHY, due_at)
 
 
 @pytest.mark.in_ci

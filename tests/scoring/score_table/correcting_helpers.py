@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from models.meetings.tables import Meeting
+from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.tables import Period
 from models.voting.actions.score_table_votes import publish_table
 from tests.honours.honours_helpers import FLAG
@@ -11,6 +12,11 @@ from tests.voting.corrections.table_votes_helpers import Review
 
 DEPUTY = "Quản lý thị trường"
 REASON = "cộng nhầm khi thẩm định"
+
+
+def ask_own_correction(*args):
+    """Ask for a correction that answers no objection."""
+    ask_correction(*args, exchange_id=None)
 
 
 class Counted:

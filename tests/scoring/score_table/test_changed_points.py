@@ -14,6 +14,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Reopening, ScoreChange
 from models.shared.dates import local_date
 from tests.scoring.period_changes.steps import WHY, as_deputy, as_head
+from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.scoring.short_table_helpers import (
     COMPUTED,
     DECLARED,
@@ -109,7 +110,7 @@ def test_a_correction_to_the_same_result_locks_the_table_as_its_next_version(fla
     way = start_review(flat)
     change_points(way, COMPUTED, "55")
     lock_table(way)
-    way.do(way.head, correcting.ask_correction, COMPUTED, "55", WHY)
+    way.do(way.head, ask_own_correction, COMPUTED, "55", WHY)
     [request] = flat.rows(Reopening)
 
     as_deputy(way, correcting.apply_correction, way.period_id, request.id)

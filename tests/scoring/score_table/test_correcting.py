@@ -18,7 +18,6 @@ from models.migrations import versions
 from models.people.tables import Cluster, Office, OfficeTerm, Person, Role, UnitName
 from models.record.tables import RecordEntry
 from models.scoring.actions import stage_changes as steps
-from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.queries.progress_board import table_for
 from models.scoring.refusals import (
     NoReopening,
@@ -38,6 +37,7 @@ from tests.scoring.score_table.correcting_helpers import (
     REASON,
     Counted,
     ask_from_table,
+    ask_own_correction,
     confirm,
     go_home,
     read_period,
@@ -288,11 +288,11 @@ def test_a_correction_needs_other_points_and_a_second_office(stage):
     own_sheet, period_id = review.way.sheet_of("Cục Thuế"), review.period_id
     review.lock()
     with pytest.raises(PointsUnchanged):
-        review.by(ask_correction, own_sheet, "I.1.1", "99", REASON)
-    review.by(ask_correction, own_sheet, "I.1.1", "100", REASON)
+        review.by(ask_own_correction, own_sheet, "I.1.1", "99", REASON)
+    review.by(ask_own_correction, own_sheet, "I.1.1", "100", REASON)
     (request,) = stage.rows(Reopening)
     with pytest.raises(ReopeningWaits):
-        review.by(ask_correction, own_sheet, "I.1.1", "98", REASON)
+        review.by(ask_own_correction, own_sheet, "I.1.1", "98", REASON)
     for role in (Role.LEADER, Role.OFFICER):
         with pytest.raises(OtherOfficeNeeded):
             review.by(confirm_correction, period_id, request.id, role=role)

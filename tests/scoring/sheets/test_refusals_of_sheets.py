@@ -29,6 +29,7 @@ from models.scoring.refusals import (
     UnknownItem,
     WrongStage,
 )
+from models.scoring.rules.sheet_papers import SIGNED
 from models.scoring.tables import (
     CrossRound,
     Entry,
@@ -51,6 +52,10 @@ UNIT = "Cục Hải quan"
 ITEM, COMPARED_ITEM, LATE_EVIDENCE_ITEM, MISSING_ITEM = "I.1.1", "I.1.2", "I.2.1", "IX.9"
 RESULT = Answer(actual=Decimal(95))
 LINK = "https://example.org/quyet-dinh"
+
+
+def attach_signed_copy(*args):
+    return sheet_files.attach_files(*args, paper=SIGNED)
 
 
 class UnitSheet(PeriodDriver):
@@ -222,23 +227,23 @@ def test_after_handing_in_only_late_evidence_can_be_removed(unit, flat):
 @pytest.mark.in_ci
 def test_a_sheet_takes_files_up_to_the_limit(unit):
     files = {f"{page:064x}": f"trang-{page}.pdf" for page in range(sheet_files.FILES_AT_MOST)}
-    unit.run_as_unit(sheet_files.attach_files, files)
+    unit.run_as_unit(attach_signed_copy, files)
 
     assert unit.list_file_names() == list(files.values())
 
     with unit.expect_refusal(SheetFilesFull):
-        unit.run_as_unit(sheet_files.attach_files, {"f" * 64: "phu-luc.pdf"})
+        unit.run_as_unit(attach_signed_copy, {"f" * 64: "phu-luc.pdf"})
 
 
 @pytest.mark.in_ci
 def test_the_files_of_a_sheet_are_fixed_once_the_table_is_agreed(unit, flat):
     unit.enter_by_proxy({ITEM: RESULT})
     unit.open_table()
-    unit.run_as_unit(sheet_files.attach_files, {"a" * 64: "ban-ky.pdf"})
+    unit.run_as_unit(attach_signed_copy, {"a" * 64: "ban-ky.pdf"})
     unit.agree_table()
 
     with unit.expect_refusal(WrongStage):
-        unit.run_as_unit(sheet_files.attach_files, {"b" * 64: "phu-luc.pdf"})
+        unit.run_as_unit(attach_signed_copy, {"b" * 64: "phu-luc.pdf"})
     with unit.expect_refusal(WrongStage):
         unit.run_as_unit(sheet_files.remove_file, flat.rows(SheetFile)[0].id)
 

@@ -203,7 +203,7 @@ async def test_voted_criteria_stay_guarded_after_a_new_vote_fails(either_stage, 
     assert is_set_aside(votes.motion(first)) is not is_revised
     await either_stage.later(minutes=1)
 
-    await presses(head, f"criteria.adopt:{revised or edit_newest(votes)}")
+    await presses(head, pack_adoption(either_stage, revised or edit_newest(votes)))
 
     (request,) = either_stage.rows(ConsentRequest)
     (change,) = request.details["differences"]
@@ -269,8 +269,8 @@ async def test_the_papers_name_the_second_vote_that_passed_the_criteria(stage):
     hall = Hall(stage, head := await stage.head())
     await hall.arrive()
     await hall.follow("Có mặt đủ 8")
-    for marks in (["no"] * 8, [*["yes"] * 7, "no"]):
-        decide_criteria(hall.votes, marks)
+    decide_criteria(hall.votes, ["no"] * 8)
+    decide_criteria(hall.votes, [*["yes"] * 7, "no"], is_revote=True)
     await stage.later(seconds=60)
     await head.send("điều hành hội nghị")
     minutes, _ = await close(hall)

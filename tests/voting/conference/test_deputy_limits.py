@@ -10,7 +10,6 @@ from models.honours.tables import HonourProposal, HonourState
 from models.meetings.tables import Meeting
 from models.people.access import Right, may
 from models.people.refusals import ChairNeedsVote, NotForYou
-from models.scoring.actions import stage_changes
 from models.scoring.actions.period_helpers import list_period_heads
 from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.actions.stage_changes import ask_reopening, confirm_reopening
@@ -136,7 +135,7 @@ async def test_only_the_head_locks_and_publishes_without_a_vote(stage):
 
 
 @pytest.mark.parametrize("is_voted", [False, True])
-async def test_her_script_publishes_a_table_only_after_its_vote(stage, is_voted):
+async def test_she_publishes_a_table_only_after_its_vote(stage, is_voted):
     if is_voted:
         meeting = (await pass_table_as_deputy(stage, [])).meeting
     else:
@@ -146,7 +145,7 @@ async def test_her_script_publishes_a_table_only_after_its_vote(stage, is_voted)
         meeting.by(lock_table, way.period_id)
 
     with nullcontext() if is_voted else pytest.raises(ChairNeedsVote):
-        meeting.by(stage_changes.publish_table, stage.period().id, who=DEPUTY)
+        meeting.by(publish_table, stage.period().id, who=DEPUTY)
 
     assert stage.period().stage is (Stage.PUBLISHED if is_voted else Stage.LOCKED)
 

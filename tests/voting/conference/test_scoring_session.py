@@ -18,7 +18,6 @@ from models.criteria.rules.kinds.rule import Compared
 from models.meetings.actions.rollcall import end_meeting
 from models.meetings.tables import Meeting
 from models.scoring.actions.score_table import review
-from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import list_changes
@@ -61,7 +60,7 @@ from models.voting.tables import Motion, MotionState
 from tests.documents.minutes.minutes_helpers import words
 from tests.record.record_helpers import checked
 from tests.remembered import remembered_conversation
-from tests.scoring.score_table.correcting_helpers import DEPUTY, confirm
+from tests.scoring.score_table.correcting_helpers import DEPUTY, ask_own_correction, confirm
 from tests.voting.conference.chairing import Hall
 from tests.voting.conference.provisional_helpers import count_by_hands, deny
 from tests.voting.conference.sitting_helpers import WHY, Sitting, score_units
@@ -470,7 +469,7 @@ def test_a_passed_change_that_the_item_has_already_counts_as_applied(stage):
     room = Sitting(stage)
     motion = room.draft("99")
     room.open(motion)
-    room.by(ask_correction, room.sheet_id, "I.1.1", "99", WHY)
+    room.by(ask_own_correction, room.sheet_id, "I.1.1", "99", WHY)
     room.by(confirm_correction, room.way.period_id, stage.rows(Reopening)[0].id, who=DEPUTY)
     room.cast_all(motion, *YES)
     room.close_early(motion)
@@ -545,7 +544,7 @@ async def test_units_that_share_a_place_stand_under_its_number(stage):
 @pytest.mark.in_ci
 def test_a_vote_on_an_item_ends_the_request_that_waited_to_change_it(flat):
     room = Sitting(flat)
-    room.by(ask_correction, room.sheet_id, "I.1.1", "80", WHY)
+    room.by(ask_own_correction, room.sheet_id, "I.1.1", "80", WHY)
 
     room.decide(room.draft("95"), "no")
 

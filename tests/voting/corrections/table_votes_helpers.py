@@ -47,8 +47,10 @@ class Review(SessionDriver):
     def read(self, query):
         return self.stage.do(lambda s: query(s, s.get_one(Period, self.period_id)))
 
-    def open_vote(self):
+    def open_vote(self, *, is_revote=False):
         motion = self.add(MotionKind.SCORE_TABLE, VotingForm.OPEN, title="Thông qua bảng điểm")
+        if is_revote:
+            self.declare_revote(motion)
         self.open(motion)
         self.stage.clock.advance(timedelta(seconds=1))
         return motion

@@ -18,7 +18,6 @@ from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.record.tables import RecordEntry
 from models.scoring.actions.cancelling import cancel_period
-from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import ApprovalOutdated, OtherOfficeNeeded
@@ -32,7 +31,7 @@ from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.tellers import put_count
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.queries.score_table_votes import find_approval
-from models.voting.refusals import DecisionDiffers, RevoteWeaker, WitnessNeeded
+from models.voting.refusals import AlreadyDecided, DecisionDiffers, WitnessNeeded
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import NO_WITNESS, Motion, MotionState, is_set_aside
 from tests.elections.election_helpers import USUAL
@@ -40,6 +39,7 @@ from tests.honours.honours_helpers import FLAG, TWO, Honours
 from tests.meetings.meetings import living
 from tests.people.consents import actor, sees
 from tests.record.record_helpers import checked
+from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.conference.criteria_helpers import (
     decide_criteria,
@@ -133,7 +133,7 @@ async def test_a_request_to_lock_is_filed_once_and_ends_when_the_table_moves_on(
     assert [request.state for request in stage.rows(ConsentRequest)] == ["waiting"]
 
     if step == "vote":
-        review.open_vote()
+        review.open_vote(is_revote=True)
     else:
         sheet_id = review.way.sheet_of("Hải quan")
         await presses(head, f"agreeing.correct:{sheet_id}:1")
@@ -281,7 +281,7 @@ async def test_the_head_alone_keeps_the_old_criteria_after_a_rejected_revision(s
     await stage.later(minutes=1)
     kept = votes.by(lambda *args: copy_last_adopted_table(*args).id, 1, 2027)
 
-    await presses(head, f"criteria.adopt:{kept}")
+    await presses(head, pack_adoption(stage, kept))
 
     assert (list_states(stage)[-1], stage.rows(ConsentRequest)) == ("adopted", [])
 
@@ -290,7 +290,7 @@ async def test_the_head_alone_keeps_the_old_criteria_after_a_rejected_revision(s
 async def test_unwitnessed_hands_do_not_pass_rejected_criteria(stage):
     review = Review(stage)
     reject_criteria(stage, review)
-    second = count_hands(review, open_vote(review))
+    second = count_hands(review, open_vote(review, is_revote=True))
 
     await review.run_out(second)
 
@@ -331,7 +331,7 @@ async def ask_for_correction(stage):
     await join_deputy(stage)
     member, review = await stage.joins("Hải quan"), Review(stage)
     review.lock()
-    review.by(ask_correction, review.sheet_id, "I.1.1", "80", WHY)
+    review.by(ask_own_correction, review.sheet_id, "I.1.1", "80", WHY)
     return member, review, stage.rows(ConsentRequest)[0]
 
 
@@ -391,18 +391,16 @@ async def test_the_operator_sees_and_confirms_a_correction(stage, monkeypatch):
 
 
 @pytest.mark.in_ci
-@pytest.mark.parametrize("was_open_at_upgrade", [False, True])
-def test_a_plain_second_vote_replaces_the_first(stage, was_open_at_upgrade):
+def test_a_plain_second_vote_that_was_open_at_an_upgrade_replaces_the_first(stage):
     year = Honours(stage, TWO)
     first = year.voted("Cục Thuế", FLAG)
-    second = year.votes("Cục Thuế", FLAG, 1)
+    second = year.votes("Cục Thuế", FLAG, 1, again=True)
 
     def forget_first_vote(session):
         row = session.get_one(Motion, second)
         row.replaces_id, row.replaces_why = None, ""
 
-    if was_open_at_upgrade:
-        stage.do(forget_first_vote)
+    stage.do(forget_first_vote)
     year.close_early(second)
 
     assert is_set_aside(year.motion(first))
@@ -410,11 +408,12 @@ def test_a_plain_second_vote_replaces_the_first(stage, was_open_at_upgrade):
     assert "Lý do: Các đơn vị biểu quyết lại" in checked(stage)
 
 
-def test_a_plain_second_vote_is_refused_if_it_is_weaker(stage):
+@pytest.mark.parametrize("first_form", [VotingForm.OPEN, VotingForm.SECRET])
+def test_a_plain_second_vote_is_not_opened(stage, first_form):
     year = Honours(stage, TWO)
-    year.voted("Cục Thuế", FLAG, form=VotingForm.SECRET)
+    year.voted("Cục Thuế", FLAG, form=first_form)
 
-    with pytest.raises(RevoteWeaker):
+    with pytest.raises(AlreadyDecided):
         year.voted("Cục Thuế", FLAG)
 
 

@@ -16,9 +16,9 @@ from models.people.refusals import ConsentNeeded
 from models.people.tables import Cluster, ConsentRequest
 from models.shared.audit import Audit
 from models.shared.years import YearKind
-from models.voting.actions.corrections.decision_guard import guard_voting_rule
 from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.motion import change_motion
+from models.voting.actions.open_votes import void_vote
 from models.voting.refusals import AlreadyBeingVoted, AlreadyDecided, NotRepeatable, RevoteWeaker
 from models.voting.rules.motion import Base, MotionKind, MotionTerms, Op, Threshold, VotingForm
 from models.voting.rules.motion_edits import MotionPart
@@ -121,7 +121,7 @@ def test_an_approved_table_is_put_again_only_as_a_new_vote(stage, kind):
     first = hold_vote(year, year.add(kind, subject=subject))
     second = year.add(kind, subject=subject)
     with refused(stage, AlreadyDecided):
-        year.by(guard_voting_rule, year.id, [second])
+        year.open(second)
 
     year.declare_revote(second)
     hold_vote(year, second, NO)
@@ -174,10 +174,12 @@ async def test_a_vote_below_the_clusters_rule_waits_for_the_deputy(stage):
     await head.tap("Mở bỏ phiếu: 1")
 
     assert sitting.motion(election).state is MotionState.OPEN
-    sitting.by(guard_voting_rule, sitting.id, [sitting.add(terms=ONE_TENTH)])
+    question = sitting.add(terms=ONE_TENTH)
+    sitting.open(question)  # it decides nothing that is guarded, so it needs no consent
+    sitting.by(void_vote, question, "Mở nhầm")
     still_lower = sitting.add(terms=ONE_TENTH, subject={"criteria": 2027})
     with refused(stage, ConsentNeeded):
-        sitting.by(guard_voting_rule, sitting.id, [still_lower])
+        sitting.open(still_lower)
 
     sitting.cast_all(election, *["yes"] * 8)
     sitting.close_early(election)
@@ -195,7 +197,7 @@ def draft_criteria(sitting, **changes):
 async def adopt(head, set_id):
     """Have the head adopt a table; return its state and the number of requests for consent."""
     await head.stage.settle()  # a letter on its way would cover the card
-    await presses(head, f"criteria.adopt:{set_id}")
+    await presses(head, pack_adoption(head.stage, set_id))
     (table,) = head.stage.rows(CriteriaSet, id=set_id)
     return table.state, len(head.stage.rows(ConsentRequest))
 
@@ -273,7 +275,7 @@ def test_a_short_term_frees_next_years_office_only_once_it_has_begun(stage):
     sitting.records(first, (date(2026, 12, 1), date(2026, 12, 31)), shorten=True)
     second = draft_election(sitting, "Cục Thuế")
     with refused(stage, AlreadyDecided):
-        sitting.by(guard_voting_rule, sitting.id, [second])
+        sitting.open(second)
 
     stage.clock.advance(timedelta(days=30))
     sitting.head = "Kho bạc"

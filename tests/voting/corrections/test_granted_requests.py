@@ -15,7 +15,6 @@ from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.rules.consent import ConsentKind
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import ConsentRequest, Mandate, OfficeTerm
-from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.actions.score_table.review import record_agreed_points
 from models.scoring.actions.stage_changes import ask_reopening
 from models.scoring.actions.time_limits import end_timer
@@ -30,6 +29,7 @@ from models.voting.actions.units.consent import grant_request
 from models.voting.rules.motion import MotionKind
 from tests.elections.election_helpers import USUAL, Elections
 from tests.honours.honours_helpers import FLAG, TWO, Honours
+from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.scoring.sheets.proxy_helpers import Absent
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.criteria_helpers import (
@@ -210,7 +210,7 @@ def test_a_paper_sheet_is_moved_by_consent(flat):
 def test_locked_points_are_corrected_by_consent(flat):
     room = Sitting(flat)
     room.by(lock_table, room.way.period_id)
-    room.by(ask_correction, room.sheet_id, "I.1.1", "80", WHY)
+    room.by(ask_own_correction, room.sheet_id, "I.1.1", "80", WHY)
     assert flat.rows(Agreed) == []
 
     grant(room)

@@ -15,7 +15,6 @@ from models.meetings.actions.rollcall import end_meeting
 from models.people.queries.consent import find_approvers, list_second_offices
 from models.people.refusals import NotForYou
 from models.people.tables import ConsentRequest
-from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.tables import Reopening, Sheet
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
@@ -26,6 +25,7 @@ from models.voting.rules.tally import read_count
 from models.voting.tables import LotDraw
 from tests.meetings.meetings import STARTS, Gathering, living
 from tests.people.consents import answer, seat
+from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.scoring.way import PeriodDriver
 from tests.voting.corrections.repair_helpers import (
     DEPUTY,
@@ -100,7 +100,7 @@ async def test_the_deputy_confirms_no_correction_in_her_favour(stage, unit, perc
     hall = await pass_honours(stage)
     [sheet] = stage.rows(Sheet, unit_id=hall.votes.unit(unit))
 
-    hall.votes.by(ask_correction, sheet.id, "I.1.1", percent, "cộng nhầm")
+    hall.votes.by(ask_own_correction, sheet.id, "I.1.1", percent, "cộng nhầm")
     await stage.later(seconds=5)
 
     assert is_asked(hall.votes, DEPUTY) is asks_deputy
@@ -154,7 +154,7 @@ async def test_the_runner_up_does_not_confirm_the_cut_that_puts_her_first(stage)
     with_offices(hall.votes, deputy="Thống kê")
     [sheet] = stage.rows(Sheet, unit_id=hall.votes.unit("Cục Thuế"))
 
-    hall.votes.by(ask_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
+    hall.votes.by(ask_own_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
     await stage.later(seconds=5)
 
     assert not is_asked(hall.votes, "Thống kê")
@@ -226,7 +226,7 @@ async def test_a_cut_that_favours_both_head_and_deputy_needs_her_and_another_uni
     member = await stage.joins("Hải quan")
     votes = lock_scores(stage, (99, 100, 98, 92, 93, 96, 97, 90))
     [sheet] = stage.rows(Sheet, unit_id=votes.unit("Thống kê"))
-    votes.by(ask_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
+    votes.by(ask_own_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
     await stage.later(seconds=5)
     assert not is_asked(votes, "Hải quan")
     await head.tap_data(f"agreeing.second:{sheet.period_id}")
@@ -248,7 +248,7 @@ async def test_the_deputy_confirms_alone_if_the_second_unit_is_lost_after_her_ye
     member = await stage.joins("Hải quan")
     votes = lock_scores(stage, (99, 100, 98, 92, 93, 96, 97, 90))
     [sheet] = stage.rows(Sheet, unit_id=votes.unit("Thống kê"))
-    votes.by(ask_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
+    votes.by(ask_own_correction, sheet.id, "I.1.1", "50", "cộng nhầm")
     await stage.later(seconds=5)
     await confirm_twice(deputy, is_first=True)
     await stage.later(seconds=5)
@@ -274,7 +274,7 @@ async def test_a_unit_that_nothing_reaches_does_not_take_the_deputys_place(stage
     await stage.later(seconds=5)
     [sheet] = stage.rows(Sheet, unit_id=votes.unit(DEPUTY))
 
-    votes.by(ask_correction, sheet.id, "I.1.1", "99", "cộng nhầm")
+    votes.by(ask_own_correction, sheet.id, "I.1.1", "99", "cộng nhầm")
     await stage.later(seconds=5)
 
     assert is_asked(votes, DEPUTY) is is_blocked

@@ -22,8 +22,21 @@ from models.voting.tables import MotionState
 from tests.voting.sessions import SessionDriver
 
 
+def inherit_voting_rules(stage, rules):
+    def work(session):
+        for row in session.exec(select(CriteriaSet)).all():
+            data = json.loads(row.content)
+            data["ballot_defaults"] = rules
+            data["origins"] = {"ballot_defaults": "earlier"}
+            row.content = json.dumps(data)
+            row.content_hash = sha256(row.content.encode()).hexdigest()
+
+    stage.do(work)
+
+
 @pytest.mark.parametrize("preset", ["more_than_half", ""], ids=["default", "set by the chair"])
 async def test_an_election_that_its_run_off_has_decided_can_be_held_again(stage, preset):
+    inherit_voting_rules(stage, {})
     votes = SessionDriver(stage)
     usual = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")
     terms = replace(usual, preset=preset, ties=(TieStep.RUN_OFF,))
@@ -59,15 +72,7 @@ async def test_an_election_that_its_run_off_has_decided_can_be_held_again(stage,
 async def test_an_inherited_majority_holds_for_terms_that_do_not_show_it(
     stage, is_inherited, is_plurality
 ):
-    def set_rules(session):
-        for row in session.exec(select(CriteriaSet)).all():
-            data = json.loads(row.content)
-            data["ballot_defaults"] = {"pass": {"min_share": 0.5}} if is_inherited else {}
-            data["origins"] = {"ballot_defaults": "earlier"}
-            row.content = json.dumps(data)
-            row.content_hash = sha256(row.content.encode()).hexdigest()
-
-    stage.do(set_rules)
+    inherit_voting_rules(stage, {"pass": {"min_share": 0.5}} if is_inherited else {})
     votes = SessionDriver(stage)
     options = votes.unit_options("Kho bạc", "Hải quan")
     terms = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")

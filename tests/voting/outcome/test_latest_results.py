@@ -1,11 +1,10 @@
 """`/results` leads to the published ranking, and a corrected ranking says what it replaces."""
 
-from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.tables import Reopening
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.rules.motion import VotingForm
 from tests.bot.group_helpers import linked, list_buttons
-from tests.scoring.score_table.correcting_helpers import DEPUTY, REASON
+from tests.scoring.score_table.correcting_helpers import DEPUTY, REASON, ask_own_correction
 from tests.voting.corrections.table_votes_helpers import Review
 from tests.zalo.reading_helpers import find_key
 from tests.zalo.zalo_chat_helpers import join_without_page
@@ -61,7 +60,7 @@ async def test_only_a_corrected_ranking_says_that_it_replaces_another(either_sta
     assert "🏆" in group.last
     assert REPLACES not in group.last + member.text
 
-    review.by(ask_correction, review.sheet_id, "I.1.1", "98", REASON)
+    review.by(ask_own_correction, review.sheet_id, "I.1.1", "98", REASON)
     review.by(confirm_correction, review.period_id, stage.rows(Reopening)[0].id, who=DEPUTY)
     await stage.later(minutes=1)
     assert group.last.splitlines()[1] == REPLACES
