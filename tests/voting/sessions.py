@@ -2,13 +2,16 @@
 
 from datetime import timedelta
 
+import pytest
 from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from bot.jobs.vote_counting import VoteCounter
 from models.people import access
 from models.people.queries.members import list_representatives, member_units
-from models.people.tables import Account, Cluster, Mandate, Person, Role
+from models.people.refusals import ConsentNeeded
+from models.people.rules.consent import ConsentState
+from models.people.tables import Account, Cluster, ConsentRequest, Mandate, Person, Role
 from models.shared.dates import local_date
 from models.voting.actions import casting, counting, opening, witnessing
 from models.voting.actions.corrections.revoting import declare_revote
@@ -167,6 +170,15 @@ class SessionDriver:
             )
 
         return stage.do(work)
+
+    def open_below_rule(self, *motion_ids, **how):
+        """Open motions whose terms are weaker than the cluster's, once a second office agrees."""
+        with pytest.raises(ConsentNeeded) as needed:
+            self.open(*motion_ids, **how)
+        consent = ConsentRequest.from_change(needed.value.change, self.stage.clock())
+        consent.state = ConsentState.GIVEN
+        self.stage.do(lambda session: session.add(consent))
+        return self.open(*motion_ids, **how)
 
     def declare_revote(self, motion_id, why="Ghi nhầm phiếu"):
         """The head gives the reason that a draft about a decided matter needs."""

@@ -63,9 +63,12 @@ def result_of(sitting, motion_id, who="Cục Thuế"):
     return stage.do(lambda s: result_for(s, sitting.actor(s, who), motion_id))
 
 
-async def counted(sitting, motion_id, *choices):
+async def counted(sitting, motion_id, *choices, is_below_rule=False):
     """A vote opened, cast by the units in their order, and counted."""
-    sitting.open(motion_id)
+    if is_below_rule:
+        sitting.open_below_rule(motion_id)
+    else:
+        sitting.open(motion_id)
     sitting.cast_all(motion_id, *choices)
     await sitting.run_out(motion_id)
     return result_of(sitting, motion_id)
@@ -279,7 +282,7 @@ async def test_few_valid_ballots_tell_the_outcome_only(stage, cast):
     half = replace(USUAL, quorum=(1, 3), thresholds=(Threshold(Op.AT_LEAST, 1, 3, Base.ENTITLED),))
     motion = honour(sitting, terms=half)
     choices = ["yes"] * (cast - 1) + ["no"] + [None] * (8 - cast)
-    result = await counted(sitting, motion, *choices)
+    result = await counted(sitting, motion, *choices, is_below_rule=True)
 
     few = cast < SHOWN_FROM
     assert result.few is few
@@ -303,7 +306,8 @@ async def test_thresholds_of_few_ballots_do_not_reveal_abstentions(stage, base):
     sitting = SessionDriver(stage)
     rules = replace(USUAL, quorum=(1, 3), thresholds=(Threshold(Op.MORE_THAN, 1, 2, base),))
     motion = honour(sitting, terms=rules)
-    result = await counted(sitting, motion, "yes", "yes", "abstain", *[None] * 5)
+    choices = "yes", "yes", "abstain", *[None] * 5
+    result = await counted(sitting, motion, *choices, is_below_rule=True)
 
     assert result.passed
     assert words.describe_thresholds(result, VI) == []

@@ -104,7 +104,7 @@ def test_an_election_that_was_prepared_first_learns_the_points(stage):
     motion = next(motion for motion in stage.rows(Motion) if motion.kind is MotionKind.HEAD)
     assert motion.terms["merits"] == {}, "nothing is agreed of that year"
     stage.do(lambda s: setattr(s.get_one(ReviewSession, sitting.id), "year", 2026))
-    sitting.open(motion.id)
+    sitting.open_below_rule(motion.id)
 
     assert way.period_id
     assert len(sitting.motion(motion.id).terms["merits"]) == len(motion.options)
