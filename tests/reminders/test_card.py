@@ -550,3 +550,22 @@ async def test_in_zalo_a_new_head_finds_the_days_and_moves_them_in_two_halves(st
     await chat.send("lưu")
     assert "Nhắc lúc 14:00 ngày 11 và 18/12" in chat.last
     assert load_schedule(stage) == ((10, 2), {14})
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "5 days before and on the day",
+        "trước 5 ngày và đúng ngày",
+        "nhắc các đơn vị trước 5 ngày và vào ngày hết hạn",
+        "nhắc trước 5 ngày và đúng ngày, lúc 9h",
+    ],
+)
+async def test_the_day_of_the_deadline_can_be_named_in_words(stage, typed):
+    head = await stage.head()
+    await head.send("/reminders")
+    await head.send(typed)
+    await head.tap("Lưu")
+
+    [setting] = stage.rows(ScheduleSetting)
+    assert [step["days"] for step in setting.rungs] == [5, 0]

@@ -300,17 +300,30 @@ _WORDS_BESIDE_DAYS = re.compile(
     r"|chi|nhac|va|ngay|truoc|han|nop|hop|thoi|nhe)\b"
 )
 _DAYS = re.compile(r"[0-9]{1,3}")
+# These are matched with their accents, without which “đúng ngày” is also “dừng ngay” (stop now).
+_THE_EVE = re.compile(r"\b(?:(?:on )?the day before|(?:v[aà]o )?(?:ng[aà]y )?h[oô]m tr[uư][oớ]c)\b")
+_DEADLINE = r"(?:(?:h[eế]t |[dđ][eế]n )?h[aạ]n(?: ch[oó]t)?|cu[oố]i(?: c[uù]ng)?|[dđ][oó])"
+_THE_DAY_ITSELF = re.compile(
+    r"\b(?:(?:on )?the (?:same |last |due |deadline )?(?:day|date)(?: itself| of)?|on the deadline"
+    rf"|(?:v[aà]o )?(?:[dđ][uú]ng|v[aà]o|trong) (?:ng[aà]y(?: {_DEADLINE})?|h[aạ]n)"
+    rf"|(?<![0-9] )ng[aà]y {_DEADLINE})\b(?! [0-9])"
+)
+
+
+def write_days_in_figures(text: str) -> str:
+    """Replace “on the day” with 0, and “the day before” with 1."""
+    return _THE_DAY_ITSELF.sub("0", _THE_EVE.sub("1", " ".join(text.lower().split())))
 
 
 def read_days(text: str) -> tuple[int, ...]:
     """Parse typed numbers of days before the deadline, the largest first, each once.
 
-    They may be worded as in “11, 10 and 2 days before”. Raises ScheduleEmpty if nothing was typed,
-    and ScheduleLimits for other words, too many numbers, or one that is too large.
+    They may be worded as in “10 and 2 days before, and on the day”. Raises ScheduleEmpty if nothing
+    was typed, and ScheduleLimits for other words, too many numbers, or one that is too large.
     """
     if not _SEPARATOR.sub("", text):
         raise ScheduleEmpty
-    numbers = _WORDS_BESIDE_DAYS.sub(" ", fold_text(text))
+    numbers = _WORDS_BESIDE_DAYS.sub(" ", fold_text(write_days_in_figures(text)))
     words = [word for word in _SEPARATOR.split(numbers) if word]
     if not words or not all(_DAYS.fullmatch(word) for word in words):
         raise ScheduleLimits(MOST_STEPS, LONGEST_AHEAD)

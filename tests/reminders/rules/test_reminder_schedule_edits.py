@@ -1,5 +1,7 @@
 """What a head may do to a ladder: typed days, hour, tone, audience, and what is refused."""
 
+from random import Random
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -42,6 +44,32 @@ def days_of(schedule):
 )
 def test_days_are_put_in_order_each_once(typed, days):
     assert read_days(typed) == days
+
+
+@pytest.mark.parametrize(
+    "last_day",
+    [
+        *("on the day", "on the day itself", "the same day", "on the day of the deadline"),
+        *("on the deadline", "on the due date", "đúng ngày", "dung ngay", "vào đúng ngày đó"),
+        *("vào ngày hết hạn", "ngày hạn nộp", "đúng hạn", "ngày cuối cùng", "vào ngày họp"),
+    ],
+)
+def test_the_day_itself_and_its_eve_are_read_in_words(last_day):
+    rng = Random(last_day)  # noqa: S311
+    for _ in range(20):
+        days = rng.randint(2, LONGEST_AHEAD)
+        first = rng.choice([f"{days} days before", f"trước {days} ngày", f"trước hạn {days} ngày"])
+        eve = rng.choice(["the day before", "on the day before", "hôm trước"])
+        joint = rng.choice([" and ", " và ", ", "])
+
+        assert read_days(joint.join([first, last_day])) == (days, 0)
+        assert read_days(joint.join([first, eve, last_day])) == (days, 1, 0)
+
+
+@pytest.mark.parametrize("typed", ["dừng ngay", "vào ngày 15", "vào ngày mai", "on the day after"])
+def test_other_words_about_a_day_are_not_the_deadline(typed):
+    with pytest.raises(ScheduleLimits):
+        read_days(typed)
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people import access
 from models.people.access import Right
-from models.reminders.rules.schedule import read_days, require_reminder_hour
+from models.reminders.rules.schedule import read_days, require_reminder_hour, write_days_in_figures
 from models.shared.duties import DutyKind
 from models.shared.refusals import Refusal
 
@@ -87,7 +87,7 @@ def _read_days_and_time(text: str) -> tuple[str, time | None] | None:
     parts = _split_days_and_time(_MEETING.sub(" ", words.drop(_UNITS).typed))
     if parts and words.find(_UNITS):
         # “Remind the units 10 days before the deadline” asks for one more reminder.
-        has_several_days = len(re.findall("[0-9]+", parts[0])) > 1
+        has_several_days = len(re.findall("[0-9]+", write_days_in_figures(parts[0]))) > 1
         return parts if has_several_days else None
     return parts
 
