@@ -29,6 +29,7 @@ from tests.scoring.short_table_helpers import (
     start_quarter,
     start_scoring,
 )
+from tests.zalo.zalo_chat_helpers import join_without_page
 
 DUE_15 = datetime(2026, 11, 15, 16, 59, 59, tzinfo=UTC)
 """23:59:59 in Vietnam."""
@@ -502,3 +503,37 @@ def test_no_unit_gets_time_to_score_a_year_that_is_added_up(flat):
 
     with pytest.raises(ComesOfPeriods):
         as_head(way, grant_time, sheet.id, DUE_15, WHY)
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    "typed", ["25/11", "hạn 25/11/2026", "đổi hạn sang ngày 25/11 nhé", "due 25 Nov."]
+)
+async def test_a_date_typed_at_the_preview_is_the_deadline(stage, typed):
+    head = await choosing(stage)
+    await head.send("15/11")
+    await head.tap("Cho nộp muộn: 10 ngày")
+    await head.send(typed)
+    assert not stage.rows(Period)
+
+    await head.tap("✅ Mở đợt tự chấm điểm")
+
+    assert (stage.period().due_at, stage.period().grace_days) == (DUE_15 + timedelta(days=10), 15)
+
+
+@pytest.mark.parametrize("typed", ["nhận nộp muộn đến 25/11", "nhắc tôi 25/11", "31/11", "hạn"])
+async def test_other_texts_at_the_preview_move_no_deadline(stage, typed):
+    head = await choosing(stage)
+    await head.send("15/11")
+    await head.send(typed)
+
+    assert not any("Hạn: 23:59 ngày 25/11/2026" in text for text in head.texts)
+
+
+async def test_a_date_typed_at_the_preview_in_zalo(stage):
+    (chat,) = await join_without_page(stage, "Cục Thuế")
+    await chat.send("mở tự chấm tổng kết, hạn 15/11")
+    await chat.send("25/11 17:00")
+    await chat.send("MỞ")
+
+    assert stage.period().due_at == datetime(2026, 11, 25, 10, tzinfo=UTC)

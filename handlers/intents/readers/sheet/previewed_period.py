@@ -1,0 +1,34 @@
+"""Read a new deadline that the head types at the preview of a period, such as “hạn 25/11”."""
+
+from handlers.deadlines import parse_deadline
+from handlers.intents.current_screen import TypingPlace
+from handlers.intents.parsing.dates_and_times import TIMES, mark_times
+from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.request import LONGEST
+from handlers.intents.typed_confirmations import POLITE
+from handlers.route import get_route_name, pack, unpack
+from handlers.turn import Turn
+from models.shared.refusals import NotADate
+
+_BESIDE_DEADLINE = (
+    "hạn|nộp|đến|ngày|đổi|sửa|lùi|sang|thành|là|due|deadline|until|by|change|move|set|the|to|is"
+)
+
+
+def change_previewed_deadline(turn: Turn, place: TypingPlace) -> str | None:
+    """Return the preview with the typed deadline; None for any other text or screen.
+
+    Raises NoSuchDay, DateInPast, DateTooFar.
+    """
+    if get_route_name(place.route) != "period.preview" or len(turn.text) > LONGEST:
+        return None
+    sentence = mark_times(Sentence.read(turn.text))
+    if sentence.drop("|".join([*TIMES, _BESIDE_DEADLINE, POLITE])).typed:
+        return None
+
+    try:
+        due_at = parse_deadline(" ".join(sentence.list_typed(*TIMES)), turn.written)
+    except NotADate:
+        return None
+    route, (cluster_id, year, code, _, *grace_days) = unpack(place.route)
+    return pack(route, cluster_id, year, code, due_at, *grace_days)
