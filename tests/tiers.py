@@ -101,6 +101,7 @@ CI = {
         "criteria/rules/transcript": "transcript_full_scale",
         "documents": "text_files",
         "scoring": "one_moment",
+        "scoring/appraising": "answer_outcomes resubmitted_sheets",
         "scoring/attachments": "file_targets",
         "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",

@@ -20,6 +20,7 @@ from models.pledges.tables import AgreementWord
 from models.reminders.duties.head_duties import Begin
 from models.reports.tables import UnitReport
 from models.scoring.queries.period import find_period
+from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_CANCELLED,
@@ -120,7 +121,7 @@ def _has_answered_exchanges(duty: _Ended) -> bool:
 def _has_appraised_all(duty: _Ended) -> bool:
     others = col(Sheet.unit_id) != duty.unit_id
     sheets = {"period_id": duty.subject, "state": SheetState.SUBMITTED}
-    is_waiting = duty.has(Sheet, others, col(Sheet.appraised_at).is_(None), **sheets)
+    is_waiting = duty.has(Sheet, others, IS_UNSENT, **sheets)
     return duty.has(Sheet, **sheets) and not is_waiting
 
 

@@ -66,7 +66,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     review.by(agreeing.object_to, review.sheet_id, "I.1.1", WHY, who="Hải quan")
     review.by(store_issued_calendar, review.cluster_id, 2026)
     hand_over(review)
-    review.by(agreeing.reject_objection, stage.rows(Exchange)[0].id, WHY)
+    review.by(agreeing.answer_objection, stage.rows(Exchange)[0].id, "", WHY)
     with pytest.raises(NotForYou):
         review.by(steps.lock_agreed_table, review.period_id, who="Hải quan")
     await stage.later(minutes=1)

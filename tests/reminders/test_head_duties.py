@@ -5,8 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from bot.files.import_export import import_criteria
-from models.scoring.actions.explanations import explain_item, reject_explanation
-from models.scoring.actions.score_table.review import object_to, reject_objection
+from models.scoring.actions.explanations import answer_explanation, explain_item
+from models.scoring.actions.score_table.review import answer_objection, object_to
 from models.scoring.tables import Exchange, ExchangeKind, PeriodCode
 from models.shared.dates import end_of_day
 from tests.criteria.rules.criteria_tables import small_document
@@ -54,7 +54,9 @@ def test_the_table_is_not_to_be_agreed_while_an_objection_waits(flat):
     assert list_deadlines_to_agree(flat) == []
 
     [objection] = flat.rows(Exchange, kind=ExchangeKind.OBJECTION)
-    year.does(lambda s, me: reject_objection(s, me, objection.id, "Đã đủ minh chứng", flat.clock()))
+    year.does(
+        lambda s, me: answer_objection(s, me, objection.id, "", "Đã đủ minh chứng", flat.clock())
+    )
 
     assert list_deadlines_to_agree(flat) == [AGREE_BY]
 
@@ -89,7 +91,9 @@ def test_opening_the_table_is_asked_only_once_the_last_explanation_is_answered(f
     assert [duty.reminder_days for duty in year.rung_for("open")] == [()]
 
     [explanation] = flat.rows(Exchange)
-    year.does(lambda s, me: reject_explanation(s, me, explanation.id, "Vẫn thiếu", flat.clock()))
+    year.does(
+        lambda s, me: answer_explanation(s, me, explanation.id, "", "Vẫn thiếu", flat.clock())
+    )
 
     [duty] = year.rung_for("open")
     assert duty.reminder_days == (date(2026, 11, 27), date(2026, 11, 30))

@@ -86,7 +86,7 @@ def test_only_an_objection_is_answered_as_one(flat):
 
     for exchange_id in (other.id, other.id + 1):
         with pytest.raises(NotYourCluster):
-            act(way, review.reject_objection, exchange_id, WHY)
-    act(way, review.reject_objection, objection.id, WHY)
+            act(way, review.answer_objection, exchange_id, "", WHY)
+    act(way, review.answer_objection, objection.id, "", WHY)
 
     assert flat.rows(Exchange, id=objection.id) != [objection]

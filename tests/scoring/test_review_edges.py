@@ -18,7 +18,7 @@ from models.scoring.actions.score_table import review
 from models.scoring.actions.sheets import evidence as evidence_act
 from models.scoring.actions.sheets import submission
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.queries.appraisal import AppraisalMark, load_appraisal
+from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.queries.score_table.scores import gather_scores
 from models.scoring.refusals import LeftOut, OtherOfficeNeeded, SheetNotHandedIn, SheetsAwaited
 from models.scoring.rules.stages import Stage
@@ -112,7 +112,7 @@ async def test_an_explanation_of_a_sheet_that_never_comes_back_needs_no_answer(s
 
 
 @pytest.mark.in_ci
-async def test_an_item_is_appraised_anew_when_its_proof_comes_with_the_returned_sheet(stage):
+async def test_the_appraiser_looks_again_when_proof_comes_with_the_returned_sheet(stage):
     way = in_appraisal(stage)
     way.appraise_all()
     stage.clock.advance(timedelta(minutes=5))
@@ -132,12 +132,12 @@ async def test_an_item_is_appraised_anew_when_its_proof_comes_with_the_returned_
 
     stage.do(comes_back)
 
-    def waiting(session):
+    def amended(session):
         sheet = sheet_at(session, way, 1)
         seen = load_appraisal(session, way.head(session), sheet.id, stage.clock())
-        return [item.code for item in seen.marked(AppraisalMark.WAITING)], sheet.appraised_at
+        return [item.code for item in seen.items.values() if item.is_amended], seen.is_sent
 
-    assert stage.do(waiting) == (["I.1.1"], None)
+    assert stage.do(amended) == (["I.1.1"], False)
 
 
 # -- what the conference agrees ------------------------------------------------------------------

@@ -91,7 +91,7 @@ async def test_every_sample_cluster_goes_the_whole_way(stage, code):
 
 def _concedes(session, way, exchange, now):
     head = way.head(session)
-    explanations.accept_explanation(
+    explanations.answer_explanation(
         session, head, exchange, "95", "đã bổ sung văn bản xác nhận", now
     )
 
@@ -105,7 +105,7 @@ def _objects(session, way, now):
 def _accepts(session, way, now):
     objection = session.exec(select(Exchange).where(Exchange.kind == ExchangeKind.OBJECTION)).one()
     reason = "đối chiếu báo cáo của ngành"
-    review.accept_objection(session, way.head(session), objection.id, "97", reason, now)
+    review.answer_objection(session, way.head(session), objection.id, "97", reason, now)
 
 
 @pytest.mark.in_ci

@@ -22,7 +22,7 @@ from models.people.access import Actor
 from models.people.refusals import ConsentNeeded
 from models.scoring.actions import appraisal, stage_changes
 from models.scoring.actions.cancelling import restore_period
-from models.scoring.actions.score_table.review import reject_objection
+from models.scoring.actions.score_table.review import answer_objection
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.score_table.ranking import objections_in
 from models.scoring.queries.time_limits import Timer
@@ -108,7 +108,7 @@ class Offstage:
         for objection in objections_in(self._session, self._period.id, local_date(now)):
             if objection.waits:
                 reason = str(self._t("The score stands."))
-                reject_objection(self._session, head, objection.exchange_id, reason, now)
+                answer_objection(self._session, head, objection.exchange_id, "", reason, now)
 
     def prepare_closing(self) -> None:
         """End other votes, and let a show of hands stand that nobody has witnessed."""

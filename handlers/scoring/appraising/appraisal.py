@@ -15,6 +15,7 @@ from handlers.route import get_route_name, pack
 from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
+from handlers.scoring.appraising.answer_drafts import read_answer_back, weigh_answer
 from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
 from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
@@ -41,7 +42,7 @@ from handlers.scoring.typed_points_view import (
     say_saved,
     say_unchanged,
 )
-from handlers.screen import Screen, to_plain_text
+from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.settings import Layer
@@ -60,6 +61,7 @@ from models.scoring.queries.appraisal import (
 from models.scoring.queries.appraised_total import map_computed_points, sum_appraised
 from models.scoring.queries.sheets.evidence import cross_duplicates, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import list_item_history
+from models.scoring.rules.answer_outcomes import Outcome
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
     find_lone_figure,
@@ -251,9 +253,7 @@ def _find_just_saved(turn: Turn, appraisal: AppraisalView, shown: int | None) ->
 
 def describe_judged_item(appraisal: AppraisalView, item: AppraisedItem) -> JudgedItem:
     """Return an item with the points that count at present."""
-    judgement = None if item.stale else item.judgement
-    points = judgement.points if judgement else item.declared
-    return JudgedItem(appraisal.sheet.loaded.table, item.state.item, points, item.declared)
+    return JudgedItem(appraisal.sheet.loaded.table, item.state.item, item.points, item.declared)
 
 
 def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, version: int) -> Screen:
@@ -297,16 +297,14 @@ def _propose_as_answer(
     turn: Turn, appraisal: AppraisalView, item: AppraisedItem, ruling: Ruling
 ) -> Screen | None:
     """Make higher points the answer to the item's explanation, if one waits."""
-    waiting = [x for x in item.of_kind(ExchangeKind.EXPLANATION) if x.waits]
+    waiting = item.waiting_explanation
     if not (waiting and ruling.value and view.can_appraise(appraisal)):
         return None
-    before = describe_judged_item(appraisal, item).points
-    after = act.parse_recognition(item, ruling.value).points
-    if before is None or after is None or after <= before:
+    if weigh_answer(turn, appraisal, item, ruling)[1] is not Outcome.ACCEPTED:
         return None
-    reason = ruling.reason or item_view.name_verdict(item, ruling, turn.t).unescape()
+    reason = ruling.reason or turn.t("Accept the explanation").unescape()
     ruling = check_reason(replace(ruling, reason=reason))
-    return item_view.confirm_answer(appraisal, item, waiting[0], ruling, turn.t)
+    return read_answer_back(turn, appraisal, item, waiting, ruling)
 
 
 def _render_proposal(
@@ -388,6 +386,11 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     notice = say_saved(
         {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
     )
+    exchanges = (x for code in saved_codes for x in appraisal.items[code].exchanges)
+    if any(exchange.accepted and exchange.answered_at == turn.now for exchange in exchanges):
+        notice = join_lines(
+            notice, turn.t("The unit is being told that its explanation is accepted.")
+        )
     item = None if len(saved_codes) > 1 else appraisal.after(saved_codes[0])
     if RETURN_ROUTE in turn.kept or item is None:
         screen = _render_sheet(turn, appraisal).with_notice(notice)
@@ -428,7 +431,7 @@ def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) ->
     sheet has changed since, it is shown again instead.
     """
     appraisal = _load_appraisal(turn, sheet_id)
-    if appraisal.told_at is None or appraisal.to_agree():
+    if not appraisal.is_sent or appraisal.to_agree():
         current = len(appraisal.to_agree()), to_hundredths(appraisal.sheet.points)
         if current != (item_count, hundredths):
             return _say_sheet_changed(turn, appraisal)

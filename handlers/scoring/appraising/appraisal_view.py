@@ -79,6 +79,7 @@ def render_sheet(
         not view.from_outside and describe_lateness(status, t),
         _describe_delivery(view, t),
         _describe_awaited(view, t),
+        _name_amended_items(view, t),
     )
     figure = make_total_figure(sheet, t)
     if total is not None:
@@ -109,8 +110,7 @@ def render_sheet(
 def _name_pending_step(view: AppraisalView, t: Translator) -> Status | None:
     if not view.submitted:
         return Status(t("Returned for correction"), "waiting")
-    is_outdated = view.told_at is not None and view.changed_since_told
-    return Status(t("Needs resending"), "bad") if is_outdated else None
+    return Status(t("Needs resending"), "bad") if view.changed_since_told else None
 
 
 def _route_typing(view: AppraisalView) -> str:
@@ -252,6 +252,16 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     )
 
 
+def _name_amended_items(view: AppraisalView, t: Translator) -> Markup | str:
+    codes = [item.code for item in view.items.values() if item.is_amended]
+    if not codes or not can_appraise(view) or view.sheet.status.period.of_periods:
+        return ""
+    return t(
+        "The unit has edited %(items)s since the appraisal. Please see its evidence and notes.",
+        items=to_plain_text(", ".join(codes), SAID),
+    )
+
+
 def _describe_awaited(view: AppraisalView, t: Translator) -> Markup | str:
     """Name the items that wait for an outside body, and say how to go on without it."""
     items = view.awaited if can_appraise(view) else ()
@@ -282,13 +292,11 @@ def format_points(item: AppraisedItem, t: Translator) -> Markup:
 
 
 def format_recognised_points(item: AppraisedItem, t: Translator) -> Markup:
-    """Format the recognised points, or the result of an item whose points are computed."""
+    """Format the points that count at present, or the result if they are computed."""
     judgement = item.judgement
-    if judgement is None:
-        return Markup("")
-    if judgement.points is not None:
+    if judgement and judgement.points is not None:
         return Markup("{}").format(t.points(judgement.points))
-    if judgement.answer is not None:
+    if judgement and judgement.answer is not None:
         return format_answer(item.state.item, judgement.answer, t)
     return format_declared_points(item, t)
 

@@ -64,8 +64,8 @@ from models.scoring.queries.appraisal import (
 )
 from models.scoring.queries.sheets.evidence import Piece, Uses
 from models.scoring.queries.sheets.sheet import ItemChange
+from models.scoring.rules.answer_outcomes import Outcome, compute_gain
 from models.scoring.rules.typed_points import Ruling
-from models.scoring.tables import ExchangeKind
 from models.shared.topic_names import sheet_topic
 
 JUST_SAVED = "just_saved"
@@ -105,12 +105,9 @@ def render_item(
     rules = join_lines(
         explain_scoring(appraised.state, t), name_required_evidence(view.sheet, appraised.state, t)
     )
-    status = (
-        Status(t("Needs reappraisal"), "bad") if appraised.stale else make_mark_status(appraised, t)
-    )
     layout = replace(
         lay_out_item(view.sheet, appraised.state, t, *body),
-        status=status,
+        status=make_mark_status(appraised, t),
         details=Details(t("Rules"), rules) if rules else None,
         footnote=_explain_changing(appraised, t) if can_appraise(view) else "",
         placeholder=t("Correction and reason") if can_appraise(view) else "",
@@ -144,7 +141,6 @@ def _describe_judgement(item: AppraisedItem, computed: Decimal | None, t: Transl
         judgement.reason
         and t("Reason: %(reason)s", reason=to_plain_text(judgement.reason, SAID_AT_MOST)),
         name_author(judgement.by, judgement.at, t),
-        item.stale and t("The unit has since changed its answer; please appraise it again."),
     )
 
 
@@ -177,11 +173,10 @@ def _list_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Ro
 def _list_decisions(
     view: AppraisalView, item: AppraisedItem, t: Translator
 ) -> list[tuple[Button, ...]]:
-    rows: list[tuple[Button, ...]] = [
-        (button(t("💬 Answer the explanation"), "appraisal.exchange", explanation.exchange_id),)
-        for explanation in item.of_kind(ExchangeKind.EXPLANATION)
-        if explanation.waits
-    ]
+    rows: list[tuple[Button, ...]] = []
+    if waiting := item.waiting_explanation:
+        label = t("💬 Answer the explanation")
+        rows.append((button(label, "appraisal.exchange", waiting.exchange_id),))
     if item.mark is not AppraisalMark.AGREED:
         label = t("✅ Agree: %(value)s", value=format_declared_points(item, t))
         style = "" if rows or item.mark is AppraisalMark.CHANGED else "primary"
@@ -392,15 +387,17 @@ def ask_reason_to_keep(
     )
 
 
-def name_verdict(item: AppraisedItem, ruling: Ruling, t: Translator) -> Markup:
+def name_verdict(item: AppraisedItem, ruling: Ruling, outcome: Outcome, t: Translator) -> Markup:
     """Say whether an answer declines an explanation, or gives back some or all of the points."""
-    if not ruling.accepts:
+    if outcome is Outcome.CHANGED_OTHERWISE:
+        return t("Do not accept the explanation, and change to")
+    if outcome is Outcome.KEPT:
         return t("The points stay as they are.")
-    given = ruling.points
-    present = item.judgement.points if item.judgement else None
-    if item.computed or given is None or present is None or item.declared is None:
-        return t("Accept the explanation")
-    is_partial = min(present, item.declared) < given < max(present, item.declared)
+    is_partial = (
+        not item.computed
+        and ruling.points is not None
+        and compute_gain(item.state.item, ruling.points, item.declared) > 0
+    )
     return t("Accept the explanation in part") if is_partial else t("Accept the explanation")
 
 
@@ -409,8 +406,9 @@ def confirm_answer(
     item: AppraisedItem,
     explanation: ItemExchange,
     ruling: Ruling,
+    outcome: Outcome,
     t: Translator,
-    read_back: str = "",
+    read_back: str,
 ) -> Screen:
     """Read the answer to an explanation back before it is sent; ask for what it lacks.
 
@@ -419,11 +417,11 @@ def confirm_answer(
     question = "" if ruling.reason else t("Please type the reason. The unit will see it.")
     if ruling.lacks_points:
         question = ask_for_points(item.state.item, t)
-    verdict = name_verdict(item, ruling, t)
+    verdict = name_verdict(item, ruling, outcome, t)
     reason = "" if ruling.reason == verdict else ruling.reason
     # The answer comes first: on a small phone the button covers what stands lower.
     entries = (
-        Entry(verdict, read_back or ruling.value, note=reason),
+        Entry(verdict, read_back, note=reason),
         *list_points(item, t),
         *list_warnings(warn_of_uncounted(view, [item], t)),
     )

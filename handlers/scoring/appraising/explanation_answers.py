@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.scoring.appraising import appraised_item_view as view
+from handlers.scoring.appraising.answer_drafts import read_answer_back, weigh_answer
 from handlers.scoring.appraising.appraisal import describe_judged_item, load_exchange
 from handlers.scoring.appraising.appraisal_overview import read_overview
 from handlers.scoring.appraising.appraisal_view import can_appraise
-from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.scoring.typed_points import (
     ANSWER_FIELD,
     load_confirmed_ruling,
@@ -18,7 +18,6 @@ from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
-from models.scoring.actions.appraisal import parse_recognition
 from models.scoring.queries.appraisal import (
     AppraisalView,
     AppraisedItem,
@@ -48,10 +47,6 @@ def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
         raise AnsweredAlready
     usual_reason = turn.t("Accept the explanation").unescape()
     ruling = read_answer(turn, describe_judged_item(appraisal, item), usual_reason)
-    if ruling.reason in (usual_reason, turn.t("Accept the explanation in part").unescape()):
-        ruling = replace(ruling, reason=view.name_verdict(item, ruling, turn.t).unescape())
-    if ruling.value:
-        parse_recognition(item, ruling.value)  # refuses impossible points before any preview
     return _render_answer(turn, exchange, ruling)
 
 
@@ -64,28 +59,28 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 def _render_answer(
     turn: Turn, exchange: tuple[AppraisalView, AppraisedItem, ItemExchange], ruling: Ruling
 ) -> Screen:
-    appraisal, item, explanation = exchange
+    appraisal, _, explanation = exchange
     if not explanation.waits or not can_appraise(appraisal):
         return view.render_explanation(*exchange, turn.t)
     if ruling == Ruling():
         return view.ask_reason_to_keep(*exchange, turn.t)
-    read_back = read_back_value(turn, appraisal, item, ruling.value)
-    return view.confirm_answer(*exchange, ruling, turn.t, read_back)
+    return read_answer_back(turn, *exchange, ruling)
 
 
 @on.act("appraisal.reply")
 def send_answer(turn: Turn, exchange_id: int, checksum: str) -> Screen:
-    """Accept or decline the explanation with the answer on screen, and go on to the next."""
-    appraisal, *_ = load_exchange(turn, exchange_id)  # a stranger learns nothing from a stamp
+    """Answer the explanation with the answer on screen, and go on to the next."""
+    # A stranger learns nothing from a stamp.
+    appraisal, item, explanation = load_exchange(turn, exchange_id)
     ruling = load_confirmed_ruling(turn, checksum)
+    if not explanation.waits:
+        raise AnsweredAlready
     if ruling.lacks_points:
         raise PointsNeeded
-    if ruling.value:
-        act.accept_explanation(
-            turn.session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now
-        )
-    else:
-        act.reject_explanation(turn.session, turn.me, exchange_id, ruling.reason, turn.now)
+    ruling, _ = weigh_answer(turn, appraisal, item, ruling)  # a colleague may have moved the points
+    act.answer_explanation(
+        turn.session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now
+    )
     notice = turn.t("✅ The answer is being sent to the unit.")
     waiting = read_overview(turn, appraisal.sheet.status.period.period_id).waiting
     if not waiting:

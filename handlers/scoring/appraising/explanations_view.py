@@ -19,7 +19,6 @@ from handlers.route import pack
 from handlers.scoring.appraising.appraisal_view import (
     LISTED,
     format_declared_points,
-    format_points,
     format_recognised_points,
     list_appraised_item,
     make_item_route_args,
@@ -84,16 +83,14 @@ def format_exchange(
 ) -> Markup:
     """Format a question or an explanation with its answer, each cut to `limit` characters.
 
-    While the `item` still differs from its declaration, an acceptance is called partial.
+    While the `item` is still cut, an acceptance is called partial.
     """
     is_question = exchange.kind is ExchangeKind.QUESTION
     title = t("Appraiser's question") if is_question else t("Unit's explanation")
     return join_lines(
         join_with_dots(bold(title), name_author(exchange.by, exchange.at, t)),
         quote(to_plain_text(exchange.said, limit)),
-        *_format_answer(
-            exchange, t, limit, is_partial=item is not None and item.mark is AppraisalMark.CHANGED
-        ),
+        *_format_answer(exchange, t, limit, is_partial=item is not None and item.is_cut),
     )
 
 
@@ -107,8 +104,11 @@ def _format_answer(
         True: t("Accept the explanation in part") if is_partial else t("Explanation accepted"),
         False: t("Kept as appraised"),
     }[exchange.accepted]
+    if exchange.changed_to:
+        title = t("Appraisal changed to %(value)s", value=exchange.changed_to)
     author = name_author(exchange.answered_by, exchange.answered_at, t)
-    return [join_with_dots(bold(title), author), quote(to_plain_text(exchange.answer, limit))]
+    reason = [quote(to_plain_text(exchange.answer, limit))] if exchange.answer else []
+    return [join_with_dots(bold(title), author), *reason]
 
 
 # -- the unit's screens ---------------------------------------------------------------------------
@@ -243,7 +243,7 @@ def _offer_first_question(view: AppraisalView, t: Translator) -> Rows:
 def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
     in_stage = view.sheet.status.period.stage is Stage.APPRAISAL
     explained = _has_explained(view)
-    if not in_stage or view.told_at is None or view.accepted or explained or not view.differing:
+    if not in_stage or not view.is_sent or view.accepted or explained or not view.differing:
         return ()
     label = t("✅ No explanation, we agree")
     return ((button(label, "explaining.accept", view.sheet.status.sheet_id),),)
@@ -456,8 +456,7 @@ def render_answer_letter(
     view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Tell the unit how its explanation was answered, and the points that count now."""
-    current = format_recognised_points(appraised, t) or format_points(appraised, t)
-    points = Entry(t("Current points"), current.striptags())
+    points = Entry(t("Current points"), format_recognised_points(appraised, t).striptags())
     look = button(t("⚖️ See the item"), "explaining.item", *make_item_route_args(view, appraised))
     title = t("Your unit's explanation has been answered")
     layout = _lay_out_exchange(title, view, appraised, exchange, t)

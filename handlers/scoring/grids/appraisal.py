@@ -75,15 +75,14 @@ class AppraisalGrid(SheetGrid):
         t = self.t
         view = self.view
         sums = sum_appraised(self.turn.session, self.view)
-        is_notified = view.told_at is not None and not view.changed_since_told
         link = button(t("Other actions"), "appraisal.whole", self.subject_id)
-        if can_appraise(view) and not is_notified:
+        if can_appraise(view) and not view.is_sent:
             link = button(
                 t("Check and finish"), "appraisal.whole", self.subject_id, style="primary"
             )
         status = (
             Status(t("Result sent"), "good")
-            if is_notified
+            if view.is_sent
             else Status(t("Being appraised"), "waiting")
         )
         return Summary(
@@ -107,7 +106,7 @@ class AppraisalGrid(SheetGrid):
         declared = self._write_declared(appraised)
         value = ""
         reason = ""
-        if judgement := None if appraised.stale else appraised.judgement:
+        if judgement := appraised.judgement:
             result = format_answer_for_cell(judgement.answer, t) if judgement.answer else declared
             value = write_number(judgement.points, t) or result
             reason = judgement.reason
@@ -126,6 +125,8 @@ class AppraisalGrid(SheetGrid):
             and describe_result(self.turn, self.view, appraised, judgement.answer),
             appraised.scored_by and t("🏛 Scored by %(body)s", body=appraised.scored_by),
             appraised.waits and t("A question or explanation is awaiting a reply."),
+            appraised.waiting_explanation
+            and t("Giving points back accepts the explanation, and the unit is told."),
         )
         changed_by = judgement.by if judgement else ""
         return Row(make_key(item), item.code, columns, hint=hint, changed_by=changed_by)

@@ -145,10 +145,11 @@ def read_proposal(objection: Objection) -> Ruling:
 
 
 def weigh_proposal(turn: Turn, objection: Objection) -> view.ChangeEffect | None:
-    """Work out what a waiting objection's points would do; None without possible points."""
+    """Work out what a waiting objection's points would do; None without possible new points."""
     if objection.typed and objection.waits:
-        with suppress(Refusal):  # its sheet may have been replaced since
+        with suppress(Refusal):  # its sheet or its item may have been changed since
             opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
+            review.check_proposed_points(turn.session, opened, objection.code, objection.typed)
             return weigh_change(turn, opened, objection.code, read_proposal(objection), turn.me)
     return None
 
@@ -265,7 +266,9 @@ def record_change(
     code = judged.item.code
     t = turn.t
     if exchange_id:
-        review.accept_objection(
+        review.require_waiting_objection(session, exchange_id, sheet_id, code)
+        review.check_proposed_points(session, opened, code, ruling.value)  # it promised a change
+        review.answer_objection(
             session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now
         )
     else:

@@ -21,7 +21,6 @@ from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
-from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
@@ -33,6 +32,7 @@ from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import PointsNeeded
+from models.scoring.rules.answer_outcomes import Outcome, fit_to_outcome
 from models.scoring.rules.appraiser_replies import asks_for_vote, strip_own_request
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.scoring.visibility import build_reader
@@ -163,10 +163,11 @@ def _load_judged_item(turn: Turn, opened: OpenSheet, code: str) -> JudgedItem:
     return JudgedItem(table, table.item(code), row.items[code].final)
 
 
-def _check_points(judged: JudgedItem, ruling: Ruling) -> None:
-    """Refuse points that the item cannot have, before any preview."""
-    if ruling.value and not judged.is_computed:
-        parse_given_points(judged.item, ruling.value)
+def _weigh_answer(turn: Turn, exchange_id: int, ruling: Ruling) -> tuple[Ruling, Outcome]:
+    """Return an answer, fitted to its outcome, and that. Refuses impossible points."""
+    _, opened = _load_objection(turn, exchange_id)
+    outcome = act.weigh_objection_answer(turn.session, opened, exchange_id, ruling.value)
+    return fit_to_outcome(ruling, outcome, [turn.t("Accept the objection").unescape()]), outcome
 
 
 @on.text("objections.answer", kind=ANSWER_FIELD)
@@ -177,7 +178,6 @@ def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
         notice = turn.t("Nothing has been sent yet. The head can put proposed points to the vote.")
         return _prepare_vote(turn, objection, judged.item).with_notice(notice)
     ruling = read_answer(turn, judged, turn.t("Accept the objection").unescape())
-    _check_points(judged, ruling)
     return _render_answer(turn, objection, judged.item, ruling)
 
 
@@ -201,11 +201,13 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling) -> Screen:
     if ruling.lacks_points:
         return view.ask_accepted_points(objection, item, ruling.reason, turn.t)
+
+    ruling, outcome = _weigh_answer(turn, objection.exchange_id, ruling)
     change = None
     if ruling.value and ruling.reason:
         opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
         change = weigh_change(turn, opened, item.code, ruling, turn.me)
-    screen = view.confirm_answer(objection, item, ruling.value, ruling.reason, turn.t, change)
+    screen = view.confirm_answer(objection, item, ruling, outcome, turn.t, change)
     return screen if ruling.value else add_entries(screen, _warn_of_lock(turn, objection))
 
 
@@ -220,17 +222,14 @@ def _warn_of_lock(turn: Turn, objection: Objection) -> tuple[Entry, ...]:
 
 @on.act("objections.send", returns_to="chair")
 def decide_objection(turn: Turn, exchange_id: int) -> Screen:
-    """Accept or decline the objection with the answer on screen."""
+    """Answer the objection with the answer on screen."""
     ruling = load_ruling(turn)
     if ruling.lacks_points:
         raise PointsNeeded
-    if ruling.value:
-        act.accept_objection(
-            turn.session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now
-        )
-    else:
-        act.reject_objection(turn.session, turn.me, exchange_id, ruling.reason, turn.now)
     objection, opened = _load_objection(turn, exchange_id)
+    if objection.waits:
+        ruling, _ = _weigh_answer(turn, exchange_id, ruling)  # the points may have moved meanwhile
+    act.answer_objection(turn.session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now)
     apply_approval(turn.session, turn.me, opened.period, turn.now)
 
     notice = turn.t("📨 The answer has been recorded, and the unit is being notified.")

@@ -37,6 +37,7 @@ from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.score_table.ranking import Objection
 from models.scoring.queries.score_table.scores import TableRow
+from models.scoring.rules.answer_outcomes import Outcome
 from models.scoring.rules.typed_points import Ruling
 from models.shared.points import round_points
 
@@ -152,13 +153,17 @@ def _make_status(objection: Objection, t: Translator) -> Status:
         return Status(t("accepted"), "good")
     if objection.voted_points is not None:
         return Status(t("answered by a vote"))
+    if objection.new_points is not None:
+        return Status(t("answered with another change"))
     return Status(t("points unchanged"))
 
 
-def _state_voted_points(objection: Objection, t: Translator) -> Markup:
-    """State the points that a vote has given the item; nothing if no passed vote has answered."""
-    if objection.voted_points is None:
+def _state_new_points(objection: Objection, t: Translator) -> Markup:
+    """State the points that the answering change or vote has given the item, if there was one."""
+    if objection.new_points is None:
         return NO_WORDS
+    if objection.voted_points is None:
+        return t("This item was given %(points)s points.", points=t.points(objection.new_points))
     return t(
         "By the units' vote, this item has %(points)s points.",
         points=t.points(objection.voted_points),
@@ -190,7 +195,7 @@ def render_objection(
         entries += filter(None, [name_approval(change, t)])
         decisions = list_decisions(objection, change, t, may_decline=answers)
     if not objection.waits:
-        answer = join_lines(_state_voted_points(objection, t), objection.answer)
+        answer = join_lines(_state_new_points(objection, t), objection.answer)
         entries.append(Entry(t("Answer to the objection"), note=answer))
     layout = replace(
         _lay_out_dispute(objection, item, t),
@@ -249,13 +254,19 @@ def _explain_answering(item: Item, t: Translator) -> Markup:
 def confirm_answer(
     objection: Objection,
     item: Item,
-    typed: str,
-    why: str,
+    ruling: Ruling,
+    outcome: Outcome,
     t: Translator,
     change: ChangeEffect | None,
 ) -> Screen:
     """Read the answer to an objection back before it is sent; ask for a missing reason."""
-    verdict = t("Accept the objection") if typed else t("The points stay as they are.")
+    verdict = {
+        Outcome.KEPT: t("The points stay as they are."),
+        Outcome.ACCEPTED: t("Accept the objection"),
+        Outcome.CHANGED_OTHERWISE: t("Do not accept the objection, and change to"),
+    }[outcome]
+    typed = ruling.value
+    why = ruling.reason
     effects = filter(None, [*list_moves(change, t), name_approval(change, t)] if change else [])
     layout = replace(
         _lay_out_dispute(objection, item, t),
@@ -268,13 +279,11 @@ def confirm_answer(
     )
     others: list[Button] = []
     if change and change.is_head:
-        first, *others = list_change_buttons(
-            change, t, objection.exchange_id, stamp=Ruling(typed, why).stamp
-        )
+        first, *others = list_change_buttons(change, t, objection.exchange_id, stamp=ruling.stamp)
         if change.running_vote or (change.needs_approval and not change.is_alone):
             send = replace(first, style="primary")
     rows = tuple((way,) for way in (send, *others) if why)
-    return _compose_answer(layout, rows, objection, Ruling(typed, why), t)
+    return _compose_answer(layout, rows, objection, ruling, t)
 
 
 def _compose_answer(
@@ -369,13 +378,15 @@ def render_answer_letter(objection: Objection, t: Translator) -> Screen:
         title = t("Your unit's objection has been accepted")
     elif objection.voted_points is not None:
         title = t("Your unit's objection has been answered by a vote")
+    elif objection.new_points is not None:
+        title = t("Your unit's objection has been answered with another change")
     else:
         title = t("Your unit's objection has been answered; the points are unchanged")
     layout = Layout(
         title,
         context=join_with_dots(_name_code(objection, t), objection.unit),
-        body=join_lines(_state_voted_points(objection, t), quote(objection.answer)),
-        footnote="" if objection.voted_points is None else t("Its rank may have changed too."),
+        body=join_lines(_state_new_points(objection, t), quote(objection.answer)),
+        footnote="" if objection.new_points is None else t("Its rank may have changed too."),
     )
     look = button(t("💬 View"), "objections.objection", objection.exchange_id, style="primary")
     return compose(layout, ((look,),))

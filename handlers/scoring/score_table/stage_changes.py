@@ -1,6 +1,6 @@
 """The head's steps from self-scores to a published result: close, open, lock, publish."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
@@ -30,7 +30,7 @@ from handlers.scoring.score_table.pending_vote import (
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
-from handlers.screen import Screen
+from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people import access as people_access
@@ -53,12 +53,15 @@ from models.scoring.queries.score_table.self_scores import (
     was_appraised_last_year,
 )
 from models.scoring.queries.score_table.unfinished_work import (
+    is_cross_scoring_open,
     list_required_appraisals,
+    list_unanswered,
     list_unappraised_returns,
+    list_unsent_appraisals,
 )
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import Stage, TableApproval
-from models.scoring.tables import Period
+from models.scoring.tables import ExchangeKind, Period
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_working_day
 from models.voting.actions.score_table_votes import refuse_during_vote
@@ -186,16 +189,11 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
 def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Screen:
     """Say what holds the table up, or offer to open it; `until` is a typed end of objections."""
     explaining = list_limits(turn.session, period, Timer.EXPLANATIONS, turn.now)
-    awaited = list_limits(turn.session, period, Timer.SHEETS, turn.now)
-    is_crossing = not build_reader(turn.session, turn.me, period, turn.today).cross_closed
-    if awaited or is_crossing:
-        return view.render_obstacles(
-            load_period_state(turn, period), awaited, turn.t, crossing=is_crossing
-        )
     state = load_scores(turn, period)
-    if list_unappraised_returns(turn.session, period):
-        remedy = offer_required_appraisal(turn, period)
-        return view.render_unappraised_return(state.period, remedy, turn.t)
+    if awaited := list_limits(turn.session, period, Timer.SHEETS, turn.now):
+        return view.render_awaited_sheets(state.period, awaited, turn.t)
+    if obstacles := list(_list_obstacles(turn, period, state)):
+        return view.render_obstacles(state.period, obstacles, turn.t)
 
     required = {sheet.id for sheet in list_required_appraisals(turn.session, period)}
     offers = [until] if until else list_review_deadlines(turn, period)
@@ -210,6 +208,30 @@ def _confirm_opening(turn: Turn, period: Period, until: datetime | None) -> Scre
         screen = view.put_cross_scoring_first(screen, crossing, turn.t)
     screen = add_entries(screen, (*warnings, *list_method_warnings(state, turn.t)))
     return replace(screen, route=pack("agreeing.until", period.id, until)) if until else screen
+
+
+def _list_obstacles(turn: Turn, period: Period, state: ScoreTable) -> Iterator[view.Obstacle]:
+    """Yield what `open_table` would refuse once no sheet is awaited, each with its remedy."""
+    session = turn.session
+    t = turn.t
+    names = {row.sheet_id: row.short_name for row in state.rows}
+    to_appraisal = button(t("⚖️ Appraisal"), "appraisal.show", period.id)
+
+    if is_cross_scoring_open(session, period.id):
+        close = button(t("🔒 Close cross-scoring"), "cross.closing", period.id)
+        yield t("Cross-scoring is still open. Please close it first."), close
+    if list_unappraised_returns(session, period):
+        reason = t(
+            "A returned sheet has not come back, and has no total without an appraisal. Please "
+            "undo the return and appraise it first."
+        )
+        yield reason, offer_required_appraisal(turn, period)
+    if unsent := list_unsent_appraisals(session, period.id):
+        units = t.joined([names[sheet.id] for sheet in unsent])
+        yield t("First send the appraisal result to: %(units)s.", units=units), to_appraisal
+    if explained := list_unanswered(session, period.id, ExchangeKind.EXPLANATION):
+        units = t.joined(list(dict.fromkeys(names[sheet_id] for sheet_id in explained)))
+        yield t("First answer the explanations of: %(units)s.", units=units), to_appraisal
 
 
 def list_unappraised(state: ScoreTable) -> tuple[str, ...]:

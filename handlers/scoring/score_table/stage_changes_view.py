@@ -34,6 +34,9 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.duties import Duty
 from models.shared.topic_names import board_topic, cluster_topic
 
+Obstacle = tuple[Markup, Button]
+"""Why the table cannot be opened yet, and the way to change that."""
+
 
 def list_next_steps(
     state: ScoreTable,
@@ -133,44 +136,28 @@ def confirm_closing(
     return compose(layout, rows, route=pack("agreeing.close", *args), is_dialog=True)
 
 
-def render_obstacles(
-    period: PeriodState, awaited: Sequence[UnitLimit], t: Translator, *, crossing: bool
+def render_awaited_sheets(
+    period: PeriodState, awaited: Sequence[UnitLimit], t: Translator
 ) -> Screen:
-    """Say what still runs before the table can be opened, and offer to end it."""
+    """Name the units whose time for a sheet holds the table up, and offer to end it."""
+    reason = t("To open the table, wait for these sheets or stop accepting them.")
+    remedy = offer_timer(period.period_id, Timer.SHEETS, t, "primary")
+    screen = render_obstacles(period, [(reason, remedy)], t)
+    return add_entries(screen, list_time_left(Timer.SHEETS, awaited, t))
+
+
+def render_obstacles(period: PeriodState, obstacles: Sequence[Obstacle], t: Translator) -> Screen:
+    """Say what has to be done before the table can be opened, and lead to the first of it."""
     period_id = period.period_id
-    layout = lay_out_period(
-        t("Open the table to all units"),
-        period,
-        t,
-        body=join_lines(
-            awaited and t("To open the table, wait for these sheets or stop accepting them."),
-            crossing and t("Cross-scoring is still open. Please close it first."),
-        ),
-        entries=list_time_left(Timer.SHEETS, awaited, t),
+    reasons, remedies = zip(*obstacles, strict=True)
+    layout = lay_out_period(t("Open the table to all units"), period, t, body=join_lines(*reasons))
+    rows = (
+        (replace(remedies[0], style="primary"),),
+        make_back_row(t, "ranking.show", period_id, 0),
     )
-    remedy = (
-        offer_timer(period_id, Timer.SHEETS, t, "primary")
-        if awaited
-        else button(t("🔒 Close cross-scoring"), "cross.closing", period_id, style="primary")
-    )
-    rows = ((remedy,), make_back_row(t, "ranking.show", period_id, 0))
     return compose(
         layout, rows, route=pack("agreeing.next", period_id), topic=board_topic(period_id)
     )
-
-
-def render_unappraised_return(period: PeriodState, remedy: Button, t: Translator) -> Screen:
-    """Say that the table waits for the appraisal of a returned sheet, and lead to that sheet."""
-    body = t(
-        "A returned sheet has not come back, and has no total without an appraisal. Please undo "
-        "the return and appraise it first."
-    )
-    layout = lay_out_period(t("Open the table to all units"), period, t, body=body)
-    rows = (
-        (replace(remedy, style="primary"),),
-        make_back_row(t, "ranking.show", period.period_id, 0),
-    )
-    return compose(layout, rows, route=pack("agreeing.next", period.period_id))
 
 
 def confirm_opening(

@@ -96,7 +96,7 @@ def render_points_history(
 def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
     text = {
         audit_verbs.OBJECTED: t("objected"),
-        audit_verbs.OBJECTION_DECLINED: t("answered; points unchanged"),
+        audit_verbs.OBJECTION_DECLINED: t("did not accept the objection"),
         audit_verbs.OBJECTION_ACCEPTED: t("accepted the objection"),
         audit_verbs.OBJECTION_VOTED: t("answered by a vote"),
     }.get(change.verb)

@@ -15,6 +15,7 @@ from models.people.queries.members import joined_people
 from models.people.tables import Charge, Membership, Office, Unit, left_lately, valid_on
 from models.reminders.duties.active_subjects import Survey
 from models.scoring.queries.outside_bodies import appraised_codes
+from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     Appointment,
@@ -66,7 +67,7 @@ _UNTOLD = (
         col(Period.stage) == Stage.APPRAISAL,
         col(Period.closed_at).is_not(None),
         col(Sheet.state) == SheetState.SUBMITTED,
-        col(Sheet.appraised_at).is_(None),
+        IS_UNSENT,
     )
 )
 _NAMED = (

@@ -18,6 +18,7 @@ from models.people.tables import Office, OpeningMode
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import ASKED_AFTER, list_responsible_heads
 from models.scoring.queries.period import is_self_scored
+from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.rules.periods import A_WEEK, usual_due
 from models.scoring.rules.stages import Stage
@@ -107,7 +108,7 @@ _PERIODS = (
         Period.closed_at,
         Period.review_due_at,
         func.count(case((~_HANDED_IN, 1))).label("missing"),
-        func.count(case((_HANDED_IN & col(Sheet.appraised_at).is_(None), 1))).label("to_appraise"),
+        func.count(case((_HANDED_IN & IS_UNSENT, 1))).label("to_appraise"),
         func.max(case((~_HANDED_IN, col(Sheet.due_at)))).label("last_due"),
         func.max(col(Sheet.explain_until)).label("explained_by"),
         func.max(_SUBMITTED_AT).label("submitted_at"),

@@ -11,7 +11,7 @@ from sqlalchemy import Row, bindparam
 from sqlmodel import Session, col
 
 from models.reminders.duties.calendar import map_head_units
-from models.scoring.queries.appraisal import accepted_by_units
+from models.scoring.queries.sent_appraisals import list_accepted_sheets
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, Exchange, ExchangeKind, Period, Sheet, SheetState
 from models.shared.dates import local_date
@@ -87,12 +87,12 @@ def list_running_rights(session: Session, cluster_ids: Sequence[int], now: datet
     """List the units' rights to object to a table not under vote, and to explain changes."""
     rows = fetch_prepared(session, _RUNNING, clusters=cluster_ids, now=now)
     changed = [row.sheet_id for row in rows if row.stage is Stage.APPRAISAL]
-    accepted = accepted_by_units(session, changed) if changed else ()
+    accepted = list_accepted_sheets(session, changed) if changed else ()
     heads = map_head_units(session, cluster_ids, local_date(now)) if rows else {}
     return [
         _make_right(row)
         for row in rows
-        if (row.sheet_id, row.appraised_at) not in accepted
+        if row.sheet_id not in accepted
         # The head has set the time for objections herself.
         if row.stage is Stage.APPRAISAL or row.unit_id not in dict(heads.get(row.cluster_id, ()))
     ]

@@ -22,6 +22,7 @@ from models.scoring.actions.period_helpers import (
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.proxy import discard_entry
 from models.scoring.actions.sheets.submission import compute_leaders
+from models.scoring.actions.sheets.superseding import drop_outdated_appraisals
 from models.scoring.queries.criteria_swap import Swap, plan_swap
 from models.scoring.queries.progress_board import Targets, period_sheets
 from models.scoring.queries.sheet_deadlines import sheet_due
@@ -134,6 +135,7 @@ def _move_sheet(
     now: datetime,
 ) -> None:
     """Give every row that names an item of this sheet the item's new code, or retire it."""
+    drop_outdated_appraisals(session, sheet, {})  # the log of its edits has the old codes
     targets = load_targets(session, period.cluster_id, period.year, sheet.unit_id)
     lost = _move_entries(session, sheet, swap, targets)
     sheet.extras_declared = False  # the new table may have other bonuses and penalties

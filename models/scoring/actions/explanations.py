@@ -13,19 +13,22 @@ from models.scoring import access
 from models.scoring.actions.appraisal import (
     AppraisalDesk,
     check_change_reason,
+    enter_judgement,
     note_appraisal,
     open_appraisal,
     parse_recognition,
-    store_appraisal,
+    record_explanation_answer,
+    weigh_recognition,
 )
 from models.scoring.actions.period_helpers import list_period_heads, list_sheet_people
+from models.scoring.actions.score_table.review import TYPED_AT_MOST
 from models.scoring.actions.sheets.evidence import NewEvidence, add_evidence
 from models.scoring.queries.appraisal import (
-    ACCEPTED,
     AppraisalMark,
     AppraisedItem,
     load_appraisal_view,
 )
+from models.scoring.queries.sent_appraisals import ACCEPTED
 from models.scoring.refusals import (
     AnsweredAlready,
     ExplainedAlready,
@@ -34,10 +37,11 @@ from models.scoring.refusals import (
     NotTold,
     WrongStage,
 )
+from models.scoring.rules.answer_outcomes import Outcome
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appointment, Exchange, ExchangeKind
 from models.shared.dates import local_date
-from models.shared.text import checked_reason, many_lines
+from models.shared.text import checked_reason, many_lines, one_line
 
 # -- the appraiser asks, the unit answers -----------------------------------------------------
 
@@ -72,7 +76,10 @@ def answer_question(
     """
     question = _exchange(session, exchange_id, ExchangeKind.QUESTION)
     desk = _own(session, me, question.sheet_id, now)
-    _answer(desk, question, many_lines(text), accepted=None)
+    _require_unanswered(session, question)
+    question.answer = many_lines(text)
+    question.answered_by = me.person_id
+    question.answered_at = now
     note_appraisal(desk, "replied", question.code, why=question.answer)
     enqueue_letters(session, now, "replied", str(exchange_id), [question.by], exchange=exchange_id)
     recheck_reminders(session, desk.found.period.cluster_id, now)
@@ -154,61 +161,35 @@ def accept_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) 
     changes nothing. Refuses: NotYourUnit, WrongStage, NotTold.
     """
     desk = _own(session, me, sheet_id, now)
-    if desk.view.told_at is None:
+    if desk.view.told_at is None or desk.view.changed_since_told:
         raise NotTold
     if not desk.view.accepted:
         note_appraisal(desk, ACCEPTED, "", new={"told": desk.view.told_at.isoformat()})
 
 
-def reject_explanation(
-    session: Session, me: Actor, exchange_id: int, why: str, now: datetime
-) -> None:
-    """Reject an explanation with a reason, leaving the appraisal as it is.
-
-    Who: whoever may appraise the sheet. When: as `open_appraisal`, the explanation has no answer.
-    Does: stores the answer, tells the unit. Refuses: NotYourCluster, what `open_appraisal` refuses,
-    UnknownItem, AnsweredAlready, ReasonNeeded, TextTooLong.
-    """
-    explanation = _exchange(session, exchange_id, ExchangeKind.EXPLANATION)
-    desk = open_appraisal(session, me, explanation.sheet_id, now)
-    desk.item(explanation.code)  # refuses a body from outside that does not score this item
-    _answer(desk, explanation, checked_reason(why), accepted=False)
-    _tell_answer(desk, explanation)
-
-
-def accept_explanation(
+def answer_explanation(
     session: Session, me: Actor, exchange_id: int, typed: str, why: str, now: datetime
 ) -> None:
-    """Accept an explanation with new points or a new result, and a reason.
+    """Answer an explanation with a reason, and with new points or a new result if any are `typed`.
 
-    Who: whoever may appraise the sheet. When: as `reject_explanation`. Does: writes a new version
-    of the appraisal, stores the answer, tells the unit. Refuses: as `reject_explanation`, and what
-    `change` refuses.
+    Who: whoever may appraise the sheet. When: as `open_appraisal`, the explanation has no answer.
+    Does: stores what changes and the answer, which accepts only if the points rise; tells the unit.
+    Refuses: NotYourCluster, what `open_appraisal` and `parse_recognition` refuse, UnknownItem,
+    AnsweredAlready, ReasonNeeded, TextTooLong.
     """
     explanation = _exchange(session, exchange_id, ExchangeKind.EXPLANATION)
     desk = open_appraisal(session, me, explanation.sheet_id, now)
-    item = desk.item(explanation.code)
+    item = desk.item(explanation.code)  # refuses a body from outside that does not score this item
+    _require_unanswered(session, explanation)
     reason = checked_reason(why)
-    given = parse_recognition(item, typed)
-    _answer(desk, explanation, reason, accepted=True)
-    store_appraisal(desk, item, given, check_change_reason(item, given, reason), None)
-    _tell_answer(desk, explanation)
+    given = parse_recognition(item, typed) if typed else None
+    outcome = weigh_recognition(session, desk.view, item, given)
 
-
-def _tell_answer(desk: AppraisalDesk, explanation: Exchange) -> None:
-    note_appraisal(
-        desk,
-        "answered-explanation",
-        explanation.code,
-        new={"accepted": explanation.accepted},
-        why=explanation.answer,
-    )
-    people = list_sheet_people(desk.session, desk.found, desk.now)
-    key = str(explanation.id)
-    enqueue_letters(
-        desk.session, desk.now, "explanation-answered", key, people, exchange=explanation.id
-    )
-    recheck_reminders(desk.session, desk.found.period.cluster_id, desk.now)
+    record_explanation_answer(desk, explanation, reason, accepted=outcome is Outcome.ACCEPTED)
+    if outcome is Outcome.CHANGED_OTHERWISE:
+        explanation.typed = one_line(typed, TYPED_AT_MOST)
+    if given and outcome is not Outcome.KEPT:
+        enter_judgement(desk, item, given, check_change_reason(item, given, reason), None)
 
 
 # -- shared helpers --------------------------------------------------------------------------------
@@ -264,12 +245,8 @@ def _exchange(session: Session, exchange_id: int, kind: ExchangeKind) -> Exchang
     return row
 
 
-def _answer(desk: AppraisalDesk, row: Exchange, text: str, *, accepted: bool | None) -> None:
+def _require_unanswered(session: Session, row: Exchange) -> None:
     # Read again under the sheet's lock: a colleague may have answered while this press waited.
-    desk.session.refresh(row)
+    session.refresh(row)
     if row.answered_at is not None:
         raise AnsweredAlready
-    row.answer = text
-    row.accepted = accepted
-    row.answered_by = desk.me.person_id
-    row.answered_at = desk.now

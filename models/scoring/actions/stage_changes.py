@@ -43,9 +43,9 @@ from models.scoring.queries.score_table.reopening import (
 )
 from models.scoring.queries.score_table.unfinished_work import (
     count_unanswered,
-    count_unsent_appraisals,
     is_cross_scoring_open,
     list_unappraised_returns,
+    list_unsent_appraisals,
 )
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.refusals import (
@@ -224,8 +224,8 @@ def open_table(
         raise CrossOpen
     if awaited := list_limits(session, period, Timer.SHEETS, now):
         raise SheetsAwaited(len(awaited))
-    if untold := count_unsent_appraisals(session, period_id):
-        raise NotAppraised(untold)
+    if untold := list_unsent_appraisals(session, period_id):
+        raise NotAppraised(len(untold))
     if waiting := count_unanswered(session, period_id, ExchangeKind.EXPLANATION):
         raise ExplanationsWaiting(waiting)
     settle_sheets(session, me, period, now)

@@ -21,11 +21,13 @@ from models.people.tables import Person
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.queries.outside_bodies import list_outside_bodies, scored_by
+from models.scoring.queries.returned_sheets import list_outdated_appraisals
+from models.scoring.queries.sent_appraisals import list_accepted_sheets, list_unsent_changes
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, sheet_view
 from models.scoring.queries.uncounted_appraisal import UncountedAppraisal, find_uncounted_appraisal
+from models.scoring.rules.answer_outcomes import compute_gain
 from models.scoring.tables import Appraisal, Exchange, ExchangeKind, SheetState
 from models.scoring.visibility import Reader, build_reader
-from models.shared.audit import Audit
 from models.shared.dates import local_date
 from models.shared.points import ZERO
 from models.shared.refusals import UnknownButton
@@ -48,6 +50,8 @@ class ItemExchange:
     accepted: bool | None
     answered_by: str
     answered_at: datetime | None
+    changed_to: str
+    """The points or the result that its answer has given the item without accepting it."""
 
     @property
     def waits(self) -> bool:
@@ -68,6 +72,7 @@ _SAID = (
         Exchange.accepted,
         func.coalesce(_ANSWERER.name, "").label("answered_by"),
         Exchange.answered_at,
+        Exchange.typed,
     )
     .join(Person, col(Person.id) == Exchange.by)
     .outerjoin(_ANSWERER, col(_ANSWERER.id) == Exchange.answered_by)
@@ -100,10 +105,6 @@ def sheet_of_exchange(session: Session, exchange_id: int) -> int:
 
 
 # -- appraisal -------------------------------------------------------------------------------------
-
-
-ACCEPTED = "accepted-appraisal"
-"""The audit log's verb for a unit's acceptance of its appraisal."""
 
 
 class AppraisalMark(Enum):
@@ -155,8 +156,13 @@ class AppraisedItem:
         return None if self.working.not_assigned else self.working.points
 
     @property
-    def stale(self) -> bool:
-        """Whether the unit has changed its answer since the item was appraised."""
+    def points(self) -> Decimal | None:
+        """The appraised points, or the declared ones while it waits."""
+        return self.judgement.points if self.judgement else self.declared
+
+    @property
+    def is_amended(self) -> bool:
+        """Whether the unit has edited the item, such as its evidence, since it was appraised."""
         return (
             self.judgement is not None
             and self.state.at is not None
@@ -170,8 +176,8 @@ class AppraisedItem:
 
     @property
     def mark(self) -> AppraisalMark:
-        """The item's appraisal status; a stale appraisal counts as waiting."""
-        if self.judgement is None or self.stale:
+        """The item's appraisal status."""
+        if self.judgement is None:
             return AppraisalMark.WAITING
         return AppraisalMark.CHANGED if self._differs(self.judgement) else AppraisalMark.AGREED
 
@@ -190,6 +196,18 @@ class AppraisedItem:
         return tuple(exchange for exchange in self.exchanges if exchange.kind is kind)
 
     @property
+    def waiting_explanation(self) -> ItemExchange | None:
+        """The unit's explanation of the item, while it has no answer."""
+        return next((x for x in self.of_kind(ExchangeKind.EXPLANATION) if x.waits), None)
+
+    @property
+    def is_cut(self) -> bool:
+        """Whether the appraisal leaves its unit less than it declared, or another result."""
+        if self.computed:
+            return self.mark is AppraisalMark.CHANGED
+        return compute_gain(self.state.item, self.declared, self.points) < 0
+
+    @property
     def asked(self) -> bool:
         """Whether a question waits for the unit's answer."""
         return any(question.waits for question in self.of_kind(ExchangeKind.QUESTION))
@@ -203,8 +221,9 @@ class AppraisalView:
     items: Mapping[str, AppraisedItem]
     told_at: datetime | None
     explain_until: datetime | None
+    changed_since_told: bool
     accepted: bool
-    """The unit has accepted the appraisal that it was last sent."""
+    """The unit has accepted the appraisal as it stands."""
     from_outside: bool = False
     """The reader scores these items for a body from outside the cluster; the head does the rest."""
     unreachable: bool = False
@@ -258,15 +277,9 @@ class AppraisalView:
         return self.marked(AppraisalMark.CHANGED)
 
     @property
-    def changed_since_told(self) -> bool:
-        """Whether the appraisal changed after it was sent, other than by answering the unit."""
-        told = self.told_at
-        return told is not None and any(
-            item.judgement is not None
-            and item.judgement.at > told
-            and item.judgement.at not in {exchange.answered_at for exchange in item.exchanges}
-            for item in self.items.values()
-        )
+    def is_sent(self) -> bool:
+        """Whether the unit has been sent the appraisal as it stands."""
+        return self.told_at is not None and not self.changed_since_told
 
     def waiting(self, kind: ExchangeKind) -> tuple[ItemExchange, ...]:
         """Return the unanswered questions or explanations, in the order of the items."""
@@ -307,8 +320,11 @@ def appraisal_view(
     told = open_sheet.sheet.appraised_at
     sees = reader.sees(open_sheet.sheet, Layer.STANDING)
     rows = fetch_prepared(session, _JUDGEMENTS, sheet_id=sheet_id) if sees else ()
-    judgements = {row.code: _judgement(row) for row in rows}
+    returned = list_outdated_appraisals(session, open_sheet.sheet, sheet.totals.workings)
+    outdated = {row.code for row in returned}
+    judgements = {row.code: _judgement(row) for row in rows if row.code not in outdated}
     exchanges = list_exchanges(session, sheet_id)
+    changed = list_unsent_changes(session, sheet_id) if told and not period.stage.is_open else set()
     return AppraisalView(
         sheet=sheet,
         items={
@@ -323,7 +339,8 @@ def appraisal_view(
         },
         told_at=told,
         explain_until=open_sheet.sheet.explain_until,
-        accepted=told is not None and (sheet_id, told) in accepted_by_units(session, [sheet_id]),
+        changed_since_told=not changed.isdisjoint(sheet.items),
+        accepted=told is not None and bool(list_accepted_sheets(session, [sheet_id])),
         from_outside=part is not None,
         uncounted=find_uncounted_appraisal(session, period, sheet_id),
     )
@@ -402,14 +419,3 @@ def _judgement(row: Row[Any]) -> Judgement:
         unit_id=row.unit_id,
         at=row.at,
     )
-
-
-def accepted_by_units(session: Session, sheet_ids: list[int]) -> set[tuple[int, datetime]]:
-    """Return (sheet id, time it was sent) for each appraisal that its unit has accepted."""
-    things = {f"sheet:{sheet_id}": sheet_id for sheet_id in sheet_ids}
-    rows = session.execute(
-        select_columns(Audit.thing, Audit.new).where(
-            col(Audit.thing).in_(list(things)), col(Audit.verb) == ACCEPTED
-        )
-    ).all()
-    return {(things[thing], datetime.fromisoformat(new["told"])) for thing, new in rows}

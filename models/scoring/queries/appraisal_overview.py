@@ -21,13 +21,13 @@ from models.people.queries.members import (
 from models.people.tables import Cluster, Office
 from models.scoring.access import OpenSheet
 from models.scoring.queries.appraisal import (
-    accepted_by_units,
     list_exchanges,
     load_appraisal_view,
 )
 from models.scoring.queries.outside_bodies import appraised_codes, list_outside_bodies
 from models.scoring.queries.period import PeriodState, is_of_periods, period_state
 from models.scoring.queries.progress_board import sheets_in, table_for
+from models.scoring.queries.sent_appraisals import IS_UNSENT, list_accepted_sheets
 from models.scoring.rules.stages import Relation, Stage
 from models.scoring.tables import (
     Appointment,
@@ -223,7 +223,10 @@ class _Progress:
             frozenset[str], {at: codes & self.whole for at, codes in codes_by_sheet.items()}
         )
         self.waiting = _waiting(session, period, self.whole)
-        self.accepted = accepted_by_units(session, [sheet.id for sheet in sheets])
+        self.accepted = list_accepted_sheets(session, [sheet.id for sheet in sheets])
+        is_unsent = col(Sheet.appraised_at).is_(None) if period.stage.is_open else IS_UNSENT
+        unsent = select_columns(Sheet.id).where(col(Sheet.period_id) == period.id, is_unsent)
+        self.unsent = set(session.scalars(unsent))
 
     def awaited(self, sheet_id: int) -> tuple[str, ...]:
         """Return the names of the outside bodies that have not scored their part of a sheet."""
@@ -237,7 +240,7 @@ class _Progress:
         if self.part is not None:
             return bool(missing)
         others = frozenset[str]().union(*(body.items for body in self.bodies))
-        return sheet.appraised_at is None and (not missing or bool(missing - others))
+        return sheet.id in self.unsent and (not missing or bool(missing - others))
 
 
 def _waiting(
@@ -261,7 +264,7 @@ def _row(
     sheet: Sheet, names: tuple[str, str], reader: Reader, progress: _Progress, *, nobody: bool
 ) -> UnitAppraisal:
     sheet_id = sheet.id
-    told = None if progress.part is not None else sheet.appraised_at
+    told = progress.part is None and sheet_id not in progress.unsent
     return UnitAppraisal(
         sheet_id,
         sheet.unit_id,
@@ -270,8 +273,8 @@ def _row(
         returned=sheet.state == SheetState.RETURNED,
         done=len(progress.done[sheet_id]),
         whole=len(progress.whole),
-        told=told is not None,
-        accepted=told is not None and (sheet_id, told) in progress.accepted,
+        told=told,
+        accepted=told and sheet_id in progress.accepted,
         explanations=progress.waiting[sheet_id, ExchangeKind.EXPLANATION],
         questions=progress.waiting[sheet_id, ExchangeKind.QUESTION],
         own=Relation.OWN in reader.relations(sheet),

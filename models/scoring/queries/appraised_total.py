@@ -59,10 +59,18 @@ def map_computed_points(session: Session, view: AppraisalView) -> dict[str, Deci
 
 
 def preview_result_points(
-    session: Session, view: AppraisalView, code: str, result: Answer
+    session: Session,
+    view: AppraisalView,
+    code: str,
+    result: Answer | None,
+    *,
+    has_reason: bool = True,
 ) -> Decimal:
-    """Return the points of a computed item if this result were recognised, without saving it."""
-    tried = Recognised(None, result, "…")  # with a reason, a result needs no evidence
+    """Return a computed item's points with this result, or the declared one, without saving it.
+
+    With a reason, a result needs no evidence.
+    """
+    tried = Recognised(None, result, "…" if has_reason else "")
     return _try_results(session, view, {code: tried}).get(code, ZERO)
 
 

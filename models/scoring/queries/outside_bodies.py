@@ -17,7 +17,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Charge
 from models.scoring.queries.progress_board import table_for
 from models.scoring.rules.totals_only import list_covered
-from models.scoring.tables import Appraisal, Entry, Period, ProxySheet, Sheet
+from models.scoring.tables import Appraisal, Period, ProxySheet, Sheet
 from models.shared.dates import local_date
 from models.shared.tables import fetch_prepared, select_columns
 
@@ -71,25 +71,17 @@ _DONE = (
     select_columns(
         Appraisal.sheet_id,
         Appraisal.code,
-        Appraisal.at,
-        col(Entry.at).label("declared_at"),
         Sheet.period_id,
         col(ProxySheet.number).label("proxy"),
     )
     .join(Sheet, col(Sheet.id) == Appraisal.sheet_id)
-    .outerjoin(
-        Entry, (col(Entry.sheet_id) == Appraisal.sheet_id) & (col(Entry.code) == Appraisal.code)
-    )
     .outerjoin(ProxySheet, col(ProxySheet.sheet_id) == Appraisal.sheet_id)
     .where(col(Sheet.period_id).in_(bindparam("periods", expanding=True)))
 )
 
 
 def appraised_codes(session: Session, period_ids: list[int]) -> Mapping[int, frozenset[str]]:
-    """Map sheet ids to their appraised items, without those that the unit has changed since.
-
-    An appraised total stands for all the items that it sums up.
-    """
+    """Map sheet ids to their appraised items; a total stands for all that it sums up."""
     tables = {}
     codes_by_sheet: dict[int, set[str]] = defaultdict(set)
     for row in fetch_prepared(session, _DONE, periods=period_ids):
@@ -99,7 +91,7 @@ def appraised_codes(session: Session, period_ids: list[int]) -> Mapping[int, fro
                     session, session.get_one(Period, row.period_id)
                 ).table
             codes_by_sheet[row.sheet_id].update(list_covered(tables[row.period_id], row.code))
-        elif row.declared_at is None or row.declared_at <= row.at:
+        else:
             codes_by_sheet[row.sheet_id].add(row.code)
     return {sheet_id: frozenset(codes) for sheet_id, codes in codes_by_sheet.items()}
 

@@ -10,9 +10,9 @@ from models.scoring.queries.progress_board import sheets_in
 from models.scoring.queries.score_table.reopening import waiting_reopening
 from models.scoring.queries.score_table.unfinished_work import (
     count_unanswered,
-    count_unsent_appraisals,
     is_cross_scoring_open,
     list_required_appraisals,
+    list_unsent_appraisals,
 )
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import TableApproval
@@ -32,7 +32,7 @@ class Obstacle(Enum):
     """No unit has submitted one."""
     CROSS_SCORING = auto()
     APPRAISAL = auto()
-    """An appraisal is begun, and its unit has not been told."""
+    """An appraisal is begun or changed, and its unit has not been told."""
     EXPLANATIONS = auto()
     OBJECTIONS = auto()
     REQUEST = auto()
@@ -100,7 +100,7 @@ def _find_obstacle_to_presenting(
 def _find_unfinished_scoring(session: Session, period: Period) -> Obstacle | None:
     if is_cross_scoring_open(session, period.id):
         return Obstacle.CROSS_SCORING
-    if count_unsent_appraisals(session, period.id):
+    if list_unsent_appraisals(session, period.id):
         return Obstacle.APPRAISAL
     if count_unanswered(session, period.id, ExchangeKind.EXPLANATION):
         return Obstacle.EXPLANATIONS

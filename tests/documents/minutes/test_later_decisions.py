@@ -9,7 +9,7 @@ from models.honours.actions.honours import withdraw_proposal
 from models.honours.tables import HonourProposal
 from models.meetings.actions import rollcall
 from models.meetings.tables import Meeting
-from models.scoring.actions.score_table.review import object_to, reject_objection
+from models.scoring.actions.score_table.review import answer_objection, object_to
 from models.scoring.tables import Exchange
 from models.voting.rules.motion import MotionKind, OwnUnitRule
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
@@ -135,7 +135,7 @@ async def test_a_table_that_passed_in_the_hall_counts_as_agreed_although_it_is_l
     review.cast_all(motion.id, *["yes"] * 8)
     review.close_early(motion.id)
     meeting.by(rollcall.end_meeting, meeting.id)
-    review.by(reject_objection, stage.rows(Exchange)[-1].id, "Minh chứng đã đầy đủ")
+    review.by(answer_objection, stage.rows(Exchange)[-1].id, "", "Minh chứng đã đầy đủ")
     stage.clock.advance(timedelta(days=5))
     review.way.agree()
 

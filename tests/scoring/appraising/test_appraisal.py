@@ -454,7 +454,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     await head.tap("I.1.1")
 
-    assert "thẩm định lại" in head.card
+    assert "Chưa thẩm định" in head.card
 
     await head.tap("Đồng ý 80")
 

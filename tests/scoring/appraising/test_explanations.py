@@ -7,7 +7,7 @@ import pytest
 from models.people.access import find_actor
 from models.people.tables import Role
 from models.scoring.actions.appraisal import appoint_appraiser, change_item, dismiss_appraiser
-from models.scoring.actions.explanations import reject_explanation
+from models.scoring.actions.explanations import answer_explanation
 from models.scoring.refusals import AnsweredAlready
 from models.scoring.tables import Evidence, Exchange, Sheet
 from models.shared.audit import Audit
@@ -166,7 +166,9 @@ async def test_an_explanation_is_answered_once_whoever_comes_second(stage):
 
     assert "đã được trả lời" in colleague.card
     with pytest.raises(AnsweredAlready):
-        as_head(way, reject_explanation, stage.rows(Exchange)[0].id, "Không có tài liệu nào mới")
+        as_head(
+            way, answer_explanation, stage.rows(Exchange)[0].id, "", "Không có tài liệu nào mới"
+        )
     assert len(stage.rows(Letter, kind="explanation-answered")) == 1
     assert stage.rows(Exchange)[0].accepted is True
 

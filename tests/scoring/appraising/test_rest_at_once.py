@@ -73,7 +73,19 @@ def test_cards_are_marked_as_for_one_item_and_not_again_by_a_second_press(scorer
     assert scorer.marked_by(scorer.agrees_with_the_rest) == []
 
 
-def test_an_item_that_the_unit_has_changed_since_gets_its_next_version(scorer, flat):
+def test_new_evidence_or_a_note_keeps_a_cut_when_the_rest_is_accepted(flat):
+    scorer = Scorer(flat, appraisal)
+    scorer.gives_no_points("chưa có minh chứng")
+    flat.clock.advance(timedelta(minutes=1))
+    flat.do(lambda s: s.execute(update(Entry).where(Entry.code == CODE).values(at=flat.clock())))
+
+    scorer.agrees_with_the_rest()
+
+    assert [(row.points, row.version) for row in flat.rows(Appraisal, code=CODE)] == [(0, 1)]
+
+
+def test_a_peers_item_that_the_unit_has_changed_since_gets_its_next_version(flat):
+    scorer = Scorer(flat, cross_scores)
     scorer.agrees_with_one()
     flat.clock.advance(timedelta(minutes=1))
     flat.do(lambda s: s.execute(update(Entry).where(Entry.code == CODE).values(at=flat.clock())))

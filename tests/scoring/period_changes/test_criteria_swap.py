@@ -10,9 +10,11 @@ from models.criteria.rules.answers import Answer
 from models.scoring.actions import explanations
 from models.scoring.actions.cancelling import undo_return
 from models.scoring.actions.criteria_swap import swap_table
+from models.scoring.actions.period import return_sheet
 from models.scoring.actions.sheets import evidence
 from models.scoring.actions.sheets import sheet as sheet_act
 from models.scoring.actions.sheets.parts import postpone_item
+from models.scoring.actions.sheets.sheet import record_answer
 from models.scoring.queries.criteria_swap import plan_swap
 from models.scoring.refusals import (
     ReturnStands,
@@ -204,3 +206,17 @@ def test_the_answers_of_an_excused_unit_follow_their_items_too(flat):
     swap_to_adopted(way, november(30, 17))
     [entry] = flat.rows(Entry)
     assert (entry.code, Decimal(entry.answer["actual"])) == ("I.1.3", 95)
+
+
+@pytest.mark.in_ci
+async def test_an_answer_that_was_replaced_before_a_swap_loses_its_appraisal(stage):
+    head, way = await stage.head(), score_and_appraise(stage)
+    sheet_id = way.sheet_of(UNIT)
+    as_head(way, return_sheet, sheet_id, WHY, november(30, 17))
+    as_unit(way, record_answer, sheet_id, "I.1.1", "100", None)
+    adopt_table(stage, trade_places)
+    await stage.settle()
+    await from_board(head, *SWAP, "Đổi sang bảng mới")
+
+    assert not stage.rows(Appraisal, sheet_id=sheet_id, code="I.1.3")
+    assert stage.rows(Appraisal, sheet_id=sheet_id, code="I.1.1")[0].points == 70

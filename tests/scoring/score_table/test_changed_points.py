@@ -9,12 +9,11 @@ from models.criteria.rules.answers import Answer
 from models.scoring.access import any_sheet
 from models.scoring.actions.score_table import correcting, review
 from models.scoring.actions.sheets.proxy import Received, enter_sheet
-from models.scoring.refusals import AnsweredAlready, ObjectedAlready
+from models.scoring.refusals import AnsweredAlready, ObjectedAlready, PointsUnchanged
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Reopening, ScoreChange
 from models.shared.dates import local_date
 from tests.scoring.period_changes.steps import WHY, as_deputy, as_head
-from tests.scoring.score_table.correcting_helpers import ask_own_correction
 from tests.scoring.short_table_helpers import (
     COMPUTED,
     DECLARED,
@@ -51,9 +50,9 @@ def test_an_objection_is_made_once_and_answered_once(flat):
         way.do(way.unit, review.object_to, PLAIN, WHY)
 
     [objection] = flat.rows(Exchange)
-    as_head(way, review.accept_objection, objection.id, "35", WHY)
+    as_head(way, review.answer_objection, objection.id, "35", WHY)
     with pytest.raises(AnsweredAlready):
-        as_head(way, review.accept_objection, objection.id, "40", WHY)
+        as_head(way, review.answer_objection, objection.id, "40", WHY)
     assert way.standing.points[PLAIN] == 35
 
 
@@ -106,12 +105,16 @@ def test_undoing_a_change_leaves_a_sheet_that_was_entered_anew(flat):
     assert way.standing.points[PLAIN] == 20
 
 
-def test_a_correction_to_the_same_result_locks_the_table_as_its_next_version(flat):
+def test_a_correction_that_another_change_has_overtaken_locks_the_next_version(flat):
     way = start_review(flat)
-    change_points(way, COMPUTED, "55")
-    lock_table(way)
-    way.do(way.head, ask_own_correction, COMPUTED, "55", WHY)
+    now = flat.clock()
+    asked = (way.sheet_id, COMPUTED, "55", WHY, now, None)
+    flat.do(lambda session: correcting.ask_correction(session, way.head(session), *asked))
     [request] = flat.rows(Reopening)
+    change_points(way, COMPUTED, "55")
+    with pytest.raises(PointsUnchanged):
+        flat.do(lambda session: correcting.ask_correction(session, way.head(session), *asked))
+    lock_table(way)
 
     as_deputy(way, correcting.apply_correction, way.period_id, request.id)
     assert (flat.period().stage, flat.period().version) == (Stage.LOCKED, 3)

@@ -39,7 +39,7 @@ def test_a_table_opens_only_when_the_appraiser_has_answered_each_explanation(fla
     with pytest.raises(ExplanationsWaiting):
         way.open()
 
-    as_head(way, explanations.reject_explanation, explanation.id, WHY)
+    as_head(way, explanations.answer_explanation, explanation.id, "", WHY)
     way.open()
     assert flat.period().stage is Stage.REVIEW
 

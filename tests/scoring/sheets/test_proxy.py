@@ -427,7 +427,7 @@ def test_an_entry_is_removed_only_after_its_explanation_is_answered(flat):
     with pytest.raises(ExplanationsWaiting):
         way.do(way.head, proxy.remove_entry, 1)
 
-    as_head(way, explanations.reject_explanation, flat.rows(Exchange)[0].id, WHY)
+    as_head(way, explanations.answer_explanation, flat.rows(Exchange)[0].id, "", WHY)
     way.do(way.head, proxy.remove_entry, 1)
 
     assert (way.sheet.state, flat.rows(Exchange)) == ("draft", [])

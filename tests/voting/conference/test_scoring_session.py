@@ -228,7 +228,7 @@ def test_the_head_alone_cuts_no_rival_down_to_her_own_rank(stage, points):
     with pytest.raises(ChangeNeedsApproval):
         room.by(review.record_agreed_points, room.sheet_id, "I.1.1", points, WHY)
     with pytest.raises(ChangeNeedsApproval):
-        room.by(review.accept_objection, stage.rows(Exchange)[0].id, points, WHY)
+        room.by(review.answer_objection, stage.rows(Exchange)[0].id, points, WHY)
     assert list_agreed(stage) == [99]
 
 
@@ -445,7 +445,7 @@ def test_only_the_hall_screen_is_linked_without_an_address(stage):
 def test_only_the_change_that_answers_an_objection_names_its_unit(either_stage):
     room = Sitting(either_stage)
     room.by(propose_change, room.sheet_id, "I.1.1", "99", WHY, who="Hải quan")
-    room.by(review.accept_objection, either_stage.rows(Exchange)[0].id, "99", WHY)
+    room.by(review.answer_objection, either_stage.rows(Exchange)[0].id, "99", WHY)
     room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "100", "trừ nhầm")
 
     changes = room.by(lambda session, _, now: list_changes(session, room.way.period_id, now.date()))

@@ -75,7 +75,7 @@ class Review(SessionDriver):
 
     def accept_objection(self):
         self.by(review.object_to, self.sheet_id, "I.1.1", WHY, who="Hải quan")
-        self.by(review.accept_objection, self.stage.rows(Exchange)[-1].id, "29", WHY)
+        self.by(review.answer_objection, self.stage.rows(Exchange)[-1].id, "29", WHY)
 
     def enter_sheet(self):
         self.by(proxy.enter_sheet, self.way.sheet_id, self.way.paper(), 0)

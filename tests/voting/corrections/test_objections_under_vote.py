@@ -71,12 +71,12 @@ def test_the_vote_replaces_an_answer_given_meanwhile_and_its_annulment_reopens_i
     room = Sitting(stage)
     for unit in ("Hải quan", "Thống kê", "Kho bạc"):
         object_to(room, "95", unit)
-    room.by(review.reject_objection, 1, "minh chứng của năm trước")
+    room.by(review.answer_objection, 1, "", "minh chứng của năm trước")
     stage.clock.advance(timedelta(seconds=1))
     motion = room.draft("95")
     room.open(motion)
     stage.clock.advance(timedelta(seconds=1))
-    room.by(review.reject_objection, 2, "minh chứng của năm trước")
+    room.by(review.answer_objection, 2, "", "minh chứng của năm trước")
     room.by(enter_remaining_hands, motion, ["yes"])
     room.count_or_ask(motion)
     assert list_answers(room) == [(False, None), (True, 95), (True, 95)]

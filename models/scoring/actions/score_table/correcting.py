@@ -121,7 +121,7 @@ def make_approved_change(
     opened: OpenSheet,
     request: Reopening,
     now: datetime,
-    objections: Sequence[Exchange] = (),
+    objections: Sequence[Exchange] | None = None,
 ) -> ScoreChange | None:
     """Carry out an approved request, and return its change; None if the item stood so already.
 
@@ -133,8 +133,6 @@ def make_approved_change(
     version = period.version
     if period.stage.is_fixed:
         _correct_locked_table(session, me, asker, opened, request, now)
-    elif objections:
-        review.change_by_vote(session, asker, opened, request, objections, now)
     else:
         request.is_before_lock = True
         review.change_under_review(
@@ -146,6 +144,7 @@ def make_approved_change(
             request.why,
             request.exchange_id,
             now,
+            objections,
         )
     made = select(ScoreChange).filter_by(period_id=period.id, version=version + 1)
     return session.exec(made).first()
@@ -160,7 +159,7 @@ def _correct_locked_table(
     moved = review.change_points(
         session, asker, opened, request.code, request.typed, request.why, None, now
     )
-    if period.version == version:  # the same result with the same reason
+    if period.version == version:  # the item stood so already
         begin_version(session, period, now)
     request.old_points, request.new_points = moved or (None, None)
     by_operator = request in session and request.confirmed_by is None

@@ -31,7 +31,7 @@ from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, score_table
 from models.scoring.queries.score_table.reopening import may_correct_alone
-from models.scoring.queries.score_table.scores import Recognised, ScoreTable, gather_scores
+from models.scoring.queries.score_table.scores import Recognised, Results, ScoreTable, gather_scores
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import (
     AnsweredAlready,
@@ -46,6 +46,7 @@ from models.scoring.refusals import (
     UnknownItem,
     WrongStage,
 )
+from models.scoring.rules.answer_outcomes import Outcome, compute_gain
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     Agreed,
@@ -56,7 +57,6 @@ from models.scoring.tables import (
     ExchangeKind,
     Ineligible,
     Period,
-    Reopening,
     ScoreChange,
     SheetState,
 )
@@ -71,6 +71,21 @@ from models.shared.topic_names import cluster_topic, sheet_topic
 TYPED_AT_MOST = 200
 Moved = tuple[Decimal | None, Decimal | None] | None
 """An item's points before and after a change, or None if they are the same."""
+
+
+@dataclass(frozen=True, slots=True)
+class PointsChange:
+    """An item's points before and after a change and, if they are computed, its new result."""
+
+    before: Decimal | None
+    after: Decimal | None
+    result: Answer | None = None
+    is_new_result: bool = False
+
+    @property
+    def changes_nothing(self) -> bool:
+        """Whether the item has these points, and this result, already."""
+        return self.after == self.before and not self.is_new_result
 
 
 def record_agreed_points(
@@ -101,60 +116,66 @@ def change_under_review(
     reason: str,
     exchange_id: int | None,
     now: datetime,
-) -> Moved:
-    """Change an item as `change_points` does, accept its objection, and tell those concerned."""
-    moved = change_points(session, me, opened, code, typed, reason, exchange_id, now)
-    objection = session.get(Exchange, exchange_id) if exchange_id else None
-    if objection is None or objection.unit_id != opened.sheet.unit_id:  # else the answer tells it
-        _tell(session, opened, code, moved, reason, now)
-    if objection is not None:
-        answer_objection(session, me, objection, opened, reason, now, accepted=True)
-    invalidate_score_table_screens(session, opened, me)
-    return moved
-
-
-def change_by_vote(
-    session: Session,
-    me: Actor,
-    opened: OpenSheet,
-    voted: Reopening,
-    objections: Sequence[Exchange],
-    now: datetime,
+    voted: Sequence[Exchange] | None = None,
 ) -> None:
-    """Change an item as the units have voted, and answer these objections to it.
+    """Change an item as `change_points` does, answer its objections, and tell those concerned.
 
-    An objection is accepted only if the item gets what it asked for. Raises what `change_points`
-    does, before any write.
+    A vote answers the `voted` objections. Any other change answers its own, and those that ask for
+    these very points. Raises what `change_points` does, before any write.
     """
-    granted = [x.id for x in objections if _is_granted(session, opened, x, voted)]
-    moved = change_points(
-        session, me, opened, voted.code, voted.typed, voted.why, voted.exchange_id, now
-    )
+    change = read_change(session, opened, get_table_item(session, opened, code), typed)
+    by_vote = voted is not None
+    answered = []
+    for objection in _list_objections(session, opened, code) if voted is None else voted:
+        # A vote that passes other points than an objection's own has not accepted it.
+        is_addressed = objection.id == exchange_id and not (by_vote and objection.typed)
+        is_granted = _is_granted(session, opened, objection, change, is_addressed=is_addressed)
+        is_waiting = objection.answered_at is None
+        if by_vote or (is_granted and is_waiting) or (is_addressed and not change.changes_nothing):
+            answered.append((objection, is_granted))
 
-    has_objected = any(x.unit_id == opened.sheet.unit_id for x in objections)
-    if not has_objected:  # else the answer tells the unit
-        _tell(session, opened, voted.code, moved, voted.why, now)
-    for objection in objections:
-        is_granted = objection.id in granted
-        answer_objection(
-            session, me, objection, opened, voted.why, now, accepted=is_granted, by_vote=True
+    moved = change_points(session, me, opened, code, typed, reason, exchange_id, now)
+    if all(x.unit_id != opened.sheet.unit_id for x, _ in answered):  # else the answer tells it
+        _tell(session, opened, code, moved, reason, now)
+    for objection, is_granted in answered:
+        record_objection_answer(
+            session, me, objection, opened, reason, now, accepted=is_granted, by_vote=by_vote
         )
     invalidate_score_table_screens(session, opened, me)
 
 
-def _is_granted(session: Session, opened: OpenSheet, objection: Exchange, voted: Reopening) -> bool:
-    """Tell whether the voted points or result are those that an objection asks for.
+def _list_objections(session: Session, opened: OpenSheet, code: str) -> Sequence[Exchange]:
+    about = {"kind": ExchangeKind.OBJECTION, "sheet_id": opened.sheet.id, "code": code}
+    return session.exec(select(Exchange).filter_by(**about).order_by(col(Exchange.id))).all()
 
-    One that names no figure is granted only by a vote that was opened in order to accept it.
+
+def _is_granted(
+    session: Session,
+    opened: OpenSheet,
+    objection: Exchange,
+    change: PointsChange,
+    *,
+    is_addressed: bool,
+) -> bool:
+    """Tell whether a change is the one that an objection asks for.
+
+    A change that is meant to answer it need only move the points that way. Without a figure, a unit
+    asks for more points for itself, and for fewer for another unit.
     """
-    if not objection.typed:
-        return objection.id == voted.exchange_id
-    item = get_table_item(session, opened, voted.code)
-    decided = read_change(session, opened, item, voted.typed)
-    try:
-        return read_change(session, opened, item, objection.typed) == decided
-    except Refusal:  # its figure was meant for a sheet that has been replaced since
+    if change.changes_nothing:
         return False
+
+    item = get_table_item(session, opened, objection.code)
+    wanted = Decimal(1 if objection.unit_id == opened.sheet.unit_id else -1)
+    if objection.typed:
+        try:
+            asked = read_change(session, opened, item, objection.typed)
+        except Refusal:  # its figure was meant for a sheet that has been replaced since
+            return False
+        if asked == change:
+            return True
+        wanted = compute_gain(item, asked.before, asked.after)
+    return is_addressed and wanted * compute_gain(item, change.before, change.after) > 0
 
 
 def preview_change(
@@ -164,10 +185,14 @@ def preview_change(
     change = read_change(session, opened, get_table_item(session, opened, code), typed)
     args = (session, opened.period, reader, now, local_date(now))
     key = (opened.sheet.id, code)
-    if change.points is not None:
-        return score_table(*args), score_table(*args, {key: change.points})
-    result = Recognised(None, change.result, "…")  # with a reason, a result needs no evidence
-    return score_table(*args), score_table(*args, results={key: result})
+    if change.result is None:
+        return score_table(*args), score_table(*args, {key: change.after or ZERO})
+    return score_table(*args), score_table(*args, results=_try_result(opened, code, change.result))
+
+
+def _try_result(opened: OpenSheet, code: str, result: Answer) -> Results:
+    # With a reason, a result needs no evidence.
+    return {(opened.sheet.id, code): Recognised(None, result, "…")}
 
 
 def needs_approval(
@@ -249,32 +274,21 @@ def change_points(
     """Change an item's agreed points, or its recognised result if its points are computed.
 
     The caller has checked the right, and that the table is under review. Begins a new version of
-    the table; repeating it changes nothing. Returns the points before and after if they differ.
-    Raises UnknownItem, SheetNotHandedIn, LeftOut, OutOfRange, and what `parse_points` and
+    the table, unless the item stands so already. Returns the points before and after if they
+    differ. Raises UnknownItem, SheetNotHandedIn, LeftOut, OutOfRange, and what `parse_points` and
     `parse_answer` raise.
     """
-    item = get_table_item(session, open_sheet, code)
-    change = read_change(session, open_sheet, item, typed)
-    if change.result is not None:
-        return _recognise(session, me, open_sheet, item, change.result, change.before, reason, now)
-    points = change.points or ZERO
-    return _agree_points(
-        session, me, open_sheet, item, points, change.before, reason, exchange_id, now
-    )
+    change = read_change(session, open_sheet, get_table_item(session, open_sheet, code), typed)
+    if change.changes_nothing:
+        return None
 
-
-@dataclass(frozen=True, slots=True)
-class PointsChange:
-    """An item's present points, and its new points or, if they are computed, its new result."""
-
-    before: Decimal | None
-    points: Decimal | None = None
-    result: Answer | None = None
-
-    @property
-    def changes_nothing(self) -> bool:
-        """Whether the item has these points already."""
-        return self.result is None and self.points == self.before
+    if change.result is None:
+        points = change.after or ZERO
+        replaced = _agree_points(session, me, open_sheet, code, points, reason, exchange_id, now)
+    else:
+        replaced = _recognise(session, me, open_sheet, code, change.result, reason, now)
+    points_moved = (change.before, change.after)
+    return _new_version(session, me, open_sheet, code, points_moved, replaced, reason, now)
 
 
 def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> PointsChange:
@@ -285,35 +299,37 @@ def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> 
         raise LeftOut(item.code)
     before = find_item_points(session, opened, item.code)
     if not isinstance(item.rule, Compared):
-        return PointsChange(before, points=parse_given_points(item, typed))
+        return PointsChange(before, parse_given_points(item, typed))
+
     entry = session.get(Entry, (opened.sheet.id, item.code))
     declared = from_json(entry.answer) if entry is not None and entry.answer else None
     if opened.entry:
         declared = opened.entry.answers.get(item.code)
-    plan = opened.targets.get(item.code)
-    return PointsChange(before, result=parse_answer(item, with_target(declared, typed), plan))
+    result = parse_answer(item, with_target(declared, typed), opened.targets.get(item.code))
+    appraisal = session.get(Appraisal, (opened.sheet.id, item.code))
+    present = from_json(appraisal.answer) if appraisal and appraisal.answer else declared
+    after = find_item_points(session, opened, item.code, _try_result(opened, item.code, result))
+    return PointsChange(before, after, result, is_new_result=result != present)
 
 
 def _agree_points(
     session: Session,
     me: Actor,
     open_sheet: OpenSheet,
-    item: Item,
+    code: str,
     points: Decimal,
-    before: Decimal | None,
     reason: str,
     exchange_id: int | None,
     now: datetime,
-) -> Moved:
+) -> dict[str, Any] | None:
+    """Store an item's agreed points, and return those that they replace."""
     sheet_id = open_sheet.sheet.id
-    row = session.get(Agreed, (sheet_id, item.code))
-    if row is not None and row.points == points and row.reason == reason:
-        return None
+    row = session.get(Agreed, (sheet_id, code))
     replaced = {"points": str(row.points), "reason": row.reason} if row else None
     if row is None:
         row = Agreed(
             sheet_id=sheet_id,
-            code=item.code,
+            code=code,
             points=points,
             reason=reason,
             version=0,
@@ -327,49 +343,41 @@ def _agree_points(
     row.by = me.person_id
     row.at = now
     row.version = row.version + 1
-    return _new_version(session, me, open_sheet, item.code, (before, points), replaced, reason, now)
+    return replaced
 
 
 def _recognise(
     session: Session,
     me: Actor,
     open_sheet: OpenSheet,
-    item: Item,
+    code: str,
     result: Answer,
-    before: Decimal | None,
     reason: str,
     now: datetime,
-) -> Moved:
-    """Store a computed item's recognised result, from which all units are compared again."""
+) -> dict[str, Any] | None:
+    """Store a computed item's recognised result, and return the one that it replaces."""
     sheet_id = open_sheet.sheet.id
-    answer = to_json(result)
-    row = session.get(Appraisal, (sheet_id, item.code))
-    if row is not None and row.answer == answer and row.reason == reason:
-        return None
+    row = session.get(Appraisal, (sheet_id, code))
     replaced = {"answer": row.answer, "reason": row.reason} if row else None
     if row is None:
         unit_id = find_represented_unit(me, open_sheet.period)
         row = Appraisal(
-            sheet_id=sheet_id,
-            code=item.code,
-            version=0,
-            by=me.person_id,
-            unit_id=unit_id,
-            at=now,
+            sheet_id=sheet_id, code=code, version=0, by=me.person_id, unit_id=unit_id, at=now
         )
         session.add(row)
-    row.answer = answer
+    row.answer = to_json(result)
     row.reason = reason
     row.by = me.person_id
     row.at = now
     row.version += 1
-    after = find_item_points(session, open_sheet, item.code)
-    return _new_version(session, me, open_sheet, item.code, (before, after), replaced, reason, now)
+    return replaced
 
 
-def find_item_points(session: Session, open_sheet: OpenSheet, code: str) -> Decimal | None:
+def find_item_points(
+    session: Session, open_sheet: OpenSheet, code: str, results: Results | None = None
+) -> Decimal | None:
     """Return the item's points that count; while a layer is missing, the latest that it has."""
-    scores, _, ranking = compute_unfiltered_score_table(session, open_sheet.period)
+    scores, _, ranking = compute_unfiltered_score_table(session, open_sheet.period, results)
     for standing in ranking.standings:
         if standing.unit_id == open_sheet.sheet.unit_id and code in standing.points:
             return standing.points[code]
@@ -550,33 +558,38 @@ def _is_objection_waiting(session: Session, **columns: object) -> bool:
     return session.exec(query).first() is not None
 
 
-def reject_objection(
-    session: Session, me: Actor, exchange_id: int, text: str, now: datetime
+def weigh_objection_answer(
+    session: Session, opened: OpenSheet, exchange_id: int, typed: str
+) -> Outcome:
+    """Say what an answer with these points, or with none, comes to. Raises as `read_change`."""
+    if not typed:
+        return Outcome.KEPT
+
+    objection = session.get_one(Exchange, exchange_id)
+    change = read_change(session, opened, get_table_item(session, opened, objection.code), typed)
+    if _is_granted(session, opened, objection, change, is_addressed=True):
+        return Outcome.ACCEPTED
+    return Outcome.KEPT if change.changes_nothing else Outcome.CHANGED_OTHERWISE
+
+
+def answer_objection(
+    session: Session, me: Actor, exchange_id: int, typed: str, why: str, now: datetime
 ) -> None:
-    """Reject an objection with a reason, leaving the points as they are.
+    """Answer an objection with a reason, and with new points or a new result if any are `typed`.
 
     Who: whoever may appraise that sheet, never its own unit. When: it is unanswered, and the table
-    is under review. Does: stores the answer, tells the unit that objected. Refuses: NotYourCluster,
-    OwnUnit, NotForYou, WrongStage, AnsweredAlready, ReasonNeeded, TextTooLong.
+    is under review. Does: stores the answer, which accepts only if the points move the way that it
+    asks, and tells its unit. Only a change begins a new version of the table. Refuses:
+    AnsweredAlready, and what `record_agreed_points` refuses.
     """
-    objection, open_sheet = _answering(session, me, exchange_id, now)
-    answer_objection(session, me, objection, open_sheet, checked_reason(text), now, accepted=False)
+    objection, opened = _answering(session, me, exchange_id, now)
+    reason = checked_reason(why)
+    if weigh_objection_answer(session, opened, exchange_id, typed) is Outcome.KEPT:
+        record_objection_answer(session, me, objection, opened, reason, now, accepted=False)
+        return
 
-
-def accept_objection(
-    session: Session, me: Actor, exchange_id: int, typed: str, text: str, now: datetime
-) -> None:
-    """Accept an objection with new points and a reason, as a new version of the table.
-
-    Who: whoever may appraise that sheet, never its own unit. When: it is unanswered, and the table
-    is under review. Does: changes the agreed points (or, where points are computed, the recognised
-    result), tells the unit that objected. Refuses: as `reject_objection`, with what
-    `record_agreed_points` refuses.
-    """
-    objection, open_sheet = _answering(session, me, exchange_id, now)
-    reason = checked_reason(text)
-    _refuse_unapproved(session, me, open_sheet, objection.code, typed, now)
-    change_under_review(session, me, open_sheet, objection.code, typed, reason, objection.id, now)
+    _refuse_unapproved(session, me, opened, objection.code, typed, now)
+    change_under_review(session, me, opened, objection.code, typed, reason, exchange_id, now)
 
 
 def require_waiting_objection(session: Session, exchange_id: int, sheet_id: int, code: str) -> None:
@@ -601,7 +614,7 @@ def _answering(
     return objection, open_sheet
 
 
-def answer_objection(
+def record_objection_answer(
     session: Session,
     me: Actor,
     objection: Exchange,

@@ -84,9 +84,9 @@ def attach_file(
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and still accepted; for
     some items also afterwards (`accepts_late_evidence`). Does: stores the evidence and updates the
-    totals, as the item may score nothing without it. Late evidence changes no points, but the item
-    has to be appraised again. The same file on the same item changes nothing. Refuses: NotYourUnit,
-    SheetHandedIn, PeriodOver, UnknownItem, EvidenceFull.
+    totals, as the item may score nothing without it. Late evidence changes no points, but is
+    pointed out to the appraiser. The same file on the same item changes nothing. Refuses:
+    NotYourUnit, SheetHandedIn, PeriodOver, UnknownItem, EvidenceFull.
     """
     open_sheet, desk = _open_sheet(session, me, sheet_id, code, now)
     attached = add_evidence(session, me, open_sheet, code, given, caption, now, later=desk is None)
@@ -213,7 +213,7 @@ def _keep_caption(row: Evidence, caption: str, now: datetime) -> bool:
 
 
 def _to_be_seen_again(session: Session, open_sheet: OpenSheet, code: str, now: datetime) -> None:
-    """Make an item's appraisal stale, because its evidence has changed during the appraisal."""
+    """Show whoever has already scored an item that its evidence has changed since."""
     entry = session.get(Entry, (open_sheet.sheet.id, code))
     if entry is not None and open_sheet.period.stage is Stage.APPRAISAL:
         entry.at = now

@@ -9,13 +9,15 @@ from models.people.access import Actor
 from models.people.outbox import enqueue_letters
 from models.scoring.actions.period_helpers import list_recipients, lock_sheets, log_change
 from models.scoring.queries.progress_board import period_sheets
-from models.scoring.queries.returned_sheets import list_edits_since, load_last_return
+from models.scoring.queries.returned_sheets import (
+    list_edits_since,
+    load_last_return,
+    map_first_edits,
+)
 from models.scoring.queries.sheet_deadlines import is_sheet_closed
 from models.scoring.tables import Entry, Evidence, Period, Sheet, SheetState, Submission
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-
-_ENTRY_VERBS = (audit_verbs.ANSWERED, audit_verbs.ANNOTATED, audit_verbs.UNDONE)
 
 
 def reinstate_returned_sheets(session: Session, me: Actor, period: Period, now: datetime) -> None:
@@ -63,8 +65,7 @@ def _restore_entries(
     now: datetime,
 ) -> None:
     """Give each edited item the answer and the note that it had before its first edit."""
-    first_edits = {edit.part: edit for edit in reversed(edits) if edit.verb in _ENTRY_VERBS}
-    for code, edit in sorted(first_edits.items()):
+    for code, edit in sorted(map_first_edits(edits).items()):
         entry = session.get_one(Entry, (sheet.id, code))
         submitted = edit.old or {}
         old = {"answer": entry.answer, "note": entry.note, "version": entry.version}
@@ -74,7 +75,7 @@ def _restore_entries(
         entry.batch = submitted.get("batch")
         entry.version += 1
         entry.by = submission.by
-        entry.at = submission.at  # a later time would make its appraisal look outdated
+        entry.at = submission.at  # a later time would look like a change after the appraisal
 
         new = {"answer": entry.answer, "note": entry.note, "version": entry.version}
         verb = audit_verbs.UNDONE

@@ -31,7 +31,11 @@ from models.scoring.actions.period_helpers import (
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
-from models.scoring.actions.sheets.superseding import Entries, retire_entry
+from models.scoring.actions.sheets.superseding import (
+    Entries,
+    drop_outdated_appraisals,
+    retire_entry,
+)
 from models.scoring.queries.last_sheet import find_last_submission
 from models.scoring.queries.progress_board import period_sheets
 from models.scoring.queries.score_table.compared_points import map_compared_points
@@ -46,10 +50,9 @@ from models.scoring.refusals import (
     WrongStage,
 )
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Appraisal, Entry, Period, Sheet, SheetState, Submission
+from models.scoring.tables import Entry, Period, Sheet, SheetState, Submission
 from models.shared import audit_verbs
 from models.shared.dates import local_date
-from models.shared.tables import select_columns
 from models.shared.topic_names import sheet_topic
 
 # -- comparing all units ---------------------------------------------------------------------------
@@ -120,10 +123,10 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     if open_sheet.entry:
         retire_entry(session, me, open_sheet, entries, locked.loaded.items, now)
         _announce_replacement(locked, open_sheet.entry.proxy.person_id)
+    drop_outdated_appraisals(session, sheet, totals.workings)
     submission = keep_submission(locked, totals, entries, locked.days)
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
-        _reopen_changed_appraisal(session, sheet)
 
     receipt = submission.receipt
     locked.log(
@@ -162,20 +165,6 @@ def _announce_replacement(locked: LockedSheet, proxy_id: int) -> None:
     enqueue_letters(
         locked.session, locked.now, "proxy-replaced", key, people, sheet=locked.sheet.id
     )
-
-
-def _reopen_changed_appraisal(session: Session, sheet: Sheet) -> None:
-    """Mark the appraisal as not sent if the unit has changed an item since it was appraised."""
-    changed = (
-        select_columns(Appraisal.code)
-        .join(
-            Entry,
-            (col(Entry.sheet_id) == Appraisal.sheet_id) & (col(Entry.code) == Appraisal.code),
-        )
-        .where(col(Appraisal.sheet_id) == sheet.id, col(Entry.at) > Appraisal.at)
-    )
-    if session.execute(changed).first() is not None:
-        sheet.appraised_at = None
 
 
 def _find_current_submission(session: Session, sheet: Sheet) -> Submission | None:

@@ -1,4 +1,4 @@
-"""Retire a sheet entered on a unit's behalf when it is corrected, removed or replaced."""
+"""Retire what a newer sheet supersedes: outdated appraisals, or an entry on the unit's behalf."""
 
 import json
 from collections.abc import Collection, Mapping
@@ -8,9 +8,11 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
+from models.criteria.rules.kinds.rule import Working
 from models.people.access import Actor
 from models.scoring.access import OpenSheet, forget_sheets
 from models.scoring.actions.score_table.review import find_item_points, note_item
+from models.scoring.queries.returned_sheets import list_outdated_appraisals
 from models.scoring.refusals import ExplanationsWaiting, ObjectionsWaiting
 from models.scoring.tables import (
     Agreed,
@@ -19,6 +21,7 @@ from models.scoring.tables import (
     ExchangeKind,
     ProxySheet,
     ScoreChange,
+    Sheet,
     Submission,
 )
 from models.shared import audit_verbs
@@ -26,6 +29,18 @@ from models.shared import audit_verbs
 Entries = Mapping[str, Mapping[str, Any]]
 """Item code -> answer and points, as a Submission keeps them."""
 ItemPoints = Mapping[str, Decimal | None]
+
+
+def drop_outdated_appraisals(
+    session: Session, sheet: Sheet, workings: Mapping[str, Working]
+) -> None:
+    """Let the items that a unit has changed in its locked, returned sheet wait for appraisal again.
+
+    The result then has to be sent anew. The audit log keeps the dropped points and reasons.
+    """
+    for appraisal in list_outdated_appraisals(session, sheet, workings):
+        session.delete(appraisal)
+        sheet.appraised_at = None
 
 
 def retire_entry(

@@ -125,10 +125,10 @@ def score_table(
 
 
 def compute_unfiltered_score_table(
-    session: Session, period: Period
+    session: Session, period: Period, results: Results | None = None
 ) -> tuple[PeriodScores, list[UnitScores], Ranking]:
     """Compute all scores and the ranking with no layer hidden. Show it only once published."""
-    scores = gather_scores(session, period)
+    scores = gather_scores(session, period, results)
     every = frozenset(Layer)
     units = [_unit(scores, sheet, every, NOTHING_CHANGED) for sheet in scores.declared.sheets]
     with_honours = _suggests_honours(session, period)
@@ -447,6 +447,8 @@ class Objection:
     by_unit_id: int
     typed: str = ""
     """The proposed points or result; empty for none."""
+    new_points: Decimal | None
+    """The item's points by the change or the passed vote that has answered it."""
     voted_points: Decimal | None
     """The item's points by the passed vote that has answered it; None for any other answer."""
 
@@ -456,19 +458,21 @@ class Objection:
         return self.accepted is None
 
 
-# A vote answers an objection at the moment of its change, with that change's reason. A sheet that
-# is entered anew empties the reason.
-_VOTED_POINTS = (
+# An objection is answered at the moment of its change or vote, and with its reason. A sheet that is
+# entered anew empties the reason.
+_NEW_POINTS = (
     select_columns(ScoreChange.new_points)
     .where(col(ScoreChange.sheet_id) == Exchange.sheet_id, col(ScoreChange.code) == Exchange.code)
-    .where(col(ScoreChange.motion_id).is_not(None), col(ScoreChange.at) == Exchange.answered_at)
+    .where(col(ScoreChange.at) == Exchange.answered_at)
     .where((col(ScoreChange.why) == Exchange.answer) | (col(ScoreChange.why) == ""))
     .order_by(col(ScoreChange.id).desc())
     .limit(1)
-    .scalar_subquery()
 )
+_VOTED_POINTS = _NEW_POINTS.where(col(ScoreChange.motion_id).is_not(None)).scalar_subquery()
 _OBJECTION = (
-    select_columns(Exchange, Sheet.unit_id, Person.name, _VOTED_POINTS)
+    select_columns(
+        Exchange, Sheet.unit_id, Person.name, _NEW_POINTS.scalar_subquery(), _VOTED_POINTS
+    )
     .join(Sheet, col(Sheet.id) == Exchange.sheet_id)
     .join(Person, col(Person.id) == Exchange.by)
     .where(col(Exchange.kind) == ExchangeKind.OBJECTION)
@@ -499,9 +503,10 @@ def _load_objections(session: Session, which: ColumnElement[bool], today: date) 
             by_unit=names[row.unit_id][1],
             by=author,
             is_about_own_points=row.unit_id == owner_id,
+            new_points=new_points,
             voted_points=voted_points,
         )
-        for row, owner_id, author, voted_points in rows
+        for row, owner_id, author, new_points, voted_points in rows
     ]
 
 

@@ -8,7 +8,7 @@ from models.criteria.rules.settings import Layer
 from models.scoring.queries.score_table.compared_points import map_compared_points
 from models.scoring.queries.score_table.ranking import PEERS_COUNT, compute_unfiltered_score_table
 from models.scoring.queries.score_table.scores import PeriodScores
-from models.scoring.queries.score_table.unfinished_work import count_unsent_appraisals
+from models.scoring.queries.score_table.unfinished_work import list_unsent_appraisals
 from models.scoring.tables import Period, SheetState
 
 
@@ -43,4 +43,4 @@ def _has_hidden_scores(session: Session, scores: PeriodScores) -> bool:
     rule = sheets.loaded.table.final_score
     if scores.asked and (rule.method in PEERS_COUNT or Layer.CROSS in rule.fallback_order):
         return True
-    return count_unsent_appraisals(session, sheets.period.id) > 0
+    return bool(list_unsent_appraisals(session, sheets.period.id))

@@ -3,6 +3,7 @@
 from sqlmodel import Session, col, select
 
 from models.scoring.queries.progress_board import sheets_in, table_for
+from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.rules.final_points import requires_appraisal
 from models.scoring.tables import (
     Appraisal,
@@ -21,13 +22,11 @@ def is_cross_scoring_open(session: Session, period_id: int) -> bool:
     return crossing is not None and crossing.closed_at is None
 
 
-def count_unsent_appraisals(session: Session, period_id: int) -> int:
-    """Count the submitted sheets whose appraisal is begun, but not sent to their units."""
+def list_unsent_appraisals(session: Session, period_id: int) -> list[Sheet]:
+    """List the submitted sheets whose appraisal is begun, but not sent as it stands."""
     is_begun = select(Appraisal.sheet_id).where(Appraisal.sheet_id == Sheet.id).exists()
-    unsent = select(Sheet.id).filter_by(
-        period_id=period_id, state=SheetState.SUBMITTED, appraised_at=None
-    )
-    return len(session.exec(unsent.where(is_begun)).all())
+    submitted = select(Sheet).filter_by(period_id=period_id, state=SheetState.SUBMITTED)
+    return list(session.exec(submitted.where(is_begun, IS_UNSENT).order_by(col(Sheet.id))))
 
 
 def list_required_appraisals(session: Session, period: Period) -> list[Sheet]:
@@ -46,9 +45,14 @@ def list_unappraised_returns(session: Session, period: Period) -> list[Sheet]:
 
 def count_unanswered(session: Session, period_id: int, kind: ExchangeKind) -> int:
     """Count unanswered exchanges of a kind; explanations count only on submitted sheets."""
-    query = select(Exchange.id).filter_by(period_id=period_id, kind=kind, answered_at=None)
+    return len(list_unanswered(session, period_id, kind))
+
+
+def list_unanswered(session: Session, period_id: int, kind: ExchangeKind) -> list[int]:
+    """List the sheet id of each exchange that `count_unanswered` counts, oldest first."""
+    query = select(Exchange.sheet_id).filter_by(period_id=period_id, kind=kind, answered_at=None)
     if kind is ExchangeKind.EXPLANATION:
         query = query.join(Sheet, col(Sheet.id) == Exchange.sheet_id).where(
             Sheet.state == SheetState.SUBMITTED
         )
-    return len(session.exec(query).all())
+    return list(session.exec(query.order_by(col(Exchange.id))))

@@ -92,7 +92,9 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
                 change.old_points = change.new_points = points
     elif objection is not None and objection.answered_at is None:
         answer = proposed.answer_if_declined
-        review.answer_objection(session, chair, objection, opened, answer, now, accepted=False)
+        review.record_objection_answer(
+            session, chair, objection, opened, answer, now, accepted=False
+        )
     session.add(change)
 
 
