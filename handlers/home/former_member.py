@@ -1,8 +1,10 @@
 """The home screen of a unit that has left the cluster, and still takes part in its last review."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from handlers.formatting import period_name
+from handlers.home.tasks.unit_tasks import offer_scoring
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.scoring.score_table.approval_words import make_stage_status
@@ -46,7 +48,11 @@ def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
             ),
         ),
     )
-    ways = [_offer_scoring(sheet, t)] if is_awaited else list(_list_results(period, sheet, t))
+    ways = (
+        [replace(offer_scoring(sheet, t), style="primary")]
+        if is_awaited
+        else list(_list_results(period, sheet, t))
+    )
     if _has_other_duties(turn, place):
         ways.append(button(t("To-do list"), "reminders.mine"))
     menu = (
@@ -55,13 +61,6 @@ def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
     )
     rows = (*((way,) for way in ways), menu)
     return compose(layout, rows, route="home.show", topic=cluster_topic(seat.cluster_id))
-
-
-def _offer_scoring(sheet: Sheet, t: Translator) -> Button:
-    if 0 < sheet.countable <= sheet.answered:
-        return button(t("📤 Check and submit"), "sheet.check", sheet.id, style="primary")
-    words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Start self-scoring")
-    return button(words, "sheet.next", sheet.id, style="primary")
 
 
 def _list_results(period: Period, sheet: Sheet, t: Translator) -> Iterator[Button]:

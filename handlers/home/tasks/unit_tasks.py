@@ -179,13 +179,10 @@ def make_board_task(here: Situation, glance: Glance) -> Task:
 def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
     """Make the task of the unit's sheet, in whatever state it is."""
     t = here.t
-    title = t(
-        "Fill in the self-assessment for %(period)s",
-        period=period_name(period.code, period.year, t),
-    )
+    name = period_name(period.code, period.year, t)
     if is_of_periods(period):
         figure = Figure(t.points(sheet.points), t("points, from the year's other periods"))
-        layout = Layout(period_name(period.code, period.year, t), figure=figure)
+        layout = Layout(name, figure=figure)
         return Task(layout, button(t("📋 Our self-assessment"), "sheet.show", sheet.id))
     if sheet.state == SheetState.SUBMITTED:
         status = (
@@ -194,7 +191,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
             else Status(t("Submitted"), "good")
         )
         layout = Layout(
-            title,
+            t("Self-assessment, %(period)s", period=name),
             status=status,
             figure=Figure(t.points(sheet.points), t("self-scored points")),
             body=describe_proxy(here.proxy, t) if here.proxy else "",
@@ -208,13 +205,14 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
         "/%(all)s items · %(points)s points", all=sheet.countable, points=t.points(sheet.points)
     )
     layout = Layout(
-        title,
+        t("Fill in the self-assessment for %(period)s", period=name),
         status=Status(state, "bad" if returned or here.now > due_at else "waiting"),
         due="" if has_lapsed else describe_time_left(due_at, here.now, t),
         figure=Figure(str(sheet.answered), caption),
         progress=ProgressBar(sheet.answered, sheet.countable),
         body=join_lines(
-            0 < sheet.countable <= sheet.answered
+            not returned
+            and 0 < sheet.countable <= sheet.answered
             and t("All items are scored, but the sheet is NOT SUBMITTED yet."),
             t("Due: %(when)s", when=t.moment(due_at)),
         ),
@@ -230,6 +228,13 @@ def _make_scoring_button(situation: Situation, period: Period, sheet: Sheet) -> 
         if period.stage.is_running:
             return button(t("⏳ Ask for more time"), "extension.ask", sheet.id)
         return button(t("📋 Our self-assessment"), "sheet.show", sheet.id)
+    return offer_scoring(sheet, t)
+
+
+def offer_scoring(sheet: Sheet, t: Translator) -> Button:
+    """Lead to the next work on a sheet that can be changed; a returned one opens on its reason."""
+    if sheet.state == SheetState.RETURNED:
+        return button(t("✏️ Correct the sheet"), "sheet.next", sheet.id)
     if 0 < sheet.countable <= sheet.answered:
         return button(t("📤 Check and submit"), "sheet.check", sheet.id)
     words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Start self-scoring")

@@ -59,17 +59,19 @@ def render_sheet(
     *,
     takes_tables: bool = True,
     papers: Sequence[SheetPaper] = (),
+    is_uncorrected: bool = False,
 ) -> Screen:
     """Render the sheet's overview: its state, its parts and the next step.
 
     `told` is the appraisal that the unit has been notified of, if any. `untold` counts the year's
     goals whose progress the unit has yet to report; they fill in items of the sheet. A submitted
-    sheet is shown as its receipt, which names the `papers` that are missing.
+    sheet is shown as its receipt, which names the `papers` that are missing. One that
+    `is_uncorrected` since its return leads to its items.
     """
     status = view.status
     steps = (
         *(list_appraisal_buttons(told, t) if told else ()),
-        *_offer_main_steps(view, t),
+        *_offer_main_steps(view, t, is_uncorrected=is_uncorrected),
         *_offer_proxy_steps(view, t),
         *_offer_goals(view, untold, t),
     )
@@ -219,11 +221,14 @@ def summarize_part(view: SheetView, part: Group, t: Translator) -> Markup:
     )
 
 
-def _offer_main_steps(view: SheetView, t: Translator) -> Rows:
+def _offer_main_steps(view: SheetView, t: Translator, *, is_uncorrected: bool) -> Rows:
     status = view.status
     if not status.editable:
         return ()
     check = button(t("📤 Check and submit"), "sheet.check", status.sheet_id)
+    if is_uncorrected and not view.missing():
+        correct = button(t("✏️ Correct the sheet"), "sheet.part", status.sheet_id, 0)
+        return ((replace(correct, style="primary"),), (check,))
     if not view.missing():
         return ((replace(check, style="primary"),),)
     return ((replace(offer_step(view, find_first_step(view), t), style="primary"),), (check,))

@@ -20,6 +20,7 @@ from tests.scoring.sheets.submission_helpers import (
     to_check,
 )
 from tests.scoring.short_table_helpers import start_appraisal, start_scoring
+from tests.scoring.way import PeriodDriver
 
 
 async def test_the_head_returns_a_sheet_with_a_reason_and_the_unit_submits_again(stage):
@@ -129,3 +130,28 @@ def test_a_sheet_entered_on_a_units_behalf_is_not_returned(flat):
 
     with pytest.raises(EnteredByProxy):
         way.do(way.head, return_sheet, WHY, november(30, 17))
+
+
+@pytest.mark.by_page_too
+async def test_the_main_button_leads_through_the_correction_of_a_returned_sheet(stage):
+    head, unit, way = await stage.head(), await stage.joins("Cục Hải quan"), PeriodDriver(stage)
+    way.submit_all()
+    await stage.later(minutes=1)
+    await unit.send("/start")
+    assert unit.card.startswith("Bảng tự chấm điểm Tổng kết năm 2026")
+
+    await returns(head)
+    await unit.send("/start")
+    assert unit.buttons[0].endswith("Sửa bảng")
+
+    await unit.tap("Sửa bảng")
+    assert "Thiếu số liệu mục I.1.2" in unit.card
+    assert unit.buttons[0].endswith("Sửa bảng")
+
+    await unit.tap("Sửa bảng")
+    await unit.tap("I.1.2")
+    await unit.send("115")
+    await unit.tap("Đúng, lưu")
+    await unit.send("/tucham")
+
+    assert unit.buttons[0].endswith("Kiểm tra và nộp")
