@@ -80,7 +80,11 @@ _NEXT["zalo"] = _NEXT["page"]
 _LOCK_LANE = select_columns(
     func.pg_try_advisory_xact_lock(bindparam("lane", type_=BigInteger())).label("is_locked")
 )
-_ONE = _WAITING.where(col(Inbox.update_id) == bindparam("update_id")).with_for_update()
+_IS_UPDATE = col(Inbox.update_id) == bindparam("update_id")
+_WAIT_FOR_LANE = select_columns(func.pg_advisory_xact_lock(Inbox.lane).label("lock")).where(
+    _IS_UPDATE
+)
+_ONE = _WAITING.where(_IS_UPDATE)
 _DONE = (
     update(Inbox)
     .where(col(Inbox.update_id) == bindparam("of"))
@@ -105,7 +109,12 @@ def find_next_update(session: Session, lane: int) -> PendingUpdate | None:
 
 
 def lock_pending_update(session: Session, update_id: int) -> PendingUpdate | None:
-    """Lock and return an update; None if it has been handled meanwhile."""
+    """Lock an update's lane, and return the update; None if it has been handled meanwhile.
+
+    A turn takes its lane, its card and then its row. Whoever took the row first could deadlock.
+    """
+    if session.get_bind().dialect.name == "postgresql":
+        session.execute(_WAIT_FOR_LANE, {"update_id": update_id})
     return next(iter(fetch_prepared(session, _ONE, update_id=update_id)), None)
 
 

@@ -10,13 +10,16 @@ from random import SystemRandom
 import pytest
 from sqlmodel import Session, select, text
 
+from bot.playground.telegram.user_actions import send_user_text
 from bot.sending import cards, outbox
 from bot.sending.group_letters import requeue_vote_cards
 from bot.sending.letter_locks import lock_letters
+from bot.turns import inbox
 from models.announcements.tables import Announcement
 from models.people.outbox import recheck_reminders
 from models.reminders.actions.due_reminders import queue_due_reminders
 from models.shared.messaging_tables import Alarm, Card, Letter, LetterState
+from models.shared.refusals import StaleCard
 from models.shared.topic_names import turnout_topic
 from models.voting.actions import open_votes
 from models.voting.rules.motion import VotingForm
@@ -256,3 +259,26 @@ async def test_a_reminder_that_is_locked_is_outdated_later(postgresql_stage):
     await stage.app.upkeep.redraw_stale_cards()
     await stage.app.reminders.enqueue_due_reminders()
     assert stage.rows(Letter, id=letter_id)[0].stale
+
+
+async def test_a_refusal_holds_nothing_while_another_process_runs_its_update(postgresql_stage):
+    stage, now = postgresql_stage, postgresql_stage.clock()
+    phone = await stage.joins("Cục Hải quan")
+    person = stage.world.person(phone.user_id)
+    send_user_text(stage.world, person, stage.world.chat_for(person), "/start")
+    [update] = await stage.pull()
+    stage.do(partial(inbox.store_updates, raws=[update], now=now))
+    refuse = partial(stage.app.dispatcher.show_refusal, refusal=StaleCard(), now=now)
+
+    with Session(stage.database.engine) as turn:
+        inbox.find_next_update(turn, phone.user_id)
+        turn.get(Card, phone.user_id, with_for_update=True)
+        refusing = asyncio.create_task(
+            stage.database.run(partial(refuse, update_id=update["update_id"]))
+        )
+        while not _somebody_waits(stage):  # noqa: ASYNC110 - only the database knows
+            await asyncio.sleep(0.01)
+        inbox.mark_done(turn, update["update_id"], now)
+        turn.commit()
+
+    assert await refusing is None
