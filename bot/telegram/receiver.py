@@ -43,6 +43,7 @@ class Poller:
         self._on_alive = on_alive
         self._on_token = on_token
         self._offset = 0
+        self._has_webhook = False
 
     async def run(self) -> None:
         """Poll until cancelled."""
@@ -54,6 +55,7 @@ class Poller:
             except (InvalidToken, Conflict) as error:
                 LOG.error("polling refused: %s", type(error).__name__)
                 self._on_token(not isinstance(error, InvalidToken))
+                self._has_webhook = "webhook is active" in error.message
                 await asyncio.sleep(LONGEST_PAUSE)
             except RetryAfter as error:
                 await asyncio.sleep(read_retry_after(error))
@@ -65,6 +67,9 @@ class Poller:
                 pause = min(pause * 2, LONGEST_PAUSE)
 
     async def _once(self) -> None:
+        if self._has_webhook:  # another program has set it
+            await self._bot.delete_webhook()
+            self._has_webhook = False
         raws = await self._fetch(POLL_SECONDS)
         if raws:
             await self._accept(raws)

@@ -3,6 +3,7 @@
 import asyncio
 
 import pytest
+from telegram import Bot
 from telegram import error as of_telegram
 
 from bot import channel
@@ -13,14 +14,17 @@ from bot.jobs.receiver_lease import UNRIVALLED
 from bot.outbound_proxy import find_proxy
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
+from bot.playground.telegram.update_queue import WebhookSettings
 from bot.playground.telegram.user_actions import send_user_text
 from bot.refusals import WebhookUnusable
 from bot.telegram import service
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
+from bot.telegram.receiver import Poller
 from bot.telegram.service import Connection
 from bot.turns.events import parse_event
 from bot.web_server import bind_socket
+from tests.inprocess import InProcess
 
 
 async def report_nowhere(*_args):
@@ -147,6 +151,22 @@ async def test_at_the_start_telegram_is_not_asked_sooner_than_it_allows(monkeypa
         await bot.shutdown()
 
     assert pauses == [8]
+
+
+async def test_a_webhook_that_another_program_sets_is_deleted_again(monkeypatch):
+    monkeypatch.setattr("bot.telegram.receiver.LONGEST_PAUSE", 0)
+    world, taken = World(), asyncio.Queue()
+    person = world.person(world.add_person("An"))
+    world.updates.delivery.outage = "no such host"
+    world.updates.set_webhook(WebhookSettings("https://other.example/hook"))
+    send_user_text(world, person, world.chat_for(person), "/start")
+    bot = Bot(DEFAULT_TOKEN, request=InProcess(world), get_updates_request=InProcess(world))
+    polling = asyncio.create_task(Poller(bot, taken.put, lambda: None).run())
+    [update] = await asyncio.wait_for(taken.get(), 60)
+    polling.cancel()
+    await asyncio.wait([polling])
+
+    assert update["message"]["text"] == "/start"
 
 
 async def check_webhook(bot, callbacks, stop):
