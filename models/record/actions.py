@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, has_right
 from models.people.outbox import enqueue_group_letter, invalidate_screens
 from models.people.tables import Cluster, Unit
-from models.record.rules import FIRST, hash_entry, to_canonical_json
+from models.record.rules import CHECKED_TIMES, FIRST, hash_entry, to_canonical_json
 from models.record.tables import RecordEntry
 from models.shared.tables import select_columns
 from models.shared.topic_names import cluster_topic
@@ -30,6 +30,8 @@ def append_entry(
 
     Call it late in the transaction: it locks the chain until the end. With `told`, the entry's
     number and hash are posted in the cluster's group, where nobody can take them back.
+
+    If the clock has been put back, the entry gets the time of the last one.
     """
     # Whoever adds to the cluster's record waits here, so that no number is given twice.
     code = session.execute(
@@ -44,13 +46,14 @@ def append_entry(
         .limit(1)
     ).first()
     before, seq = (last.hash, last.seq + 1) if last else (FIRST, 1)
+    at = max(now, last.at) if last and kind not in CHECKED_TIMES else now
     body = to_canonical_json(
         {
             "seq": seq,
             "cluster": code,
             "year": year,
             "kind": kind,
-            "at": now.astimezone(UTC).isoformat(timespec="seconds"),
+            "at": at.astimezone(UTC).isoformat(timespec="seconds"),
             "by": _by(session, me, cluster_id, year),
             "facts": dict(facts),
         }
@@ -62,7 +65,7 @@ def append_entry(
         kind=kind,
         body=body,
         hash=hash_entry(before, body),
-        at=now,
+        at=at,
     )
     session.add(entry)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
