@@ -50,6 +50,10 @@ async def test_recording_a_letter_holds_nothing_while_it_waits_for_a_card(postgr
     assert stage.rows(Letter, id=letter.id)[0].message_id == 999
 
 
+def claim_letters(session, now):
+    return outbox.claim_due_letters(session, now, SystemRandom(), "bot", 100, "", ())
+
+
 def record_edits(session, letter_ids, now):
     edits = [outbox.OutgoingLetter(letter_id, 0, {}) for letter_id in letter_ids]
     outbox.record_letter_edits(session, edits, now)
@@ -161,14 +165,7 @@ def test_a_count_and_a_sender_meet_at_two_threads(postgresql_stage, monkeypatch)
     stage = postgresql_stage
     votes, motion_id, earlier_ids = prepare_count(stage)
     _, second_id = [stage.do(partial(add_next_in_thread, earlier_id=key)) for key in earlier_ids]
-    claim = partial(
-        outbox.claim_due_letters,
-        now=stage.clock(),
-        rng=SystemRandom(),
-        bot_name="bot",
-        page="",
-        but=(),
-    )
+    claim = partial(claim_letters, now=stage.clock())
 
     count_beside_sender(votes, motion_id, claim, monkeypatch)
 
@@ -222,11 +219,7 @@ async def test_the_sender_of_a_scheduled_announcement_waits_for_no_alarm(postgre
     await head.tap(head.buttons[0])
     stage.clock.advance(timedelta(days=1))
 
-    run_beside_locked(
-        stage,
-        Alarm,
-        partial(outbox.claim_due_letters, rng=SystemRandom(), bot_name="bot", page="", but=()),
-    )
+    run_beside_locked(stage, Alarm, claim_letters)
 
     assert len(stage.rows(Announcement)) == 1
 
