@@ -30,6 +30,7 @@ from bot.jobs.lost_replies import CHECK_REPLIES_EVERY, LossyChannel, ask_again
 from bot.jobs.maintenance import Upkeep
 from bot.jobs.presence import Probe
 from bot.jobs.reminders import ReminderJobs
+from bot.jobs.timekeeper import Timekeeper
 from bot.jobs.unattended_votes import settle_unattended_votes
 from bot.jobs.vote_counting import VoteCounter
 from bot.logs import log_error, log_turn, new_reference
@@ -47,6 +48,7 @@ from bot.sending.group_letters import follow_group
 from bot.sending.outbox_sender import LetterSender, RateLimiter
 from bot.sending.paper_rendering import store_paper
 from bot.sending.write_batch import GATHER_SECONDS, BatchWriter
+from bot.service_clock import FRESH_FOR
 from bot.turns import inbox
 from bot.turns.browser_channel import DirectChannel
 from bot.turns.browser_replies import attach_files
@@ -236,10 +238,14 @@ class App:
         if isinstance(zalo, LossyChannel):
             repeat = partial(ask_again, zalo, self.card_sender, self.holder)
             self._periodic["replies"] = (repeat, repeat_every(CHECK_REPLIES_EVERY))
+        if AddressKind.ZALO_BOT in notifiers:
+            last_ballots = self.reminders.enqueue_last_ballots
+            self._periodic["last ballots"] = (last_ballots, repeat_every(CHECK_REPLIES_EVERY))
         if mail := self.notifiers.get(AddressKind.MAIL):
             paper_sender = PaperSender(database, mail, store, clock)
             self._periodic["paper mails"] = (paper_sender.send_next, repeat_every(5 * SECOND))
         self.jobs = Scheduler(clock_repair.request, PAUSE_AFTER_STEP)
+        self.jobs.never_paused.add("heartbeat")  # or the pause itself would be a gap
         self._effects: set[asyncio.Task[None]] = set()
 
     # -- lifecycle ----------------------------------------------------------------------------
@@ -249,9 +255,19 @@ class App:
         self.presence.probes[channel] = probe
         ask = partial(self.presence.ask_channel, channel)
         self._periodic = {f"hear-{channel}": (ask, repeat_every(SECOND)), **self._periodic}
+        self.jobs.never_paused.add(f"hear-{channel}")
+
+    def follow_chat_time(self, timekeeper: Timekeeper) -> None:
+        """Have the chat services correct the app's clock. Call it before `start`."""
+        for calls in self.traffic.calls.values():
+            calls.clock = timekeeper.clock
+        self.presence.timekeeper = timekeeper
+        self.jobs.get_correction = timekeeper.clock.get_correction
+        self._periodic["time"] = (timekeeper.ask_if_stale, repeat_every(FRESH_FOR))
 
     async def start(self) -> None:
         """Resume what the previous process left, and start the jobs."""
+        await self.presence.settle_time()
         self.database.relay.start()
         await self.upkeep.recover_at_start()
         await self.reminders.create_missing_alarms()
@@ -364,6 +380,7 @@ class App:
             for raw in raws
             if (lane := get_lane_id(raw))
         }
+        await self.presence.settle_time()
         if "telegram" in channels:
             self.traffic.note("telegram", "heard_at")
         write = partial(inbox.store_updates, raws=raws, now=self.clock())

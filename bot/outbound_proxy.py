@@ -5,8 +5,6 @@ import ssl
 from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
-from datetime import timedelta
-from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import cast
 from urllib.parse import urlsplit
@@ -14,7 +12,6 @@ from urllib.request import getproxies, getproxies_environment, proxy_bypass
 
 import httpx
 
-from bot.clock import system_clock
 from bot.config import ConfigError, find_proxy_host, read_config
 from bot.installation_folder import find_installation_folder
 from bot.logs import LOG
@@ -179,11 +176,3 @@ def make_client(
 def is_web_page(headers: Mapping[str, str]) -> bool:
     """Say whether an answer is declared as a page for people, such as a firewall's notice."""
     return headers.get("Content-Type", "").lower().startswith("text/html")
-
-
-def measure_clock_skew(answer: httpx.Response) -> timedelta | None:
-    """Return how far our clock is from the `Date` of a fresh answer; None if it has none."""
-    try:
-        return abs(system_clock() - parsedate_to_datetime(answer.headers.get("Date", "")))
-    except (ValueError, TypeError, OverflowError):  # the second: a date without a zone
-        return None

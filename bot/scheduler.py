@@ -59,16 +59,12 @@ def repeat_every(period: timedelta) -> BaseTrigger:
     return _Every(period)
 
 
-def _measure_clock_offset() -> float:
-    """Return a number of seconds that changes only when the clock steps or the machine sleeps."""
-    return system_clock().timestamp() - monotonic()
-
-
 class Scheduler:
     """Jobs run concurrently, but never two of one name. Missed runs are made up for once.
 
-    When the clock steps or the machine wakes, `on_clock_step` is called, and jobs wait for
-    `pause_after_step` before they start. Running jobs go on.
+    Triggers go by the machine's clock. When the corrected clock steps or the machine wakes,
+    `on_clock_step` is called, and jobs wait for `pause_after_step` before they start. Running jobs
+    go on.
     """
 
     def __init__(
@@ -83,7 +79,11 @@ class Scheduler:
         self._running: set[asyncio.Task[Any]] = set()
         self._stopping = False
         self._watchdog: asyncio.Task[None] | None = None
-        self._clock_offset = _measure_clock_offset()
+        self.get_correction: Callable[[], timedelta] = timedelta
+        """Returns what the jobs' clock adds to the machine's."""
+        self.never_paused: set[str] = set()
+        """The names of the jobs that do not wait after a step."""
+        self._clock_offset = self._measure_clock_offset()
         self._paused_until = monotonic()
         self._stalls_at: dict[str, float] = {}
 
@@ -111,6 +111,7 @@ class Scheduler:
 
     def start(self) -> None:
         """Start running jobs."""
+        self._clock_offset = self._measure_clock_offset()
         self._scheduler.start()
         self._watchdog = supervise("watchdog", self._watch)
 
@@ -132,7 +133,8 @@ class Scheduler:
         return sorted(name for name, at in self._stalls_at.items() if at < now)
 
     async def _run_job(self, name: str, job: Job, next_within: timedelta | None) -> None:
-        await self._wait_after_clock_step()
+        if name not in self.never_paused:
+            await self._wait_after_clock_step()
         task = asyncio.current_task()
         if self._stopping or task is None:
             return
@@ -161,9 +163,13 @@ class Scheduler:
                 if not self._stopping:  # APScheduler would log a stop as the job's failure
                     raise
 
+    def _measure_clock_offset(self) -> float:
+        """Return a number that changes only when the jobs' clock steps or the machine sleeps."""
+        return (system_clock() + self.get_correction()).timestamp() - monotonic()
+
     def _notice_clock_step(self) -> None:
         before = self._clock_offset
-        self._clock_offset = _measure_clock_offset()
+        self._clock_offset = self._measure_clock_offset()
         if abs(step := self._clock_offset - before) < SMALLEST_STEP_SECONDS:
             return
         LOG.warning("clock stepped seconds=%+.0f", step)

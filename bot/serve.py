@@ -1,10 +1,10 @@
 """Runs the server. Each channel starts independently, and one working channel is enough."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import AsyncExitStack
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -26,6 +26,7 @@ from bot.database import Database
 from bot.files.store import Store
 from bot.jobs.receiver_lease import ReceiverLease
 from bot.jobs.silent_channels import LOGS_EVERY, SilenceAlarm
+from bot.jobs.timekeeper import Timekeeper
 from bot.jobs.webhook_watch import store_receiving
 from bot.logs import LOG, log_error
 from bot.monitor import monitor_app
@@ -36,6 +37,7 @@ from bot.page.channel import PageChannel
 from bot.page.service import serve_page
 from bot.page.site import Site
 from bot.scheduler import repeat_every
+from bot.service_clock import ServiceClock, forget_service_time
 from bot.system.garbage_collector import pause_collector
 from bot.system.os_limits import raise_open_file_limit
 from bot.system.signals import limit_time_to_stop, listen_for_stop, sleep_unless_stopped
@@ -48,7 +50,7 @@ from bot.zalo.quota import Quota
 from bot.zalo.service import (
     add_webhooks,
     choose_zalo_webhook,
-    map_zalo_probes,
+    map_zalo_clients,
     receive_zalo_messages,
     select_webhook_channels,
 )
@@ -57,6 +59,7 @@ from handlers.intents.preloading import preload_indexes
 from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import AddressKind
 from models.shared.dates import local_date
+from models.shared.restores import redate_future_restore
 
 if TYPE_CHECKING:
     from bot.telegram.service import Connection
@@ -64,13 +67,15 @@ if TYPE_CHECKING:
 RETRY_SECONDS = 3.0
 PRELOAD_AFTER = timedelta(seconds=1)
 """Those who have waited for the start are answered first."""
+Welcome = Callable[[Database, datetime], None]
+"""Prints the set-up link. It lasts half an hour, so the clock must have been corrected first."""
 
 
 def make_callbacks(app: App) -> Callbacks:
     """Return the app's methods that the Telegram channel calls."""
     report = partial(store_receiving, app.database, app.clock, "telegram")
     accept = TelegramTrial(app).accept
-    lease = ReceiverLease(app.database, "telegram", app.holder)
+    lease = ReceiverLease(app.database, "telegram", app.holder, app.clock)
     return Callbacks(
         accept=accept,
         on_alive=app.on_alive,
@@ -132,13 +137,39 @@ def _make_telegram(config: Config, calls: CallLog) -> "Connection | None":
 
 
 def _watch_channels(
-    app: App, telegram: "Connection | None", notifiers: Mapping[AddressKind, Notifier]
+    app: App,
+    telegram: "Connection | None",
+    notifiers: Mapping[AddressKind, Notifier],
+    clock: ServiceClock,
 ) -> None:
-    """Let deadlines wait for each chat channel that is set up."""
+    """Let deadlines wait for each chat channel that is set up, and the clock follow them."""
+    clients = {"telegram": telegram} if telegram else {}
+    chats = clients | map_zalo_clients(notifiers)
+    for channel, client in chats.items():
+        app.watch_channel(channel, client.probe)
+    if chats:
+        app.follow_chat_time(Timekeeper(clock, [client.ask_time for client in chats.values()]))
+
+
+def _load_clock(config: Config) -> ServiceClock:
+    if not config.has_bot:
+        forget_service_time(config.keys_dir)
+    return ServiceClock(config.keys_dir)
+
+
+async def _greet(app: App, config: Config, telegram: "Connection | None", welcome: Welcome) -> None:
+    """Make the first calls, which also tell the time; then do what has waited for that."""
     if telegram is not None:
-        app.watch_channel("telegram", telegram.probe)
-    for channel, probe in map_zalo_probes(notifiers).items():
-        app.watch_channel(channel, probe)
+        await telegram.greet_first(_make_noting_callbacks(app, config))
+    await app.presence.settle_time()
+    timekeeper = app.presence.timekeeper
+    try:
+        if timekeeper and timekeeper.clock.is_fresh:
+            await app.database.run(partial(redate_future_restore, now=app.clock()))
+        if config.web_listen:
+            welcome(app.database, app.clock())
+    except SQLAlchemyError as error:  # the start waits for the database
+        log_error("start", error)
 
 
 async def _started(app: App, stop: asyncio.Event) -> bool:
@@ -165,7 +196,7 @@ async def _monitored(stack: AsyncExitStack, app: App, config: Config) -> None:
     LOG.info("metrics at http://%s/metrics", config.monitor_listen)
 
 
-async def serve_until_stopped(config: Config, webhook: str | None = None) -> None:
+async def serve_until_stopped(config: Config, webhook: str | None, welcome: Welcome) -> None:
     """Serve until told to stop (`thidua run`). Telegram is polled, or calls the URL `webhook`.
 
     Raises TokenUnknownError. Raises OSError if the webhook's port is in use, or if the page's is
@@ -179,10 +210,12 @@ async def serve_until_stopped(config: Config, webhook: str | None = None) -> Non
     raise_open_file_limit()
     stop = listen_for_stop()
     limit_time_to_stop(partial(LOG.error, "the stop hangs; ending by force"))
-    await serve_with_stored_settings(config, partial(_serve, webhook), stop)
+    await serve_with_stored_settings(config, partial(_serve, webhook, welcome), stop)
 
 
-async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind: Bind) -> None:
+async def _serve(
+    webhook: str | None, welcome: Welcome, config: Config, stop: asyncio.Event, bind: Bind
+) -> None:
     set_default_language(config.language)
     token = config.telegram_token
     hook = (
@@ -191,15 +224,13 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     database = Database(config.database_url)
     keys = KeyStore(config.keys_dir)
     store = Store(config.files_dir, config.files_most_gb * 10**9)
-    page = (
-        PageChannel(database, system_clock, config.files_dir / "page")
-        if config.web_listen
-        else None
-    )
+    clock = _load_clock(config)
+    # Zalo's letters pass through this channel too, so it is needed even if no page is served.
+    page = PageChannel(database, clock, config.files_dir / "page")
     address = config.link_url
-    notifiers = create_notifiers(config, database, system_clock)
+    notifiers = create_notifiers(config, database, clock)
     quota = Quota(config.zalo_bot_monthly)
-    chats = ZaloChats(database, system_clock, address, notifiers, quota)
+    chats = ZaloChats(database, clock, address, notifiers, quota)
     pusher = (
         WebPusher(config.public_url, contact=config.choose_push_contact())
         if config.offers_push
@@ -210,6 +241,8 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         None,
         store,
         keys,
+        clock,
+        machine=clock,
         reading=timedelta(seconds=config.reading_seconds),
         page=page,
         address=address,
@@ -217,33 +250,32 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         zalo=chats,
         pusher=pusher,
     )
-    door = Doorway(database, system_clock, address, app.accept, quota)
+    door = Doorway(database, clock, address, app.accept, quota)
     telegram = _make_telegram(config, app.traffic.calls["telegram"])
     zalo_webhook = ""
-    _watch_channels(app, telegram, notifiers)
+    _watch_channels(app, telegram, notifiers, clock)
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
-    visits = AdminVisits(database, system_clock)
+    visits = AdminVisits(database, clock)
     admin = Services(
         config=config,
         database=database,
         store=store,
-        clock=system_clock,
+        clock=clock,
         visits=visits,
         bot_name=lambda: app.ways.username,
         notifier_contacts=app.dispatcher.notifier_contacts,
     )
     try:
-        if telegram is not None:
-            await telegram.greet_first(_make_noting_callbacks(app, config))
+        await _greet(app, config, telegram, welcome)
         async with AsyncExitStack() as stack:
-            if page is not None:
+            if config.web_listen:
                 site = Site(
                     database=database,
                     page=page,
                     accept=app.accept,
                     keys=keys,
-                    clock=system_clock,
+                    clock=clock,
                     address=config.public_url,
                     mails=AddressKind.MAIL in notifiers and app.dispatcher.mail_signs_in,
                     store=store,
@@ -274,11 +306,11 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
             if await _started(app, stop):
                 schedule_silence_alarm(app, config)
                 schedule_preloading(app)
-                lease = ReceiverLease(database, AddressKind.ZALO_BOT.value, app.holder)
+                lease = ReceiverLease(database, AddressKind.ZALO_BOT.value, app.holder, clock)
                 await stack.enter_async_context(
                     receive_zalo_messages(notifiers, door, zalo_webhook, lease)
                 )
-                await stack.enter_async_context(schedule_backups(config, database, system_clock))
+                await stack.enter_async_context(schedule_backups(config, database, clock))
                 if telegram is not None:
                     await telegram.listen(_make_noting_callbacks(app, config), stop, hook)
                 await stop.wait()

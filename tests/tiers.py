@@ -56,7 +56,7 @@ QUICK_TESTS = {
 """File -> the tests that are in the quick tier without the rest of it."""
 CI = {
     "a vote is lost, doubled or miscounted": {
-        "kills": "lost_votes unheard_votes votes",
+        "kills": "lost_votes unheard_votes votes wrong_clock",
         "meetings/rules": "quorum",
         "page/voting": "ballots",
         "record": "record_votes verify",
@@ -70,7 +70,7 @@ CI = {
         "voting/open_votes": "group_vote voting",
         "voting/outcome": "counting tellers",
         "voting/preparing": "everyday_questions",
-        "zalo": "ballot_delivery quota zalo_votes",
+        "zalo": "ballot_delivery last_ballot overlapping_polls quota zalo_votes",
     },
     "a secret choice leaks": {
         "bot": "ballot_key_store logs",

@@ -18,10 +18,12 @@ from handlers.home.zalo_view import TRIAL_WORDS
 from handlers.i18n import N_, Translator
 from models.shared.channel_status import Receiving, TrafficProof, list_errors, load_proof
 from models.shared.connection_trial import (
+    OVERLAP,
     PASSED,
     SKIPPED,
     TOO_LATE,
     TOO_SHORT,
+    PollOverlap,
     TrialState,
     TrialStep,
     load_trial,
@@ -33,6 +35,7 @@ CHATS = ("zalo-bot", "zalo-oa", "telegram")
 _STEP_NAMES = {
     TrialStep.LONG_TEXT: N_("A long message with bold type"),
     TrialStep.BURST: N_("Five quick messages"),
+    OVERLAP: N_("Zalo shares messages among several connections"),
     TrialStep.PHOTO: N_("Receiving a photo"),
     TrialStep.ALBUM: N_("Receiving three photos at once"),
     TrialStep.PASTE: N_("Receiving a long pasted table"),
@@ -43,7 +46,9 @@ _STEP_NAMES = {
 }
 _VERDICTS = {
     PASSED: (N_("Works"), "good"),
+    PollOverlap.SPLIT: (N_("Works"), "good"),
     SKIPPED: (N_("Not tried"), ""),
+    PollOverlap.UNTRIED: (N_("Not tried"), ""),
     TOO_SHORT: (N_("Unclear: try again"), "waiting"),
     TOO_LATE: (N_("Unclear: try again"), "waiting"),
 }

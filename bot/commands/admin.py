@@ -1,11 +1,11 @@
 """`thidua admin` prints a one-time link to the administrator's pages; so does a first start."""
 
 import sys
+from datetime import datetime
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from bot.clock import system_clock
 from bot.commands.terminal import (
     err,
     exit_on_error,
@@ -13,6 +13,7 @@ from bot.commands.terminal import (
     load_config_or_exit,
     open_migrated_database,
     print_line,
+    read_time,
     spell_program,
 )
 
@@ -43,7 +44,7 @@ def admin(
         from models.admin.tables import AdminRole
 
         role = AdminRole.DESK if desk else AdminRole.ADMIN
-        link = database.do(lambda session: create_link(session, config, role, system_clock()))
+        link = database.do(lambda session: create_link(session, config, role, read_time()))
     print_line(link)
     print_line(
         t("Valid for one use, within 7 days." if desk else "Valid for one use, within 30 minutes."),
@@ -51,11 +52,10 @@ def admin(
     )
 
 
-def print_first_link(config: "Config", database: "Database") -> None:
+def print_first_link(config: "Config", database: "Database", now: datetime) -> None:
     """Print the set-up link if nobody administers yet."""
     from bot.admin.links import offer_first_link
 
-    now = system_clock()
     watched = sys.stdout.isatty()
     t = get_translator()
     if link := database.do(lambda session: offer_first_link(session, config, now, watched=watched)):

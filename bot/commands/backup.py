@@ -14,6 +14,7 @@ from bot.commands.terminal import (
     open_database,
     print_line,
     read_revision,
+    read_time,
     require_installation_folder,
     show_progress,
 )
@@ -43,7 +44,6 @@ def backup(
 
 def _write(path: Path | None) -> None:
     from bot.backups.create import back_up
-    from bot.clock import system_clock
     from bot.refusals import NoDatabaseYet
     from models.shared.dates import to_local_time
 
@@ -52,7 +52,7 @@ def _write(path: Path | None) -> None:
     if path is None:
         # `sudo -u` keeps the caller's working folder, where a service's user may not write.
         folder = Path() if os.access(".", os.W_OK | os.X_OK) else config.backup_dir
-        path = folder / f"thidua-{to_local_time(system_clock()):%Y-%m-%d-%H%M%S}.tar"
+        path = folder / f"thidua-{to_local_time(read_time()):%Y-%m-%d-%H%M%S}.tar"
     with open_database(config) as database:
         if not read_revision(database):
             raise NoDatabaseYet(config.sqlite_path or Path("DATABASE_URL"))
@@ -69,13 +69,12 @@ def _write(path: Path | None) -> None:
 def _verify(path: Path | None) -> None:
     from bot.backups.create import verify_backup
     from bot.backups.schedule import find_newest_backup
-    from bot.clock import system_clock
     from bot.refusals import IncompleteBackup, NoNightlyBackup
 
     t = get_translator()
     if path is None:
         config = load_config_or_exit(storage_only=True)
-        if (newest := find_newest_backup(config, system_clock())) is None:
+        if (newest := find_newest_backup(config, read_time())) is None:
             raise NoNightlyBackup(config.backup_dir)
         path = newest.path
     with show_progress(t("Checking")) as progress:
@@ -108,14 +107,13 @@ def restore(
     config = load_config_or_exit(storage_only=True)
     with exit_on_error():
         from bot.backups.restore import restore_backup
-        from bot.clock import system_clock
         from bot.commands.startup_checks import lock_sqlite_file
 
         require_installation_folder()
         t = get_translator()
         with lock_sqlite_file(config.sqlite_path), show_progress(t("Restoring")) as progress:
             stopped = restore_backup(
-                config, path, system_clock(), progress, allow_missing_files=allow_missing_files
+                config, path, read_time(), progress, allow_missing_files=allow_missing_files
             )
         print_line(t("Restored. thidua run goes on from here."))
         if stopped:

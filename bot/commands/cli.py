@@ -6,6 +6,7 @@ Commands import their dependencies when they run, so that the help appears at on
 import os
 from datetime import timedelta
 from enum import StrEnum
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
@@ -190,14 +191,13 @@ def run_bot(
             with pause_collector():
                 with open_database(config, begin=True) as database:
                     database.upgrade()
-                    if config.web_listen:
-                        print_first_link(config, database)
                 from bot.commands.multi_process_checks import join_installation
                 from bot.serve import serve_until_stopped
                 from bot.telegram.interface import TokenUnknownError
             try:
                 with join_installation(config, adopt=adopt_folders), note_listening_address(config):
-                    run_server(serve_until_stopped(config, webhook))
+                    welcome = partial(print_first_link, config)
+                    run_server(serve_until_stopped(config, webhook, welcome))
             except TokenUnknownError:
                 unknown = t(
                     "Telegram does not know this TELEGRAM_TOKEN. Copy it again from @BotFather "

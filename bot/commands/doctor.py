@@ -4,11 +4,10 @@ import os
 from collections.abc import Mapping
 from contextlib import closing, suppress
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 
-import httpx
 from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Session
 
@@ -22,24 +21,30 @@ from bot.channel import (
     Notifier,
     convert_network_error,
 )
-from bot.clock import system_clock
 from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
 from bot.commands.status import describe_backup
-from bot.commands.terminal import describe_endangered, describe_public_path, get_translator
+from bot.commands.terminal import (
+    describe_endangered,
+    describe_public_path,
+    get_translator,
+    read_time,
+)
 from bot.config import Config, ConfigError, find_proxy_host, is_loopback_url, load_config
 from bot.database import NEWEST, Database
 from bot.disk_space import LOW_BELOW, measure_database_and_disk
 from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
-from bot.notifications.channel_traffic import UPDATE
+from bot.notifications.channel_traffic import UPDATE, CallLog
 from bot.notifiers import create_notifiers
-from bot.outbound_proxy import is_socks, load_proxy_settings, make_client, measure_clock_skew
+from bot.outbound_proxy import is_socks, load_proxy_settings
 from bot.page.public_address import describe_untrusted_certificate, find_proxy_fault
 from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
+from bot.service_clock import ServiceClock
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import TokenUnknownError, WebhookState
 from bot.telegram.service import fetch_webhook_state, initialise_bot
 from bot.zalo.quota import Quota, count_sent
+from bot.zalo.service import map_zalo_clients
 from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.home.silent_channel_view import describe_usage
 from handlers.i18n import N_
@@ -47,7 +52,6 @@ from models.people.tables import AddressKind
 from models.shared.channel_status import list_errors, load_proof
 from models.shared.refusals import Refusal
 
-SKEW_AT_MOST = timedelta(seconds=30)
 ERRORS_SHOWN = 5
 _LET_ZALO_IN = N_(
     "let Zalo in (the whole certificate chain, TLS 1.2, the agent Java/…), or set "
@@ -89,6 +93,7 @@ async def run_checks() -> list[Finding]:
                 mend=t("correct these variables in the environment or in .env"),
             )
         ]
+    clock = ServiceClock()
     return [
         Finding(t("configuration"), good=True, said=t("complete, in %(folder)s", folder=home)),
         *(
@@ -103,8 +108,9 @@ async def run_checks() -> list[Finding]:
         *await _page(config),
         *_push_contact(config),
         *_describe_outbound_proxy(),
-        *await _telegram(config),
-        *await _check_notifiers(config),
+        *await _telegram(config, clock),
+        *await _check_notifiers(config, clock),
+        _describe_clock(clock),
         *(_proofs(config) if database.good else ()),
     ]
 
@@ -190,7 +196,7 @@ def _backups(config: Config) -> list[Finding]:
         return []
     if not (writing := _check_folder(t("backup"), config.backup_dir, "BACKUP_DIR")).good:
         return [writing]
-    now = system_clock()
+    now = read_time()
     if (newest := find_newest_backup(config, now)) is None:
         return []
     return [
@@ -248,7 +254,7 @@ def _is_listening(config: Config) -> bool:
     return False
 
 
-async def _telegram(config: Config) -> list[Finding]:
+async def _telegram(config: Config, clock: ServiceClock) -> list[Finding]:
     fault = partial(Finding, t("token"), good=False)
     if config.telegram_token is None and config.web_listen:
         by_page = Finding(t("token"), good=True, said=t("none: people use the web app"))
@@ -256,7 +262,8 @@ async def _telegram(config: Config) -> list[Finding]:
     if config.telegram_token is None:
         mend = t("get one from @BotFather (/newbot) and put it into .env")
         return [fault(said=t("TELEGRAM_TOKEN is not set"), mend=mend)]
-    bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url)
+    calls = CallLog(clock=clock)
+    bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url, calls)
     try:
         with translate_errors():
             await initialise_bot(bot)
@@ -274,7 +281,7 @@ async def _telegram(config: Config) -> list[Finding]:
     finally:
         await bot.shutdown()
     token = Finding(t("token"), good=True, said=f"@{bot.username}")
-    return [token, *_describe_telegram_webhook(webhook), await _clock(config)]
+    return [token, *_describe_telegram_webhook(webhook)]
 
 
 def _describe_outbound_proxy() -> list[Finding]:
@@ -331,19 +338,18 @@ NOTIFIER_NAMES = {
 }
 
 
-async def _check_notifiers(config: Config) -> list[Finding]:
+async def _check_notifiers(config: Config, clock: ServiceClock) -> list[Finding]:
     """Check the notification channels (mail, Zalo) without sending anything."""
     database = Database(config.database_url)
-    notifiers = create_notifiers(config, database, system_clock)
+    notifiers = create_notifiers(config, database, read_time)
+    for client in map_zalo_clients(notifiers).values():
+        client.calls.clock = clock
     try:
         findings = [*await check_notifiers(notifiers), *await examine_zalo_webhook(notifiers)]
     finally:
         for notifier in notifiers.values():
             await notifier.stop()
         database.close()
-    if config.telegram_token is None:  # otherwise the clock is compared with Telegram's
-        skews = (getattr(notifier, "clock_skew", None) for notifier in notifiers.values())
-        findings += [_judge_clock(skew) for skew in skews if skew is not None][:1]
     if AddressKind.ZALO_OA in notifiers and not config.public_url.startswith("https://"):
         message = t("Zalo cannot call us")
         mend = t("put the page behind HTTPS, its address into PUBLIC_URL")
@@ -400,7 +406,7 @@ def _proofs(config: Config) -> list[Finding]:
             findings += database.do(partial(_examine_channel, channel, names[channel]))
         if config.zalo_bot_token:
             quota = Quota(config.zalo_bot_monthly)
-            findings.append(database.do(partial(examine_quota, quota, system_clock())))
+            findings.append(database.do(partial(examine_quota, quota, read_time())))
     return findings
 
 
@@ -459,25 +465,13 @@ def _describe_past_errors(channel: str, name: str, session: Session) -> list[Fin
     return findings
 
 
-async def _clock(config: Config) -> Finding:
-    """Compare this machine's clock with the `Date` header of the Bot API server."""
-    try:
-        async with make_client(5.0) as client:
-            answer = await client.head(config.telegram_api_url)
-    except httpx.HTTPError as error:
-        said = t("cannot be compared (%(kind)s)", kind=type(error).__name__)
-        mend = advise_on_connection(config.telegram_api_url, get_translator()).unescape()
-        return Finding(t("clock"), good=False, said=said, mend=mend)
-    if (skew := measure_clock_skew(answer)) is None:
-        message = t("cannot be compared (%(kind)s)", kind="Date")
-        return Finding(t("clock"), good=True, said=message, is_open=True)
-    return _judge_clock(skew)
-
-
-def _judge_clock(skew: timedelta) -> Finding:
-    return Finding(
-        t("clock"),
-        skew <= SKEW_AT_MOST,
-        t("%(seconds)s s off", seconds=f"{skew.total_seconds():.0f}"),
-        t("switch on time synchronisation (NTP): deadlines are judged by this clock"),
-    )
+def _describe_clock(clock: ServiceClock) -> Finding:
+    """Say how far the PC's clock is from the chat service's; warn if none has told the time."""
+    if clock.error is None:
+        said = t("no chat service has told the time")
+        mend = t("switch on time synchronisation (NTP): deadlines are judged by this clock")
+        return Finding(t("clock"), good=True, said=said, mend=mend, is_open=True)
+    said = t("%(seconds)s s off", seconds=f"{abs(clock.error.total_seconds()):.0f}")
+    if clock.get_correction():
+        said += "; " + t("the bot follows the chat service's time")
+    return Finding(t("clock"), good=True, said=said)

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from bot.clock import system_clock
 from bot.commands import terminal
 from bot.commands.terminal import (
     exit_on_error,
@@ -16,6 +15,7 @@ from bot.commands.terminal import (
     open_database_for_reading,
     open_migrated_database,
     print_line,
+    read_time,
     show_progress,
 )
 from models.shared.dates import local_date
@@ -106,7 +106,7 @@ def cluster_import(
     was corrected or somebody else has come, and whether a code means another cluster's unit.
     """
     config = load_config_or_exit()
-    now = system_clock()
+    now = read_time()
     with exit_on_error():
         from bot.commands.cluster_import import Take, read_again_if_stored
         from bot.files.import_export import (
@@ -147,7 +147,7 @@ def cluster_export(
         from bot.files.import_export import choose_year, export_roster_data
         from handlers.people.roster_workbook import build_roster_workbook
 
-        today = local_date(system_clock())
+        today = local_date(read_time())
         chosen = database.do(lambda session: choose_year(session, code, year, today))
         data = database.do(lambda session: export_roster_data(session, code, chosen))
         _give(data, form, output, build_roster_workbook)
@@ -171,7 +171,7 @@ def criteria_check(path: Document, year: FileYear = None) -> None:
     Of a table of the cluster's own shape it says what is still to be settled.
     """
     config = load_config_or_exit(storage_only=True)
-    today = local_date(system_clock())
+    today = local_date(read_time())
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import read_criteria
@@ -202,7 +202,7 @@ def criteria_import(
     The file may be the cluster's own table in Word, Excel, PDF or text; doubts are asked.
     """
     config = load_config_or_exit()
-    now = system_clock()
+    now = read_time()
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import (
@@ -249,8 +249,9 @@ def _choice(question: str, answers: Sequence[str]) -> int:
 @criteria.command("adopt")
 def criteria_adopt(cluster: Cluster, year: TableYear = None) -> None:
     """Mark the year's newest table as adopted: periods opened from now on use it."""
-    now = system_clock()
-    with exit_on_error(), open_migrated_database(load_config_or_exit()) as database:
+    config = load_config_or_exit()
+    now = read_time()
+    with exit_on_error(), open_migrated_database(config) as database:
         from bot.files.import_export import adopt_newest, choose_criteria_year
 
         chosen = database.do(
@@ -265,11 +266,11 @@ def criteria_export(
     cluster: Cluster, year: TableYear = None, form: Form = None, output: Output = None
 ) -> None:
     """Print the year's adopted table as YAML, or write it into a file."""
-    today = local_date(system_clock())
     with exit_on_error(), open_database_for_reading() as database:
         from bot.files.import_export import choose_criteria_year, export_criteria_data
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 
+        today = local_date(read_time())
         chosen = database.do(lambda session: choose_criteria_year(session, cluster, year, today))
         data = database.do(lambda session: export_criteria_data(session, cluster, chosen))
         _give(data, form, output, write_criteria_workbook)
@@ -283,7 +284,7 @@ def criteria_template(path: Template, year: FileYear = None) -> None:
         from bot.files.import_export import is_workbook
         from bot.files.templates import make_criteria_template
 
-        year = year or local_date(system_clock()).year
+        year = year or local_date(read_time()).year
         _write(path, make_criteria_template(language, year, as_workbook=is_workbook(path)))
 
 
@@ -294,8 +295,9 @@ def criteria_copy(
     to_year: Annotated[int, typer.Argument()],
 ) -> None:
     """Start a year's table from another year's, as a draft."""
-    now = system_clock()
-    with exit_on_error(), open_migrated_database(load_config_or_exit()) as database:
+    config = load_config_or_exit()
+    now = read_time()
+    with exit_on_error(), open_migrated_database(config) as database:
         from bot.files.import_export import cluster_by_code
         from models.criteria.actions import copy_year
 

@@ -9,8 +9,7 @@ from random import SystemRandom
 from sqlmodel import Session, select
 
 from bot.bot_name import read_bot_name
-from bot.clock import system_clock
-from bot.commands.terminal import get_translator, print_line, print_warning
+from bot.commands.terminal import get_translator, print_line, print_warning, read_time
 from bot.config import Config
 from bot.database import Database
 from bot.files.import_export import cluster_by_code
@@ -37,7 +36,7 @@ def create_invitations(
     database: Database, config: Config, asked: InviteOptions, paths: Sequence[Path]
 ) -> list[InvitedPerson]:
     """Create the invitation codes and write them to the files. Raises LookupError, OSError."""
-    now = system_clock()
+    now = read_time()
     rng = SystemRandom()
     whom = Whom(asked.heads, asked.joined, asked.without_code, asked.unit)
     valid_for = timedelta(days=asked.days)

@@ -12,8 +12,7 @@ import typer
 
 from bot.bot_name import read_bot_name
 from bot.channel import ChannelError
-from bot.clock import system_clock
-from bot.commands.terminal import err, get_translator, print_line
+from bot.commands.terminal import err, get_translator, print_line, read_time
 from bot.config import Config
 from bot.database import Database
 from bot.notifiers import create_notifiers
@@ -117,7 +116,7 @@ def load_page_url_and_bot_name(config: Config, database: Database | None) -> Way
 
 async def _fetch_zalo_link(config: Config, database: Database) -> str:
     """Ask Zalo for the link to the chat; return an empty string if that fails."""
-    notifiers = create_notifiers(config, database, system_clock)
+    notifiers = create_notifiers(config, database, read_time)
     for kind, notifier in notifiers.items():
         if kind is not AddressKind.MAIL:
             with suppress(ChannelError, TimeoutError):

@@ -5,13 +5,13 @@ from typing import Annotated
 
 import typer
 
-from bot.clock import system_clock
 from bot.commands.terminal import (
     exit_on_error,
     get_translator,
     load_config_or_exit,
     open_migrated_database,
     print_line,
+    read_time,
 )
 
 people = typer.Typer()
@@ -37,7 +37,7 @@ def person(
     Messages are named by their subject; nothing that was written or voted is shown.
     """
     config = load_config_or_exit(storage_only=True)
-    now = system_clock()
+    now = read_time()
     with exit_on_error(), open_migrated_database(config, read_only=not forget) as database:
         from bot.commands.person_data import PersonRequest
 
@@ -54,7 +54,7 @@ def person(
 def status() -> None:
     """Show the clusters, who has joined, waiting and failed messages, and the disk space."""
     config = load_config_or_exit(storage_only=True)
-    now = system_clock()
+    now = read_time()
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
         from bot.commands.status import describe_backup, status_lines
         from bot.disk_space import measure_database_and_disk, measure_folder

@@ -5,12 +5,12 @@ from typing import Annotated
 
 import typer
 
-from bot.clock import system_clock
 from bot.commands.terminal import (
     exit_on_error,
     get_translator,
     open_database_for_reading,
     print_line,
+    read_time,
 )
 
 record = typer.Typer(no_args_is_help=True, help="Export or verify the record of a cluster's year.")
@@ -35,7 +35,7 @@ def record_export(
         with open_database_for_reading() as database:
             content = database.do(
                 lambda session: export_record(
-                    session, cluster_by_code(session, cluster), year, system_clock()
+                    session, cluster_by_code(session, cluster), year, read_time()
                 )
             )
         path = output or Path(name_export(cluster, year))

@@ -2,7 +2,7 @@
 
 from sqlmodel import Session
 
-from bot.clock import system_clock
+from bot.commands.terminal import read_time
 from handlers import routing_tables  # noqa: F401 - a confirmed request runs its handler again
 from handlers.i18n import Translator
 from handlers.people.consent_summary import describe_change
@@ -13,7 +13,7 @@ from models.people.tables import Cluster, ConsentRequest
 
 def confirm_or_list(session: Session, number: int | None, t: Translator) -> list[str]:
     """Confirm the request of that number, or list all that wait; return the lines to print."""
-    now = system_clock()
+    now = read_time()
     if number is None:
         waiting = [_describe(session, request, t) for request in list_waiting(session, None, now)]
         return waiting or [t("No request waits for confirmation.")]

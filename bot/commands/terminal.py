@@ -7,6 +7,7 @@ import shutil
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager, suppress
+from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -91,6 +92,14 @@ def load_config_or_exit(*, storage_only: bool = False, uses_proxy: bool = False)
         print_warning(describe_public_path())
     set_up(config.log_level)
     return config
+
+
+def read_time() -> datetime:
+    """Return the time as the bot has last corrected it. Call it once the settings have loaded."""
+    from bot.config import STORAGE, load_config
+    from bot.service_clock import ServiceClock
+
+    return ServiceClock(load_config(STORAGE).keys_dir)()
 
 
 def warn_of_endangered_data() -> None:

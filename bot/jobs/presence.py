@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 from functools import partial
+from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Session
@@ -30,6 +31,9 @@ from models.shared.hearing import (
     record_running,
 )
 
+if TYPE_CHECKING:
+    from bot.jobs.timekeeper import Timekeeper
+
 ABSENT_AFTER = timedelta(seconds=5)
 """A shorter gap is an ordinary delay."""
 RETRIES_END = timedelta(seconds=15)
@@ -47,7 +51,8 @@ class Presence:
     """Renews the times, and makes up for the gaps between them.
 
     Gaps are measured by `machine`, so that moving the demo's `clock` is none. A forward step of the
-    machine's own time is one: on some systems, nothing else shows that it has slept.
+    machine's own time is one, unless a chat service denies it: on some systems, nothing else shows
+    that it has slept. A correction by the service is none.
     """
 
     def __init__(self, database: Database, clock: Clock, machine: Clock, holder: str = "") -> None:
@@ -59,6 +64,8 @@ class Presence:
         self.absent_after = ABSENT_AFTER
         self.probes: dict[str, Probe] = {}
         """The chat channels that are watched. No other one holds up a count."""
+        self.timekeeper: Timekeeper | None = None
+        """It keeps `machine` in step with the chat services, if there are any."""
         self.next_deadline: datetime | None = None
         self.back_at = clock()
         """When this process started, or last came back."""
@@ -99,7 +106,7 @@ class Presence:
         """Make up for what a process may have fetched, but not stored, before it died."""
         LOG.warning("unclean stop after=%s", last_heartbeat.isoformat(timespec="seconds"))
         if load_proof(session, LOSSY_CHANNEL).receiving == Receiving.POLLING:
-            gap = Gap(LOSSY_CHANNEL, last_heartbeat, self._machine())
+            gap = self._measure_gap(LOSSY_CHANNEL, last_heartbeat, self._machine())
             self._run_guarded(make_up_for_crash, session, gap)
 
     @asynccontextmanager
@@ -108,6 +115,7 @@ class Presence:
 
         Jobs call this every second, so a pause means that the process was frozen or asleep.
         """
+        await self.settle_time()
         try:
             if self._was_away():
                 async with self._storing:
@@ -118,6 +126,11 @@ class Presence:
         except SQLAlchemyError:
             self._failed_at = self._machine()
             raise
+
+    async def settle_time(self) -> None:
+        """Ask the chat services for the time if it is in doubt."""
+        if self.timekeeper:
+            await self.timekeeper.settle_doubt()
 
     def _was_away(self) -> bool:
         is_paused = self._machine() - self._attended_at > self.absent_after
@@ -136,7 +149,8 @@ class Presence:
 
     def _make_up_since_heartbeat(self, session: Session) -> None:
         now = self._machine()
-        self._make_up(session, Gap(PROGRAM, lock_heard_until(session, PROGRAM, now).until, now))
+        heartbeat = lock_heard_until(session, PROGRAM, now)
+        self._make_up(session, self._measure_gap(PROGRAM, heartbeat.until, now))
 
     # -- chat channels ----------------------------------------------------------------------------
 
@@ -203,13 +217,17 @@ class Presence:
         def renew(session: Session) -> None:
             heard = lock_heard_until(session, channel, now)
             if may_have_missed:
-                self._make_up(session, Gap(channel, heard.until, now))
+                self._make_up(session, self._measure_gap(channel, heard.until, now))
             heard.until = now
             if channel == PROGRAM and LOSSY_CHANNEL in self.probes and not self._has_stopped:
                 record_running(session, self._holder, now)
 
         await self._database.run(renew)
         self._stored_at[channel] = now
+
+    def _measure_gap(self, channel: str, heard_until: datetime, now: datetime) -> Gap:
+        since = self.timekeeper.clock.correct(heard_until) if self.timekeeper else heard_until
+        return Gap(channel, since, now)
 
     def _make_up(self, session: Session, gap: Gap) -> None:
         if gap.length <= self.absent_after:

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from bot.channel import ChannelError
-from bot.clock import system_clock
+from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.sending.outbox import LEASE, take_lease
 from bot.system.signals import sleep_unless_stopped
@@ -22,6 +22,7 @@ class ReceiverLease:
     database: Database | None = None
     channel: str = ""
     holder: str = ""
+    clock: Clock = system_clock
 
     async def run(self, receive: Step, stand_by: Step, stop: asyncio.Event) -> None:
         """Run `receive` while the lease is ours, and else repeat `stand_by`, until told to stop."""
@@ -48,7 +49,7 @@ class ReceiverLease:
         """Take or renew the lease. An outage changes nothing, as Zalo may keep no message."""
         with suppress(*TRANSIENT):
             return await database.run(
-                lambda session: take_lease(session, self.channel, self.holder, system_clock())
+                lambda session: take_lease(session, self.channel, self.holder, self.clock())
             )
         return was_held
 

@@ -25,6 +25,7 @@ from bot.logs import log_error
 from bot.sending.outbox import OutgoingLetter, claim_outdated_letters, record_letter_edits
 from models.people.tables import identify_channel
 from models.reminders.actions.due_reminders import due_clusters, queue_due_reminders, set_alarms
+from models.reminders.actions.last_ballots import send_last_ballots
 
 PAUSE = 0.05
 """Seconds between two edits, to stay within Telegram's rate limit."""
@@ -92,6 +93,10 @@ class ReminderJobs:
             log_error("remind", error)
             self._retry_at[cluster_id] = now + RETRY_AFTER
             return 0
+
+    async def enqueue_last_ballots(self) -> None:
+        """Put the ballots into the outbox that polled Zalo voters get shortly before the end."""
+        await self._database.run(partial(send_last_ballots, now=self._clock()))
 
     async def edit_outdated_letters(self) -> int:
         """Edit sent letters that mention a task which is done; return how many."""

@@ -12,6 +12,7 @@ from bot.channel import Notifier
 from bot.clock import Clock
 from bot.database import Database
 from bot.logs import LOG
+from bot.service_clock import ServiceClock
 from models.people.tables import AddressKind
 from models.shared.channel_status import (
     CallError,
@@ -34,6 +35,8 @@ class CallLog:
     failures: dict[Direction, CallError | None] = field(default_factory=dict)
     """The outcome of the last attempt to send, and to receive; None is a success."""
     times: dict[Direction, datetime] = field(default_factory=dict)
+    clock: ServiceClock = field(default_factory=ServiceClock)
+    """It is told the date of each of the service's own answers."""
 
     def note_error(self, error: CallError, stops: Direction | None = None) -> None:
         """Count an error. If it `stops` a direction, that fails until its next success."""

@@ -88,6 +88,7 @@ class AiohttpRequest(BaseRequest):
         wait = read_timeout if isinstance(read_timeout, int | float) else READ_SECONDS
         options = _build_options(request_data, wait)
         call = name_call(url, method)
+        asked_at = self._calls.clock.read_pc()
         try:
             async with self._session.request(method, url, **options) as answer:
                 body = await _read(answer)
@@ -99,6 +100,8 @@ class AiohttpRequest(BaseRequest):
                 raise TimedOut from error
             # Only the error's type: its text may hold the URL, which contains the token.
             raise NetworkError(type(error).__name__) from error
+        if method != "GET":  # a file has no envelope, and may come from a cache
+            self._calls.clock.note_answer(answer.headers.get("Date", ""), asked_at)
         note_answer(self._calls, call, answer.status, body)
         return answer.status, body
 

@@ -112,6 +112,10 @@ class Connection:
             return False
         return not state.pending
 
+    async def ask_time(self) -> None:
+        """Make a call for the date of its answer. Raises TelegramError."""
+        await self._bot.get_webhook_info()
+
     async def close(self) -> None:
         """Close the connections."""
         await self._bot.shutdown()

@@ -122,7 +122,7 @@ class TrialRunner(ABC):
             return f"refused ({type(error).__name__})"
         return PASSED
 
-    async def _record(self, step: TrialStep, result: str) -> None:
+    async def _record(self, name: str, result: str) -> None:
         await self._database.run(
-            partial(record_trial_result, channel=self._channel, step=step, result=result)
+            partial(record_trial_result, channel=self._channel, name=name, result=result)
         )

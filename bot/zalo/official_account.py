@@ -5,7 +5,6 @@ import hashlib
 import hmac
 import json
 from collections.abc import Callable, Mapping
-from datetime import timedelta
 from functools import partial
 from typing import Any
 
@@ -28,7 +27,7 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_error
 from bot.notifications.channel_traffic import UPDATE, CallLog
-from bot.outbound_proxy import make_client, measure_clock_skew
+from bot.outbound_proxy import make_client
 from bot.sending.paced_queue import PacedQueue
 from bot.zalo.access_tokens import OaApp, Tokens
 from bot.zalo.error_reports import describe_reply
@@ -84,8 +83,6 @@ class OfficialAccount:
     """The client of an Official Account. It reaches only people who have written within a week."""
 
     pause = 0.25
-    clock_skew: timedelta | None = None
-    """How far this machine's clock was from Zalo's at the last answer."""
 
     def __init__(
         self,
@@ -132,6 +129,10 @@ class OfficialAccount:
             return False
         return not reply.get("error")
 
+    async def ask_time(self) -> None:
+        """Make a call for the date of its answer. Raises ChannelError."""
+        await self._call("GET", "/v2.0/oa/getoa")
+
     async def stop(self) -> None:
         """Close the connections."""
         await asyncio.gather(*self._under_way, return_exceptions=True)
@@ -172,15 +173,16 @@ class OfficialAccount:
 
     async def _request(self, method: str, path: str, body: Any, token: str) -> dict[str, Any]:
         headers = {"access_token": token}
+        asked_at = self.calls.clock.read_pc()
         try:
             answer = await self._wire.request(method, self._api + path, json=body, headers=headers)
         except httpx.HTTPError as error:
             raise convert_network_error(error) from None
         reply = read_json(answer.content)
-        self.clock_skew = measure_clock_skew(answer)
         if not isinstance(reply, dict) or not isinstance(reply.get("error"), int):
             raise GatewayAnswered(answer.status_code)
 
+        self.calls.clock.note_answer(answer.headers.get("Date", ""), asked_at)
         if not reply["error"]:
             self.calls.note_success(DIRECTIONS.get(path))
         else:

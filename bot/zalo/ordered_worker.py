@@ -9,18 +9,17 @@ from bot.logs import LOG, log_error
 from bot.supervisor import supervise
 
 Job = Callable[[], Awaitable[None]]
-Submit = Callable[[Job], Awaitable[None]]
-LONGEST_BACKLOG = 10_000
+Submit = Callable[[Job], None]
 FINISH_WITHIN = 5.0
 
 
 @asynccontextmanager
 async def work_in_order() -> AsyncIterator[Submit]:
     """Run submitted jobs one by one. If the block is cancelled, the rest gets a few seconds."""
-    jobs = asyncio.Queue[Job](LONGEST_BACKLOG)
+    jobs = asyncio.Queue[Job]()
     worker = supervise("zalo-bot", partial(_run_jobs, jobs))
     try:
-        yield jobs.put
+        yield jobs.put_nowait
         await jobs.join()
     finally:
         try:

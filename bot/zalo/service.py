@@ -14,7 +14,6 @@ from starlette.types import ASGIApp
 
 from bot.channel import Notifier
 from bot.config import Config, is_local_host
-from bot.jobs.presence import Probe
 from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
 from bot.jobs.webhook_watch import WebhookWatch, store_receiving
 from bot.supervisor import supervise
@@ -79,10 +78,12 @@ def add_webhooks(
     return page
 
 
-def map_zalo_probes(notifiers: Mapping[AddressKind, Notifier]) -> dict[str, Probe]:
-    """Map each of Zalo's configured channels to the call that says whether it delivers."""
+def map_zalo_clients(
+    notifiers: Mapping[AddressKind, Notifier],
+) -> "dict[str, ZaloBot | OfficialAccount]":
+    """Map each of Zalo's configured channels to its client."""
     return {
-        kind.value: cast("ZaloBot | OfficialAccount", notifiers[kind]).probe
+        kind.value: cast("ZaloBot | OfficialAccount", notifiers[kind])
         for kind in (AddressKind.ZALO_BOT, AddressKind.ZALO_OA)
         if kind in notifiers
     }

@@ -1,6 +1,7 @@
 """The connection trial in Zalo, which also finds out whether Zalo keeps messages between polls."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from sqlmodel import Session, select
@@ -14,7 +15,14 @@ from bot.zalo.messenger import Messenger
 from bot.zalo.sender import ZaloSender
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, load_proof
-from models.shared.connection_trial import DIGITS, TrialMessage, TrialMove, TrialStep
+from models.shared.connection_trial import (
+    DIGITS,
+    OVERLAP,
+    PollOverlap,
+    TrialMessage,
+    TrialMove,
+    TrialStep,
+)
 from models.voting.tables import Motion, MotionState
 
 PAUSE_OFFERED_FOR = timedelta(minutes=1)
@@ -22,14 +30,22 @@ PAUSE_OFFERED_FOR = timedelta(minutes=1)
 
 
 class ZaloTrial(TrialRunner):
-    """The trial of a bot or an Official Account."""
+    """The trial of a bot or an Official Account. Only a bot that polls has `get_overlap`."""
 
-    def __init__(self, kind: AddressKind, messenger: Messenger, door: Doorway) -> None:
+    def __init__(
+        self,
+        kind: AddressKind,
+        messenger: Messenger,
+        door: Doorway,
+        get_overlap: Callable[[], PollOverlap] | None = None,
+    ) -> None:
         super().__init__(kind.value, door.database, door.clock)
         self._messenger = messenger
         self._door = door
         self._sender = ZaloSender(kind, messenger, door.database, door.clock, door.quota)
         self._may_pause_until = dict[str, datetime]()
+        self._get_overlap = get_overlap
+        self._claimed_at = door.clock()
         self._paused_by: ZaloMessage | None = None
 
     def claim_pause(self, message: ZaloMessage) -> bool:
@@ -42,8 +58,14 @@ class ZaloTrial(TrialRunner):
         until = self._may_pause_until.pop(message.address, None)
         if until is None or until <= self._clock():
             return False
-        self._paused_by = message
+        self._claimed_at = self._clock()
         return True
+
+    def begin_pause(self, request: ZaloMessage) -> ZaloMessage:
+        """Return the message that has claimed a pause, dated now that the last poll has ended."""
+        waited = (self._clock() - self._claimed_at) // timedelta(milliseconds=1)
+        self._paused_by = replace(request, sent_at=request.sent_at + waited)
+        return self._paused_by
 
     async def pass_on(self, message: ZaloMessage) -> str:
         """Give a message to the doorway unless it is the trial's; return the direct reply."""
@@ -69,6 +91,8 @@ class ZaloTrial(TrialRunner):
         is_due = move.trial.step is TrialStep.BEFORE_PAUSE
         until = min(move.trial.ends_at, self._clock() + PAUSE_OFFERED_FOR)
         self._may_pause_until = {message.writer: until} if is_due else {}
+        if move.before is TrialStep.BURST and self._get_overlap:
+            await self._record(OVERLAP, self._get_overlap())
         await super()._answer(message, move)
 
     def _list_steps(self, session: Session) -> Sequence[TrialStep]:

@@ -9,9 +9,8 @@ import hmac
 import json
 import re
 import time
-from collections.abc import AsyncGenerator, Callable, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import aclosing, suppress
-from datetime import timedelta
 from functools import cached_property, partial
 from typing import Any
 from urllib.parse import quote
@@ -35,7 +34,7 @@ from bot.channel import (
 from bot.database import TRANSIENT
 from bot.logs import LOG, log_error
 from bot.notifications.channel_traffic import UPDATE, CallLog
-from bot.outbound_proxy import make_client, measure_clock_skew
+from bot.outbound_proxy import make_client
 from bot.sending.paced_queue import PacedQueue
 from bot.system.signals import sleep_unless_stopped
 from bot.zalo.error_reports import describe_reply
@@ -51,6 +50,8 @@ from bot.zalo.incoming_messages import (
 )
 from bot.zalo.ordered_worker import Submit, work_in_order
 from bot.zalo.photo_download import fetch_photo
+from bot.zalo.polls import FIRST_PAUSE, LISTENING_AFTER, Polls
+from bot.zalo.reordering import Reordering
 from bot.zalo.trial import ZaloTrial
 from bot.zalo.unsaved_chats import UnsavedChats
 from models.people.tables import AddressKind
@@ -66,13 +67,6 @@ DOCUMENTED = [f"message.{kind}.received" for kind in ("text", "image", "voice", 
 """Any other message is answered too, and reported."""
 _MESSAGE = re.compile(r"message\.\w+\.received")
 ANSWERED_WITHIN = 15.0
-POLL_SECONDS = 30
-LISTENING_AFTER = 7.0
-"""A poll that stays open for so many seconds listens. Broken ones reportedly fail after five."""
-FIRST_PAUSE, LONGEST_PAUSE = 0.25, 10.0
-"""Seconds from a failed call to the next one; the pause doubles each time."""
-FRUITLESS_POLLS = 3
-"""After so many in a row, polls are spaced: Zalo has been seen to answer all at once, alike."""
 CLOCK_TICK = time.get_clock_info("time").resolution
 NOTHING_NEW = 408
 NO_MORE_TESTS = 426
@@ -114,8 +108,6 @@ class ZaloBot:
     """Seconds between two messages; Zalo publishes no rate."""
     poll_pause = 1.0
     """Seconds between fruitless polls."""
-    clock_skew: timedelta | None = None
-    """How far this machine's clock was from Zalo's at the last answer."""
     receiving: Receiving | None = None
     """How this process gets the messages; None if it does not, or its last attempt has failed."""
 
@@ -132,7 +124,6 @@ class ZaloBot:
         self.queue = PacedQueue()
         self._unsaved = UnsavedChats(self, self.queue)
         self._is_storing_stuck = False
-        self._pause = FIRST_PAUSE
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
         self._token = token
@@ -201,12 +192,17 @@ class ZaloBot:
             return False
         return self.receiving is not None and not self._is_storing_stuck
 
+    async def ask_time(self) -> None:
+        """Make a call for the date of its answer. Raises ChannelError."""
+        await self._call("getMe")
+
     async def stop(self) -> None:
         """Close the connections."""
         await self._wire.aclose()
 
     async def _call(self, method: str, seconds: float = ANSWERED_WITHIN, **body: object) -> Any:
         direction = DIRECTIONS.get(method)
+        asked_at = self.calls.clock.read_pc()
         try:
             answer = await self._wire.post(method, json=body, timeout=seconds)
         except httpx.HTTPError as cause:
@@ -214,10 +210,10 @@ class ZaloBot:
             self.calls.note_error(CallError(method, failure.code), direction)
             raise failure from None
         reply = read_json(answer.content)
-        self.clock_skew = measure_clock_skew(answer)
         code = _read_error_code(reply) or answer.status_code
-        # Zalo itself may end an empty poll with a bare status.
-        if not _has_envelope(reply) and (method, code) != ("getUpdates", NOTHING_NEW):
+        if _has_envelope(reply):
+            self.calls.clock.note_answer(answer.headers.get("Date", ""), asked_at)
+        elif (method, code) != ("getUpdates", NOTHING_NEW):  # an empty poll's status may be bare
             gateway = GatewayAnswered(answer.status_code)
             self.calls.note_error(CallError(method, gateway.code), direction)
             if answer.status_code == httpx.codes.TOO_MANY_REQUESTS:
@@ -225,7 +221,8 @@ class ZaloBot:
             raise gateway
 
         if get_json_path(reply, "ok") or (method, code) in NOTHING_TO_RETURN:
-            self.calls.note_success(direction)
+            if method != "deleteWebhook":  # it is repeated while polls fail, and hides no failure
+                self.calls.note_success(direction)
             return get_json_path(reply, "result")
 
         error = ERRORS.get(code, ChannelUnavailable)()
@@ -246,9 +243,8 @@ class ZaloBot:
 
         Zalo keeps a webhook that fails its trial call.
         """
-        self._pause = FIRST_PAUSE
         self.receiving = None
-        for _ in range(TRIES):
+        for tried in range(TRIES):
             try:
                 await self.greet()
                 result = await self._call("setWebhook", url=url, secret_token=self._secret)
@@ -257,7 +253,8 @@ class ZaloBot:
             except OSError:
                 return "its key cannot be kept in KEYS_DIR"
             except ChannelError as error:
-                await self._rest(error, asyncio.Event())
+                _log_failure(error)
+                await asyncio.sleep(FIRST_PAUSE * 2**tried)
             else:
                 trial = get_json_path(result, "verification")
                 if get_json_path(trial, "ok") is False:
@@ -267,88 +264,76 @@ class ZaloBot:
         return NO_ANSWER
 
     async def poll(self, door: Doorway, stop: asyncio.Event) -> None:
-        """Delete the webhook, and poll until told to stop. A poll under way is finished first.
+        """Delete the webhook, and poll until told to stop. The open polls are finished first.
 
         Zalo may keep no message between two polls, so storing and replying never delay the next.
         """
-        trial = ZaloTrial(AddressKind.ZALO_BOT, self, door)
-        async with (
-            work_in_order() as reply_later,
-            work_in_order() as store_later,
-            aclosing(self._poll_updates(stop)) as updates,
-        ):
-            async for update in updates:
-                messages = self._read_messages(update)
-                must_pause = any(map(trial.claim_pause, messages))
-                for message in messages:
-                    self._unsaved.add(message)
-                    await store_later(partial(self._take_polled, message, trial, reply_later))
-                if must_pause:
-                    await sleep_unless_stopped(stop, PAUSE_SECONDS)
-
-    async def _poll_updates(self, stop: asyncio.Event) -> AsyncGenerator[object, None]:
-        """Yield each new update. The time that a poll has taken counts towards any pause."""
-        may_have_webhook = True
-        last = None
-        fruitless = 0
-        now = asyncio.get_running_loop().time
-        while not stop.is_set():
-            began = now()
+        polls = Polls(self)
+        trial = ZaloTrial(AddressKind.ZALO_BOT, self, door, lambda: polls.overlap)
+        async with work_in_order() as reply_later, work_in_order() as store_later:
+            take = partial(self._take_polled, trial=trial, reply_later=reply_later)
+            order = Reordering(lambda message: store_later(partial(take, message)))
             try:
-                if may_have_webhook:
-                    await self._call("deleteWebhook")
-                    await self.greet()
-                    may_have_webhook = False
-                    self._note_listening()
-                update = await self._fetch_update()
-            except Exception as error:  # noqa: BLE001 - a restart could drop what is not yet stored
-                self.receiving = None
-                # Zalo rejects polls once another program has set a webhook.
-                may_have_webhook |= isinstance(error, MessageRejected)
-                await self._rest(error, stop, waited=now() - began)
-                continue
-            self._note_listening()
-            self._pause = FIRST_PAUSE
-            fruitless = 0 if update and update != last else fruitless + 1
-            if not fruitless:
-                last = update
-                yield update
-            elif fruitless >= FRUITLESS_POLLS:
-                await sleep_unless_stopped(stop, began + self.poll_pause - now())
+                while request := await self._poll_until_pause(polls, trial, order, stop):
+                    order.hold(trial.begin_pause(request))
+                    await sleep_unless_stopped(stop, PAUSE_SECONDS)
+            finally:
+                order.release_all()
 
-    async def _fetch_update(self) -> object:
+    async def _poll_until_pause(
+        self, polls: Polls, trial: ZaloTrial, order: Reordering, stop: asyncio.Event
+    ) -> ZaloMessage | None:
+        """Pass messages on until all polls have ended; return one that has asked for a pause."""
+        request = None
+        async with aclosing(polls.read_updates(stop)) as updates:
+            async for update in updates:
+                for message in self._read_messages(update):
+                    if trial.claim_pause(message):
+                        request = message
+                        polls.finish()
+                    else:
+                        self._unsaved.add(message)
+                        order.hold(message)
+        return request
+
+    async def prepare_polling(self) -> None:
+        """Delete any webhook, which would keep the messages from the polls."""
+        await self._call("deleteWebhook")
+        await self.greet()
+
+    async def fetch_update(self, seconds: int) -> object:
         """Poll once. A poll that has stayed open counts as empty if it times out or is cut off.
 
         A dead line looks the same from here; `probe` tells them apart.
         """
         loop = asyncio.get_running_loop()
-        listening = loop.call_later(LISTENING_AFTER, self._note_listening)
+        listening = loop.call_later(LISTENING_AFTER, self.note_listening)
         try:
-            return await self._call("getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}")
+            return await self._call("getUpdates", seconds + 10, timeout=f"{seconds}")
         except ChannelUnavailable:
             if loop.time() < listening.when():
                 raise
-            self.calls.note_success("heard_at")
             return None
         finally:
             listening.cancel()
 
-    def _note_listening(self) -> None:
+    def note_listening(self) -> None:
+        """Note that messages reach us by polling."""
         self.receiving = Receiving.POLLING
+        self.calls.note_success("heard_at")
+
+    def note_failure(self, error: BaseException, *, has_open_poll: bool) -> None:
+        """Note that a poll has failed. The bot still listens if it has another."""
+        if has_open_poll and self.receiving:
+            self.note_listening()
+        else:
+            self.receiving = None
+            _log_failure(error)
 
     async def greet(self) -> None:
         """Fetch the bot's identity, unless it is known."""
         if not self.contact:
             LOG.info("Zalo bot %s", await self.check_connection())
-
-    async def _rest(self, error: Exception, stop: asyncio.Event, waited: float = 0) -> None:
-        """Log an error and wait, twice as long each time."""
-        if isinstance(error, NotConfigured):
-            LOG.error("bells kind=zalo-bot: %s", error.words)
-        else:
-            log_error("zalo-bot", error)
-        await sleep_unless_stopped(stop, self._pause - waited)
-        self._pause = min(self._pause * 2, LONGEST_PAUSE)
 
     async def _take_polled(
         self, message: ZaloMessage, trial: ZaloTrial, reply_later: Submit
@@ -363,13 +348,13 @@ class ZaloBot:
                     log_error("zalo-bot", error)
                     self._unsaved.add(message)
                     self._is_storing_stuck = True
-                    await reply_later(self._unsaved.tell_all)
+                    reply_later(self._unsaved.tell_all)
                     await asyncio.sleep(STORE_AGAIN_AFTER)
         finally:
             self._is_storing_stuck = False
             self._unsaved.remove(message)
         if reply:
-            await reply_later(partial(trial.send_reply, message, reply))
+            reply_later(partial(trial.send_reply, message, reply))
         await asyncio.sleep(CLOCK_TICK)  # the inbox orders by time, which is coarse on Windows
 
     async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
@@ -406,6 +391,13 @@ class ZaloBot:
             ):
                 self.calls.note_unknown_update("zalo-bot", describe_reply(UPDATE, event))
         return messages
+
+
+def _log_failure(error: BaseException) -> None:
+    if isinstance(error, NotConfigured):
+        LOG.error("bells kind=zalo-bot: %s", error.words)
+    else:
+        log_error("zalo-bot", error)
 
 
 def _is_as_documented(event: object, message: ZaloMessage) -> bool:

@@ -23,7 +23,8 @@ _QUESTIONS = {
     TrialStep.BUTTON: N_("Press the button below."),
     TrialStep.GROUP: N_("In a group to which the bot has been added, write: %(mention)s %(code)s"),
     TrialStep.BEFORE_PAUSE: N_(
-        "Last step: send 1. The bot then hears nobody for ten seconds, and asks you to write."
+        "Last step: send 1 and wait. Within a minute the bot stops listening for ten seconds, and "
+        "asks you to write."
     ),
     TrialStep.PAUSE: N_("Send 2 now, once. If no answer comes in half a minute, send “%(next)s”."),
     TrialStep.ENDED: N_("The trial has ended. Its results are on the page, under Connections."),

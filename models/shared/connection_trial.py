@@ -24,6 +24,8 @@ DIGITS = ("1", "2", "3", "4", "5")
 NEXT = "xong"
 STOP = "dừng"
 BUTTON = "connection-trial"
+OVERLAP = "overlapping polls"
+"""The name of a result that is observed during the burst, and is a `PollOverlap`."""
 PASSED = "ok"
 SKIPPED = "skipped"
 TOO_LATE = "not written during the pause"
@@ -55,6 +57,18 @@ class TrialStep(StrEnum):
     BEFORE_PAUSE = "before pause"
     PAUSE = "pause"
     ENDED = "ended"
+
+
+class PollOverlap(StrEnum):
+    """What Zalo does when a bot has several polls open."""
+
+    UNTRIED = "no message has met several polls"
+    SPLIT = "each message goes to one poll"
+    COPIED = "each message goes to all polls"
+    NEWEST_ONLY = "only the newest poll gets messages"
+    CUT = "the older poll is cut off"
+    REFUSED = "a second poll is refused"
+    REPEATED = "the last event is repeated"
 
 
 @dataclass(frozen=True, slots=True, repr=False, kw_only=True)
@@ -189,10 +203,10 @@ def _apply_message(
     return True
 
 
-def record_trial_result(session: Session, channel: str, step: TrialStep, result: str) -> None:
-    """Record the result of a step that needed a further call to the channel."""
+def record_trial_result(session: Session, channel: str, name: str, result: str) -> None:
+    """Record a result that only the channel's client can tell."""
     if row := session.get(ChannelTrial, channel, with_for_update=True):
-        row.results = {**row.results, step.value: result}
+        row.results = {**row.results, name: result}
 
 
 def _belongs_to_trial(row: ChannelTrial, message: TrialMessage) -> bool:

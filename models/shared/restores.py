@@ -26,6 +26,13 @@ def list_restores(session: Session) -> list[Restore]:
     return list(session.exec(select(Restore)))
 
 
+def redate_future_restore(session: Session, now: datetime) -> None:
+    """End the lost time now if a PC whose clock was ahead has dated the last restore later."""
+    at = find_last_restore(session)
+    if at is not None and at > now:
+        session.get_one(Restore, at).at = now
+
+
 def find_last_restore(session: Session) -> datetime | None:
     """Return the time of the last restore; None if there has been none."""
     return session.exec(select(func.max(Restore.at))).one()

@@ -13,7 +13,6 @@ import threading
 from contextlib import closing
 from datetime import date
 from pathlib import Path
-from unittest.mock import AsyncMock
 
 import pytest
 import yaml
@@ -32,6 +31,7 @@ from bot.files.import_export import SAMPLES
 from bot.files.store import Store
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
+from bot.web_server import bind_socket
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Invitation, Mandate
@@ -660,10 +660,16 @@ def test_no_new_database_is_begun_by_accident(place, monkeypatch):
     assert list(elsewhere.iterdir()) == [elsewhere / "notes.txt"]
 
 
+async def serve_and_stop(config, serve, stop):
+    stop.set()
+    await serve(config, stop, bind_socket)
+
+
 def test_run_begins_an_installation_in_an_empty_folder(place, monkeypatch):
     elsewhere = called_from(place, monkeypatch)
     monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
-    monkeypatch.setattr("bot.serve.serve_until_stopped", AsyncMock())
+    monkeypatch.setenv("MONITOR_LISTEN", "")
+    monkeypatch.setattr("bot.serve.serve_with_stored_settings", serve_and_stop)
 
     result = run("run")
 

@@ -22,7 +22,7 @@ def _january(place, monkeypatch):  # noqa: F811
     """Set a cluster up in March 2026 with a table, and go on to the next January."""
     (place / "roster.yaml").write_text(ROSTER, "utf-8")
     (place / "table.csv").write_text(TABLE, "utf-8")
-    clock = "bot.commands.import_export.system_clock"
+    clock = "bot.commands.import_export.read_time"
     monkeypatch.setattr(clock, lambda: datetime(2026, 3, 2, tzinfo=UTC))
     assert run("cluster", "import", "roster.yaml").exit_code == 0
     run_criteria("import", "table.csv", "--adopt")

@@ -36,7 +36,7 @@ def today(place, monkeypatch):
 
 def set_year(monkeypatch, year, month=11):
     now = datetime(year, month, 9, tzinfo=UTC)
-    monkeypatch.setattr("bot.commands.import_export.system_clock", lambda: now)
+    monkeypatch.setattr("bot.commands.import_export.read_time", lambda: now)
 
 
 def import_roster(place, text):

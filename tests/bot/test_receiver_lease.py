@@ -103,7 +103,8 @@ async def test_one_process_polls_telegram_until_it_dies(database, caplog):
     assert [record.message for record in caplog.records if record.levelname == "ERROR"] == []
 
 
-async def test_one_process_polls_zalo_until_it_dies(database):
+async def test_one_process_polls_zalo_until_it_dies(database, monkeypatch):
+    monkeypatch.setattr("bot.zalo.polls.POLL_SECONDS", (30,))
     zalo, door = BotPlatform(system_clock, TOKEN), Doorway(database, system_clock, "")
     first, second = (ReceiverLease(database, "zalo-bot", uuid4().hex) for _ in range(2))
 

@@ -112,7 +112,7 @@ async def test_a_cancelled_task_ends_even_if_its_clean_up_fails(caplog):
     assert list_logged_tasks(caplog) == ["work"]
 
 
-@pytest.mark.parametrize("step", ["listen", "_fetch_update", "_read_messages"])
+@pytest.mark.parametrize("step", ["listen", "fetch_update", "_read_messages"])
 async def test_zalo_is_polled_again(fail_once, caplog, step):
     platform = BotPlatform(system_clock, "1")
     bot = ZaloBot("1", "http://zalo", httpx.ASGITransport(platform.app))
@@ -181,8 +181,8 @@ async def test_zalos_worker_takes_the_job_after_a_cancelled_one():
     job = AsyncMock(side_effect=[asyncio.CancelledError(), None])
 
     async with work_in_order() as submit:
-        await submit(job)
-        await submit(job)
+        submit(job)
+        submit(job)
 
     assert job.await_count == 2
 

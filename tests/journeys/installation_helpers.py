@@ -109,6 +109,7 @@ async def install(url, folder, monkeypatch):
     monkeypatch.setattr(
         "bot.zalo.zalo_bot.ZaloBot", partial(ZaloBot, api="http://zalo", transport=transport)
     )
+    monkeypatch.setattr("bot.zalo.reordering.HOLD_SECONDS", 0)  # people write one at a time
     requests = {"request": InProcess(stage.world), "get_updates_request": InProcess(stage.world)}
     monkeypatch.setattr("bot.telegram.channel.make_bot", lambda token, *_: Bot(token, **requests))
     try:

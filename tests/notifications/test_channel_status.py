@@ -15,7 +15,6 @@ from bot.channel import ChannelError, MessageRejected
 from bot.commands.doctor import examine_zalo_webhook, run_checks
 from bot.jobs.webhook_watch import store_receiving
 from bot.notifications.channel_traffic import CallLog
-from bot.outbound_proxy import measure_clock_skew
 from bot.page.public_address import find_proxy_fault
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
@@ -165,9 +164,12 @@ async def test_the_doctor_reports_what_keeps_telegram_from_the_webhook(stage, do
     assert after.said.endswith("SSL error")
 
 
-@pytest.mark.parametrize(("minutes", "good"), [(0, True), (-10, False)])
+@pytest.mark.parametrize(
+    ("minutes", "said"),
+    [(1, "60 s off"), (-10, "600 s off; the bot follows the chat service's time")],
+)
 async def test_without_telegram_the_clock_is_compared_with_zalos(
-    stage, doctor, monkeypatch, minutes, good
+    stage, doctor, monkeypatch, minutes, said
 ):
     platform = BotPlatform(stage.clock, TOKEN)
     bot = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
@@ -175,16 +177,17 @@ async def test_without_telegram_the_clock_is_compared_with_zalos(
         "bot.commands.doctor.create_notifiers", lambda *_: {AddressKind.ZALO_BOT: bot}
     )
     monkeypatch.setattr(
-        "bot.outbound_proxy.system_clock", lambda: stage.clock() + timedelta(minutes=minutes)
+        "bot.service_clock.system_clock", lambda: stage.clock() + timedelta(minutes=minutes)
     )
     clock = (await doctor())["clock"]
 
-    assert (clock.good, clock.said) == (good, f"{abs(minutes) * 60} s off")
+    assert (clock.good, clock.is_open, clock.said) == (True, False, said)
 
 
-@pytest.mark.parametrize("date", ["", "soon", "Mon, 09 Nov 2026 01:30:00", "Mon, 99 Nov 2026 1:30"])
-def test_a_missing_or_odd_date_says_nothing_about_the_clock(date):
-    assert measure_clock_skew(httpx.Response(200, headers={"Date": date})) is None
+async def test_without_a_chat_the_doctor_warns_of_the_clock(doctor):
+    clock = (await doctor())["clock"]
+
+    assert (clock.good, clock.is_open, "NTP" in clock.mend) == (True, True, True)
 
 
 async def test_the_doctor_asks_for_a_contact_until_push_has_a_public_one(doctor, monkeypatch):

@@ -87,6 +87,7 @@ async def test_the_trial_finds_out_whether_zalo_keeps_messages(
         zalo.write("Lan-77", text, photo)
         await sees(lambda: awaited in zalo.arrivals[-1].text)
 
+    monkeypatch.setattr("bot.zalo.polls.POLL_SECONDS", (30,))  # or the pause would wait for others
     monkeypatch.setattr("bot.zalo.zalo_bot.sleep_unless_stopped", wait_out_pause)
     async with polled(stage) as zalo, served(stage, tmp_path, zalo_bot_token=TOKEN) as url:
         zalo.keeps_messages, zalo.pictures.origin = keeps, "https://f9-lan.zalocdn.example"
@@ -126,6 +127,7 @@ async def test_the_trial_finds_out_whether_zalo_keeps_messages(
     assert re.findall(r"trial, (.*)", report) == [
         "long text: ok",
         f"burst: {burst}",
+        "overlapping polls: no message has met several polls",
         "photo: refused (FileUnavailable)",
         "album: skipped",
         "paste: skipped",

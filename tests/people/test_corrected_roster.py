@@ -19,7 +19,7 @@ ROSTER = "cluster: Cụm 1\nhead: Sở Y tế\nnext: review\nunits:\n  - Sở Y 
 @pytest.fixture
 def import_with(place, monkeypatch):
     now = datetime(2027, 1, 4, tzinfo=UTC)
-    monkeypatch.setattr("bot.commands.import_export.system_clock", lambda: now)
+    monkeypatch.setattr("bot.commands.import_export.read_time", lambda: now)
 
     def import_roster(*units):
         text = ROSTER + "".join(f"  - {unit}\n" for unit in units)

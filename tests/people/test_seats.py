@@ -203,7 +203,7 @@ async def test_a_pin_brings_the_holder_back_at_once_and_a_former_holder_only_by_
 async def test_without_a_deputy_the_operator_confirms_a_lost_phone(stage, monkeypatch):
     head, lost = await stage.head(), await stage.joins("Kho bạc")
     new_phone = await use(stage.stranger(), invite(head, seat(lost).mandate_id))
-    monkeypatch.setattr(seat_consent, "system_clock", stage.clock)
+    monkeypatch.setattr(seat_consent, "read_time", stage.clock)
 
     def run(number):
         return stage.do(lambda s: seat_consent.confirm_or_list(s, number, translator("vi")))

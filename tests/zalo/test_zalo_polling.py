@@ -84,7 +84,7 @@ def test_an_empty_poll_is_followed_by_the_next_at_once(empty_poll, caplog):
             await asyncio.sleep(20 * (30 + ROUND_TRIP))
             return platform.polls
 
-    assert run_in_simulated_time(count_polls()) == 21
+    assert run_in_simulated_time(count_polls()) == 21 + 23 + 27  # of 30, 27 and 23 seconds
     assert "trouble" not in caplog.text
 
 
@@ -105,9 +105,11 @@ def test_the_bot_listens_again_ten_seconds_after_a_long_outage():
     assert door.stored == ["A"]
 
 
-def test_a_webhook_that_another_program_sets_is_deleted_again():
+@pytest.mark.parametrize("error_code", [400, 409])
+def test_a_webhook_that_another_program_sets_is_deleted_again(error_code):
     async def set_foreign_webhook():
         async with poll_without_queue(SlowDoorway(0)) as (platform, _):
+            platform.webhook_error = error_code
             platform.webhook = "https://other.example/hook"
             await asyncio.sleep(45)
             return platform.webhook, platform.open_polls

@@ -7,6 +7,7 @@ import re
 from collections import Counter, deque
 from collections.abc import Awaitable, Callable
 from email.utils import formatdate
+from enum import Enum, auto
 from random import Random
 from typing import Any
 
@@ -39,8 +40,28 @@ class BotError(Exception):
         self.description = description
 
 
+class Overlap(Enum):
+    """What the platform does with several open polls. Nobody has measured what Zalo does."""
+
+    SPLITS = auto()
+    """Each event goes to the oldest poll."""
+    COPIES = auto()
+    """Each event goes to all polls."""
+    FORGETS = auto()
+    """An older poll stays open, but gets nothing."""
+    CUTS = auto()
+    """An older poll ends without news."""
+    REFUSES = auto()
+    """A second poll is an error."""
+    REPEATS = auto()
+    """Every poll is answered at once with the last event."""
+
+
 class BotPlatform:
     """One bot and the people who write to it. `idle`: seconds until a poll ends without news."""
+
+    webhook_error = 400
+    """The code that a poll gets while a webhook is set. Another source says 409."""
 
     def __init__(self, clock: Clock, token: str, idle: float = 30.0, quota: int = A_MONTH) -> None:
         self._clock = clock
@@ -52,7 +73,7 @@ class BotPlatform:
         """Whether a message waits for the next poll. Public sources disagree on what Zalo does."""
         self.dropped: list[dict[str, Any]] = []
         """The events that met no open poll, or that `lose_share` has picked."""
-        self.open_polls = 0
+        self.overlap = Overlap.SPLITS
         self._lost_share = 0.0
         self._rng = Random(0)  # noqa: S311 - must be repeatable
         self.lost = 0
@@ -89,7 +110,7 @@ class BotPlatform:
         self._times = Timestamps(clock)
         self._known: set[str] = set()
         self._waiting = deque[dict[str, Any]]()
-        self._news = asyncio.Event()
+        self._takers: list[asyncio.Future[dict[str, Any] | None]] = []
         self._numbers = itertools.count(1)
         self._spent = Counter[str]()
         self._add_routes()
@@ -105,6 +126,11 @@ class BotPlatform:
         }
         calls = Route("/bot{token}/{method}", self._called, methods=["GET", "POST"])
         self.app = Starlette(routes=[calls, self.pictures.route])
+
+    @property
+    def open_polls(self) -> int:
+        """How many polls could get an event now."""
+        return len(self._takers)
 
     def introduce(self, person: str) -> None:
         """Let the bot write to a person, as if they had written to it some time ago."""
@@ -161,12 +187,22 @@ class BotPlatform:
 
     def enqueue(self, event: dict[str, Any]) -> None:
         """Offer an event to a bot that polls. An open poll takes only one."""
-        has_taker = self.keeps_messages or self.open_polls > len(self._waiting)
-        if self._rng.random() < self._lost_share or not has_taker:
+        if self._rng.random() < self._lost_share:
             self.dropped.append(event)
-        else:
+        elif self.overlap is Overlap.REPEATS:
+            self.stuck = event
+            self._answer_polls(event, self.open_polls)
+        elif self._takers:
+            self._answer_polls(event, self.open_polls if self.overlap is Overlap.COPIES else 1)
+        elif self.keeps_messages:
             self._waiting.append(event)
-            self._news.set()
+        else:
+            self.dropped.append(event)
+
+    def _answer_polls(self, event: dict[str, Any] | None, count: int) -> None:
+        """End the oldest polls, with an event or without news."""
+        for _ in range(count):
+            self._takers.pop(0).set_result(event)
 
     async def post(self, event: dict[str, Any]) -> int:
         """Call the bot's webhook with an event; return its status, or 0 if there is none.
@@ -254,25 +290,34 @@ class BotPlatform:
         """Return one update, which leaves the queue even if the response is lost."""
         self.polls += 1
         if self.webhook:
-            raise BotError(400, "A webhook is set")
+            raise BotError(self.webhook_error, "A webhook is set")
         if self.stuck:
             return self.stuck
-        self.open_polls += 1
-        try:
-            async with asyncio.timeout(min(self._idle, float(body.get("timeout", 30)))):
-                while not self._waiting:
-                    self._news.clear()
-                    await self._news.wait()
-        except TimeoutError:
-            if not self._waiting:
-                raise BotError(408, "Request timeout") from None
-        finally:
-            self.open_polls -= 1
-        update = self._waiting.popleft()
+        seconds = min(self._idle, float(body.get("timeout", 30)))
+        update = self._waiting.popleft() if self._waiting else await self._wait_for_event(seconds)
+        if update is None:
+            raise BotError(408, "Request timeout")
         if self.lost:
             self.lost -= 1
             return None
         return update
+
+    async def _wait_for_event(self, seconds: float) -> dict[str, Any] | None:
+        if self._takers and self.overlap is Overlap.REFUSES:
+            raise BotError(409, "Conflict")
+        if self.overlap is Overlap.CUTS:
+            self._answer_polls(None, self.open_polls)
+        elif self.overlap is Overlap.FORGETS:
+            self._takers.clear()
+
+        taker = asyncio.get_running_loop().create_future()
+        self._takers.append(taker)
+        try:
+            await asyncio.wait([taker], timeout=seconds)
+        finally:
+            if taker in self._takers:
+                self._takers.remove(taker)
+        return taker.result() if taker.done() else None
 
     async def _send_message(self, body: dict[str, Any]) -> Any:
         person = body.get("chat_id")

@@ -379,7 +379,7 @@ def test_only_registered_routes_are_exempt_from_the_comparison():
 
 async def test_the_operator_sees_and_confirms_a_correction(stage, monkeypatch):
     member, _, request = await ask_for_correction(stage)
-    monkeypatch.setattr("bot.commands.seat_consent.system_clock", stage.clock)
+    monkeypatch.setattr("bot.commands.seat_consent.read_time", stage.clock)
 
     (line,) = stage.do(lambda session: confirm_or_list(session, None, translator("vi")))
     assert "Kho bạc Nhà nước tỉnh: I.1.1 → 80" in line
