@@ -138,7 +138,9 @@ async def test_a_unit_and_the_head_type_that_letter_in_a_pair(stage):
 
 
 @pytest.mark.in_ci
-@pytest.mark.parametrize(("letter", "codes"), [("b", ["I.1.b"]), ("a", ["I.1.a"]), ("ă", [])])
+@pytest.mark.parametrize(
+    ("letter", "codes"), [("b", ["I.1.b"]), ("a", ["I.1.a"]), ("ă", ["I.1.aw"])]
+)
 def test_a_vowel_with_a_mark_does_not_name_the_row_before_it(letter, codes):
     table = parse_stored_table(json.dumps(Owner(VOWELS).data))
 
@@ -146,7 +148,7 @@ def test_a_vowel_with_a_mark_does_not_name_the_row_before_it(letter, codes):
     assert [x.item.code for x in read_clauses(f"1.{letter} 12", table, beside=1) if x.item] == codes
 
 
-@pytest.mark.parametrize(("letter", "is_found"), [("A", True), ("ă", False)])
+@pytest.mark.parametrize(("letter", "is_found"), [("A", True), ("â", False)])
 async def test_the_head_types_no_points_into_the_row_before_a_marked_vowel(stage, letter, is_found):
     way = open_own_table(stage, Owner(VOWELS).data)
     head = await stage.head()
