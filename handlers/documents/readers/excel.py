@@ -106,6 +106,7 @@ def _make_rows(sheet: _Sheet, number: int) -> Iterator[FileRow]:
             table=number,
             sheet=sheet.title,
             merged=tuple(merged[at]),
+            collapsed=at in sheet.hidden_rows and not (sheet.hidden or struck),
         )
     for texts in unseen.values():
         yield FileRow(("; ".join(texts),), loose=True, hidden=True, table=number, sheet=sheet.title)

@@ -229,8 +229,10 @@ def _complete_row(
         if _may_be_own_row(row, line, columns) or not _may_continue(row, line, width, row_styles):
             break
         first, *rest = _close_gaps(line, [1]) if _find_leading_style(line) else line
+        # No row begins with a figure in place of its name, so these belong to the row above.
+        brings_figure = not first.strip() and _has_figures(row[-1:]) and _has_figures(line[1:2])
         row = (*row[:-1], f"{row[-1]}{BREAK}{first}", *rest)
-        if len(row) >= width:
+        if len(row) >= width or brings_figure:
             fitted = _fit_row(row, columns, is_spaced=is_spaced)
             if fitted is None or (_has_figures(fitted) and not columns.admit(fitted)):
                 break
@@ -331,6 +333,18 @@ def _remove_tabs(row: Cells, count: int, columns: _Columns, *, is_spaced: bool) 
         for at in range(1, len(row))
         if _follows_marker(row, at) or (is_spaced and _is_beside_words(row, at))
     ]
+    fitted = _choose_gaps(row, gaps, count, columns)
+    if not is_spaced or (fitted and not columns.count_oddities(fitted)):
+        return fitted
+
+    # Two spaces at the edge of a cell make an empty cell beside it.
+    edges = [at for at in range(1, len(row)) if not (row[at].strip() and row[at - 1])]
+    other = _choose_gaps(row, sorted({*gaps, *edges}), count, columns)
+    return min(filter(None, (fitted, other)), key=columns.count_oddities, default=None)
+
+
+def _choose_gaps(row: Cells, gaps: Sequence[int], count: int, columns: _Columns) -> Cells | None:
+    """Close so many of these gaps that a row is most like the others; None if that is in doubt."""
     if comb(len(gaps), count) > _MOST_CHOICES:
         return None
 
@@ -347,6 +361,8 @@ def _remove_tabs(row: Cells, count: int, columns: _Columns, *, is_spaced: bool) 
 
 def _is_beside_words(row: Cells, at: int) -> bool:
     neighbours = row[at - 1 : at + 1]
+    if not any(row[: at - 1]) and at > 1 and _LABEL.fullmatch(row[at - 1]):
+        return False  # the spaces are those before the row's number
     return all(map(str.strip, neighbours)) and any(map(_has_words, neighbours))
 
 
@@ -362,4 +378,4 @@ def _close_gaps(row: Cells, gaps: Sequence[int]) -> Cells:
 
 
 def _list_figures(row: Cells) -> Cells:
-    return tuple(cell if _classify(cell) is _Content.FIGURE else "" for cell in row)
+    return tuple(cell.strip() if _classify(cell) is _Content.FIGURE else "" for cell in row)

@@ -8,6 +8,7 @@ from handlers.grid import Cell, Column, Edit, Row, Summary, make_change_digest, 
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
+from handlers.scoring.sheets.importing.filled_table_view import name_total
 from handlers.scoring.sheets.item_view import format_answer, is_in_points
 from handlers.scoring.sheets.on_behalf.proxy import is_saved, open_draft, preview_draft
 from handlers.screen import button
@@ -86,7 +87,8 @@ class ProxyGrid(SheetGrid):
         if (item := self.totals.get(key)) is None:
             return super().read_row(key)
         cell = Cell("points", write_number(self.draft.totals.get(item.code), self.t))
-        return Row(key, item.code, {**self.describe(item), "points": cell}, is_heading=True)
+        columns = self.describe(item) | {"points": cell}
+        return Row(key, name_total(item.code, self.t), columns, is_heading=True)
 
     def read_item(self, item: Item) -> Row:
         columns = self.describe(item)

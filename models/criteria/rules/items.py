@@ -132,6 +132,8 @@ def strip_points_unit(text: str, most: Decimal) -> str:
     """Return the figure of `+7,5`, `7,5 điểm`, or `7,5/10` where 10 is the `most`."""
     figure = fold_text(text).removeprefix("+").removesuffix("diem").removesuffix("d").strip()
     points, slash, out_of = figure.partition("/")
+    if re.search(r"[^\W\d]", points):  # a refusal quotes words as they were written
+        return text.strip().removeprefix("+")
     return points.strip() if slash and parse_points(out_of.strip()) == most else figure
 
 

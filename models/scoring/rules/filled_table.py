@@ -23,6 +23,7 @@ from models.criteria.rules.transcript.structure.cells import split_stacked_row
 from models.criteria.rules.transcript.structure.columns import Columns
 from models.criteria.rules.transcript.structure.tables import FileRow, tidy_cell
 from models.scoring.refusals import NoSelfScores
+from models.scoring.rules.column_headings import names_other_points
 from models.scoring.rules.criterion_names import (
     WORDS_AT_LEAST,
     Words,
@@ -144,7 +145,11 @@ def _read_fitting_columns(
     It is filled in if a self-score column has points, or without one, if another column scores most
     items and not all in full. A column without a name fits only in that way: it may be the maxima.
     """
-    columns = list_columns(rows)
+    columns = [
+        column
+        for column in list_columns(rows)
+        if not names_other_points(column.heading, table.year)
+    ]
     fitting = []
     is_filled_in = False
     has_own_column = any(column.is_self_score for column in columns)
@@ -296,7 +301,7 @@ class _Matcher:
             self.last = code
         elif code != SKIP:
             for labels, cell in _split_stacked(row):
-                self._match(labels, cell, hidden=row.is_hidden)
+                self._match(labels, cell, is_void=row.is_void)
         self.found.rows[row.at] = FilledRow(row, SKIP if code == SKIP else self.last)
         if row.note and code != SKIP:
             self._take_explanation(row)
@@ -315,9 +320,9 @@ class _Matcher:
         else:
             self.found.lost_notes.append(self.last or f"“{_shorten(row.labels)}”")
 
-    def _match(self, labels: Sequence[str], cell: str, *, hidden: bool) -> None:
+    def _match(self, labels: Sequence[str], cell: str, *, is_void: bool) -> None:
         label = _shorten(labels)
-        texts = [] if hidden else [split_words(label) for label in labels]
+        texts = [] if is_void else [split_words(label) for label in labels]
         # The import may have turned the lines below a name into the item's rule.
         first_lines = [split_words(label.partition("\n")[0]) for label in labels if texts]
         # In a table without a column of points, it has joined a row's cells.

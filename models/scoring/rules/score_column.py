@@ -43,7 +43,8 @@ class ScannedRow(NamedTuple):
     """The columns in which its texts are looked for."""
     labels: list[str]
     cell: str
-    is_hidden: bool = False
+    is_void: bool = False
+    """It is struck out, or stands on a hidden sheet."""
     is_extra: bool = False
     heading: str = ""
     """What a reader would call the column."""
@@ -210,6 +211,8 @@ def _scan(
         row = _read_row(at, rows[at], column, roles, table.names)
         if row is None or (_has_words(row.cell) and row.cell in get_cell(table.headings, column)):
             continue  # the headings are repeated on each printed page
+        if rows[at].collapsed and _has_visible_copy(rows, at, table.names):
+            row = row._replace(is_void=True)
 
         yield row._replace(
             cell=typed.get(f"points.{at}", row.cell),
@@ -219,6 +222,13 @@ def _scan(
         for other in (*extras, *([column + 1] if is_spanned and not row.cell else ())):
             if re.search("[1-9]", cell := get_cell(rows[at].cells, other)) and other not in roles:
                 yield row._replace(column=other, cell=cell, is_extra=True)
+
+
+def _has_visible_copy(rows: Sequence[FileRow], at: int, names: int) -> bool:
+    """Tell whether a visible row beside a hidden one has its name, and so has replaced it."""
+    name = get_cell(rows[at].cells, names)
+    beside = rows[max(at - 1, 0) : at + 2]
+    return any(not row.hidden and get_cell(row.cells, names) == name for row in beside)
 
 
 def _holds_explanations(heading: str) -> bool:
@@ -254,9 +264,8 @@ def _read_row(
     if not labels and all(len(text.strip("() ")) == 1 for text in row.cells[: column + 1]):
         return None
     cell = cell if cell.strip(_FILLERS) else ""
-    return ScannedRow(
-        at=at, column=column, names=tuple(names), labels=labels, cell=cell, is_hidden=row.hidden
-    )
+    is_void = row.hidden and not row.collapsed
+    return ScannedRow(at, column, tuple(names), labels, cell, is_void)
 
 
 def _has_words(cell: str) -> bool:

@@ -8,6 +8,7 @@ from unicodedata import normalize
 import pytest
 
 from handlers.documents.readers.rows import read_rows
+from handlers.i18n import choose_translator
 from handlers.scoring.sheets.on_behalf.proxy_draft import split_typed_points
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
@@ -20,6 +21,7 @@ from models.scoring.rules.totals_only import WHOLE
 from tests.criteria.drawn_tables import draw_table
 from tests.criteria.own_tables import HEADINGS, ROWS
 from tests.criteria.rules.transcript.grid_helpers import Owner
+from tests.documents.office_files import make_xlsx
 from tests.scoring.sheets.filled_tables import fill, own_document
 
 TABLE = read_table(own_document())
@@ -59,6 +61,52 @@ def test_a_cell_that_cannot_be_taken_is_named(cell):
 
     assert "II.2" not in filled_table.answers
     assert [refusal[:2] for refusal in filled_table.refused] == [("II.2", cell)]
+
+
+@pytest.mark.parametrize("cell", ["#DIV/0!", "đạt", "Chưa đạt", "8 lần"])
+def test_a_refusal_quotes_the_cell_as_it_is_written(cell):
+    [(_, _, refusal)] = read(fill({10: cell})).refused
+
+    assert f"“{cell}”" in refusal.said(choose_translator())
+
+
+def read_workbook(rows, edit):
+    return read_self_scores(read_rows(make_xlsx([*HEADINGS, *rows], edit), "xlsx"), TABLE)
+
+
+def hide_row(at):
+    return lambda _book, sheet: sheet.set_row(len(HEADINGS) + at, options={"hidden": True})
+
+
+def test_a_row_that_a_filter_hides_is_read_like_any_other():
+    assert read_workbook(fill(), hide_row(10)).answers == read(fill()).answers
+
+
+def test_a_hidden_row_gives_way_to_its_visible_copy():
+    rows = fill({10: "9"})
+    rows.insert(10, (*rows[10][:-1], "1"))
+
+    assert read_workbook(rows, hide_row(10)).answers["II.2"] == Answer(Decimal(9))
+
+
+def test_a_row_that_is_struck_out_is_reported_and_not_read():
+    def strike(book, sheet):
+        sheet.write_row(len(HEADINGS) + 10, 0, fill()[10], book.add_format({"font_strikeout": 1}))
+
+    filled_table = read_workbook(fill(), strike)
+
+    assert ("II.2" in filled_table.answers, len(filled_table.unmatched)) == (False, 1)
+
+
+@pytest.mark.parametrize(
+    "heading", ["2025", "Điểm năm trước", "Tự chấm năm ngoái", "Số điểm bị mất", "Điểm thống nhất"]
+)
+def test_a_column_of_other_points_is_neither_read_nor_offered(heading):
+    beside = read_self_scores(lay_out([(*SCALE, heading, "Tự chấm")], LOWER, OWN), TABLE)
+
+    assert (beside.heading, beside.rivals) == ("Tự chấm", ())
+    with pytest.raises(NoSelfScores):
+        read_self_scores(lay_out([(*SCALE, heading)], LOWER), TABLE)
 
 
 @pytest.mark.parametrize(
@@ -290,7 +338,7 @@ def lay_out(headings, *columns, **place):
             ["Cục Thuế", "Đơn vị B", "Hải quan"],
         ),
         (lay_out([(*SCALE, "Tự chấm", "Chính thức")], LOWER, OWN), ["Tự chấm", "Chính thức"]),
-        (lay_out([(*SCALE, "2025", "2026")], LOWER, OWN), ["Năm 2025", "Năm 2026"]),
+        (lay_out([(*SCALE, "2026", "2027")], LOWER, OWN), ["Năm 2026", "Năm 2027"]),
         (lay_out([], LOWER, OWN), ["D", "E"]),
         (
             lay_out([(*SCALE, "Tự chấm")], LOWER, sheet="2025")

@@ -18,6 +18,11 @@ HEADINGS = {
     "appraisal": "Điểm thẩm định",
     "note": "Ghi chú",
 }
+OTHER_HEADINGS = {
+    "deduction": ("Điểm trừ", "Số điểm bị mất", "Bị trừ"),
+    "appraisal": ("Điểm thẩm định", "Cụm chấm", "Điểm thống nhất"),
+    "earlier": ("Điểm năm trước", "Tự chấm năm ngoái", "Điểm năm 2019"),
+}
 LAYOUTS = (
     "most method deduction own appraisal note",
     "method most deduction own appraisal note",
@@ -71,6 +76,42 @@ def double_a_space(cell: str, rng: Random) -> str:
     spaces = [match.start() for match in re.finditer(" ", cell)]
     at = rng.choice(spaces) if spaces else None
     return cell if at is None else f"{cell[:at]} {cell[at:]}"
+
+
+def add_stray_spaces(drawn: Drawn, rng: Random) -> Drawn:
+    """Put two spaces before or behind a few cells, often in the last item, which may end it."""
+    rows = [[*row] for row in drawn.rows[: rng.choice((None, -1, -1))]]
+    items = [row for row in rows if row[0].isdecimal()]
+    for row in rng.choice(([items[-1]], [items[-1]], rng.sample(items, 2))):
+        at = rng.choice([1, 1, *(at for at, cell in enumerate(row) if cell)])
+        row[at] = rng.choice((f"{row[at]}  ", f"{row[at]}  ", f"  {row[at]}"))
+    return drawn._replace(rows=rows)
+
+
+def draw_table_of_others(rng: Random) -> Drawn:
+    """Draw a table whose only points are not hers. Only deductions may lack their headings."""
+    _, table, plain, _ = make_filled_table(rng.choice((8, 12, 16)), rng.randrange(3))
+    kind = rng.choice(list(OTHER_HEADINGS))
+    rows = [["TT", "Nội dung", "Điểm chuẩn", rng.choice(OTHER_HEADINGS[kind]), "Ghi chú"]]
+    for number, name, most, own, _ in plain[1:]:
+        highest, scored = (Decimal(figure.replace(",", ".")) for figure in (most, own))
+        figure = write_figure(highest - scored) if kind == "deduction" else own
+        rows.append([number, name, most, figure, ""])
+    if kind == "deduction" and rng.random() < 0.5:
+        rows[:1] = rng.choice(([], [["BẢNG TỰ CHẤM ĐIỂM", "", "", "", ""]]))
+    return Drawn(table, {}, ["number", "name", "most", "own", "note"], rows)
+
+
+def drop_headings(drawn: Drawn) -> Drawn:
+    return drawn._replace(rows=drawn.rows[1:])
+
+
+DRAWINGS = {
+    "plain": draw_table,
+    "stray spaces": lambda rng: add_stray_spaces(draw_table(rng), rng),
+    "no headings": lambda rng: drop_headings(draw_table(rng)),
+    "other headings": draw_table_of_others,
+}
 
 
 def copy_table(drawn: Drawn, program: str, rng: Random) -> str:

@@ -19,6 +19,7 @@ from tests.criteria.reading_helpers import read_tables
 from tests.criteria.rules.own_rows import write_document
 from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.scoring.sheets.carrying_helpers import (
+    DRAWINGS,
     PROGRAMS,
     TABS,
     copy_own_column,
@@ -64,6 +65,25 @@ def test_a_drawn_table_gives_her_points_or_asks_for_her_column(program, chat, se
     assert not (keeps_cells and asks_for_column)
     assert is_column(column, drawn.table)
     assert list_points(read_pasted_column(column, drawn.table)) == drawn.points
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("drawing", ["stray spaces", "no headings", "other headings"])
+@pytest.mark.parametrize("program", PROGRAMS)
+@pytest.mark.parametrize("chat", TABS)
+@pytest.mark.parametrize("seed", range(8))
+def test_an_untidy_table_gives_her_points_or_asks_for_her_column(drawing, program, chat, seed):
+    rng = Random(f"{seed}{program}{chat}")  # noqa: S311 - test data
+    drawn = DRAWINGS[drawing](rng)
+    text = send_through(copy_table(drawn, program, rng), chat)
+
+    pasted = read_pieces([text], drawn.table)
+    read = list_points(pasted.filled)
+    lost = set(drawn.points).difference(read, pasted.rest_codes, pasted.blank_codes)
+
+    assert read.items() <= drawn.points.items()
+    assert read == drawn.points or lost or not read
+    assert not pasted.filled.rivals
 
 
 @pytest.mark.parametrize("seed", range(8))
@@ -176,6 +196,55 @@ def test_a_row_whose_figures_could_stand_in_two_ways_gives_none():
     assert list_points(pasted.filled) == {"I.1": 36, "II.1": 9, "II.2": 8}
 
 
+def write_with_deductions(change, *, count=7):
+    """Write the table as Telegram carries it, with a cell changed: (row, column, text)."""
+    _, *lines = (line.split("\t") for line in SHORT_TABLE.splitlines())
+    rows = [["TT", "Nội dung", "Điểm chuẩn", "Điểm trừ", "Điểm tự chấm", "Ghi chú"]]
+    rows += ([*x[:3], str(int(x[2]) - int(x[3]) or ""), x[3], ""] for x in lines[:count])
+    at, column, text = change
+    rows[at][column] = text.format(rows[at][column])
+    return "\n".join(map("  ".join, rows)).strip()
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("change", [(7, 1, "{}  "), (3, 1, "{}  "), (3, 2, "{}  "), (7, 0, "  {}")])
+def test_two_stray_spaces_shift_no_figure(change):
+    assert list_points(read_pieces([write_with_deductions(change)], TABLE).filled) == SHORT_POINTS
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("change", [(7, 2, "{}  "), (7, 2, "12")], ids=["shifted", "other maximum"])
+def test_a_last_row_whose_columns_are_in_doubt_is_asked_for(change):
+    pasted = read_pieces([write_with_deductions(change)], TABLE)
+
+    assert list(pasted.filled.answers) == ["I.1", "I.2", "II.1", "II.2"]
+    assert "II.3" not in (*pasted.rest_codes, *pasted.blank_codes)
+
+
+@with_each_tab
+@pytest.mark.parametrize("note", ["", "Đã xong"])
+def test_an_empty_paragraph_below_each_figure_loses_no_row(tab, note):
+    rows = [[*line.split("\t"), note] for line in SHORT_TABLE.splitlines()]
+    rows[0][-1] = "Ghi chú"
+    rows[2][2:4] = ["40\n", "36\n"]
+
+    assert list_points(read_pieces(["\n".join(map(tab.join, rows))], TABLE).filled) == SHORT_POINTS
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("separator", ["\t", "  ", " ", "\n"])
+@pytest.mark.parametrize(("heading", "is_read"), [("Điểm tự chấm", True), ("Điểm", False)])
+def test_low_figures_count_only_below_a_heading_that_calls_them_hers(separator, heading, is_read):
+    _, *lines = (line.split("\t") for line in SHORT_TABLE.splitlines())
+    rows = [(*line[:3], "4") for line in lines if line[0].isdecimal()]
+    text = "\n".join(map(separator.join, [("TT", "Nội dung", "Điểm chuẩn", heading), *rows]))
+
+    pasted = read_pieces([text], TABLE)
+
+    assert list_points(pasted.filled) == (dict.fromkeys(SHORT_POINTS, 4) if is_read else {})
+    assert pasted.is_doubtful is not is_read
+
+
 def test_one_long_cell_is_read():
     text = SHORT_TABLE.replace("\nII\t", f"\n\t{'rất dài ' * 13_500}\t\t\nII\t")
 
@@ -215,11 +284,24 @@ def test_a_greeting_may_stand_above(above):
 @pytest.mark.in_ci
 @pytest.mark.parametrize(
     "above",
-    ["Điểm trừ", "Em gửi ạ\nĐiểm\nchuẩn", "Cụm chấm", "STT", "Em gửi ạ\nKết quả", "Deductions"],
+    [
+        *("Điểm trừ", "Em gửi ạ\nĐiểm\nchuẩn", "Cụm chấm", "STT", "Em gửi ạ\nKết quả"),
+        *("Deductions", "Số điểm bị mất", "Tự chấm năm trước", "Điểm năm 2019"),
+    ],
 )
 def test_the_heading_of_another_column_is_no_greeting(above):
     with pytest.raises(NotOwnColumn):
         read_lines(above, 4, 3, 0, 2, 1)
+
+
+def test_a_lone_column_is_read_however_low():
+    assert read_lines(4, 3, 0, 2, 1) == [4, 3, 0, 2, 1]
+
+
+def test_thanks_may_stand_below_unless_they_name_another_column():
+    assert read_lines(36, 27, 10, 8, 9, "", "Em cảm ơn anh!") == [36, 27, 10, 8, 9]
+    with pytest.raises(NotOwnColumn):
+        read_lines(4, 3, 0, 2, 1, "Đây là điểm trừ ạ")
 
 
 def test_a_row_with_a_line_for_each_cell_is_no_column():

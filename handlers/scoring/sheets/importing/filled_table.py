@@ -12,6 +12,7 @@ from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import (
     describe_refused_cells,
     describe_unmatched,
+    name_total,
 )
 from handlers.scoring.sheets.importing.written_totals import check_totals, keep_totals
 from handlers.turn import Turn, Upload
@@ -69,7 +70,10 @@ def compare_cells_to_sheet(
     An empty cell changes nothing, and a result stays where the file has the points that it gives.
     """
     changes = []
-    warnings = [*describe_refused_cells(table, t).items(), *describe_unmatched(table, t)]
+    warnings = [
+        (name_total(code, t), why) for code, why in describe_refused_cells(table, t).items()
+    ]
+    warnings += describe_unmatched(table, t)
     for code, state in sheet.items.items():
         answer = table.answers.get(code)
         if answer and needs_result(state.item, answer):

@@ -71,6 +71,11 @@ def describe_unmatched(table: FilledTable, t: Translator) -> Iterator[tuple[str,
         yield f"“{label}”", t("this row matches no item; “%(cell)s” was not taken.", cell=value)
 
 
+def name_total(code: str, t: Translator) -> str:
+    """Return a code as it is shown: that of the whole sheet is a word of the reader's language."""
+    return str(t("Total")) if code == WHOLE else code
+
+
 def describe_mismatched_totals(
     table: CriteriaTable,
     answers: Mapping[str, Answer],
@@ -84,14 +89,14 @@ def describe_mismatched_totals(
 def compare_totals(
     sums: Sums, totals: Mapping[str, Decimal], t: Translator, *, may_omit_extras: bool = True
 ) -> Iterator[tuple[str, Markup]]:
-    """Yield each written total that differs from its sum, with both numbers."""
+    """Yield each written total that differs from its sum: its label, and both numbers."""
     for code, written in totals.items():
         added = sums.final if code == WHOLE else sums.by_part[code]
         # Many forms put their total above the bonus and the deductions.
         omits_extras = may_omit_extras and code == WHOLE and written == sums.base
         if written != added and not omits_extras:
             yield (
-                code,
+                name_total(code, t),
                 t(
                     "%(written)s is written, but the points add up to %(added)s.",
                     written=t.points(written),

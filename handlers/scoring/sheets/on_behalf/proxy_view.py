@@ -17,6 +17,7 @@ from handlers.scoring.sheets.importing.filled_table_view import (
     count_notes,
     describe_mismatched_totals,
     name_column,
+    name_total,
     say_points_rounded,
     say_what_is_left_out,
 )
@@ -242,7 +243,7 @@ def _list_warnings(
         *draft.warnings.items(),
         *describe_mismatched_totals(table, answers, draft.totals, t),
     ):
-        yield Entry(Markup("{}: {}").format(label, reason), warns=True)
+        yield Entry(Markup("{}: {}").format(name_total(label, t), reason), warns=True)
     if answers and (missing := view.totals.missing):
         heading = t.n(
             "%(count)s item is unanswered and scores 0.",

@@ -83,6 +83,8 @@ class FileRow:
     """Its position among the file's rows that hold something."""
     merged: Sequence[int] = field(default=(), compare=False)
     """The columns in which a cell of the row above reaches down into this row."""
+    collapsed: bool = field(default=False, compare=False)
+    """It is `hidden` only as a filter hides a row: it is not struck out, nor its sheet hidden."""
 
     @property
     def text(self) -> str:

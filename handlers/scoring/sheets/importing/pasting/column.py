@@ -9,10 +9,6 @@ from contextlib import suppress
 from decimal import Decimal
 from itertools import pairwise
 
-from handlers.scoring.sheets.importing.pasting.headings import (
-    mentions_self_scores,
-    names_other_column,
-)
 from handlers.scoring.sheets.importing.pasting.rows import FIGURE, read_amount
 from models.criteria.rules.items import compute_item_points, read_points
 from models.criteria.rules.points import sum_sheet
@@ -22,6 +18,10 @@ from models.scoring.refusals import (
     ColumnOutOfPlace,
     ColumnTotalDiffers,
     NotOwnColumn,
+)
+from models.scoring.rules.column_headings import (
+    mentions_self_scores,
+    names_other_column,
 )
 from models.scoring.rules.criterion_names import is_moved
 from models.scoring.rules.filled_table import FilledTable
@@ -40,38 +40,48 @@ Row = Group | Item
 
 
 def split_column(text: str) -> list[str]:
-    """Return the cells of a text that has only figures below a heading or greeting; else none."""
-    return _split_at_first_figure(text)[1]
+    """Return the cells of a text that has only figures between a few words; else none."""
+    return _split_off_words(text)[1]
 
 
 def find_words_above(text: str) -> str:
     """Return the heading or greeting above a column."""
-    return _split_at_first_figure(text)[0]
+    return _split_off_words(text)[0]
 
 
-def _split_at_first_figure(text: str) -> tuple[str, list[str]]:
+def _split_off_words(text: str) -> tuple[str, list[str], str]:
+    """Return the heading or greeting above a column, its cells, and the thanks below it."""
     has_lines = "\n" in text
     cells = [line.strip() for line in text.splitlines()] if has_lines else text.split()
     cells = ["0" if has_lines and cell in _DASHES else cell for cell in cells]
-    start = next((at for at, cell in enumerate(cells) if FIGURE.fullmatch(cell)), len(cells))
-    words = ("\n" if has_lines else " ").join(filter(None, cells[:start]))
+    places = [at for at, cell in enumerate(cells) if FIGURE.fullmatch(cell)]
+    if not places:
+        return "", [], ""
+
+    above = cells[: places[0]]
+    column = cells[places[0] : places[-1] + 1]
+    below = cells[places[-1] + 1 :]
+    words = ("\n" if has_lines else " ").join(filter(None, above))
+    thanks = "\n".join(filter(None, below))
     is_heading = len(words) <= _LONGEST_HEADING and mentions_self_scores(words)
-    is_greeting = (
-        has_lines
-        and len(words) <= _LONGEST_GREETING
-        and not any(map(_ROW_OF_TABLE.search, cells[:start]))
-    )
-    has_only_figures = all(map(FIGURE.fullmatch, filter(None, cells[start:])))
-    if has_only_figures and (not words or is_heading or is_greeting):
-        return words, cells[start:]
-    return "", []
+    may_open = not words or is_heading or (has_lines and _is_greeting(above))
+    may_close = not thanks or (has_lines and _is_greeting(below) and not re.search("[0-9]", thanks))
+    if may_open and may_close and all(map(FIGURE.fullmatch, filter(None, column))):
+        return words, column, thanks
+    return "", [], ""
+
+
+def _is_greeting(lines: Sequence[str]) -> bool:
+    is_short = len("\n".join(filter(None, lines))) <= _LONGEST_GREETING
+    return is_short and not any(map(_ROW_OF_TABLE.search, lines))
 
 
 def read_pasted_column(text: str, table: CriteriaTable) -> FilledTable:
     """Read a text as her column. Raises NotOwnColumn, and what `read_column` raises."""
-    words, cells = _split_at_first_figure(text)
-    if names_other_column(words):
-        raise NotOwnColumn(" ".join(words.split()))
+    above, cells, below = _split_off_words(text)
+    for words in (above, below):
+        if names_other_column(words, table.year):
+            raise NotOwnColumn(" ".join(words.split()))
     return read_column(cells, table)
 
 

@@ -9,7 +9,6 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from handlers.scoring.sheets.importing.pasting.headings import mentions_self_scores
 from handlers.scoring.sheets.importing.pasting.rows import (
     PastedRow,
     find_usual_width,
@@ -17,6 +16,7 @@ from handlers.scoring.sheets.importing.pasting.rows import (
     split_pasted_rows,
     states_maximum,
 )
+from models.scoring.rules.column_headings import mentions_self_scores
 from models.scoring.rules.criterion_names import CriterionNames
 from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
 from models.shared.text import fold_text, is_syllable

@@ -8,11 +8,6 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from handlers.documents.readers.pasted import decode_lines
-from handlers.scoring.sheets.importing.pasting.headings import (
-    mentions_self_scores,
-    names_adjustments,
-    names_appraisals,
-)
 from handlers.scoring.sheets.importing.pasting.pieces import (
     Stretch,
     add_piece,
@@ -33,6 +28,13 @@ from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores
+from models.scoring.rules.column_headings import (
+    is_title,
+    mentions_self_scores,
+    names_adjustments,
+    names_appraisals,
+    names_earlier_year,
+)
 from models.scoring.rules.criterion_names import CriterionNames
 from models.scoring.rules.filled_table import FilledTable, read_self_scores
 from models.scoring.rules.score_column import list_columns
@@ -87,8 +89,16 @@ def read_piece(
     rows = _merge_parts(parts, names)
     filled = FilledTable()
     is_doubtful = False
+    width = find_usual_width(rows)
+    maxima = _find_maxima_column([row for row in rows if len(row.cells) == width], names)
+    rest_codes = _list_rest(rows, names)
+    if rows and (last := _mend_last_row(rows, maxima, names)):
+        rows[-1] = last
+    elif rows:  # it is lost, and no further piece will bring it
+        rows.pop()
+        rest_codes = rest_codes[1:]
     try:
-        filled = _read_rows(rows, _list_top_words(parts), names, heading)
+        filled = _read_rows(rows, _list_top_words(parts), width, maxima, names, heading)
     except _DoubtfulColumnError:
         is_doubtful = True
 
@@ -100,8 +110,8 @@ def read_piece(
         stretches,
         cut_codes=[code for code in table.codes if code in cut],
         has_remarks=any(row.has_remark for row in rows),
-        rest_codes=_list_rest(rows, names),
-        blank_codes=_list_blank_items(rows, filled, names),
+        rest_codes=rest_codes,
+        blank_codes=_list_blank_items(rows, filled, width, maxima, names),
         is_doubtful=is_doubtful,
     )
 
@@ -123,14 +133,19 @@ def _list_rest(rows: Sequence[PastedRow], names: CriterionNames) -> list[str]:
 
 
 def _list_blank_items(
-    rows: Sequence[PastedRow], filled: FilledTable, names: CriterionNames
+    rows: Sequence[PastedRow],
+    filled: FilledTable,
+    width: int,
+    maxima: int | None,
+    names: CriterionNames,
 ) -> list[str]:
     """List the items whose row has all its cells, but no points that can be taken."""
-    width = find_usual_width(rows)
     whole = {
         names.nodes[place].code
         for at, place in locate_rows(rows, names).items()
-        if rows[at].has_columns and len(rows[at].cells) == width
+        if rows[at].has_columns
+        and len(rows[at].cells) == width
+        and _is_aligned(rows[at], width, maxima, names)
     }
     whole.update(code for code, _, _ in filled.refused)
     return [code for code in names.table.codes if code in whole and code not in filled.answers]
@@ -173,20 +188,55 @@ def _has_headings(row: PastedRow) -> bool:
 
 
 def _list_top_words(parts: Sequence[Sequence[PastedRow]]) -> str:
-    """Return the words above each stretch's first criterion, which hold the headings."""
+    """Return the words above each stretch's first criterion, apart from the table's title."""
     tops = (takewhile(lambda row: not row.places, rows) for rows in parts)
-    return " ".join(cell for top in tops for row in top for cell in row.cells)
+    lines = (" ".join(row.cells) for top in tops for row in top)
+    return " ".join(line for line in lines if not is_title(line))
+
+
+def _mend_last_row(
+    rows: Sequence[PastedRow], maxima: int | None, names: CriterionNames
+) -> PastedRow | None:
+    """Return the last row without the empty cell that two stray spaces have made; None if in doubt.
+
+    A chat trims the empty end of a message, so that row can have a cell too many and yet be no
+    wider than the others.
+    """
+    *others, row = rows
+    if not (row.is_spaced and _is_standard(row, names)):
+        return row
+    if maxima and row.figures[1:] and not _holds_maximum(row, maxima, names):
+        gaps = [at for at in range(maxima + 1) if not get_cell(row.cells, at)]
+        if not (gaps and _holds_maximum(row, maxima + 1, names)):
+            return None
+        return replace(row, cells=row.cells[: gaps[-1]] + row.cells[gaps[-1] + 1 :])
+
+    end = max(at for at, cell in enumerate(row.cells) if cell)
+    above = [get_cell(other.cells, end) for other in others if other.places]
+    is_column_unused = len(above) > 1 and not any(map(FIGURE.fullmatch, above))
+    has_gap = not all(row.cells[FIRST_FIGURE:end])
+    is_shifted = is_column_unused and has_gap and FIGURE.fullmatch(row.cells[end])
+    return None if is_shifted else row
+
+
+def _is_standard(row: PastedRow, names: CriterionNames) -> bool:
+    """Return whether a row is an item with standard points, which a bonus need not state."""
+    return any(names.nodes[place].code in names.table.standard_codes for place in row.places)
 
 
 def _read_rows(
-    rows: Sequence[PastedRow], top_words: str, names: CriterionNames, heading: str
+    rows: Sequence[PastedRow],
+    top_words: str,
+    width: int,
+    maxima: int | None,
+    names: CriterionNames,
+    heading: str,
 ) -> FilledTable:
     """Read the rows as a file, without the figures whose column is uncertain.
 
     Raises _DoubtfulColumnError.
     """
-    width = find_usual_width(rows)
-    maxima = _find_maxima_column([row for row in rows if len(row.cells) == width], names)
+    table = names.table
     # Headings that are cut or merged would stand above the wrong columns.
     widest = max((len(row.cells) for row in rows if row.places), default=0)
     rows = [row for row in rows if not _has_headings(row) or _spans(row, width, widest)]
@@ -195,7 +245,10 @@ def _read_rows(
     ]
     file = [FileRow(row.cells, loose=len(row.cells) == 1) for row in aligned]
     if any(map(_has_headings, rows)):
-        return _read_file(file, names.table)
+        filled = _read_file(file, table)
+        if not mentions_self_scores(filled.heading) and _are_low(filled, table):
+            raise _DoubtfulColumnError
+        return filled
 
     start = next((at for at, row in enumerate(rows) if row.places), 0)
     has_columns = all(row.has_columns for row in rows)
@@ -203,15 +256,37 @@ def _read_rows(
     if not columns:
         return FilledTable()  # a later piece may bring the points
 
-    names_others = names_adjustments(top_words) or names_appraisals(top_words)
-    if columns[1:] or (names_others and not has_columns and widest > width):
+    may_have_others = not top_words or names_adjustments(top_words) or names_appraisals(top_words)
+    if columns[1:] or (may_have_others and not has_columns and widest > width):
         raise _DoubtfulColumnError
     headings = _make_headings(max(width, columns[0] + 1), maxima, columns[0], heading)
     titles = [FileRow((row.text,), loose=True) for row in file[:start]]
-    filled = _read_file([*titles, headings, *file[start:]], names.table)
-    if names_adjustments(top_words) and _may_be_deductions(filled, names.table):
+    filled = _read_file([*titles, headings, *file[start:]], table)
+
+    above = _find_words_above(rows[:start], columns[0], width, widest)
+    if not _may_be_hers(filled, top_words, above, table):
         raise _DoubtfulColumnError
     return filled
+
+
+def _find_words_above(top: Sequence[PastedRow], column: int, width: int, widest: int) -> str:
+    """Return a column's own heading; nothing if no row of headings has kept its cells."""
+    whole = (row for row in top if row.has_columns and _spans(row, width, widest))
+    return " ".join(get_cell(row.cells, column) for row in whole).strip()
+
+
+def _may_be_hers(filled: FilledTable, top_words: str, above: str, table: CriteriaTable) -> bool:
+    """Return whether the only column of points can be self-scores, by its heading and its figures.
+
+    Without a heading of its own `above` it, it may stand below any of the `top_words`.
+    """
+    words = above or top_words
+    is_called_hers = mentions_self_scores(words)
+    if names_earlier_year(words, table.year) or (names_appraisals(words) and not is_called_hers):
+        return False
+    if names_adjustments(top_words):
+        return not (names_adjustments(above) or _may_be_deductions(filled, table))
+    return is_called_hers or not _are_low(filled, table)
 
 
 def _spans(headings: PastedRow, width: int, widest: int) -> bool:
@@ -238,17 +313,28 @@ def _make_headings(width: int, maxima: int | None, scores: int, heading: str) ->
     return FileRow(tuple(headings))
 
 
-def _may_be_deductions(filled: FilledTable, table: CriteriaTable) -> bool:
-    """Return whether a lone column's figures are so low that they may be points taken off."""
-    pairs = [
+def _list_points(filled: FilledTable, table: CriteriaTable) -> list[tuple[Decimal, Decimal]]:
+    """List the points that were read, each with its standard points."""
+    return [
         (compute_item_points(item, filled.answers[item.code]).points or ZERO, item.max)
         for item in table.items
         if item.code in filled.answers and item.code in table.standard_codes
     ]
-    if sum(points for points, _ in pairs) < _USUAL_SHARE * sum(most for _, most in pairs):
+
+
+def _are_low(filled: FilledTable, table: CriteriaTable) -> bool:
+    """Return whether a column's figures are so low that they may be points taken off."""
+    pairs = _list_points(filled, table)
+    return sum(points for points, _ in pairs) < _USUAL_SHARE * sum(most for _, most in pairs)
+
+
+def _may_be_deductions(filled: FilledTable, table: CriteriaTable) -> bool:
+    """Return whether all or some of a lone column's figures may come from that of deductions."""
+    if _are_low(filled, table):
         return True
     # Without a total that agrees, a low figure may have slipped in from the other column.
     adds_up = filled.totals.get(WHOLE) == sum_sheet(table, filled.answers).final
+    pairs = _list_points(filled, table)
     return not adds_up and any(2 * points <= most for points, most in pairs if most)
 
 
@@ -283,7 +369,8 @@ def _is_aligned(row: PastedRow, width: int, maxima: int | None, names: Criterion
     if row.has_columns and maxima is None and len(row.cells) > width:
         return not row.figures[1:]  # it may come from a piece that has the standard points
     if row.has_columns:
-        return is_full_width or is_in_place
+        may_be_shifted = row.is_spaced and _is_standard(row, names)
+        return is_in_place or (is_full_width and not may_be_shifted)
     if is_full_width and maxima == FIRST_FIGURE and not (row.places or row.is_total):
         return row.figures == sorted(row.figures, reverse=True)  # a name may end in a figure
     return is_full_width and is_in_place

@@ -7,14 +7,14 @@ from handlers.scoring.sheets.importing.pasting.column import (
     read_column,
     split_column,
 )
-from handlers.scoring.sheets.importing.pasting.headings import (
-    mentions_self_scores,
-    names_adjustments,
-)
 from handlers.scoring.sheets.importing.pasting.reading import clean_piece
 from handlers.scoring.sheets.importing.pasting.rows import FIGURE, split_pasted_rows, states_maximum
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.refusals import ColumnTotalDiffers
+from models.scoring.rules.column_headings import (
+    mentions_self_scores,
+    names_adjustments,
+)
 from models.scoring.rules.criterion_names import CriterionNames
 from models.shared.refusals import Refusal
 from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells, restore_tabs

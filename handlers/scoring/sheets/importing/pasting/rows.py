@@ -16,10 +16,10 @@ from statistics import multimode
 from handlers.documents.readers.cells import BULLET, LABEL
 from handlers.documents.readers.limits import MOST_COLUMNS
 from handlers.documents.readers.pasted import split_decoded
-from handlers.scoring.sheets.importing.pasting.headings import mentions_self_scores
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.vocabulary import FILLED_TOTAL
 from models.criteria.rules.transcript.wording import cell_points
+from models.scoring.rules.column_headings import mentions_self_scores
 from models.scoring.rules.criterion_names import CriterionNames, split_words
 from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
 

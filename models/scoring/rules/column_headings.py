@@ -1,0 +1,86 @@
+"""Tell from a heading's words that it stands above other figures than her self-scores."""
+
+import re
+
+from models.criteria.rules.transcript.vocabulary import (
+    BONUS,
+    DEDUCTION,
+    EXTRA_SCORE_COLUMN,
+    NUMBER_COLUMN,
+    SELF_SCORE_COLUMN,
+)
+from models.shared.text import fold_text
+
+_ADJUSTMENTS = re.compile(
+    rf"\btru\b|\b(?<!tong )(diem|muc) (cong|thuong|phat)\b|\bcong diem\b"
+    r"|\b(bi|diem) mat\b|\bmat diem\b|\bbi (giam|phat)\b|\blost\b"
+    rf"|\b({DEDUCTION.en}|{BONUS.en})\b"
+)
+"""Points that are taken off or added: “điểm trừ”, “điểm thưởng”."""
+_APPRAISALS = re.compile(
+    r"tham dinh|cham cheo|phuc tra|thong nhat|\b(cum|khoi|hoi dong|to|doan|cap tren)( \S+)? cham\b"
+    r"|apprais|assessor|reviewer|verified|agreed"
+)
+"""Points that others give: “cụm chấm”, “điểm thẩm định”."""
+_OTHER_FIGURES = re.compile(
+    r"diem (chuan|toi da|quy dinh)|(thang|khung) diem|\bmax(imum)?\b|standard points"
+    r"|^(chi tieu|ke hoach|trong so|targets?)\b"
+)
+"""What the criteria state: “điểm chuẩn”, “chỉ tiêu”."""
+_RESULTS = re.compile(r"^(ket qua|thuc hien|t[yi] le|so luong|results?)\b")
+_LAST_YEAR = re.compile(r"\b(nam|ky) (truoc|ngoai)\b|\b(last|previous) (year|period)\b")
+_YEAR = re.compile(r"(?:^|(?<!cham )\bdiem )(?:nam )?(20[0-9]{2})\b(?! ?[-–/] ?[0-9])")
+"""A year that heads a column, as in “Điểm năm 2025”. A school year has two, and is not meant."""
+_TITLE = re.compile(r"\W*(bang|phieu|bieu|bao cao|phu luc)\b|.*\b(sheet|form|report)\b")
+
+
+def mentions_self_scores(text: str) -> bool:
+    """Return whether a text has the words with which a column of self-scores is headed."""
+    return bool(SELF_SCORE_COLUMN.search(fold_text(text)))
+
+
+def names_adjustments(headings: str) -> bool:
+    """Return whether headings name a column of deductions or bonuses."""
+    return bool(_ADJUSTMENTS.search(fold_text(headings)))
+
+
+def names_appraisals(headings: str) -> bool:
+    """Return whether headings name a column of the points that others give."""
+    return bool(_APPRAISALS.search(fold_text(headings)))
+
+
+def names_results(heading: str) -> bool:
+    """Return whether a heading names the results from which points are computed."""
+    return bool(_RESULTS.search(fold_text(heading)))
+
+
+def names_earlier_year(headings: str, year: int) -> bool:
+    """Return whether headings name a column of the points of a year before this one."""
+    text = fold_text(headings)
+    return bool(_LAST_YEAR.search(text)) or any(int(x) < year for x in _YEAR.findall(text))
+
+
+def is_title(line: str) -> bool:
+    """Return whether a line names the whole table, as “Bảng tự chấm điểm” does, and no column."""
+    return bool(_TITLE.match(fold_text(line)))
+
+
+def names_other_points(heading: str, year: int) -> bool:
+    """Return whether a column's heading names deductions, an appraisal or an earlier year."""
+    if names_earlier_year(heading, year):
+        return True
+    if mentions_self_scores(heading):
+        return bool(EXTRA_SCORE_COLUMN.match(fold_text(heading)))
+    return names_adjustments(heading) or names_appraisals(heading)
+
+
+def names_other_column(words: str, year: int) -> bool:
+    """Return whether the words beside a lone column say that it holds no self-scores."""
+    last_line = words.rpartition("\n")[2]
+    if names_other_points(words, year):
+        return True
+    if mentions_self_scores(words):
+        return False
+    is_stated = any(_OTHER_FIGURES.search(fold_text(text)) for text in (words, last_line))
+    is_result = names_results(words) or names_results(last_line)
+    return is_stated or is_result or bool(NUMBER_COLUMN.fullmatch(fold_text(last_line)))
