@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from decimal import Decimal
 from hashlib import sha256
+from itertools import zip_longest
 from typing import ClassVar, Literal
 
 from handlers.i18n import Translator
@@ -15,8 +16,6 @@ from handlers.turn import Turn, Upload
 from models.shared.refusals import FileNotExpected, Refusal, UnknownButton
 
 Column = Literal["name", "maximum", "answer", "points", "evidence", "note"]
-ITEM_LINE = "item"
-"""Names a pasted value that stands at the item itself, and so may be its result or its points."""
 
 
 def make_change_digest(*parts: object) -> str:
@@ -138,20 +137,30 @@ class CellCorrection:
 
 
 @dataclass(frozen=True, slots=True)
-class PastedReading:
-    """What to save for the value at an item's line, and what the row would then say."""
+class Paste:
+    """A text that was pasted into a row's cell, and its lines of cells."""
 
-    value: str
-    label: str
+    key: str
+    cell: str
+    text: str = field(repr=False)
+    lines: Sequence[Sequence[str]] = field(repr=False)
+
+    @property
+    def columns(self) -> list[tuple[str, ...]]:
+        """The columns that hold something."""
+        return list(filter(any, zip_longest(*self.lines, fillvalue="")))
 
 
 class NotSavedError(Exception):
-    """An edit is rolled back. After a doubt or a conflict the person may insist on it."""
+    """An edit is rolled back. After a doubt or a conflict the person may insist on it.
+
+    An incomplete edit is right so far, but waits for another cell of its row.
+    """
 
     def __init__(
         self,
         why: str,
-        kind: Literal["refused", "doubt", "conflict"] = "refused",
+        kind: Literal["refused", "doubt", "conflict", "incomplete"] = "refused",
         correction: CellCorrection | None = None,
     ) -> None:
         super().__init__(kind)
@@ -164,8 +173,6 @@ class Grid(ABC):
     """One person's worksheet during one transaction. Opening it checks their right to see it."""
 
     subtotal_column: ClassVar[Column] = "points"
-    pasted_column: ClassVar[Column | None] = None
-    """The column whose pasted values are shown as `read_pasted` reads them."""
     opens_detail: ClassVar[bool] = False
     """The detail of the current row is shown without being asked for."""
     may_move: ClassVar[bool] = False
@@ -220,9 +227,20 @@ class Grid(ABC):
         """Return what is shown beside a row, where the grid has the column `evidence`."""
         raise UnknownButton
 
-    def read_pasted(self, _key: str, _values: Mapping[str, str]) -> list[PastedReading]:
-        """Return how a row's pasted values are read: in one way, or as a result and as points."""
-        raise UnknownButton
+    def read_rows(self) -> list[Row]:
+        """Return all rows, in order."""
+        return [self.read_row(key) for key in self.list_keys()]
+
+    @abstractmethod
+    def fit_paste(self, paste: Paste) -> list[Edit]:
+        """Return the edits of a paste whose cells are certain, as if it was typed; else none."""
+
+    @abstractmethod
+    def hand_over_paste(self, paste: Paste) -> tuple[str, str]:
+        """Return the screen that previews any other paste, and the text to send there.
+
+        Raises NotSavedError or a Refusal that says what to paste instead.
+        """
 
     @abstractmethod
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:

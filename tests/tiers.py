@@ -100,6 +100,7 @@ CI = {
         "criteria/rules": "scoring summing totals typed_answers",
         "criteria/rules/transcript": "transcript_full_scale",
         "documents": "text_files",
+        "page/scoring": "grid_paste",
         "scoring": "one_moment",
         "scoring/appraising": "answer_outcomes resubmitted_sheets",
         "scoring/attachments": "file_targets",

@@ -130,11 +130,7 @@ class Talk:
     async def submit(self, request: Request, chat: int, posted: Posted) -> Response:
         """Pass a form through the inbox, and answer with the screen that it leads to."""
         key = BrowserKey(self._visits.token(request))
-        browser = {"device": self._visits.device(request), "reply_key": key.public}
-        put = partial(self._page.came.put, now=self._clock())
-        file_keys = [await asyncio.to_thread(put, content) for _, content in posted.files]
-        updates = to_updates(posted, chat, browser, file_keys, read_chosen_language(request))
-        ids = [update["update_id"] for update in updates]
+        ids = await self._pass_to_inbox(request, chat, posted)
 
         def read(turn: Turn) -> tuple[Replies, TabDelivery | str]:
             replies = _list_replies_from(turn, ids)
@@ -145,7 +141,6 @@ class Talk:
                 route = screens.resume(wanted).view.route
             return replies, screens.resume(route, replies) if FRAGMENT in request.headers else route
 
-        await self.take(updates)
         replies, result = await self._reader.run(request, read, chat)
         if isinstance(result, TabDelivery):
             response = await self._respond(request, result)
@@ -154,6 +149,24 @@ class Talk:
         refused = any(reply.refused for reply in replies if reply.update_id in ids)
         response.headers[OUTCOME] = "refused" if refused else "saved"
         return response
+
+    async def send_text(self, request: Request, route: str, text: str) -> str:
+        """Send a text as from the message box of a screen, and return the reply's address."""
+        chat = await self._database.run(partial(self._reader.identify, request=request))
+        shown = await self._read(request, partial(Screens.open, route=route))
+        ids = await self._pass_to_inbox(request, chat, Posted(shown.view.hidden, text.strip()))
+        replies = await self._reader.run(request, partial(_list_replies_from, ids=ids), chat)
+        return url_of(replies[0].route if replies else route)
+
+    async def _pass_to_inbox(self, request: Request, chat: int, posted: Posted) -> list[int]:
+        """Have a form's updates handled, and return their ids."""
+        key = BrowserKey(self._visits.token(request))
+        browser = {"device": self._visits.device(request), "reply_key": key.public}
+        put = partial(self._page.came.put, now=self._clock())
+        file_keys = [await asyncio.to_thread(put, content) for _, content in posted.files]
+        updates = to_updates(posted, chat, browser, file_keys, read_chosen_language(request))
+        await self.take(updates)
+        return [update["update_id"] for update in updates]
 
     async def take(self, updates: list[Mapping[str, Any]]) -> None:
         """Write updates to the inbox, and wait a while for the last one's turn and files."""

@@ -96,7 +96,8 @@ class Site:
             Route("/live", _say_live),
         ]
         if self._store:
-            grids = Grids(self._database, self._reader, self._store, self._visits, self._page)
+            send = self._talk.send_text
+            grids = Grids(self._database, self._reader, self._store, self._visits, self._page, send)
             routes += grids.routes()
         return Starlette(
             routes=routes,

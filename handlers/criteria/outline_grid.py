@@ -12,12 +12,14 @@ from handlers.grid import (
     Edit,
     Grid,
     NotSavedError,
+    Paste,
     Row,
     RowDetail,
     Summary,
     make_change_digest,
     write_number,
 )
+from handlers.grid_paste import fit_figures
 from handlers.layout import Figure, Status
 from handlers.screen import button, join_lines
 from handlers.turn import Turn
@@ -134,6 +136,17 @@ class OutlineGrid(Grid):
         at = rows.Cursor(self.table.lines, self._find_index(edit.key))
         wording, points = (values[x] if x in edit.values else None for x in ("name", "points"))
         rows.edit_cells(at, wording, points)
+
+    def fit_paste(self, paste: Paste) -> list[Edit]:
+        return fit_figures(self.read_rows(), paste) if paste.cell == "points" else []
+
+    def hand_over_paste(self, _paste: Paste) -> tuple[str, str]:
+        raise NotSavedError(
+            self.t(
+                "Copy only the items' points, without headings, subtotals or empty cells. Send a "
+                "whole table under Scoring → Criteria table."
+            )
+        )
 
     def finish_writing(self) -> None:
         data = write_lines(self.table.data, self.table.lines)

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers.route import unpack
 from handlers.scoring.sheets.figure_list import find_listed_page
+from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
 from handlers.scoring.sheets.importing.pasting.recognition import is_column
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.next_step import list_page_items
@@ -54,6 +55,8 @@ def _direct_bare_list(turn: Turn, shown: ShownScreen, text: str) -> Destination 
         return None
 
     sheet = load_sheet(turn, int(unpack(shown.route)[1][0]))
+    if find_coded_answers(text, sheet.loaded.table):
+        return None
     if is_column(text, sheet.loaded.table) and not _fills_one_list(sheet, listed, text):
         return None
     field_arguments = ("", 0, 0, "", 0, listed)

@@ -76,8 +76,7 @@ def _find_sheet_of_table(turn: Turn, shown: ShownScreen, text: str) -> int | Non
         table = load_sheet(turn, sheet_id).loaded.table
     except Refusal:  # the sheet on screen is another unit's
         return None
-    is_pasted = recognition.is_column(text, table) or recognition.is_table(text, table)
-    return sheet_id if is_pasted else None
+    return sheet_id if recognition.is_paste(text, table) else None
 
 
 def _find_earlier_paste(shown: ShownScreen, sheet_id: int) -> Mapping[str, Any]:

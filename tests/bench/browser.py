@@ -150,10 +150,9 @@ async def measure_grid(page, link, sheet, count, repeats):
     print(f"  the cursor is in the next cell after {median(moves):.0f} ms")
 
     await cells.first.focus()
-    await page.evaluate(PASTE, "90%\n" * PASTED)
-    await expect(page.locator("#paste tr")).to_have_count(PASTED)
     began = time.perf_counter()
-    await enter()
+    await page.evaluate(PASTE, "90%\n" * PASTED)
+    await expect(cells.first).to_have_value(re.compile("^90"))
     await expect(page.locator("#saving")).to_contain_text("✓")
     print(f"  a pasted column of {PASTED} is saved in {time.perf_counter() - began:.1f} s")
     return saves

@@ -53,7 +53,8 @@ async def walk_grids(tour):
     await visit(tour, f"proxy.form:{sheet}", HEAD)
     yield "on-behalf"
     await cell(tour.page, "I.1.1", "points").focus()
-    await tour.page.evaluate(PASTE, "98\n55\n70\n30\n153\n60")
+    await tour.page.evaluate(PASTE, "98\n550")
+    await expect(tour.page.locator("#unpasted")).to_be_visible()
     yield "paste"
     await visit(tour, "outline.show:1", HEAD)
     yield "outline"

@@ -4,9 +4,12 @@ from pathlib import Path
 
 import pytest
 from playwright.async_api import expect
+from sqlalchemy import update
 
+from models.people.tables import Person
 from models.scoring.tables import Entry
-from tests.page.grid_tour import walk_grids
+from tests.meetings.meetings import HEAD
+from tests.page.grid_tour import fill_sheet, visit, walk_grids
 from tests.page.look_helpers import SET_TEXT_SIZE, find_violations, lengthen_names
 from tests.page.scoring.worksheet import cell
 from tests.page.tour import PC, UNIT, open_tour
@@ -19,7 +22,7 @@ IN_VIEW = {
     "evidence": ["#detail h2", "#detail label", "#detail img", ".selected-row .evidence a"],
     "grid": [".sidebar a", "td.answer input:not([type])", "td.note textarea", ".fault button"],
     "on-behalf": [".sidebar a", "td.points input:not([type])"],
-    "paste": ["#paste h2", "#paste [name=apply]", "#paste tr:last-child"],
+    "paste": ["#unpasted", "td.points input:not([type])"],
     "outline": ["td.name textarea", "td.maximum input:not([type])"],
     "appraisal": [
         ".sidebar a",
@@ -29,6 +32,19 @@ IN_VIEW = {
         ".selected-row textarea",
     ],
 }
+LIST_BROKEN_WORDS = """() => {
+  const broken = [];
+  const texts = document.createTreeWalker(document.querySelector(".grid"), NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    for (const word of texts.currentNode.data.matchAll(/[\\p{L}\\d]+/gu)) {
+      const range = new Range();
+      range.setStart(texts.currentNode, word.index);
+      range.setEnd(texts.currentNode, word.index + word[0].length);
+      if (range.getClientRects().length > 1) broken.push(word[0]);
+    }
+  }
+  return broken;
+}"""
 DESKTOP = {"viewport": PC, "is_mobile": False, "has_touch": False}
 
 
@@ -71,3 +87,19 @@ async def test_without_scripts_enter_saves_and_the_sheet_can_be_handed_in(stage)
         await expect(page.locator("#card .figure")).to_contain_text("158")
         await expect(page.locator(".seal")).to_be_visible()
     assert {entry.code for entry in stage.rows(Entry)} == {"I.1.1", "I.2.1"}
+
+
+@pytest.mark.parametrize("language", ["vi", "en"])
+async def test_the_appraisal_breaks_no_word(stage, language):
+    way = PeriodDriver(stage)
+    async with open_tour(stage, **DESKTOP) as tour:
+        async for _ in fill_sheet(tour, way):
+            break  # the first item has its evidence now
+        way.submit_all()
+        way.close()
+        await tour.open("home.show", HEAD)
+        stage.do(lambda session: session.exec(update(Person).values(locale=language)))
+        await visit(tour, f"appraisal.sheet:{way.sheet_of(UNIT)}", HEAD)
+
+        assert await tour.page.get_attribute("html", "lang") == language
+        assert await tour.page.evaluate(LIST_BROKEN_WORDS) == []

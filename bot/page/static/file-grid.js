@@ -11,6 +11,7 @@ const DOUBLE_TAP_MS = 600;
  * @type {Promise<unknown>}
  */
 let sending = Promise.resolve();
+let unanswered = 0;
 let fixedAt = 0;
 let isSubmitted = false;
 let isUsingMenus = false;
@@ -65,10 +66,31 @@ function showQuestion() {
   return true;
 }
 
+/**
+ * Press a button once the changes are read: until then it stands for the table without them.
+ * @param {HTMLButtonElement} button
+ */
+async function pressAfterChanges({ value }) {
+  const countWarnings = () => document.querySelectorAll(`${FORM} .is-unused, #card [role="alert"]`).length;
+  const before = countWarnings();
+  await sending;
+  // A change that was not taken must be seen first.
+  if (countWarnings() > before || !document.documentElement.matches(".corrects-at-once")) return;
+  const alike = [...document.querySelectorAll(`#card button[name="to"][value^="${value.split(":")[0]}:"]`)];
+  const fresh = alike.length === 1 ? alike[0] : alike.find((each) => each.getAttribute("value") === value);
+  if (fresh instanceof HTMLButtonElement) fresh.click();
+}
+
 /** @param {MouseEvent} event */
 function onClick(event) {
   const { target } = event;
   if (!(target instanceof Element)) return;
+  const button = target.closest('#card button[name="to"]');
+  if (unanswered && button instanceof HTMLButtonElement) {
+    event.preventDefault();
+    if (event.detail < 2) pressAfterChanges(button);
+    return;
+  }
   const fix = target.closest(`${FORM} button.fix`);
   if (fix instanceof HTMLButtonElement) {
     event.preventDefault();
@@ -107,7 +129,13 @@ function onChange({ target }) {
   const { name, value } = target;
   dropDraft(target);
   isUsingMenus = !document.querySelector("#grid-menus:not([open])");
-  if (value) sending = sending.then(() => sendChange(name, value));
+  if (!value) return;
+  unanswered += 1;
+  sending = sending
+    .then(() => sendChange(name, value))
+    .finally(() => {
+      unanswered -= 1;
+    });
 }
 
 /** @param {KeyboardEvent} event */

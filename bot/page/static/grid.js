@@ -2,9 +2,8 @@
 
 import { readBadge, updateBadge } from "./badge.js";
 import { closeDetail, followRow, hasUnsentFiles, refreshDetail, showDetail } from "./grid-detail.js";
-import { drawn, FIELD, fieldsOf, form, gridUrl, main, make, mergePatch, rowOf, rows, words } from "./grid-dom.js";
+import { drawn, FIELD, fieldsOf, findField, form, gridUrl, main, make, mergePatch, rowOf, rows, showValue, words } from "./grid-dom.js";
 import * as edits from "./grid-edits.js";
-import "./grid-paste.js";
 import { pause, request } from "./http.js";
 import { flush, watch } from "./outbox.js";
 import { person } from "./storage.js";
@@ -88,6 +87,31 @@ async function press(button) {
   if (why) row.querySelector(".presses").append(make("small", { className: "wrong", role: "alert" }, `${words.notSaved} ${why}`));
 }
 
+/** Let the server read what is more than one cell. It names the cells to fill, or a preview. */
+async function paste(event) {
+  const field = document.activeElement;
+  if (!field.matches(FIELD)) return;
+  const text = event.clipboardData.getData("text/plain");
+  const hasCells = field.matches("textarea") ? /<td[^]*<td/i.test(event.clipboardData.getData("text/html")) : /[\t\n]/.test(text.replace(/\r?\n$/, ""));
+  if (!text.trim() || !(hasCells || field.options)) return;
+  event.preventDefault();
+  const note = document.getElementById("unpasted");
+  note.hidden = true;
+  await finishSaving();
+  main.setAttribute("aria-busy", "true");
+  const reply = await request(`${gridUrl()}/chep`, new URLSearchParams({ field: field.name, text, person, drawn }));
+  main.removeAttribute("aria-busy");
+  const { fields, url, why } = reply.status === 200 ? JSON.parse(reply.text) : { why: reply.outcome && reply.text };
+  if (url) return location.assign(url);
+  for (const [name, value] of Object.entries(fields ?? {})) {
+    showValue(findField(name), value);
+    edits.record(findField(name), true);
+  }
+  edits.send();
+  note.textContent = why ? `${words.notPasted} ${why}` : `${words.notSaved} ${words.pressAgain}`;
+  note.hidden = Boolean(fields);
+}
+
 /** Follow a button of the summary once everything is sent. Handing in also needs it accepted. */
 async function leave(button) {
   await finishSaving();
@@ -125,7 +149,7 @@ function handleClick(event) {
 }
 
 const isBusy = () =>
-  performance.now() - lastTouched < IDLE_MS || edits.isSending() || edits.wouldBeLost() || hasUnsentFiles() || document.body.matches(".pasting");
+  performance.now() - lastTouched < IDLE_MS || edits.isSending() || edits.wouldBeLost() || hasUnsentFiles() || main.hasAttribute("aria-busy");
 
 /** Open a new ballot at the first pause. A half-typed cell is not saved; it comes back marked. */
 async function bringUpVote(url) {
@@ -209,6 +233,7 @@ form.addEventListener("input", ({ target }) => {
   edits.send();
 });
 form.addEventListener("focusout", finishField);
+document.addEventListener("paste", paste);
 for (const name of ["keydown", "input", "pointerdown"]) main.addEventListener(name, () => (lastTouched = performance.now()));
 form.addEventListener("focusin", ({ target }) => rowOf(target) && followRow(rowOf(target)));
 form.addEventListener("submit", (event) => event.preventDefault());

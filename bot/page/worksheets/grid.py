@@ -1,11 +1,11 @@
 """Worksheets over HTTP: the page, its changes, a row's detail, and what is saved.
 
-Writes bypass the inbox; `Grid.save_all` makes a repeated request harmless. A pasted column is one
+Writes bypass the inbox; `Grid.save_all` makes a repeated request harmless. Several cells are one
 transaction, which is repeated without the refused cells, so that the rest is saved.
 """
 
 import asyncio
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -29,14 +29,16 @@ from bot.page.read_only_requests import PageReader
 from bot.page.screens import name_person
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.templating import render_template
-from bot.page.worksheets.grid_form import read_edits
+from bot.page.worksheets.grid_form import read_edits, read_paste
 from bot.page.worksheets.grid_transactions import (
     RowsNotSavedError,
     WorksheetSnapshot,
     attach_file,
+    explain_fault,
     find_kind,
     open_grid,
     take_snapshot,
+    try_paste,
 )
 from bot.page.worksheets.grid_updates import GridNews, GridState, save_and_watch
 from bot.turns.lost_requests import LostTimes
@@ -67,7 +69,9 @@ class Grids:
         store: Store,
         visits: Visits,
         page: PageChannel,
+        send_text: Callable[[Request, str, str], Awaitable[str]],
     ) -> None:
+        self._send_text = send_text
         self._database = database
         self._reader = reader
         self._store = store
@@ -83,7 +87,7 @@ class Grids:
         return [
             Route("/bang/{route}", self.show),
             Route("/bang/{route}", self.save, methods=["POST"]),
-            Route("/bang/{route}/dan", self.preview_paste, methods=["POST"]),
+            Route("/bang/{route}/chep", self.paste, methods=["POST"]),
             Route("/bang/{route}/moi", self.list_stamps),
             Route("/bang/{route}/dong", self.show_rows),
             Route("/bang/{route}/muc/{key}", self.show_detail),
@@ -130,19 +134,31 @@ class Grids:
         values = {"detail": detail, "files": files, **_describe_frame(turn, route)}
         return respond_with_html(render_template(template, turn.t, **values))
 
-    async def preview_paste(self, request: Request) -> Response:
-        """Send the readings of pasted values by row. Nothing is saved."""
-        await self._admit(request)
-        async with open_form(request, max_fields=MAX_FIELDS, max_bytes=MAX_BODY) as form:
-            edits = read_edits(form)
+    async def paste(self, request: Request) -> Response:
+        """Answer a pasted text with the `fields` that it fills, its preview's `url`, or `why` not.
 
-        def read(turn: Turn) -> dict[str, object]:
-            grid = open_grid(turn, request.path_params["route"])
-            return {
-                edit.key: [*map(asdict, grid.read_pasted(edit.key, edit.values))] for edit in edits
-            }
+        Nothing is saved: the script posts the fields as if they had been typed.
+        """
+        route = request.path_params["route"]
+        turn = await self._admit(request)
+        async with open_form(request, max_fields=10, max_bytes=MAX_BODY) as form:
+            paste = read_paste(form)
+            marks = _read_marks(form)
 
-        return JSONResponse(await self._reader.read(request, read))
+        def fit(turn: Turn) -> tuple[dict[str, str], str]:
+            self._check_marks(turn, marks)
+            return try_paste(turn, route, paste)
+
+        fields, why = await self._reader.read(request, fit)
+        if fields:
+            return JSONResponse({"fields": fields})
+        try:
+            screen, text = await self._reader.read(
+                request, lambda turn: open_grid(turn, route).hand_over_paste(paste)
+            )
+        except (NotSavedError, Refusal) as fault:
+            return JSONResponse({"why": why or explain_fault(fault, turn.t).why})
+        return JSONResponse({"url": await self._send_text(request, screen, text)})
 
     async def save(self, request: Request) -> Response:
         """Save the changed rows of a form. Those that fail come back with their reasons.
@@ -164,10 +180,7 @@ class Grids:
             snapshot, turn = await self._read(request, route, refused)
             saved = [*saved, snapshot]
             t = turn.t
-        faults = {
-            key: NotSavedError(fault.said(t)) if isinstance(fault, Refusal) else fault
-            for key, fault in refused.items()
-        }
+        faults = {key: explain_fault(fault, t) for key, fault in refused.items()}
         if faults and not _is_script(request):
             return await self._render_page(request, route, edits, faults)
         if _is_script(request):

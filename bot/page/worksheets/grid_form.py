@@ -6,7 +6,10 @@ confirms a doubtful value. A row's button sends `press` with the value `<row>.<p
 
 from collections.abc import Mapping
 
-from handlers.grid import Edit, make_change_digest
+from bot.page.forms import MAX_TEXT
+from handlers.documents.readers.pasted import split_copied_cells
+from handlers.grid import Edit, Paste, make_change_digest
+from models.shared.refusals import TextTooLong
 
 
 def read_edits(form: Mapping[str, object]) -> list[Edit]:
@@ -26,3 +29,12 @@ def read_edits(form: Mapping[str, object]) -> list[Edit]:
     if payload:
         edits.setdefault(key, Edit(key)).pressed = payload
     return list(edits.values())
+
+
+def read_paste(form: Mapping[str, object]) -> Paste:
+    """Return the `text` that was pasted into the `field`. Raises TextTooLong, TooMuchToRead."""
+    text = str(form.get("text", ""))
+    if len(text) > MAX_TEXT:
+        raise TextTooLong(MAX_TEXT)
+    key, _, cell = str(form.get("field")).removeprefix("v.").partition(".")
+    return Paste(key, cell, text.replace("\r\n", "\n"), split_copied_cells(text))

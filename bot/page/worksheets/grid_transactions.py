@@ -2,7 +2,7 @@
 
 A worksheet's cell is posted with a digest of the value that it showed, and is refused if it would
 overwrite a different value. A transaction saves at most 400 rows, so that a long paste does not
-delay a vote.
+delay a vote; only its trial, which is rolled back, takes all rows at once.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -12,14 +12,16 @@ from datetime import datetime
 from bot.sending.cards import lock_or_create_card
 from bot.turns.drafts import Drafts
 from handlers.criteria.outline_grid import OutlineGrid
-from handlers.grid import Column, Edit, Grid, NotSavedError, Row, Summary
+from handlers.grid import Column, Edit, Grid, NotSavedError, Paste, Row, Summary
 from handlers.home.draft_kinds import identify_draft
+from handlers.i18n import Translator
 from handlers.route import pack, unpack
 from handlers.scoring.grids.appraisal import AppraisalGrid
 from handlers.scoring.grids.on_behalf import ProxyGrid
 from handlers.scoring.grids.own_sheet import OwnGrid
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn, Upload
+from models.criteria.refusals import TableChanged
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.stored_screen import is_encrypted
 
@@ -112,6 +114,27 @@ def save_edits(turn: Turn, route: str, edits: Sequence[Edit]) -> WorksheetSnapsh
         replaced=grid.replaced,
         deadlines=tuple(grid.list_deadlines()),
     )
+
+
+def try_paste(turn: Turn, route: str, paste: Paste) -> tuple[dict[str, str], str]:
+    """Return the fields that a paste fills, or else why one of them cannot be saved.
+
+    It is saved to find that out, so the caller must roll back. Raises a Refusal.
+    """
+    grid = open_grid(turn, route, lock=True)
+    if paste.cell not in grid.read_row(paste.key).cells:
+        raise TableChanged
+    edits = grid.fit_paste(paste)
+    for key, fault in grid.save_all(edits).items():
+        if isinstance(fault, Refusal) or fault.kind != "incomplete":
+            return {}, f"{grid.read_row(key).code}: {explain_fault(fault, turn.t).why}"
+    fields = {f"v.{x.key}.{name}": value for x in edits for name, value in x.values.items()}
+    return fields, ""
+
+
+def explain_fault(fault: NotSavedError | Refusal, t: Translator) -> NotSavedError:
+    """Return a fault with its sentence in the reader's language."""
+    return NotSavedError(fault.said(t)) if isinstance(fault, Refusal) else fault
 
 
 def attach_file(turn: Turn, route: str, key: str, upload: Upload) -> WorksheetSnapshot:

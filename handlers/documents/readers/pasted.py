@@ -87,6 +87,17 @@ def split_decoded(text: str, *, is_spaced: bool = False) -> list[FileRow]:
     ]
 
 
+def split_copied_cells(text: str) -> list[list[str]]:
+    """Split what a spreadsheet has copied into lines of cells, and keep the empty ones.
+
+    Raises TooMuchToRead.
+    """
+    lines = _QUOTED.sub(_unquote, decode_lines(text)).split("\n")
+    check_limit(len(lines), MOST_ROWS)
+    check_limit(max(line.count("\t") for line in lines), MOST_COLUMNS)
+    return [[cell.replace(BREAK, "\n").strip() for cell in line.split("\t")] for line in lines]
+
+
 def split_message(text: str) -> list[FileRow]:
     """Return the rows of a chat's message, where a pair of spaces may stand for a tab.
 

@@ -4,7 +4,18 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.grid import Cell, Column, Edit, NotSavedError, Row, RowDetail, Summary, write_number
+from handlers.grid import (
+    Cell,
+    Column,
+    Edit,
+    NotSavedError,
+    Paste,
+    Row,
+    RowDetail,
+    Summary,
+    write_number,
+)
+from handlers.grid_paste import fit_figures
 from handlers.layout import Figure, Status
 from handlers.scoring.appraising.appraisal_view import can_appraise, format_declared_points
 from handlers.scoring.appraising.typed_results import describe_result
@@ -12,6 +23,8 @@ from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.rule_repair import offer_rule_repair
+from handlers.scoring.sheets.importing.pasting.coded_rows import CodedRows, split_coded_rows
+from handlers.scoring.sheets.importing.pasting.rows import FIGURE
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
     mark_stated_points,
@@ -24,6 +37,7 @@ from models.scoring.actions import appraisal as act
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, appraisal_view
 from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.sheets.evidence import cross_duplicates
+from models.scoring.rules.column_headings import names_appraisals
 from models.scoring.rules.stages import read_verdict
 from models.scoring.visibility import build_reader
 
@@ -168,11 +182,42 @@ class AppraisalGrid(SheetGrid):
             raise NotSavedError(self.t("Enter the appraised points."))
         recognition = act.parse_recognition(appraised, points)
         if recognition.differs and not reason:
-            raise NotSavedError(self.t("Give the reason in the next cell."))
+            raise NotSavedError(self.t("Give the reason in the next cell."), "incomplete")
         if edit.values.get("note") and not recognition.differs:
             raise NotSavedError(self.t("A reason is only saved if the points change."))
         reason = act.check_change_reason(appraised, recognition, reason)
         self._has_changed |= act.enter_judgement(self.desk, appraised, recognition, reason, None)
+
+    def fit_paste(self, paste: Paste) -> list[Edit]:
+        """Take points by their codes or from the cursor down, and reasons from the next column."""
+        if coded := split_coded_rows(paste.text, self.table):
+            return self._fit_coded_rows(coded)
+        reasons = paste.columns[1] if paste.columns[1:] else ()
+        if paste.cell != "points" or any(map(FIGURE.fullmatch, reasons)):
+            return []
+        edits = fit_figures(self.read_rows(), paste, columns=2)
+        if any(reasons[len(edits) :]) or self.is_read_otherwise(paste, (x.key for x in edits)):
+            return []
+        for edit, reason in zip(edits, reasons, strict=False):
+            edit.values |= {"note": reason} if reason else {}
+        return edits
+
+    def _fit_coded_rows(self, rows: CodedRows) -> list[Edit]:
+        if rows.strays or (rows.heading and not names_appraisals(rows.heading)):
+            return []
+        edits = []
+        for code, points in rows.values.items():
+            reason = {"note": rows.remarks[code]} if rows.remarks.get(code) else {}
+            edits.append(Edit(make_key(self.table.item(code)), {"points": points, **reason}))
+        return edits
+
+    def hand_over_paste(self, _paste: Paste) -> tuple[str, str]:
+        raise NotSavedError(
+            self.t(
+                "Copy only the appraised points, without headings, subtotals or empty cells. The "
+                "items' codes may stand before them, and the reasons behind them."
+            )
+        )
 
     def finish_writing(self) -> None:
         if self._has_changed:

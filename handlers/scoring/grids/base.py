@@ -7,13 +7,15 @@ from decimal import Decimal
 from functools import cached_property, lru_cache
 
 from handlers.formatting import format_standard_points, format_with_code
-from handlers.grid import Cell, Column, Grid, Row, RowDetail, make_change_digest
+from handlers.grid import Cell, Column, Edit, Grid, Paste, Row, RowDetail, make_change_digest
+from handlers.grid_paste import fit_figures
 from handlers.layout import Status
 from handlers.scoring.sheets.attachments.evidence_view import preview_files
 from handlers.scoring.sheets.attachments.evidence_words import (
     format_decision_reference,
     list_reuse_warnings,
 )
+from handlers.scoring.sheets.importing.pasting.column import read_column, split_column
 from handlers.screen import Button, join_lines
 from handlers.turn import Turn
 from models.criteria.refusals import TableChanged
@@ -24,6 +26,7 @@ from models.scoring.queries.sheets.evidence import Uses, list_evidence_pieces
 from models.scoring.queries.sheets.revision import find_last_change
 from models.scoring.queries.sheets.sheet import ItemState, SheetView, sheet_status
 from models.scoring.rules.evidence import get_link_host
+from models.shared.refusals import Refusal
 from models.shared.topic_names import sheet_topic
 
 _stamp_cached = lru_cache(maxsize=5000)(make_change_digest)
@@ -83,6 +86,18 @@ class SheetGrid(Grid):
         if not isinstance(node, Item):
             raise TableChanged
         return node
+
+    def is_read_otherwise(self, paste: Paste, keys: Iterable[str]) -> bool:
+        """Say whether a column is that of the whole table, and so not for just these rows."""
+        try:
+            filled = read_column(split_column(paste.text.strip()), self.table)
+        except Refusal:
+            return False
+        return filled.answers.keys() != {self.nodes[key].code for key in keys}
+
+    def fit_paste(self, paste: Paste) -> list[Edit]:
+        edits = fit_figures(self.read_rows(), paste)
+        return [] if self.is_read_otherwise(paste, (edit.key for edit in edits)) else edits
 
     def describe(self, node: Group | Item) -> dict[Column, str | Cell | Status]:
         """Return the columns that come from the criteria table."""

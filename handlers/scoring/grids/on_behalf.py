@@ -2,13 +2,17 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from decimal import Decimal
 from functools import cached_property
 
-from handlers.grid import Cell, Column, Edit, Row, Summary, make_change_digest, write_number
+from handlers.grid import Cell, Column, Edit, Paste, Row, Summary, make_change_digest, write_number
 from handlers.layout import Figure, Status
+from handlers.route import pack
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
+from handlers.scoring.grids.pasting import prepare_paste
 from handlers.scoring.sheets.importing.filled_table_view import name_total
+from handlers.scoring.sheets.importing.pasting.column import split_column
 from handlers.scoring.sheets.item_view import format_answer, is_in_points
 from handlers.scoring.sheets.on_behalf.proxy import is_saved, open_draft, preview_draft
 from handlers.screen import button
@@ -19,6 +23,7 @@ from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.totals_only import WHOLE, list_scorable
+from models.shared.refusals import Refusal
 from models.shared.text import many_lines
 from models.shared.topic_versions import draft_topic
 
@@ -120,5 +125,19 @@ class ProxyGrid(SheetGrid):
         else:
             draft.notes.pop(item.code, None)
 
+    def hand_over_paste(self, paste: Paste) -> tuple[str, str]:
+        # In a part's row, a column may hold just the totals of the parts.
+        may_be_totals = paste.key in self.totals and split_column(paste.text.strip())
+        text = paste.text if may_be_totals else prepare_paste(self, paste, _can_read)
+        return pack(self.draft_route, self.subject_id), text
+
     def finish_writing(self) -> None:
         self.turn = replace(self.turn, kept=self.draft.kept)
+
+
+def _can_read(item: Item, text: str, target: Decimal | None) -> bool:
+    try:
+        parse_points_or_result(item, text, target)
+    except Refusal:
+        return False
+    return True

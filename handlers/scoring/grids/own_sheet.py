@@ -11,13 +11,12 @@ from handlers.criteria.scoring_words import describe_violation, explain_scoring
 from handlers.documents.paper.typesetting import unescape_text
 from handlers.formatting import period_of, quote
 from handlers.grid import (
-    ITEM_LINE,
     Cell,
     CellCorrection,
     Column,
     Edit,
     NotSavedError,
-    PastedReading,
+    Paste,
     Press,
     Row,
     RowDetail,
@@ -26,8 +25,10 @@ from handlers.grid import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Figure, Status
+from handlers.route import pack
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import combine_cells_into_answer, edit_cells, make_cells
+from handlers.scoring.grids.pasting import prepare_paste
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
 from handlers.scoring.sheets.attachments.evidence import convert_upload
@@ -51,12 +52,12 @@ from handlers.scoring.sheets.typed_lines_view import describe_reading
 from handlers.screen import button, join_lines, to_plain_text
 from handlers.turn import Turn, Upload
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
-from models.criteria.rules.answers import IN_POINTS, PERCENT
+from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import (
+    is_answer,
     lacks_target,
     read_lone_amount,
-    read_lone_count,
     write_amount,
 )
 from models.criteria.rules.plausibility import find_doubt, replace_result
@@ -78,7 +79,6 @@ CHOICE_FITS = 16
 class OwnGrid(SheetGrid):
     """Answers, notes and evidence, for those who speak for the unit."""
 
-    pasted_column = "answer"
     _has_changed = False
 
     def open(self, *, lock: bool) -> None:
@@ -313,21 +313,19 @@ class OwnGrid(SheetGrid):
             t("%(read)s or %(likely)s?", read=result, likely=stated), "doubt", correction
         )
 
-    def read_pasted(self, key: str, values: Mapping[str, str]) -> list[PastedReading]:
-        state = self.view.items[self.find_item(key).code]
-        if ITEM_LINE not in values:
-            return [PastedReading("", self._describe_edits(state, values))]
-        item = state.item
-        cell = next(iter(make_cells(state, self.t).values()))
-        text = values[ITEM_LINE]
-        chosen = [value for value, label in cell.choices if label.casefold() == text.casefold()]
-        readings = chosen[:1] or list_readings(item, text, state.target)
-        if read_lone_count(item, text):  # nothing tells which violation it would count
-            readings = [text + IN_POINTS]
-        return [
-            PastedReading(reading, self._describe_edits(state, {**values, cell.name: reading}))
-            for reading in readings
-        ]
+    def fit_paste(self, paste: Paste) -> list[Edit]:
+        edits = super().fit_paste(paste)
+        return edits if all(map(self._is_plain_figure, edits)) else []
+
+    def _is_plain_figure(self, edit: Edit) -> bool:
+        """Say whether a pasted figure has one meaning, and cannot be meant for a count below."""
+        state = self.view.items[self.find_item(edit.key).code]
+        (figure,) = edit.values.values()
+        is_clear = list_readings(state.item, figure, state.target) == [figure]
+        return "target" in edit.values or (is_clear and not state.item.counted)
+
+    def hand_over_paste(self, paste: Paste) -> tuple[str, str]:
+        return pack("sheet.show", self.subject_id), prepare_paste(self, paste, _can_read)
 
     def _describe_edits(self, state: ItemState, edits: Mapping[str, str]) -> str:
         try:
@@ -380,6 +378,12 @@ class OwnGrid(SheetGrid):
             turn.session, turn.me, self.subject_id, code, convert_upload(upload), "", turn.now
         )
         del self.view
+
+
+def _can_read(item: Item, text: str, target: Decimal | None) -> bool:
+    """Say whether a text answers an item, or would with its target."""
+    readings = list_readings(item, text, target)
+    return any(is_answer(item, x, target) or read_lone_amount(item, x, target) for x in readings)
 
 
 # -- the buttons in the rows: confirm a part, undo that, copy from mid-year ------------------------

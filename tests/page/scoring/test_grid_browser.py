@@ -2,18 +2,15 @@
 
 import asyncio
 import base64
-import csv
 import errno
 import re
 from datetime import timedelta
-from io import BytesIO, StringIO
-from random import Random
+from io import BytesIO
 
 import pytest
 from openpyxl import load_workbook
 from playwright.async_api import expect
 
-from bot.page.assets import asset_url
 from bot.page.worksheets import grid_updates
 from bot.turns.lost_requests import LostTimes
 from models.criteria.rules.points import closes_at
@@ -155,7 +152,7 @@ async def test_the_likely_value_is_saved_by_one_press_and_no_number_is_cut(stage
 
     await cell(page, "I.2.3", "count0").focus()
     await page.evaluate(PASTE, "1\n0")
-    await expect(page.locator("#paste table")).to_contain_text("(tối đa −15)")
+    await expect(page.locator("#card")).to_contain_text("× 1")
 
 
 async def test_handing_in_takes_the_cell_that_is_still_being_typed(stage, way, page):
@@ -186,26 +183,11 @@ async def test_handing_in_takes_the_cell_that_is_still_being_typed(stage, way, p
 async def test_a_pasted_column_is_shown_at_its_items_and_then_saved(stage, page, copied):
     await cell(page, FIRST).focus()
     await page.evaluate(PASTE, copied)
-    await expect(page.locator("#paste tr", has_text=THIRD)).to_contain_text("90")
+    await expect(page.locator("#card li", has_text=THIRD)).to_contain_text("90")
     assert read_answers(stage) == {}
 
-    await page.get_by_role("button", name="Dán 2 ô").press("Enter")
-    await expect_saved(page, "161")
+    await press(page, "sheet.sure")
     assert read_answers(stage) == {FIRST: (98, 1), THIRD: (90, 1)}
-
-
-async def test_any_table_that_a_spreadsheet_copies_is_read_cell_by_cell(page):
-    rng, tables, texts = Random(1), [], []  # noqa: S311 - test data
-    for _ in range(200):
-        words = ["".join(rng.choices('9,đ "\t\n', k=rng.randrange(6))) for _ in range(12)]
-        width, out = rng.randint(1, 4), StringIO()
-        lines = [words[start : start + width] for start in range(0, 12, width)]
-        csv.writer(out, "excel-tab").writerows(lines)
-        tables.append([[word.strip() for word in line] for line in lines])
-        texts.append(out.getvalue())
-    parse = "async ([url, texts]) => texts.map((await import(url)).parseTable)"
-
-    assert await page.evaluate(parse, [asset_url("grid-paste.js"), texts]) == tables
 
 
 async def test_dropped_photos_are_shrunk_and_sent_with_progress(stage, page):
@@ -410,11 +392,9 @@ async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
     await expect(cell(page, SECOND, "target")).to_have_value("100", timeout=15_000)
     await cell(page, FIRST).focus()
     await page.evaluate(PASTE, "\n".join(column))
-    await page.get_by_label("điểm hay kết quả").select_option(label="Là kết quả")
-    await page.get_by_role("button", name=re.compile(r"Dán \d+ ô")).click()
+    await page.locator('[value^="sheet.sure"][value$=":results"]').click()
 
-    await expect(cell(page, SECOND)).to_have_value("125")
-    await expect_saved(page)
+    await expect(page.locator("#card")).to_contain_text("Đã lưu")
     after = {entry.code: entry.answer for entry in stage.rows(Entry)}
     assert [float(after[SECOND][name]) for name in ("actual", "target")] == [125, 100]
     assert after | {SECOND: before[SECOND]} == before
@@ -440,14 +420,12 @@ async def test_an_opened_vote_comes_up_and_what_is_being_typed_is_kept(stage, pa
 async def test_a_column_that_may_be_points_is_asked_about_once(stage, page):
     await cell(page, FIRST).focus()
     await page.evaluate(PASTE, "I.1.3\t35\nI.2.1\t0\nI.2.3\t20")
-    third = page.locator("#paste tr", has_text=THIRD)
-    await expect(third).to_contain_text("hoặc 35 điểm")
-    await page.get_by_role("button", name="Dán 3 ô").click()
-    await page.get_by_label("điểm hay kết quả").select_option(label="Là điểm")
-    await expect(third.locator("b")).to_have_text("35 điểm")
+    await expect(page.locator("#card li", has_text=THIRD)).to_contain_text("hoặc 35 điểm")
     assert not stage.rows(Entry)
 
-    await page.get_by_role("button", name="Dán 3 ô").click()
+    await page.locator('[value^="sheet.sure"][value$=":points"]').click()
+    await expect(page.locator("#card")).to_contain_text("Đã lưu")
+    await page.goto(f"/bang/grid.sheet:{page.sheet_id}")
     await expect_saved(page, "55")
     await expect(cell(page, "I.2.3", "count0")).to_have_value("20 điểm")
 

@@ -16,7 +16,7 @@ class Worksheet:
     """It keeps showing what it loaded, like a tab that has heard of no change."""
 
     def __init__(self, visitor, route):
-        self.wire, self.url = visitor.wire, f"/bang/{route}"
+        self.visitor, self.wire, self.url = visitor, visitor.wire, f"/bang/{route}"
 
     async def load(self):
         return self._read((await self.wire.get(self.url)).raise_for_status())
@@ -58,11 +58,27 @@ class Worksheet:
         self.answer = await self.post(self.edit(code, **cells))
         return self.answer.json()["faults"].get(self.key(code))
 
-    async def preview_paste(self, values):
-        """Return the readings of values that are pasted at their items, by code."""
-        fields = {f"v.{self.key(code)}.item": value for code, value in values.items()}
-        answer = await self.wire.post(f"{self.url}/dan", data=fields, headers=IN_PLACE)
-        return {code: answer.raise_for_status().json()[self.key(code)] for code in values}
+    async def paste(self, code, text, cell="result"):
+        """Paste as the script does, and return any refusal. The visitor opens a preview."""
+        form = {"field": f"v.{self.key(code)}.{cell}", "text": text}
+        answer = await self.wire.post(f"{self.url}/chep", data=form, headers=IN_PLACE)
+        match answer.raise_for_status().json():
+            case {"fields": fields}:
+                seen = {name: stamp for name, stamp in self.fields.items() if name[:2] == "s."}
+                patch = (await self.post(seen | fields)).json()
+                self.url, self.faults = patch["url"], patch["faults"]
+                await self.load()
+                return ""
+            case {"url": url}:
+                await self.visitor.look(url)
+                return " ".join(
+                    self.visitor.tree.xpath("//*[@id='card']//*[@role='alert']//text()")
+                )
+        return answer.json()["why"]
+
+    async def save_preview(self, choice="Lưu"):
+        labels = self.visitor.buttons
+        await self.visitor.tap(next(x for x in labels if choice.casefold() in x.casefold()))
 
     async def ask_for_news(self, ballot=""):
         """Ask as the script does: the answer is held while this tab is up to date."""

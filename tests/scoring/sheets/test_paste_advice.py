@@ -3,7 +3,9 @@
 from decimal import Decimal
 
 import pytest
+from sqlalchemy import update
 
+from models.people.tables import Person
 from models.scoring.tables import ProxySheet
 from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.documents import sample_files
@@ -246,3 +248,12 @@ async def test_only_an_empty_sheet_says_how_to_paste_a_picture_as_text(stage, ca
     await unit.send("/menu")
     await unit.send_photo(sample_files.picture(), caption=caption)
     assert "dạng chữ" not in unit.card
+
+
+async def test_the_english_preview_names_the_total_in_english(stage):
+    unit = await open_sheet(stage)
+    stage.do(lambda session: session.exec(update(Person).values(locale="en")))
+
+    await unit.send(SHORT_TABLE.replace("\t90", "\t91"))
+
+    assert "Total: 91 is written" in unit.card

@@ -92,11 +92,9 @@ async def type_lines(way, texts):
 async def paste(way, texts):
     async with served(way.stage) as url:
         visitor = await Visitor(way.stage, url).joins(UNIT)
-        grid, fields = await Worksheet(visitor, f"grid.sheet:{way.sheet_of(UNIT)}").load(), {}
-        for code, readings in (await grid.preview_paste(texts)).items():
-            cell = "count0" if code in ("I.6", "I.7") else "result"
-            fields |= grid.edit(code, sure=len(readings) > 1, **{cell: readings[-1]["value"]})
-        assert (await grid.post(fields)).json()["faults"] == {}
+        grid = await Worksheet(visitor, f"grid.sheet:{way.sheet_of(UNIT)}").load()
+        assert await grid.paste("I.1", "\n".join(texts.values())) == ""
+        await grid.save_preview()
 
 
 async def upload(way, texts):
@@ -188,9 +186,6 @@ async def test_a_cell_offers_its_number_as_points_and_a_count_replaces_them(way)
         assert (offer["label"], grid.total) == ("Lưu 8,5 điểm", "13,5")
         assert await grid.save("I.7", count1="1") is None
         assert read_points(way)["I.7"] == 4
-
-        stranger = await Visitor(way.stage, url).joins("Bảo hiểm")
-        assert (await stranger.wire.post(f"{grid.url}/dan", data={"a": "1"})).status_code == 403
 
 
 async def test_the_head_sees_stated_points_and_reaches_their_rule(way):

@@ -20,6 +20,10 @@ from handlers.scoring.sheets.importing.filled_grid import (
     keep_file,
 )
 from handlers.scoring.sheets.importing.filled_table import find_workbook, read_filled_table
+from handlers.scoring.sheets.importing.pasting.coded_rows import (
+    check_own_heading,
+    find_coded_answers,
+)
 from handlers.scoring.sheets.on_behalf import proxy_view as view
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft, split_typed_points
 from handlers.scoring.sheets.on_behalf.proxy_paste import read_paste_for_unit
@@ -168,10 +172,15 @@ def enter_typed_points(turn: Turn, sheet_id: int) -> Screen:
     """Put typed totals or item points, or a pasted table, into the draft."""
     opened, draft = open_draft(turn, sheet_id)
     table = _load_table(turn, opened)
-    if filled := read_paste_for_unit(turn, table):
+    if coded := find_coded_answers(turn.text, table):
+        check_own_heading(coded, table)
+        pairs = [*coded.values.items(), *coded.strays]
+    elif filled := read_paste_for_unit(turn, table):
         kept = keep_file(sheet_id, filled) if filled.file else {}
         return _take_file(turn, opened, draft, kept, filled)
-    draft.take_pairs(table, split_typed_points(table, turn.text), opened.targets, turn.t)
+    else:
+        pairs = split_typed_points(table, turn.text)
+    draft.take_pairs(table, pairs, opened.targets, turn.t)
     return _render_draft(turn, opened, draft)
 
 

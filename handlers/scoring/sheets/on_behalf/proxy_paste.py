@@ -1,6 +1,5 @@
 """Read a unit's table, or its column of points, that is pasted on the unit's behalf."""
 
-from handlers.scoring.sheets.importing.filled_table import read_filled_table
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.reading import read_piece
 from handlers.scoring.sheets.importing.pasting.recognition import is_column, is_table
@@ -14,8 +13,6 @@ from models.scoring.rules.filled_table import FilledTable
 def read_paste_for_unit(turn: Turn, table: CriteriaTable) -> FilledTable | None:
     """Read the turn's text as a paste; None if it was typed. Raises Refusal."""
     text = turn.text
-    if "\t" in text and "\n" in text:
-        return turn.parse(read_filled_table, text.encode(), "txt", table)
     if "\n" not in text:
         return None
     if is_column(text, table):

@@ -4,6 +4,8 @@ from datetime import timedelta
 
 from handlers import on
 from handlers.scoring.sheets.importing import workbook
+from handlers.scoring.sheets.importing.pasting.coded_answers import propose_coded_answers
+from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
 from handlers.scoring.sheets.importing.pasting.reading import FULL_MESSAGE, read_piece
@@ -26,6 +28,8 @@ def preview_paste(turn: Turn, sheet_id: int) -> Screen:
     # Refuse before reading.
     lock_sheet_for_editing(turn.session, turn.me, sheet_id, turn.now)
     table = sheet.loaded.table
+    if coded := find_coded_answers(turn.text, table):
+        return propose_coded_answers(turn, sheet, coded)
     if is_column(turn.text, table):
         filled = read_pasted_column(turn.text, table)
         return workbook.preview_pasted_table(turn, sheet, filled, KeptPaste())

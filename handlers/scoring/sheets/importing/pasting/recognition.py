@@ -2,6 +2,7 @@
 
 import re
 
+from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
 from handlers.scoring.sheets.importing.pasting.column import (
     find_words_above,
     read_column,
@@ -37,6 +38,11 @@ def may_be_table(text: str) -> bool:
 
 def _has_cells(text: str) -> bool:
     return "\t" in text or (text.count(SPACED_TAB) > 1 and has_spaced_cells(text))
+
+
+def is_paste(text: str, table: CriteriaTable) -> bool:
+    """Say whether a text is the table, its column of points, or rows behind their codes."""
+    return is_column(text, table) or is_table(text, table) or bool(find_coded_answers(text, table))
 
 
 def is_column(text: str, table: CriteriaTable) -> bool:

@@ -64,7 +64,7 @@ class PastedRow:
     @cached_property
     def is_total(self) -> bool:
         """Whether it is the sum of a part or of the sheet."""
-        return not self.places and any(map(_names_total, self.cells[:FIRST_FIGURE]))
+        return not self.places and any(map(names_total, self.cells[:FIRST_FIGURE]))
 
 
 def read_amount(cell: str) -> Decimal | None:
@@ -154,7 +154,8 @@ def _is_bare(text: str) -> bool:
     return bool(FIGURE.fullmatch(text) or _LABEL.fullmatch(text))
 
 
-def _names_total(text: str) -> bool:
+def names_total(text: str) -> bool:
+    """Return whether a cell names the sum of a part or of the sheet."""
     return bool(FILLED_TOTAL.fullmatch(" ".join(split_words(text))))
 
 
@@ -283,7 +284,7 @@ def _get_last_part(number: str) -> str:
 def _is_label_of(line: str, row: Sequence[str], names: CriterionNames) -> bool:
     """Return whether a line numbers the row below it. Levels, totals and remarks have no number."""
     text, *figures = row
-    if not _LABEL.fullmatch(line) or re.match(BULLET, text) or _names_total(text):
+    if not _LABEL.fullmatch(line) or re.match(BULLET, text) or names_total(text):
         return False
     return bool(names.find_exact(text) or names.find_alike(text) or figures[1:])
 
