@@ -52,6 +52,7 @@ async def walk_grids(tour):
     sheet = way.sheet_of(UNIT)
     await visit(tour, f"proxy.form:{sheet}", HEAD)
     yield "on-behalf"
+    await visit(tour, f"proxy.form:{sheet}", HEAD)
     await cell(tour.page, "I.1.1", "points").focus()
     await tour.page.evaluate(PASTE, "98\n550")
     await expect(tour.page.locator("#unpasted")).to_be_visible()

@@ -156,6 +156,15 @@ async def test_coded_rows_that_give_no_answer_are_named(stage, url):
     assert load_points(stage) == {"I.1": 36, "II.1": 10}
 
 
+async def test_a_few_rows_of_names_and_points_are_previewed(stage, url):
+    grid = await open_table(stage, url)
+
+    await grid.paste("I.1", "Sinh hoạt chi bộ đều đặn\t9\nHoạt động công đoàn cơ sở\t8")
+    await grid.save_preview()
+
+    assert load_points(stage) == {"II.1": 9, "II.2": 8}
+
+
 async def test_a_name_beside_another_items_code_goes_by_the_name(stage, url):
     grid = await open_table(stage, url)
 

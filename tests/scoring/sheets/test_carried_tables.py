@@ -80,9 +80,11 @@ def test_an_untidy_table_gives_her_points_or_asks_for_her_column(drawing, progra
     pasted = read_pieces([text], drawn.table)
     read = list_points(pasted.filled)
     lost = set(drawn.points).difference(read, pasted.rest_codes, pasted.blank_codes)
+    is_whole = bool(read) and read == drawn.points
+    asks_for_column = bool(lost) or not read
 
     assert read.items() <= drawn.points.items()
-    assert read == drawn.points or lost or not read
+    assert asks_for_column == (not is_whole)
     assert not pasted.filled.rivals
 
 

@@ -17,7 +17,7 @@ def read_paste_for_unit(turn: Turn, table: CriteriaTable) -> FilledTable | None:
         return None
     if is_column(text, table):
         return None if _gives_totals(text, table) else read_pasted_column(text, table)
-    if not is_table(text, table):
+    if "\t" not in text and not is_table(text, table):
         return None
 
     filled = turn.parse(read_piece, (), text, table, str(turn.t("Self-score"))).filled

@@ -85,7 +85,8 @@ def is_table(text: str, table: CriteriaTable) -> bool:
     # A lone figure behind a name may be a result, which a sentence would give too.
     bare = [row for row in named if row.is_exact and not row.has_remark]
     points = [row for row in bare if row.figures[0] <= max(names.nodes[x].max for x in row.places)]
-    return len(points) >= _MANY and 2 * len(points) > len(named)
+    is_copied = len(points) >= _MANY or (len(points) > 1 and "\t" in sample)
+    return is_copied and 2 * len(points) > len(named)
 
 
 def _has_headings(text: str) -> bool:
