@@ -15,6 +15,7 @@ from sqlmodel import Session
 
 from handlers.i18n import Translator
 from handlers.route import decode_moment
+from handlers.screen import Screen
 from handlers.upload import Upload as Upload  # noqa: PLC0414 - handlers import it with Turn
 from models.people.access import Actor, Seat, get_year_kind
 from models.people.refusals import NoSeat, Stranger
@@ -37,6 +38,18 @@ Parser = Callable[[Callable[..., Any], tuple[Any, ...]], Any]
 """Gives the result of a function for its arguments; see `Turn.parse`."""
 Result = TypeVar("Result")
 Args = TypeVarTuple("Args")
+
+
+class LoginMoved(Exception):  # noqa: N818 - an end of the turn, not an error
+    """The login has passed to another person, who is to see `screen` in the chat `chat_id`.
+
+    The turn is committed. A returned screen would be completed with the former owner's drafts.
+    """
+
+    def __init__(self, chat_id: int, screen: Screen) -> None:
+        super().__init__()
+        self.chat_id = chat_id
+        self.screen = screen
 
 
 @dataclass(frozen=True, slots=True)

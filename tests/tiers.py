@@ -82,7 +82,7 @@ CI = {
         "authorization": "admin_pages grids matrix pin_tries text_fields",
         "page/server": "http",
         "page/signing_in": "pin_guessing",
-        "people": "joining",
+        "people": "joining shared_logins",
         "scoring": "visibility",
         "zalo": "allowed_routes",
     },

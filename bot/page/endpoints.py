@@ -141,7 +141,8 @@ class Talk:
                 route = screens.resume(wanted).view.route
             return replies, screens.resume(route, replies) if FRAGMENT in request.headers else route
 
-        replies, result = await self._reader.run(request, read, chat)
+        # The browser is identified again, since the turn may have given it to another person.
+        replies, result = await self._reader.run(request, read)
         if isinstance(result, TabDelivery):
             response = await self._respond(request, result)
         else:

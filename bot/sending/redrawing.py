@@ -18,13 +18,21 @@ from handlers.voting.conference.chair_routes import is_chair_route
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
-from models.shared.topic_names import ballot_topic, cluster_topic, group_topic, read_topic_id
+from models.shared.topic_names import (
+    ballot_topic,
+    cluster_topic,
+    group_topic,
+    person_topic,
+    read_topic_id,
+)
 
 
 def is_dialog(screen: Screen) -> bool:
     """Say whether a screen awaits an answer or gives one, and does not ask to follow everything."""
     is_chairs = is_chair_route(screen.route) and read_topic_id(screen.topic, group_topic)
     if is_chairs or read_topic_id(screen.topic, cluster_topic):
+        return False
+    if read_topic_id(screen.topic, person_topic):  # home without a seat, which may come back
         return False
     layout = screen.layout
     if layout is None or layout.question or layout.kind != "card":

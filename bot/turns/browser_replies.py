@@ -85,12 +85,14 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
     # Even the number of steps on a ballot could reveal the choice. Reading its document is no step.
     if screen.secret_version and not screen.files:
         return
+    # Until a newcomer is seated, a PIN that he chose would be that of the browser's owner.
+    accepts = event.kind == "tap" and accepts_invitation(event.text)
     content: dict[str, Any] = {
         "toast": screen.toast,
         "typed": echo.unused_text,
         "loud": echo.loud and bool(screen.toast),
         "secrets": screen.secrets,
-        "joined": event.kind == "tap" and accepts_invitation(event.text),
+        "joined": accepts and screen.notice_tone.confirms,
         "download": bool(screen.files) and _asks_for_files(event),
     }
     # Handlers that take a part of what was typed do not raise: they warn on top of the screen.

@@ -49,22 +49,29 @@ def say_no_cluster_exists(t: Translator) -> Markup:
     )
 
 
+def name_invited_person(state: InvitationState, t: Translator) -> Markup:
+    """Say whom an invitation is for."""
+    if state.unit_name and is_placeholder_name(state.person_name):
+        return t("This code is for the representative of this unit")
+    return t("This code is for %(who)s", who=address_as_comrade(state.person_name, t))
+
+
+def describe_invited_seat(state: InvitationState, t: Translator) -> str:
+    """Name an invitation's role and unit."""
+    role = role_name(state.role, t)
+    return Markup("{} · {}").format(role, state.unit_name) if state.unit_name else role
+
+
 def confirm_joining(state: InvitationState, t: Translator) -> Screen:
     """Say whom an invitation is for, and ask to confirm before it is used."""
-    title = (
-        t("This code is for the representative of this unit")
-        if state.unit_name and is_placeholder_name(state.person_name)
-        else t("This code is for %(who)s", who=address_as_comrade(state.person_name, t))
-    )
-    role = role_name(state.role, t)
     layout = Layout(
-        title,
+        name_invited_person(state, t),
         context=state.cluster_name,
-        body=Markup("{} · {}").format(role, state.unit_name) if state.unit_name else role,
+        body=describe_invited_seat(state, t),
         question=t("Is this right?"),
     )
     yes = button(t("Yes, that is right"), "join.accept", state.invitation_id, style="primary")
-    rows = ((yes,), _make_decline_row(t))
+    rows = ((yes,), make_decline_row(t))
     return compose(layout, rows, route="home.show", kept={"invitation": state.invitation_id})
 
 
@@ -89,8 +96,11 @@ def _advise_adding_zalo(t: Translator) -> Markup:
     )
 
 
-def confirm_joining_in_zalo(state: InvitationState, t: Translator) -> Screen:
-    """Name an invitation's seat and what passes through Zalo, and ask to agree to both."""
+def confirm_joining_in_zalo(state: InvitationState, loss: Markup, t: Translator) -> Screen:
+    """Name an invitation's seat and what passes through Zalo, and ask to agree to both.
+
+    `loss` says what others lose by it, if anything.
+    """
     name = role_name(state.role, t) if is_placeholder_name(state.person_name) else state.person_name
     seat = Markup(", ").join(filter(None, (name, state.unit_name, state.cluster_name)))
     warning = join_lines(
@@ -101,47 +111,48 @@ def confirm_joining_in_zalo(state: InvitationState, t: Translator) -> Screen:
         _advise_adding_zalo(t),
     )
     yes = button(t("Yes, I agree to join"), "join.accept", state.invitation_id, style="primary")
-    screen = _ask_zalo_consent(seat, warning if state.is_held else "", yes, t)
+    screen = _ask_zalo_consent(seat, join_paragraphs(state.is_held and warning, loss), yes, t)
     return replace(screen, kept={"invitation": state.invitation_id})
 
 
-def confirm_login_in_zalo(offer: LinkOffer, t: Translator) -> Screen:
+def confirm_login_in_zalo(offer: LinkOffer, loss: Markup, t: Translator) -> Screen:
     """Name a sign-in code's maker and what passes through Zalo, and ask to agree to both."""
     yes = button(t("Yes, I agree to work in Zalo"), "join.way", style="primary")
-    return replace(_ask_zalo_consent(offer.name, "", yes, t), kept={"way": offer.code_hash})
+    return replace(_ask_zalo_consent(offer.name, loss, yes, t), kept={"way": offer.code_hash})
 
 
-def _ask_zalo_consent(who: str, warning: str, yes: Button, t: Translator) -> Screen:
-    exposure = t(
+def describe_zalo_exposure(t: Translator) -> Markup:
+    """Say what somebody agrees to by working in Zalo."""
+    return t(
         "Names, points and named votes will pass through Zalo. Anyone who uses this Zalo account "
         "can act in your name."
     )
-    layout = Layout(t("Is this you: %(name)s?", name=who), body=join_paragraphs(exposure, warning))
+
+
+def _ask_zalo_consent(who: str, warning: str, yes: Button, t: Translator) -> Screen:
+    body = join_paragraphs(describe_zalo_exposure(t), warning)
+    layout = Layout(t("Is this you: %(name)s?", name=who), body=body)
     no = button(t("That is not me"), "join.decline")
     return compose(layout, ((yes,), (no,)), route="home.show")
 
 
-def _make_decline_row(t: Translator) -> tuple[Button]:
+def make_decline_row(t: Translator) -> tuple[Button]:
+    """Return the row that leaves a code unused."""
     return (button(t("No, this is a mistake"), "join.decline", role="link"),)
 
 
-def confirm_login(offer: LinkOffer, t: Translator) -> Screen:
-    """Say who made a login code, and ask to confirm before it is used."""
+def confirm_login(offer: LinkOffer, loss: Markup, t: Translator) -> Screen:
+    """Say who made a login code and what others lose by it, and ask before it is used."""
     body = join_paragraphs(
         t(
             "This code was created by %(who)s. If that is you, you can work here as well, with "
             "the same seat, the same work and one vote.",
             who=address_as_comrade(offer.name, t),
         ),
-        offer.former
-        and t(
-            "This account used to belong to %(who)s, who no longer has a seat. If you continue, "
-            "it will lose access to that earlier work.",
-            who=address_as_comrade(offer.former, t),
-        ),
+        loss,
     )
     layout = Layout(t("Is this you: %(name)s?", name=offer.name), body=body)
-    rows = ((button(t("Yes, that is me"), "join.way", style="primary"),), _make_decline_row(t))
+    rows = ((button(t("Yes, that is me"), "join.way", style="primary"),), make_decline_row(t))
     return compose(layout, rows, route="home.show", kept={"way": offer.code_hash})
 
 

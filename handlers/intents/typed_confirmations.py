@@ -92,14 +92,20 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
 
 
 def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
-    """Press the button that confirms a code, if the text is a yes. Zalo asks for its own words."""
-    yes = next((x for x in buttons if get_route_name(x.to) in JOINING_ACTS), None)
-    if yes is None or turn.by_zalo or len(turn.text) > _LONGEST or "?" in turn.text:
+    """Press the button that confirms a code, if the text is a yes. Zalo asks for its own words.
+
+    A yes does not say who is joining, so that question is put again.
+    """
+    answers = [x for x in buttons if get_route_name(x.to) in JOINING_ACTS]
+    if not answers or len(turn.text) > _LONGEST or "?" in turn.text:
         return None
 
     words = Sentence.read(turn.text).drop(f"{POLITE}|là")
-    is_yes = words.tokens and not words.drop(f"{_MILD}|{_EXPLICIT}|{_THAT_IS_ME}").tokens
-    return TypedPress(yes.to) if is_yes else None
+    if not words.tokens or words.drop(f"{_MILD}|{_EXPLICIT}|{_THAT_IS_ME}").tokens:
+        return None
+    if len(answers) > 1:
+        return TypedPress("join.again")
+    return None if turn.by_zalo else TypedPress(answers[0].to)
 
 
 def _confirm(

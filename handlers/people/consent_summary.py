@@ -44,7 +44,7 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
     other_units = {
         speaker.unit_id
         for speaker in list_representatives(session, request.cluster_id, day)
-        if speaker.person_id == request.person_id and speaker.unit_id
+        if speaker.person_id == _get_gainer(request) and speaker.unit_id
     }.difference(request.units)
     backing = [_name_unit(session, unit_id, day) for unit_id in list_backing_units(request)]
     asker = {
@@ -73,6 +73,11 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         backing and t("%(units)s has confirmed it.", units=t.joined(backing)),
         _describe_endorsement(session, request, t),
     )
+
+
+def _get_gainer(request: ConsentRequest) -> int | None:
+    """Return who gains by a request, if that is a known person."""
+    return None if request.newcomer else request.person_id
 
 
 def _describe_endorsement(session: Session, request: ConsentRequest, t: Translator) -> Markup:
@@ -138,7 +143,7 @@ def _describe_seat_effect(
     session: Session, request: ConsentRequest, day: date, t: Translator
 ) -> Markup:
     details = request.details
-    person_id = request.person_id or details.get("returns") or details["holder"]
+    person_id = _get_gainer(request) or details.get("returns") or details["holder"]
     who = address_as_comrade(name_person(session, person_id), t)
     if request.kind is ConsentKind.PROXY:
         return t(
@@ -166,6 +171,11 @@ def _describe_seat_effect(
         and t(
             "⚠️ The PIN was right, but only after many wrong tries: it may have been guessed. A yes "
             "opens that person's whole account."
+        ),
+        request.newcomer
+        and t(
+            "The code was used on a device of %(who)s, who will be signed out there.",
+            who=address_as_comrade(name_person(session, request.person_id), t),
         ),
         former
         and t(

@@ -31,6 +31,7 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import pdf, picture
+from tests.people.consents import accept
 from tests.remembered import remembered_conversation
 from tests.scoring.sheets.submission_helpers import presses
 from tests.stage import MONDAY
@@ -413,7 +414,7 @@ async def test_an_observer_reads_and_confirms_nothing(stage):
 async def test_a_person_of_two_clusters_confirms_for_the_unit_that_was_asked(stage):
     customs = await stage.joins("Cục Hải quan")
     await customs.send(f"/start {stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
-    await customs.tap("Đúng")
+    await accept(customs)
     await announces(stage)
     await customs.tap(SEEN)
 

@@ -16,7 +16,7 @@ from handlers import routing_tables
 from handlers.i18n import translator
 from handlers.route import unpack
 from handlers.screen import NO_WORDS, Screen
-from handlers.turn import Turn, Upload
+from handlers.turn import LoginMoved, Turn, Upload
 from models.people import access
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
@@ -187,6 +187,8 @@ class Play:
             turn = self._make_turn(session, ACCOUNTS[role], **request)
             try:
                 screen = handler(turn)
+            except LoginMoved as moved:
+                screen = moved.screen
             except Refusal as refusal:  # rolled back here, as the dispatcher does
                 return Outcome(refusal=refusal)
             session.flush()

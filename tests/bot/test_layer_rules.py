@@ -70,7 +70,7 @@ def test_nothing_that_handle_event_reaches_calls_it_again():
             "ballot.tap ballot.pick ballot.toggle ballot.rank ballot.cast",
         ),
         (is_chair_step, "chair.show"),
-        (routing_tables.accepts_invitation, "join.accept"),
+        (routing_tables.accepts_invitation, "join.accept join.new join.same"),
     ],
 )
 def test_a_named_question_selects_routes_that_exist(question, names):
@@ -98,7 +98,12 @@ def test_her_own_sheet_has_its_files_but_no_reviewers_screen_and_no_preview():
 
 def test_home_and_the_traits_select_their_routes():
     assert [name for name in list_route_names() if is_home(name)] == ["home.show"]
-    assert routing_tables.JOINING_ACTS == {"join.accept": "seat", "join.way": "login"}
+    assert routing_tables.JOINING_ACTS == {
+        "join.accept": "seat",
+        "join.same": "seat",
+        "join.new": "seat",
+        "join.way": "login",
+    }
     assert sorted(routing_tables.SIGN_IN_ACTS) == ["bells.zalo", "ways.code"]
     assert sorted(routing_tables.GROUP_ROUTES) == ["group.link", "group.status"]
 

@@ -17,6 +17,7 @@ from tests.criteria.rules.criteria_tables import small_document
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
 from tests.home.home_helpers import JANUARY, begins
 from tests.home.walking import draw, list_buttons
+from tests.people.consents import accept
 from tests.scoring.score_table.agreeing_helpers import MINUS_10
 from tests.scoring.way import PeriodDriver
 from tests.voting.room import SparseSitting
@@ -62,7 +63,7 @@ async def test_few_buttons_stand_below_the_state_whatever_the_year_has_come_to(s
     way.open()
     await look()
     await unit.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await unit.tap("Đúng")
+    await accept(unit)
     stage.open_period(cluster=OTHER_CLUSTER)
     stage.clock.advance(timedelta(days=4))
     way.agree()

@@ -4,6 +4,7 @@ import pytest
 
 from models.people.tables import Person
 from tests.databases import CLUSTER, OTHER_CLUSTER
+from tests.people.consents import accept
 from tests.scoring.sheets.sheet_helpers import at_item, go_to, open_overview
 from tests.scoring.sheets.submission_helpers import presses
 
@@ -88,7 +89,7 @@ async def test_a_refusal_always_stays(stage):
 async def test_the_seat_at_hand_decides_what_home_shows(stage):
     phone = await stage.joins("Cục Hải quan")
     await phone.send(f"/start {stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
 
     assert "Biểu quyết nhanh" not in phone.buttons
     await phone.seeks("Biểu quyết nhanh")
@@ -113,7 +114,7 @@ async def test_the_seat_at_hand_decides_what_home_shows(stage):
 async def test_a_person_in_two_clusters_gets_distinct_buttons_and_can_switch(stage):
     phone = await stage.joins("Kho bạc")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     for cluster in (CLUSTER, OTHER_CLUSTER):
         stage.open_period(cluster=cluster)
     await stage.settle()
@@ -133,7 +134,7 @@ async def test_a_person_in_two_clusters_gets_distinct_buttons_and_can_switch(sta
 async def test_a_letters_button_works_whatever_seat_is_at_hand(stage):
     phone = await stage.joins("Cục Hải quan")
     await phone.send(f"/start {stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     await stage.head()
     stage.open_period()
     await stage.settle()

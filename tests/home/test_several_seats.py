@@ -7,7 +7,7 @@ from models.scoring.tables import Appraisal, Submission
 from models.voting.tables import Motion, MotionState
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.page.visitor import Visitor, served
-from tests.people.consents import invite, seat, use
+from tests.people.consents import accept, invite, name_last_joiner, seat, use
 from tests.people.seats_helpers import gather
 from tests.scoring.sheets.filled_tables import open_own_table
 from tests.scoring.way import PeriodDriver
@@ -23,7 +23,7 @@ async def join_twice(stage, first, second, cluster=CLUSTER):
     """Return the Zalo chat of somebody who leads both units; the second seat is selected."""
     (chat,) = await join_without_page(stage, first)
     await chat.send(stage.code_for(second, cluster=cluster))
-    await chat.choose("Đúng")
+    await chat.choose(f"Tôi là {name_last_joiner(stage)}")
     return chat
 
 
@@ -44,7 +44,7 @@ async def test_from_home_to_the_receipt_the_unit_is_named_whose_sheet_is_handed_
 async def test_an_item_names_its_own_cluster_whichever_is_selected(stage):
     phone = await stage.joins("Kho bạc")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     named = []
     for code in (CLUSTER, OTHER_CLUSTER):
         sheet_id = PeriodDriver(stage, code).sheet_of("Kho bạc")
@@ -58,7 +58,7 @@ async def test_a_typed_order_means_the_sheet_on_screen(stage):
     period = open_own_table(stage)
     phone = await stage.joins("Hải quan")
     await phone.send(f"/start {stage.code_for('Kho bạc')}")
-    await phone.tap("Đúng")
+    await accept(phone)
     units = ("Hải quan", "Kho bạc")
     named = []
     for unit in units:
@@ -74,7 +74,7 @@ async def join_twice_on_page(stage, url, first, second):
     """Return the browser of somebody who leads both units; the second seat is selected."""
     visitor = await Visitor(stage, url).joins(first)
     await visitor.say(f"/start {stage.code_for(second)}")
-    await visitor.tap("Đúng")
+    await visitor.tap(f"Tôi là {name_last_joiner(stage)}")
     return visitor
 
 
@@ -190,9 +190,9 @@ async def test_a_head_of_two_clusters_reads_where_she_calls_the_roll_or_opens_a_
 async def test_a_request_about_her_second_cluster_is_reminded_and_its_lapse_told(stage):
     people = await gather(stage)
     await people.leader.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await people.leader.tap("Đúng")
+    await accept(people.leader)
     await people.head.send(f"/start {stage.code_for('Sở Tài chính', cluster=OTHER_CLUSTER)}")
-    await people.head.tap("Đúng")
+    await accept(people.head)
     held = seat(people.officer)
     [leaders_seat] = stage.rows(Mandate, unit_id=held.unit_id, cluster_id=1, role=Role.LEADER)
     await use(stage.stranger(), invite(people.head, leaders_seat.id))

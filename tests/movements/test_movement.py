@@ -48,6 +48,7 @@ from models.shared.refusals import DateInPast, NothingTyped, TextTooLong
 from models.year.refusals import NotAMember
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.movements.movement_helpers import ENDS, GOAL, NAME, PLAN, REPORTS, TODAY, launched
+from tests.people.consents import accept
 from tests.remembered import remembered_conversation
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.sheets.submission_helpers import presses
@@ -420,7 +421,7 @@ async def test_a_person_of_two_units_and_two_clusters_registers_each_unit_for_it
     phone = await stage.joins("Cục Hải quan")
     for unit, cluster in (("Kho bạc", CLUSTER), ("Liên minh", OTHER_CLUSTER)):
         await phone.send(f"/start {stage.code_for(unit, cluster=cluster)}")
-        await phone.tap("Đúng")
+        await accept(phone)
     await stage.head()
     launched(stage)
     await to_movement(phone)

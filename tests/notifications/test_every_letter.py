@@ -54,7 +54,7 @@ UNDATED = """
     voter-admitted voter-named voter-registered voter-released witness-asked wrong-pins
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
-    head-lost successor-waits began-anew honours-added sheets-complete
+    head-lost successor-waits began-anew honours-added sheets-complete way-moved
 """
 """The letters that need not name a date."""
 
@@ -68,6 +68,7 @@ UNQUEUED = {
         (1, "invitations-asked joined", SEAT),
         (2, "seat-ended seat-given seat-taken", SEAT),
         (1, "conference-offered", {"cluster": 1, "code": "TK", "at": "2027-01-15T01:00+00:00"}),
+        (2, "way-moved", {"channel": "zalo"}),
         (1, "backup-restored", {"since": NOON}),
         (1, "standing-notice", {"text": WORDS}),
         (

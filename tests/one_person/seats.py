@@ -168,8 +168,12 @@ class SeatRules(OnePerson):
         if browser is None:
             self.browsers.append(browser := self.stage.stranger())
         self.run(browser.send(f"/start {code}"))
-        for payload in read_offers(browser.at(browser.card_id), "join.accept").values():
-            self.run(browser.tap_data(payload))
+        for _ in range(2):  # a newcomer may be warned before he takes somebody's only browser
+            offers = read_offers(
+                browser.at(browser.card_id), ("join.accept", "join.same", "join.new")
+            )
+            if offers:
+                self.run(browser.tap_data(self.choose(data, "answers", offers)))
 
     def _guess_pin(self, _data, code):
         """Use up a code's tries. Guessing succeeds in the end: here, with the seat's next code."""

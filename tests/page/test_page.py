@@ -384,7 +384,7 @@ async def test_signed_out_elsewhere_and_here(stage, url, visitor):
     assert not pc.card
     assert visitor.card
 
-    await visitor.wire.post("/may", data={"do": "this"})
+    await visitor.wire.post("/may", data={"do": "last"})
     await visitor.look()
 
     assert not visitor.card

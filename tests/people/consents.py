@@ -5,8 +5,9 @@ from models.people import access
 from models.people.actions import mandates
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ConsentNeeded
-from models.people.tables import ConsentRequest, Mandate
+from models.people.tables import Account, ConsentRequest, Mandate, Person
 from models.shared.dates import local_date
+from models.shared.messaging_tables import Card
 
 
 async def confirm_latest(stage):
@@ -55,8 +56,18 @@ def invite(head, mandate_id):
 
 async def use(phone, code):
     await phone.send(code)
-    await phone.tap("Đúng")
+    await accept(phone)
     return phone
+
+
+async def accept(phone):
+    """Confirm an invitation; whoever has joined before takes its seat as herself."""
+    is_asked = phone.stage.rows(Card, chat_id=phone.user_id, route="join.again")
+    await phone.tap(f"Tôi là {actor(phone).name}" if is_asked else "Đúng")
+
+
+def name_last_joiner(stage):
+    return stage.rows(Person, id=stage.rows(Account)[-1].person_id)[0].name
 
 
 async def answer(phone, verb="give", number=-1):

@@ -5,6 +5,7 @@ import pytest
 from models.people.actions import mandates
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Account, Invitation, Role, WrongCode
+from tests.people.consents import accept
 
 
 async def test_a_code_is_confirmed_before_it_is_used(stage):
@@ -154,7 +155,7 @@ async def test_a_person_with_two_seats_picks_the_one_at_hand(stage):
     phone = await stage.joins("Cục Hải quan")
     other = stage.code_for("Kho bạc", cluster="khoi-so-nganh-tong-hop")
     await phone.send(f"/start {other}")
-    await phone.tap("Đúng")
+    await accept(phone)
 
     assert "Khối thi đua" in phone.card
     assert len(stage.rows(Account)) == 1

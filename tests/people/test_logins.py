@@ -3,10 +3,9 @@
 import re
 
 import pytest
-from sqlmodel import select
 
 from models.people.queries.members import joined_people, list_representatives
-from models.people.tables import PAGE_NUMBERS, Account, Device, Person, WrongCode
+from models.people.tables import PAGE_NUMBERS, Account, Device, WrongCode
 from models.reminders.queries import load_snapshots
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
@@ -140,6 +139,7 @@ async def test_telegram_opens_the_page_of_the_same_person(stage):
     assert len({account.person_id for account in accounts}) == 1
 
 
+@pytest.mark.telegram  # a browser changes hands instead
 async def test_two_people_who_have_joined_are_never_made_one(stage):
     phone = await stage.joins("Kho bạc")
     before = phone.card
@@ -159,6 +159,7 @@ async def test_two_people_who_have_joined_are_never_made_one(stage):
     assert phone.card == before
 
 
+@pytest.mark.telegram  # holds both ways itself
 async def test_an_account_whose_person_has_no_seat_any_more_changes_hands(stage):
     phone = await stage.joins("Hải quan")
     async with served(stage) as url:
@@ -167,13 +168,14 @@ async def test_an_account_whose_person_has_no_seat_any_more_changes_hands(stage)
         await visitor.tap("Mở trên thiết bị khác")
         await phone.send(code_of(visitor.secret))
 
-        assert "không còn là đại diện" in phone.card
+        assert "sẽ bị đăng xuất ở đây" in phone.card
 
         await phone.tap("Đúng, là tôi")
         await phone.tap("Kỳ, đợt" if "Kỳ, đợt" in phone.card else "Thêm")
 
-    mine = stage.do(lambda s: s.exec(select(Person).join(Account).distinct()).all())
-    assert len(mine) == 1
+    (browser,) = stage.rows(Device)
+    people = {account.user_id: account.person_id for account in stage.rows(Account)}
+    assert people[phone.user_id] == people[browser.user_id]
 
 
 @pytest.mark.telegram  # holds both ways itself

@@ -10,7 +10,7 @@ from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Mandate, Person, Role
 from models.shared.messaging_tables import Card, Letter, LetterState
 from tests.databases import OTHER_CLUSTER
-from tests.people.consents import confirm_latest
+from tests.people.consents import accept, confirm_latest
 from tests.people.people_helpers import code_in, to_unit
 from tests.scoring.sheets.sheet_helpers import at_item
 from tests.scoring.sheets.submission_helpers import presses
@@ -185,7 +185,7 @@ async def test_a_person_who_loses_one_seat_keeps_the_other(stage):
     head = await stage.head()
     phone = await stage.joins("Cục Hải quan")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     await to_unit(head, "Cục Hải quan")
     await head.tap("Trịnh Tiến Khánh")
     await head.tap("Kết thúc đại diện")
@@ -236,7 +236,7 @@ async def test_a_head_who_blocks_the_bot_is_not_written_to_about_it(stage):
 async def test_a_letter_about_what_is_not_theirs_any_more_is_dropped_and_stops_no_other(stage):
     head = await stage.head()
     await head.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await head.tap("Đúng")
+    await accept(head)
     person = stage.rows(Card, chat_id=head.user_id)[0].person_id
     mandate = stage.rows(Mandate, person_id=person)[0].id
 
@@ -369,7 +369,7 @@ async def test_the_head_corrects_a_name(stage):
 async def test_the_name_of_somebody_in_another_cluster_too_is_theirs_alone(stage):
     phone = await stage.joins("Kho bạc")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     head = await stage.head()
     await to_unit(head, "Kho bạc")
     name = stage.rows(Person, id=stage.rows(Account, user_id=phone.person.id)[0].person_id)[0].name

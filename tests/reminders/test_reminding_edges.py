@@ -29,6 +29,7 @@ from models.shared.messaging_tables import Letter, LetterState
 from tests.bot.sending.letters_helpers import person_of
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.meetings.meetings import Gathering, living
+from tests.people.consents import accept
 from tests.reminders.reminding_helpers import DUE_IN, reminded, until
 
 MOMENT = datetime(2026, 11, 13, 2, tzinfo=UTC)
@@ -204,7 +205,7 @@ async def test_a_reminder_becomes_stale_if_its_duty_is_done_while_it_is_sent(sta
 async def test_the_home_card_says_in_which_other_cluster_the_next_thing_waits(stage):
     phone = await stage.joins("Kho bạc")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     names = {row.code: row.name for row in stage.rows(Cluster)}
     for cluster, other in ((OTHER_CLUSTER, False), (CLUSTER, True)):
         stage.open_period(DUE_IN - other, cluster=cluster)

@@ -26,6 +26,7 @@ from tests.autopilot.calendar_helpers import change_cluster
 from tests.autopilot.years_helpers import TABLE, create_cluster
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.journeys.installation_helpers import install
+from tests.people.consents import accept
 from tests.scoring.way import PeriodDriver
 
 HANDLERS = Path(handlers.__file__).parent
@@ -95,7 +96,7 @@ async def test_somebody_in_both_kinds_of_cluster_reads_each_in_its_own_terms(eit
     stage.do(lambda session: session.execute(to_school))
     phone = await stage.joins("Kho bạc")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
-    await phone.tap("Đúng")
+    await accept(phone)
 
     names = []
     for code in (CLUSTER, OTHER_CLUSTER):

@@ -274,9 +274,10 @@ async def test_a_newcomers_address_is_deleted_after_her_request_has_lapsed(stage
 async def test_a_new_invitation_restores_a_members_lost_address(stage):
     zalo = await start(stage)
     await stage.head()
-    await zalo.accept_invitation(stage.code_for("Kho bạc"), "lan")
-    stage.do(lambda session: session.execute(delete(NotificationAddress)))
     chat = await zalo.accept_invitation(stage.code_for("Kho bạc"), "lan")
+    stage.do(lambda session: session.execute(delete(NotificationAddress)))
+    await chat.send(stage.code_for("Kho bạc"))
+    await chat.choose("Tôi là Phạm Anh Toàn")
     motion = await call_vote(SparseSitting(stage))
     await chat.choose("Không đồng ý")
 

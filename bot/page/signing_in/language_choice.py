@@ -4,7 +4,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from handlers.i18n import LOCALES
-from models.people.actions.signing_in import devices
+from models.people.queries.logins import LASTS
 
 COOKIE = "thidua-language"
 
@@ -24,5 +24,5 @@ def read_chosen_language(request: Request) -> str:
 def remember_language(request: Request, response: Response) -> None:
     """Have the browser keep the language that this request's address names, if any."""
     if language := read_switch(request):
-        lasts = int(devices.LASTS.total_seconds())
+        lasts = int(LASTS.total_seconds())
         response.set_cookie(COOKIE, language, lasts, httponly=True, samesite="lax")

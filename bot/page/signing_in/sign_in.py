@@ -41,8 +41,10 @@ from models.people import access
 from models.people.actions import preferences
 from models.people.actions.channels import notification_addresses, zalo_consent
 from models.people.actions.signing_in import devices, invitation_codes, logins, pins
+from models.people.queries.login_owners import list_stranded_seats
 from models.people.queries.logins import (
     SHOWN,
+    find_link_offer,
     invitation_state,
     is_own_invitation,
     list_browsers,
@@ -168,10 +170,10 @@ class Door:
             sent = {name: str(value)[:PASTED] for name, value in form.items()}
         typed = sent.get("code", "")
         t = self._visits.words(request)
-        known = None if "new" in sent else await self._visits.who(request)
+        known = await self._visits.who(request)
         code = invitation_codes.extract_invitation_code(typed)
-        if code and "new" not in sent and "same" not in sent:
-            asked = await self._asked(request, code, known, sent.get("pin", ""), t)
+        if code and known is None and "new" not in sent:
+            asked = await self._ask_for_former_pin(request, code, sent.get("pin", ""), t)
             if asked is not None:
                 return asked
         token = secrets.token_urlsafe(32)
@@ -182,13 +184,14 @@ class Door:
             waited = await self._tries.wrong(get_client_address(request))
             return await self.entry(request, typed, 422 if waited else 429)
         number, opens, fresh = admission
-        if not code:
+        if not code and (fresh or not opens):
             await self._store_language(request, number)
         if opens:
             await self._say(number, opens, read_chosen_language(request))
         arrival = Arrival.read(request)
         if not fresh:
-            return RedirectResponse("/" if opens else url_of("home.show"), 303)
+            onward = url_of("home.show") if code else arrival.destination
+            return RedirectResponse("/s/" if opens else onward, 303)
         if not code:
             return self._admit(request, token, arrival)
         response = self._admit(request, token, Arrival(language=arrival.language))
@@ -201,42 +204,49 @@ class Door:
         """Resolve a code, and sign the browser in if needed; None if the code is wrong.
 
         Returns the chat, the text to submit there first, and whether `token` is now in use. An
-        invitation is not used up here: the person accepts it with a button on the next card.
+        invitation is not used up here, nor is a sign-in code in another person's browser: both are
+        confirmed on the next card.
         """
         now = self._clock()
         code = invitation_codes.extract_invitation_code(typed)
-        if code:
-            state = invitation_state(
-                session, invitation_codes.hash_code(code), now, local_date(now)
-            )
-            if state is None or not state[1]:
-                if known and is_own_invitation(session, invitation_codes.hash_code(code), known):
-                    return known, "", False
-                return None
-            if known is not None:
-                return known, f"/start {code}", False
-            number = devices.draw_account_number(self._rng)
-            devices.sign_in(session, number, token, now, kind)
-            return number, f"/start {code}", True
+        if not code:
+            return self._open_by_sign_in_code(session, typed, token, known, kind)
+
+        state = invitation_state(session, invitation_codes.hash_code(code), now, local_date(now))
+        if state is None or not state[1]:
+            if known and is_own_invitation(session, invitation_codes.hash_code(code), known):
+                return known, "", False
+            return None
+        if known is not None:
+            return known, f"/start {code}", False
+        number = devices.draw_account_number(self._rng)
+        devices.sign_in(session, number, token, now, kind)
+        return number, f"/start {code}", True
+
+    def _open_by_sign_in_code(
+        self, session: Session, typed: str, token: str, known: int | None, kind: str
+    ) -> tuple[int, str, bool] | None:
+        """Do what `_open` does, for a code from another device."""
+        now = self._clock()
+        offer = find_link_offer(session, invitation_codes.hash_code(typed), now)
+        account = access.find_account(session, known) if known else None
+        if offer and account and offer.person_id != account.person_id:
+            return account.user_id, "/start " + "".join(filter(str.isalnum, typed)), False
+
         same = logins.redeem_sign_in_code(session, typed, now, self._rng)
         if same is None:
             return None
+        if account:  # a second token would leave the first one listed, and notified
+            return account.user_id, "", False
         devices.sign_in(session, same, token, now, kind)
         logins.notify_of_new_browser(session, same, token, now)
         return same, "" if session.get(Card, same) else "/start", True
 
-    async def _asked(
-        self, request: Request, code: str, known: int | None, pin: str, t: Translator
+    async def _ask_for_former_pin(
+        self, request: Request, code: str, pin: str, t: Translator
     ) -> Response | None:
-        """Ask who is using an invitation, or check the old PIN; None if neither is needed."""
+        """Ask for the PIN of a seat's former holder, or check it; None if nobody has had one."""
         now = self._clock()
-        if known is not None:
-            names = await self._database.run(partial(_two_names, known=known, code=code, now=now))
-            return (
-                respond_with_html(drawing.render_identity_question(code, *names, t))
-                if names
-                else None
-            )
         former = await self._database.run(
             partial(pins.list_former_holders_with_pin, code=code, now=now)
         )
@@ -453,7 +463,10 @@ class Door:
             now = self._clock()
             work = partial(devices.create_sign_in_code, user_id=who, now=now, rng=self._rng)
             return await self.devices(request, await self._database.run(work))
-        if what in ("others", "this"):
+        is_last = partial(_is_last_login, who=who, now=self._clock())
+        if what == "this" and await self._database.run(is_last):
+            return await self._confirm_last_sign_out(request)
+        if what in ("others", "this", "last"):
             end = partial(devices.sign_out, user_id=who, token=token, others=what == "others")
             await self._database.run(end)
         if kind == "browser":
@@ -461,7 +474,13 @@ class Door:
         if kind == "chat" and _ID.fullmatch(which):
             over = partial(logins.end_chat, user_id=who, account_id=int(which), now=self._clock())
             await self._database.run(over)
-        return RedirectResponse("/" if what == "this" else "/may", 303)
+        return RedirectResponse("/" if what in ("this", "last") else "/may", 303)
+
+    async def _confirm_last_sign_out(self, request: Request) -> Response:
+        token = self._visits.token(request)
+        pin = await self._database.run(partial(pins.load_stored_pin, token=token))
+        t = await self._t(request)
+        return respond_with_html(drawing.confirm_last_sign_out(t, has_pin=pin is not None))
 
     async def _choose_zalo(
         self, request: Request, who: int, kind: AddressKind, *, agrees: bool
@@ -484,14 +503,10 @@ def _whose(pin: str, known: list[pins.Known]) -> int | None:
     return next((person_id for person_id, rests in known if verify_pin(pin, rests)), None)
 
 
-def _two_names(session: Session, known: int, code: str, now: datetime) -> tuple[str, str] | None:
-    """Return the names of the signed-in and of the validly invited person, if they differ."""
-    me = access.find_actor(session, known, local_date(now))
-    state = invitation_state(session, invitation_codes.hash_code(code), now, local_date(now))
-    if me is None or not me.everywhere or state is None or not state[1]:
-        return None
-    names = me.name, state[0].person_name
-    return None if names[0].casefold() == names[1].casefold() else names
+def _is_last_login(session: Session, who: int, now: datetime) -> bool:
+    """Say whether the signed-in person has a seat, and no other way in."""
+    me = access.find_actor(session, who, local_date(now))
+    return me is not None and bool(list_stranded_seats(session, me, now))
 
 
 def _secret_since(session: Session, to: str) -> datetime | None:

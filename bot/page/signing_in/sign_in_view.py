@@ -58,11 +58,6 @@ def render_code_sent(t: Translator, arrival: Arrival) -> str:
     return render_template("sign_in/mail_sent.html", t, arrival=arrival)
 
 
-def render_identity_question(code: str, here: str, invited: str, t: Translator) -> str:
-    """Render the question of who is at a browser in which another person's invitation is used."""
-    return render_template("sign_in/whose.html", t, code=code, here=here, invited=invited)
-
-
 def render_returning_member_form(
     code: str, arrival: Arrival, t: Translator, error: Markup | str = ""
 ) -> str:
@@ -111,3 +106,8 @@ def render_devices(shown: Devices, t: Translator, new_letters: int) -> str:
     return render_template(
         "sign_in/devices.html", t, shown=shown, error=shown.error, new_letters=new_letters
     )
+
+
+def confirm_last_sign_out(t: Translator, *, has_pin: bool) -> str:
+    """Render the question before somebody signs out of her only way in."""
+    return render_template("sign_in/last_login.html", t, has_pin=has_pin)

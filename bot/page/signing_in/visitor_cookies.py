@@ -12,7 +12,7 @@ from bot.database import Database
 from bot.page.signing_in.language_choice import read_chosen_language
 from handlers.i18n import Translator, choose_translator
 from models.people.actions.signing_in import devices
-from models.people.queries.logins import SHOWN
+from models.people.queries.logins import LASTS, SHOWN
 
 COOKIE = "__Host-thidua"
 COOKIE_HERE = "thidua"
@@ -111,7 +111,7 @@ class Visits:
     def hand(self, request: Request, response: Response, token: str) -> None:
         """Set the browser's sign-in cookie to this token."""
         name, secure = self._cookie(request)
-        lasts = int(devices.LASTS.total_seconds())
+        lasts = int(LASTS.total_seconds())
         response.set_cookie(name, token, lasts, secure=secure, httponly=True, samesite="lax")
 
     def renew(self, request: Request, response: Response) -> None:

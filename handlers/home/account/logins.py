@@ -74,6 +74,12 @@ def write_new_login_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     )
 
 
+@on.letter("way-moved")
+def write_lost_login_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Tell somebody who still has a seat that one of her logins is another person's now."""
+    return view.render_lost_login_letter(params["channel"], turn.t)
+
+
 @on.letter("wrong-pins")
 def write_pin_warning(turn: Turn, _params: Mapping[str, Any]) -> Screen | None:
     """Warn that my PIN is being guessed, unless it has been entered or replaced since."""

@@ -137,6 +137,15 @@ def _advise_on_new_chat(t: Translator) -> Markup:
     )
 
 
+def render_lost_login_letter(channel: str, t: Translator) -> Screen:
+    """Say that a chat or a browser of the reader has passed to somebody else."""
+    title = t("Somebody else has signed in on one of your browsers")
+    if channel != "page":
+        title = t("Somebody else now uses your %(app)s account here", app=channel.title())
+    body = t("You are signed out there, and get no more messages there. You keep your seat.")
+    return compose(Layout(title, body=body))
+
+
 def warn_of_wrong_pins(by_invitation: int, in_browsers: int, t: Translator) -> Screen:
     """Say where the reader's PIN was missed and how often, and what to do about it."""
     body = join_lines(

@@ -9,7 +9,8 @@ from sqlmodel import Session, col, select
 
 from models.admin.refusals import LinkOver
 from models.admin.tables import AdminKey, AdminRole
-from models.people.actions.signing_in.devices import LASTS, hash_of_token
+from models.people.actions.signing_in.devices import hash_of_token
+from models.people.queries.logins import LASTS
 from models.shared.audit import write_audit_entry
 
 LINK_LASTS = {AdminRole.ADMIN: timedelta(minutes=30), AdminRole.DESK: timedelta(days=7)}

@@ -564,10 +564,11 @@ def list_waiting(session: Session, cluster_id: int | None, now: datetime) -> lis
     return [request for request in rows if is_waiting(session, request, now)]
 
 
-def find_claim(session: Session, user_id: int) -> ConsentRequest | None:
-    """Find the latest request for a seat that this account made and was not given."""
+def find_claim(session: Session, user_id: int, browser: str) -> ConsentRequest | None:
+    """Find the latest request for a seat that this login made and was not given."""
     query = select(ConsentRequest).where(ConsentRequest.user_id == user_id)
-    return session.exec(query.order_by(col(ConsentRequest.id).desc())).first()
+    requests = session.exec(query.order_by(col(ConsentRequest.id).desc())).all()
+    return next((x for x in requests if x.newcomer is None or x.newcomer.browser == browser), None)
 
 
 def is_turned_away(session: Session, cluster_id: int, speaker: Speaker) -> bool:

@@ -1,7 +1,7 @@
 """Queries about access: invitations, sign-in codes, and a person's browsers and accounts."""
 
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, bindparam, func
@@ -45,6 +45,13 @@ class InvitationState:
     """The seat's person has joined already."""
     locale: str
     """The cluster's language."""
+    mandate_id: int
+    replaces_id: int | None
+
+    @property
+    def displaces(self) -> tuple[int, int | None]:
+        """The mandates that their holders lose when the code is used."""
+        return self.mandate_id, self.replaces_id
 
 
 def invitation_state(
@@ -76,14 +83,14 @@ def _load_invitation(
     row = session.execute(
         select_columns(
             Invitation.id,
-            Invitation.used_at,
-            Invitation.revoked_at,
-            Invitation.expires_at,
+            Invitation.mandate_id,
+            is_usable_invitation(now).label("is_usable"),
             Person.name,
             Mandate.role,
             Mandate.unit_id,
-            Cluster.name,
-            has_account(Mandate.person_id),
+            Mandate.replaces_id,
+            col(Cluster.name).label("cluster_name"),
+            has_account(Mandate.person_id).label("is_held"),
             Cluster.locale,
         )
         .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
@@ -93,19 +100,18 @@ def _load_invitation(
     ).first()
     if row is None:
         return None
-    invitation_id, used, revoked, expires, name, role, unit_id, cluster, is_held, locale = row
-    names = unit_names(session, [unit_id], today) if unit_id else {}
-    unit = names.get(unit_id, ("", ""))[0]
-    good = used is None and revoked is None and now < expires
+    names = unit_names(session, [row.unit_id], today) if row.unit_id else {}
     return InvitationState(
-        invitation_id=invitation_id,
-        person_name=name,
-        role=role,
-        unit_name=unit,
-        cluster_name=cluster,
-        is_held=is_held,
-        locale=locale,
-    ), good
+        invitation_id=row.id,
+        person_name=row.name,
+        role=row.role,
+        unit_name=names.get(row.unit_id, ("", ""))[0],
+        cluster_name=row.cluster_name,
+        is_held=row.is_held,
+        locale=row.locale,
+        mandate_id=row.mandate_id,
+        replaces_id=row.replaces_id,
+    ), row.is_usable
 
 
 def is_own_invitation(session: Session, code_hash: str, user_id: int) -> bool:
@@ -180,7 +186,7 @@ class LinkOffer:
     person_id: int
     name: str
     former: str = ""
-    """The name of the account's previous person, who has no seat any more."""
+    """The name of the login's present owner, who would be signed out of it."""
 
 
 def find_link_offer(session: Session, code_hash: str, now: datetime) -> LinkOffer | None:
@@ -194,6 +200,11 @@ def find_link_offer(session: Session, code_hash: str, now: datetime) -> LinkOffe
     return LinkOffer(code_hash, row.person_id, row.name) if row else None
 
 
+LASTS = timedelta(days=397)
+"""A browser that is unused for 13 months is signed out: some people come only once a year.
+
+Browsers keep no cookie for more than 400 days.
+"""
 SHOWN = 16
 """How many digits of a token's hash identify a browser. They cannot be used to sign in."""
 
@@ -240,6 +251,20 @@ def list_channels(session: Session, person_id: int, *, signed_in: bool) -> froze
         )
         query = query.where((col(Account.channel) != "page") | browsers.exists())
     return frozenset(session.scalars(query).all())
+
+
+def count_logins(session: Session, person_id: int, now: datetime) -> int:
+    """Count the browsers and chats in which a person can act, without those that refuse the bot."""
+    is_hers = col(Account.person_id) == person_id
+    chats = select_columns(Account.id).where(
+        is_hers, col(Account.channel) != "page", col(Account.unreachable_at).is_(None)
+    )
+    browsers = (
+        select_columns(Device.token_hash)
+        .join(Account, col(Account.user_id) == Device.user_id)
+        .where(is_hers, col(Device.until).is_(None), col(Device.seen_at) >= now - LASTS)
+    )
+    return len(session.execute(chats).all()) + len(session.execute(browsers).all())
 
 
 _OTHER = aliased(Account)

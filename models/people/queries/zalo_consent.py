@@ -66,3 +66,9 @@ def is_bound(session: Session, kind: AddressKind, address: str) -> bool:
         NotificationAddress.kind == kind, NotificationAddress.address == address
     )
     return bool(address) and session.exec(query).first() is not None
+
+
+def is_reminded_in(session: Session, person_id: int, chat: int) -> bool:
+    """Say whether one of a person's notification addresses is this Zalo chat."""
+    rows = session.exec(select(NotificationAddress).filter_by(person_id=person_id))
+    return any(number_chat(row.kind, row.address) == chat for row in rows)

@@ -78,3 +78,15 @@ class SeatChange:
     person_id: int | None = None
     user_id: int | None = None
     details: dict[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class Newcomer:
+    """Somebody who joins in another person's login. A request keeps this while he waits."""
+
+    browser: str
+    """Which of her browsers he is using; empty in a chat."""
+    may_lock_out: bool
+    """He has confirmed that he takes her last way into a seat that she keeps."""
+    placeholder: str
+    """What he is called at first if the code bears her name; else empty."""

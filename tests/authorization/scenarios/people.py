@@ -77,11 +77,12 @@ def play_seats(play):
 
     code = play.database.do(lambda s: mandates.create_invitation(s, None, 11, play.now, CHANCE))
     play.stranger.start(code)
-    play.stranger.press("join.accept:*", keep=False)
-    play.removed.press(play.stranger.find("join.accept:*"), case="no-code", keep=False)
+    answers = ("join.accept:2", "join.same:2", "join.new:2:1")
+    play.stranger.press(*answers, keep=False)
+    play.removed.press(*answers, case="no-code", keep=False)
 
     play.edit(Invitation, 2, made_by=ROLES["head"])
-    play.stranger.press("join.accept:*", case="heads-code", keep=False)
+    play.stranger.press(*answers[1:], case="heads-code", keep=False)
 
     head.press("units.ask:1:end:2")
     head.press("units.change:*", case="joined", keep=False)

@@ -15,7 +15,7 @@ from models.people.actions.mandates import end_mandate
 from models.scoring.tables import Sheet, SheetState
 from models.shared.messaging_tables import Letter, LetterState
 from tests.bot.sending.letters_helpers import owe_all, person_of
-from tests.people.consents import do_with_consent
+from tests.people.consents import accept, do_with_consent
 from tests.scoring.sheets.sheet_helpers import at_item, open_overview, sheet_of
 
 
@@ -24,7 +24,7 @@ async def test_a_letter_that_is_no_longer_its_readers_business_is_dropped(either
     phone = await at_item(either_stage, 1)
     other = either_stage.code_for("Kho bạc", cluster="khoi-so-nganh-tong-hop")
     await phone.send(f"/start {other}")
-    await phone.tap("Đúng")
+    await accept(phone)
     person, boss = person_of(either_stage, phone), person_of(either_stage, head)
 
     def leave(session):
@@ -97,7 +97,7 @@ async def test_a_code_gives_one_seat_and_nothing_else(stage):
     phone = await at_item(stage, 1)
     other = "khoi-so-nganh-tong-hop"
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=other)}")
-    await phone.tap("Đúng")
+    await accept(phone)
     taker = stage.stranger("Người khác")
     await taker.send(f"/start {stage.code_for('Kho bạc', cluster=other)}")
     await taker.tap("Đúng")

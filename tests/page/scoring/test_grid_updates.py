@@ -148,7 +148,7 @@ async def test_the_deadline_and_the_end_of_the_grace_show_as_they_pass(office):
 async def test_a_sign_out_a_cancelled_period_and_a_lost_seat_end_the_wait(office):
     grid = await office.open()
     held = await hold(office, grid)
-    await grid.wire.post("/may", data={"do": "this"})
+    await grid.wire.post("/may", data={"do": "last"})
     assert await hear(grid, held) == 401
 
     head = await office.join(HEAD)

@@ -8,7 +8,7 @@ import segno
 
 from bot.page.signing_in.destination import restrict_to_local_path
 from bot.page.signing_in.rate_limit import WrongTries
-from models.people.actions.signing_in.devices import LASTS
+from models.people.queries.logins import LASTS
 from tests.page.signing_in.arrival_helpers import make_device_code
 from tests.page.visitor import Visitor, served
 from tests.scoring.way import PeriodDriver

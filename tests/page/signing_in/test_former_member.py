@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from models.admin.actions.clusters import set_archived
 from models.people.actions.mandates import close_mandate
 from models.people.actions.seat_notices import Cause, notify_holder_of_end
 from models.people.tables import Account, Mandate, Role
@@ -36,3 +37,16 @@ async def test_a_former_members_page_keeps_only_the_farewell(either_stage):
             assert "910 điểm" not in visitor.answer.text
             (farewell,) = visitor.letters
             assert "thôi đại diện" in farewell
+
+
+async def test_home_comes_back_with_an_archived_cluster(stage):
+    phone = await stage.joins("Hải quan")
+    async with served(stage) as url:
+        visitor = await Visitor(stage, url).joins("Kho bạc")
+        for is_archived in (True, False):
+            stage.do(partial(set_archived, cluster_id=1, now=stage.clock(), archived=is_archived))
+            await stage.later(seconds=2)
+            await visitor.look("/")
+
+            assert ("Kho bạc" in visitor.card) is not is_archived
+            assert ("Hải quan" in phone.text) is not is_archived

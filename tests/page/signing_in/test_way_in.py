@@ -4,7 +4,7 @@ import pytest
 
 from bot.page.signing_in.visitor_cookies import describe_user_agent
 from models.people.rules.pin import MOST_TRIES
-from models.people.tables import Account, Device, Invitation, Mandate, Pin
+from models.people.tables import Account, Device, Invitation, Mandate, Person, Pin
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Inbox
 from models.voting.rules.motion import VotingForm
@@ -247,10 +247,10 @@ async def test_two_people_at_one_computer_stay_two(stage, url, owner):
     first = person_of(stage).person_id
     await owner.enter(stage.code_for("Kho bạc"))
 
-    assert "Đồng chí là ai?" in owner.words
+    assert "Đồng chí là ai?" in owner.card
 
-    await owner.press("Tôi là Phạm Anh Toàn")
-    await owner.tap("Đúng")
+    await owner.tap("Tôi là Phạm Anh Toàn")
+    await owner.tap("Đăng xuất và tham gia")
 
     assert "Kho bạc" in owner.card
     assert person_of(stage, "Kho bạc").person_id != first
@@ -259,8 +259,7 @@ async def test_two_people_at_one_computer_stay_two(stage, url, owner):
 
 async def test_one_person_takes_a_second_seat_in_the_same_browser(stage, url, owner):
     await owner.enter(stage.code_for("Kho bạc"))
-    await owner.press("nhận thêm vị trí này")
-    await owner.tap("Đúng")
+    await owner.tap(f"Tôi là {stage.rows(Person, id=person_of(stage).person_id)[0].name}")
 
     assert person_of(stage, "Kho bạc").person_id == person_of(stage).person_id
 
@@ -436,7 +435,7 @@ async def test_whose_seat_was_taken_reads_by_whose_invitation(stage, url, owner)
     )
     await head.tap("Mời lại")
     await head.send("/start " + next(w for w in head.text.split() if len(w) == 11 and w[5] == "-"))
-    await head.tap("Đúng")
+    await head.tap("Tôi là Phạm Thanh Sơn")
     await confirm_latest(stage)
     await owner.look()
 

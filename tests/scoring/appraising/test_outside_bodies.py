@@ -25,6 +25,7 @@ from models.shared.dates import local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import Refusal
+from tests.people.consents import use
 from tests.scoring.appraising.outsiders import comes
 from tests.scoring.period_changes.steps import as_head
 from tests.scoring.way import PeriodDriver
@@ -201,8 +202,7 @@ async def test_a_person_who_represents_a_member_scores_nobody_from_outside(stage
         seat = session.get_one(Mandate, stage.rows(Mandate, role=Role.APPRAISER)[0].id)
         return mandates.create_invitation(session, None, seat.id, stage.clock(), stage.rng)
 
-    await unit.send(stage.do(invite))
-    await unit.tap("Đúng")
+    await use(unit, stage.do(invite))
 
     assert "chuyển mã này cho đồng nghiệp" in unit.card
 
@@ -211,7 +211,14 @@ OPEN = {
     *("home.show", "help.show", "join.decline", "group.status", "personal.show", "personal.file"),
     "settings.languages",
     *("settings.show", "settings.name", "settings.quiet", "settings.zone", "ways.show"),
-    *("join.done", "join.again", "reminders.pending", "reminders.plan", "reminders.list"),
+    *(
+        "join.done",
+        "join.again",
+        "join.status",
+        "reminders.pending",
+        "reminders.plan",
+        "reminders.list",
+    ),
     *("bells.show", "bells.device", "join.next", "ask.offer", "ask.guide", "reminders.mine"),
     *("section.scoring", "section.more", "settings.seats"),
     *("section.meeting", "section.results"),  # all show home

@@ -11,16 +11,11 @@ from sqlmodel import Session, col
 
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
 from models.people.outbox import invalidate_screens
-from models.people.queries.logins import SHOWN
+from models.people.queries.logins import LASTS, SHOWN
 from models.people.tables import PAGE_NUMBERS, Device
 from models.shared.tables import execute_write, fetch_prepared, select_columns
 from models.shared.topic_versions import chat_topic
 
-LASTS = timedelta(days=397)
-"""A browser that is unused for 13 months is signed out: some people come only once a year.
-
-Browsers keep no cookie for more than 400 days.
-"""
 NOTED_EVERY = timedelta(hours=1)
 CODE_LASTS = timedelta(minutes=5)
 CODE_LENGTH = 8

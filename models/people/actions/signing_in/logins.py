@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.actions.channels.notification_addresses import set_zalo_address
+from models.people.actions.channels.notification_addresses import remove_address, set_zalo_address
 from models.people.actions.signing_in.devices import (
     draw_account_number,
     hash_of_token,
@@ -23,11 +23,13 @@ from models.people.actions.signing_in.invitation_codes import (
     hash_code,
 )
 from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.queries.login_owners import list_others_reminded
 from models.people.queries.logins import SHOWN, LinkOffer, find_link_offer
 from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import SomebodyElse, WrongInvitation
-from models.people.tables import Account, Device, identify_channel
+from models.people.tables import Account, Device, Person, identify_channel
 from models.shared.audit import write_audit_entry
+from models.shared.dates import local_date
 from models.shared.messaging_tables import Card, ZaloGuest
 from models.shared.topic_names import ended_login_topic, person_topic
 
@@ -51,7 +53,7 @@ def load_link_offer(
     TooManyTries.
     """
     check_wrong_code_limit(session, user_id, now)
-    return _offer(session, user_id, hash_code(code), now, today)
+    return load_offer(session, user_id, hash_code(code), now, today)
 
 
 def recall_offer(
@@ -59,19 +61,26 @@ def recall_offer(
 ) -> LinkOffer | None:
     """Return the offer of a code that this account has presented; None once it has run out."""
     try:
-        return _offer(session, user_id, code_hash, now, today)
+        return load_offer(session, user_id, code_hash, now, today)
     except WrongInvitation:
         return None
 
 
-def _offer(session: Session, user_id: int, code_hash: str, now: datetime, today: date) -> LinkOffer:
+def load_offer(
+    session: Session, user_id: int, code_hash: str, now: datetime, today: date
+) -> LinkOffer:
+    """Return what a sign-in code would do in this account.
+
+    A chat is never taken from somebody who has a seat. A browser is, as she could sign out there.
+    Raises WrongInvitation, SomebodyElse.
+    """
     offer = find_link_offer(session, code_hash, now)
     if offer is None:
         raise WrongInvitation
     here = access.find_actor(session, user_id, today)
     if here is None or here.person_id == offer.person_id:
         return offer
-    if here.everywhere:
+    if here.everywhere and identify_channel(user_id) != "page":
         raise SomebodyElse(here.name, offer.name)
     return replace(offer, former=here.name)
 
@@ -81,11 +90,12 @@ def link_account(
 ) -> None:
     """Link this account to the person who made the sign-in code, and use the code up.
 
-    The code's holder does this after confirming, within its five minutes. An account whose person
-    has no seat any more changes hands; two people with seats are never merged. Raises
-    WrongInvitation, SomebodyElse.
+    The code's holder does this after confirming, within its five minutes. Two people are never
+    merged; `move_login_by_code` takes a login from its owner. Raises WrongInvitation, SomebodyElse.
     """
-    offer = _offer(session, user_id, code_hash, now, today)
+    offer = load_offer(session, user_id, code_hash, now, today)
+    if offer.former:
+        raise SomebodyElse(offer.former, offer.name)
     session.execute(delete(Device).where(col(Device.token_hash) == code_hash))
     direct_letters_to_zalo(session, user_id, offer.person_id, now)
     account = access.find_account(session, user_id)
@@ -116,10 +126,16 @@ def direct_letters_to_zalo(session: Session, chat: int, person_id: int, now: dat
     """Have a person notified in the chat that is about to become theirs, if it is in Zalo.
 
     Zalo is told of the letters on a person's page, so they get a page too, without a browser.
+    Other people's reminders no longer come to this chat.
     """
     link = find_reply_address(session, chat) if identify_channel(chat) == "zalo" else None
     if link is None:
         return
+    for other in list_others_reminded(session, chat, session.get_one(Person, person_id).name):
+        if other.id != person_id:
+            reader = access.load_actor(session, other.id, local_date(now))
+            remove_address(session, reader, link.kind, now)
+            notify_of_lost_login(session, other.id, chat, now)
     set_zalo_address(session, person_id, link.kind, link.address, now)
     session.execute(delete(ZaloGuest).where(col(ZaloGuest.chat_id) == chat))
     rng = Random(f"{chat}/{person_id}/{now}")  # noqa: S311 - a page's number opens nothing
@@ -152,6 +168,27 @@ def ensure_page_account(session: Session, person_id: int, now: datetime, rng: Ra
     session.add(account)
     _added(session, person_id, number, now)
     return number
+
+
+def attach_browsers(session: Session, waiting: int, person_id: int, now: datetime) -> int:
+    """Move an empty page's browsers to a person's page, and return that page's number."""
+    pages = select(Account.user_id).where(Account.person_id == person_id, Account.channel == "page")
+    page = session.exec(pages.order_by(col(Account.id))).first()
+    if page is None:
+        session.add(Account(person_id=person_id, channel="page", user_id=waiting, made_at=now))
+        return waiting
+    browsers = select(Device).where(Device.user_id == waiting, col(Device.until).is_(None))
+    for browser in session.exec(browsers).all():
+        browser.user_id = page
+        name = browser.token_hash[:SHOWN]
+        enqueue_letters(session, now, "new-way", name, [person_id], browser=name, page=page)
+    return page
+
+
+def notify_of_lost_login(session: Session, person_id: int, number: int, now: datetime) -> None:
+    """Tell a person that the chat or browser which now has this number is somebody else's."""
+    key = f"{number}:{now:%y%m%d%H%M%S}"
+    enqueue_letters(session, now, "way-moved", key, [person_id], channel=identify_channel(number))
 
 
 def notify_of_new_browser(session: Session, number: int, token: str, now: datetime) -> None:

@@ -15,10 +15,11 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.people.actions.consent import ask_consent
 from models.people.actions.joining import accept_invitation, ask_to_return
-from models.people.actions.signing_in.devices import LASTS, draw_account_number, hash_of_token
+from models.people.actions.signing_in.devices import draw_account_number, hash_of_token
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.queries.logins import LASTS
 from models.people.refusals import ConsentNeeded, PinLocked
 from models.people.rules.pin import MOST_TRIES, WARN_AFTER
 from models.people.tables import Account, Device, Invitation, Mandate, Pin, is_usable_invitation
