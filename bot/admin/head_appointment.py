@@ -5,17 +5,23 @@ from starlette.responses import Response
 
 from bot.admin.admin_request import Visit, redirect_to
 from bot.admin.clusters import find_cluster
+from handlers.formatting import office_name
 from models.admin.actions.clusters import lock_administration
 from models.admin.refusals import HeadNotChosen
 from models.elections.actions.succession import appoint_head
+from models.people.queries.members import MemberUnit, member_units
+from models.people.tables import Cluster, Office
+from models.shared.dates import local_date
 
 
 async def name_head(visit: Visit) -> Response:
-    """Give the chosen unit the office, and return to the cluster's page."""
+    """Ask whether the chosen unit is to have the office; after a yes, give it."""
     try:
         unit_id = int(visit.get("unit"))
     except ValueError:
         raise HeadNotChosen from None
+    if visit.get("do") != "appoint":
+        return await _confirm_appointment(visit, unit_id)
 
     def work(session: Session) -> str:
         cluster = find_cluster(visit, session)
@@ -23,3 +29,21 @@ async def name_head(visit: Visit) -> Response:
         return cluster.code
 
     return redirect_to(f"/cum/{await visit.run(work)}")
+
+
+async def _confirm_appointment(visit: Visit, unit_id: int) -> Response:
+    def load(session: Session) -> tuple[Cluster, tuple[MemberUnit, ...]]:
+        cluster = find_cluster(visit, session)
+        return cluster, member_units(session, cluster.id, local_date(visit.now))
+
+    cluster, units = await visit.run(load)
+    chosen = next((unit for unit in units if unit.unit_id == unit_id), None)
+    if chosen is None:
+        raise HeadNotChosen
+    return visit.page(
+        "head_appointment",
+        cluster=cluster,
+        unit=chosen,
+        acting=next((unit for unit in units if Office.HEAD in unit.offices), None),
+        head=office_name(Office.HEAD, cluster.kind, visit.t),
+    )

@@ -5,14 +5,16 @@ import pytest
 from bot.jobs.unattended_votes import settle_unattended_votes
 from models.elections.actions.succession import appoint_head
 from models.elections.refusals import OfficeNotVacant, WinnerLeft
+from models.people.actions.channels.reachability import set_reachable
 from models.people.queries.members import member_units
-from models.people.tables import Cluster, Office
+from models.people.tables import Cluster, Office, OfficeTerm
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind
-from tests.admin.clerk import Clerk, served
+from tests.admin.clerk import CODE, Clerk, served
 from tests.autopilot.calendar_helpers import call_off, count_texts, run_on, set_conference
 from tests.elections.election_helpers import Elections
+from tests.people.consents import use
 from tests.year.calendar_helpers import Year
 from tests.year.following import jump_to
 
@@ -84,13 +86,49 @@ async def test_the_administrator_names_a_head_on_the_clusters_page(stage, tmp_pa
     async with served(stage, tmp_path) as url:
         admin = await Clerk(stage, url).sign_in()
         await admin.open(page)
-        await admin.press("Chỉ định đơn vị này", unit="")
+        await admin.press("Tiếp tục", unit="")
+        await admin.open(page)
+        await admin.press("Tiếp tục", unit="5")
+        assert "Cục Thuế Thanh Hóa đang điều hành" in admin.words
         assert "Cục Thuế" in find_head(stage).name
 
-        await admin.press("Chỉ định đơn vị này", unit="5")
+        await admin.press("Chỉ định đơn vị này")
 
     assert find_head(stage).unit_id == 5
-    assert "Chỉ định đơn vị này" not in admin.words
+    assert "Chưa có Cụm trưởng mới" not in admin.words
+
+
+async def test_a_cluster_that_begins_with_last_years_review_has_its_head(stage, tmp_path):
+    jump_to(stage, 2027, 1, 20)
+    async with served(stage, tmp_path) as url:
+        admin = await Clerk(stage, url).sign_in()
+        await admin.create()
+        head_code, *_ = await admin.invite()
+        await use(stage.stranger(), head_code)
+        await admin.open(f"/cum/{CODE}")
+
+    cluster_id = stage.rows(Cluster, code=CODE)[0].id
+    assert {term.to_on.year for term in stage.rows(OfficeTerm, cluster_id=cluster_id)} == {2026}
+    assert "Chưa có Cụm trưởng mới" not in admin.words
+
+
+@pytest.mark.telegram  # she blocks the bot
+async def test_nobody_is_appointed_while_the_head_closes_her_year(stage, tmp_path):
+    head = await stage.head()
+    stage.open_period()
+    jump_to(stage, 2027, 1, 5)
+    page = f"/cum/{stage.rows(Cluster)[0].code}"
+    async with served(stage, tmp_path) as url:
+        admin = await Clerk(stage, url).sign_in()
+        await admin.open(page)
+        assert "Chưa có Cụm trưởng mới" not in admin.words
+        with pytest.raises(OfficeNotVacant):
+            appoint(stage, 5)
+
+        stage.do(lambda s: set_reachable(s, head.user_id, stage.clock(), reachable=False))
+        await admin.open(page)
+
+    assert "Chưa có Cụm trưởng mới" in admin.words
 
 
 @pytest.mark.telegram

@@ -10,7 +10,7 @@ from sqlmodel import Session, SQLModel, col, select
 
 from models.admin.refusals import NoSuchCluster
 from models.autopilot.queries.criteria import find_standing_table
-from models.elections.queries.vacancy import is_office_vacant
+from models.elections.queries.vacancy import needs_appointed_head
 from models.people.queries.consent import list_past_holders
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
@@ -75,8 +75,8 @@ class Setup:
     head_invites: bool
     conference: YearStep
     """The conference that is held at `conference_at`."""
-    is_office_vacant: bool
-    """Nobody has a term as head or is being elected, so the administrator may name one."""
+    needs_appointed_head: bool
+    """No head is at work or being elected, so the administrator may name one."""
     beginning: Beginning | None
     """What the cluster begins with, while that can be corrected."""
 
@@ -125,7 +125,7 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         removable=not has_history(session, cluster_id),
         head_invites=does_head_invite(session, cluster_id, today),
         conference=conference,
-        is_office_vacant=is_office_vacant(session, cluster_id, today),
+        needs_appointed_head=needs_appointed_head(session, cluster_id, today),
         beginning=load_beginning(session, cluster_id).as_of(today) if is_new else None,
     )
 

@@ -26,7 +26,7 @@ from models.elections.queries.succession import (
     find_revocable_naming,
     list_election_states,
 )
-from models.elections.queries.vacancy import is_office_vacant
+from models.elections.queries.vacancy import needs_appointed_head
 from models.elections.refusals import (
     ElectionFirst,
     ElectionOpen,
@@ -127,13 +127,14 @@ def name_successor(
 def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: datetime) -> None:
     """Make a unit the head from today until the end of the year.
 
-    Who: the administrator, whose person id is `by`. When: nobody has a term as head or is being
-    elected. Does: the other offices go on; the record and a letter to everybody say that there was
-    no vote. A second time changes nothing. Refuses: OfficeNotVacant, WinnerLeft, SameUnitTwice.
+    Who: the administrator, whose person id is `by`. When: no head has a term, is being elected or
+    is still closing her year. Does: the other offices go on; the record and a letter to everybody
+    say that there was no vote. A second time changes nothing. Refuses: OfficeNotVacant, WinnerLeft,
+    SameUnitTwice.
     """
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     today = local_date(now)
-    if not is_office_vacant(session, cluster_id, today):
+    if not needs_appointed_head(session, cluster_id, today):
         head = find_office_holder(session, cluster_id, Office.HEAD, today)
         if head is not None and head.unit_id == unit_id:
             return

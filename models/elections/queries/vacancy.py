@@ -6,12 +6,14 @@ from sqlmodel import Session, select
 
 from models.elections.queries.election import find_elected_unit
 from models.elections.queries.succession import list_election_states
+from models.people.queries.lost_people import is_head_lost
 from models.people.queries.members import member_units
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Office, OfficeTerm, holds_office_on
 from models.voting.queries.conferences.conference import find_unrecorded_election
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
+from models.year.queries.current_review import find_current_review
 
 
 def is_office_vacant(session: Session, cluster_id: int, today: date) -> bool:
@@ -33,6 +35,17 @@ def is_office_vacant(session: Session, cluster_id: int, today: date) -> bool:
         if won and won.kind is MotionKind.HEAD and find_elected_unit(won) in members:
             return False
     return True
+
+
+def needs_appointed_head(session: Session, cluster_id: int, today: date) -> bool:
+    """Say whether the office is vacant, and the last head is not still closing her year."""
+    if not is_office_vacant(session, cluster_id, today):
+        return False
+    has_head = any(Office.HEAD in unit.offices for unit in member_units(session, cluster_id, today))
+    if not has_head or is_head_lost(session, cluster_id, today):
+        return True
+    this_year = load_year_kind(session, cluster_id).year_of(today)
+    return find_current_review(session, cluster_id, today).year >= this_year
 
 
 def find_acting_term(session: Session, cluster_id: int, today: date) -> OfficeTerm | None:
