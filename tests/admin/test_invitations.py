@@ -3,11 +3,12 @@
 import pytest
 
 from models.admin.tables import AdminRole
+from models.people.actions.mandates import add_speaker
 from models.people.rules.consent import ESTABLISHED_AFTER, ConsentState
-from models.people.tables import Account, ConsentRequest, Invitation
+from models.people.tables import Account, ConsentRequest, Invitation, Role
 from tests.admin.clerk import CODE
 from tests.databases import CLUSTER
-from tests.people.consents import answer, confirm_latest, seat, sees, use
+from tests.people.consents import actor, answer, confirm_latest, invite, seat, sees, use
 
 AGAIN = "Mời lại Cụm trưởng"
 NOTICE = "Đã tham gia bằng lời mời của quản trị viên"
@@ -75,6 +76,25 @@ async def test_the_head_hears_of_codes_used_before_and_after_her_own(either_admi
     assert "Tư pháp" in before
     assert "Tài chính" in after
     assert not sees(deputy, NOTICE)
+
+
+async def test_the_head_reads_who_has_invited_a_colleague_before_she_joined(admin):
+    stage = admin.stage
+    await admin.create()
+    head_code, deputy_code, _ = await admin.invite()
+    deputy = await use(stage.stranger(), deputy_code)
+    me = actor(deputy)
+    place = me.seat.cluster_id, me.seat.unit_id
+    now = stage.clock()
+    officer = stage.do(
+        lambda s: add_speaker(s, me, *place, "Võ Văn Dũng", Role.OFFICER, now, now.date())
+    )
+    await use(stage.stranger(), invite(deputy, officer))
+    head = await use(stage.stranger(), head_code)
+
+    assert not sees(head, NOTICE)
+    assert sees(head, f"Võ Văn Dũng, do {me.name} mời")
+    assert sees(head, "do quản trị viên mời")
 
 
 async def test_a_desk_with_every_other_code_does_not_become_head(either_admin):

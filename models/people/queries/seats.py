@@ -27,13 +27,14 @@ def list_origins(session: Session, cluster_id: int, unit_id: int, today: date) -
     """List a unit's people, leaders first, without those who were turned away."""
     people = list_representatives(session, cluster_id, today, unit_id=unit_id)
     return [
-        _find_origin(session, speaker)
+        find_origin(session, speaker)
         for speaker in people
         if not is_turned_away(session, cluster_id, speaker)
     ]
 
 
-def _find_origin(session: Session, speaker: Speaker) -> SeatOrigin:
+def find_origin(session: Session, speaker: Speaker) -> SeatOrigin:
+    """Find since when somebody has her seat, and who has invited her."""
     log = session.exec(
         select(Audit)
         .where(
