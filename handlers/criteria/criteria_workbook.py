@@ -69,7 +69,7 @@ _BESIDE = frozenset({*_TREE, *ADDED})
 
 def read_criteria_workbook(content: bytes) -> WorkbookDocument:
     """Read the criteria table in a workbook. Bad content gives faults, never an exception."""
-    reader = open_document(content, MARK, [ITEMS.title, INFORMATION.title])
+    reader = open_document(content, MARK, [ITEMS])
     if isinstance(reader, WorkbookDocument):
         return reader
     data: dict[str, Any] = {}

@@ -225,10 +225,10 @@ def build_roster_workbook(data: Mapping[str, Any]) -> bytes:
 
 def read_roster_workbook(content: bytes) -> WorkbookDocument:
     """Read the roster from a workbook. Errors in the file are reported, never raised."""
-    reader = open_document(content, MARK, [CLUSTER.title, UNITS.title, PLAIN_ROSTER.title])
+    reader = open_document(content, MARK, [UNITS, PLAIN_ROSTER])
     if isinstance(reader, WorkbookDocument):
         return reader
-    if PLAIN_ROSTER.title in reader.grids and UNITS.title not in reader.grids:
+    if PLAIN_ROSTER.title in reader.grids and not reader.has_headings(UNITS):
         return read_plain_roster(reader)
 
     data: dict[str, Any] = {}

@@ -9,7 +9,7 @@ from functools import lru_cache
 import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
-from openpyxl import load_workbook
+from openpyxl import Workbook, load_workbook
 from openpyxl.utils import get_column_letter
 
 from bot.files.import_export import SAMPLES
@@ -30,6 +30,7 @@ from handlers.criteria.criteria_workbook import (
     write_criteria_workbook,
 )
 from handlers.criteria.faults_view import SENTENCES, describe_cell_fault
+from handlers.criteria.table_file_reader import is_in_senders_layout
 from handlers.documents.list_workbook import grids
 from handlers.documents.list_workbook.reading import MARK_SHEET
 from handlers.documents.list_workbook.writing import FIRST, HEADINGS
@@ -481,11 +482,29 @@ def test_another_document_of_ours_and_a_foreign_workbook_are_told_apart():
     assert found(bytes_of(foreign)) == [("", "xlsx_not_ours")]
 
 
-def test_a_copy_without_the_hidden_mark_is_known_by_its_sheets():
+def test_a_copy_without_the_hidden_mark_is_known_by_its_headings():
     book = load_workbook(io.BytesIO(WRITTEN))
-    del book[MARK_SHEET]
+    roster = load_workbook(io.BytesIO(build_roster_workbook(ROSTER)))
+    del book[MARK_SHEET], roster[MARK_SHEET]
 
     assert found(bytes_of(book)) == []
+    assert found(bytes_of(roster), read_roster_workbook, check_roster) == []
+
+    book["Tiêu chí"].delete_cols(3)
+
+    assert [code for _, code in found(bytes_of(book))] == ["xlsx_column_missing"]
+
+
+@pytest.mark.parametrize("title", ["Tiêu chí", "Thông tin", "Đơn vị", "Cụm", "Roster"])
+def test_a_tabs_name_does_not_make_a_workbook_ours(title):
+    book = Workbook()
+    book.active.title = title
+    for row in (("Mã", "Tên", "Điểm tối đa", "Cách tính"), (1, "Kế hoạch", 60), (2, "Báo cáo", 40)):
+        book.active.append(row)
+    content = bytes_of(book)
+
+    assert is_in_senders_layout(content, "xlsx")
+    assert found(content, read_roster_workbook, check_roster) == [("", "xlsx_not_ours")]
 
 
 def zipped(**parts):

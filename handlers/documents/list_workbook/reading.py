@@ -108,6 +108,12 @@ class WorkbookReader:
             data if is_complete else None, tuple(self.faults), self.places, words
         )
 
+    def has_headings(self, sheet: Listing) -> bool:
+        """Say whether a sheet has three quarters of its headings; anybody may use its title."""
+        grid = self.grids.get(sheet.title)
+        columns = tuple(column for column in sheet.columns if not column.later)
+        return grid is not None and 4 * len(read_table(grid, columns).missing) <= len(columns)
+
     def rows(self, sheet: Listing, path: Path) -> list[ListRow]:
         """Read the rows of a list that stands at `path` in the data."""
         if sheet.later and sheet.title not in self.grids:
@@ -177,11 +183,11 @@ def _make_place(cell: str, column: ListColumn) -> CellPlace:
 
 
 def open_document(
-    content: bytes, mark: str, sheets: Collection[str]
+    content: bytes, mark: str, sheets: Collection[Listing]
 ) -> "WorkbookReader | WorkbookDocument":
     """Return a reader of the workbook, or a document that says why it is not the `mark`ed one.
 
-    Without a mark it is recognised by any one of its `sheets`; the others are reported as missing.
+    Without a mark it is recognised by the headings of one of its `sheets`.
     """
     try:
         grids = read_workbook_sheets(content)
@@ -191,7 +197,7 @@ def open_document(
     reader = WorkbookReader(grids)
     if marked.startswith(OURS) and marked != mark:
         return build_unreadable_file_result("xlsx_other_document")
-    if marked != mark and reader.grids.keys().isdisjoint(sheets):
+    if marked != mark and not any(map(reader.has_headings, sheets)):
         return build_unreadable_file_result("xlsx_not_ours", sheets=", ".join(reader.grids)[:200])
     return reader
 

@@ -38,6 +38,11 @@ _SURNAMES = re.compile(
 _NO_PERSON = re.compile(
     r"(?:Trường|Đoàn Thanh|Đảng|Đài|Hội|Tổ|Tổng|Hồ Chí Minh|Chi Nhánh)\b", re.IGNORECASE
 )
+_KIND_OF_BODY = re.compile(
+    r"(?:(?:truong|thpt|thcs|th|ptdt\w*|tieu hoc|trung hoc|co so|pho thong|mam non|mau giao|chuyen"
+    r"|trung cap|cao dang|dai hoc|ubnd|xa|phuong|thi tran|benh vien|trung tam|cong ty|&|va) ?)+"
+)
+"""Folded words that only begin a name, as in “Trường THPT - Trần Hưng Đạo”."""
 _WORDS_OF_A_NAME = range(2, 6)
 
 
@@ -50,8 +55,12 @@ def split_line(line: str) -> tuple[str, str]:
     """Return the unit's name and the person's; either is empty if the line has none."""
     line = _CONTACT.sub("", line)
     pieces = list(_PIECE.finditer(line))
-    person = next(filter(None, (_read_certain_name(piece[0]) for piece in pieces)), "")
     name = list(takewhile(_is_unit_piece, dropwhile(lambda x: not _is_unit_piece(x), pieces)))
+    if len(name) == 1 and _KIND_OF_BODY.fullmatch(fold_text(name[0][0])):
+        following = pieces[pieces.index(name[0]) + 1 :][:1]
+        name += [piece for piece in following if read_personal_name(piece[0]) == piece[0]]
+    others = (piece[0] for piece in pieces if piece not in name)
+    person = next(filter(None, map(_read_certain_name, others)), "")
     if name:
         unit = line[name[0].start() : name[-1].end()]
         return unit + ")" * (unit.count("(") > unit.count(")")), person

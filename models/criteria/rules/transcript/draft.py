@@ -422,7 +422,10 @@ def _settle(node: Node) -> Iterator[NumberDoubt]:
 
 
 def _settle_children(node: Node, missing: Decimal | None) -> Iterator[NumberDoubt]:
-    """Keep the children with points; the others explain the line above them, or are left out."""
+    """Keep the children with points; the others explain the line above them, or are left out.
+
+    A row with a number of its own never explains its sibling.
+    """
     items: list[Node] = []
     blank: list[Node] = []
     for child in node.children:
@@ -430,7 +433,7 @@ def _settle_children(node: Node, missing: Decimal | None) -> Iterator[NumberDoub
             items.append(child)
         elif child.line.number and not child.is_rule:
             blank.append(child)
-        elif not child.takes:
+        elif not (child.takes or (items and child.line.number)):
             (items or [node])[-1].details.append(child)
     node.children = [child for child in node.children if child.worth or child.takes]
     if missing is None:  # a gap in a list is asked about, but not the headings around it

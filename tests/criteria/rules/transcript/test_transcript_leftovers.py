@@ -220,3 +220,14 @@ def test_words_after_a_levels_points_are_asked_about(words):
     owner = Owner(*(" | ".join(row).replace(TABLE[3][3], levels) for row in TABLE))
 
     assert owner.causes == ([IssueCause.WORDS] if words else [])
+
+
+@pytest.mark.parametrize("place", range(3))
+def test_a_numbered_row_of_no_points_stays_out_of_its_siblings_names(place):
+    rows = ["Kế hoạch | 60", "Báo cáo | 40"]
+    rows.insert(place, "Hội họp | 0")
+    owner = Owner(HEADINGS, *(f"{number} | {row}" for number, row in enumerate(rows, 1)), TOTAL)
+
+    assert [item.name_vi for item in read_table(owner.data).items] == ["Kế hoạch", "Báo cáo"]
+    assert [row["text"] for row in owner.data["source"]["unused"]] == ["Hội họp"]
+    assert owner.is_ticked
