@@ -13,6 +13,8 @@ from handlers.turn import Turn
 
 ORDER_PART = "order"
 """The part that all typed orders share, so that a newer one replaces the one that was read back."""
+FILE_PART = "file:"
+"""How the part of a received file begins. It waits until she files it, or presses its own “no”."""
 
 
 class Work(StrEnum):

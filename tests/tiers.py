@@ -103,7 +103,7 @@ CI = {
         "page/scoring": "grid_paste",
         "scoring": "one_moment",
         "scoring/appraising": "answer_outcomes resubmitted_sheets",
-        "scoring/attachments": "file_targets",
+        "scoring/attachments": "file_targets received_files",
         "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",
         "scoring/sheets": "both_ways figure_lists sheet",

@@ -2,7 +2,8 @@
 
 Input ends by its writer's own yes, no or back, by newer input for the same thing, or with a
 sentence that says that it was not saved. Anything else is served beside it, and it is offered
-again, unless it is only right at the moment, as a typed order is.
+again, unless it is only right at the moment, as a typed order is. A received file ends only when
+it is filed, or dropped by its own button.
 A step that concludes its work brings it back first.
 """
 
@@ -87,7 +88,7 @@ class _InputGuard:
             self._inputs.remove(left)
         if read_topic_id(reply.topic, sheet_topic) is not None:
             self._drop_outdated([waiting for waiting in others if waiting.is_kept], reply)
-        if left and left in self._inputs:
+        if left and left in self._inputs and not left.holds_files:
             self._drop_withdrawn(left)
 
         if held is None and (screen := self._bring_back(reply)):

@@ -15,10 +15,10 @@ from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
 from handlers.intents.conversation_keys import Conversation
 from handlers.on import CONCLUDING, HOLDING, NEEDS
-from handlers.route import get_route_name, unpack
+from handlers.route import get_route_name, is_home, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.unsaved_input import FILE_PART, UnsavedInput, describe_text
 from handlers.voting.conference.back_to_chair import RETURN_KEYS
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
@@ -52,6 +52,11 @@ class WaitingInput:
     def is_spent(self) -> bool:
         """Whether nothing will bring it up again."""
         return not self.work and self.offers >= MOST_OFFERS
+
+    @property
+    def holds_files(self) -> bool:
+        """Whether it has received files, which no word takes back."""
+        return any(part.startswith(FILE_PART) for part in self.parts)
 
     def blocks(self, route: str) -> bool:
         """Say whether a route would conclude the work to which this input belongs."""
@@ -162,7 +167,7 @@ def end_input_by_press(turn: Turn, card: Card, pressed: str) -> None:
     """Forget the input on screen if one of that screen's own buttons is pressed."""
     inputs = load_waiting(turn, card)
     shown = find_waiting(inputs, card.route)
-    if shown is None:
+    if shown is None or (shown.holds_files and is_home(pressed)):
         return
     # The buttons of a notice belong to the reply that stands above the input.
     if any(x.to == pressed and x.role != "notice" for x in restore_buttons(card.screen)):

@@ -49,16 +49,13 @@ def deliver_upload(
         upload = replace(upload, caption=destination.text)
 
     name, args = unpack(route) if route else ("", ())
-    if upload.kind == "txt" and name and not is_accepted_by(name, "table"):
-        if name not in ITEM_HANDLERS:
-            raise FileKindUnknown(upload.name[-len(".txt") :])
-        # A text file is never evidence, so at an item it can only be the filled table.
-        name = WORKBOOK_HANDLER
-        args = args[:1]
+    is_at_item = name in ITEM_HANDLERS and upload.kind != "image"
+    if upload.kind == "txt" and name and not (is_at_item or is_accepted_by(name, "table")):
+        raise FileKindUnknown(upload.name[-len(".txt") :])
 
     turn = replace(turn, args=args, upload=upload)
     take = partial(_pass_upload, turn, name, shown.topic, names_sheet=bool(args))
-    if name and not is_accepted_by(name, "sheet"):
+    if name and not (is_at_item or is_accepted_by(name, "sheet")):
         return take()
 
     sheet_id = with_args(partial(_find_sheet_at_hand, topic=shown.topic))(turn)
@@ -83,6 +80,8 @@ def _pass_upload(turn: Turn, name: str, topic: str, *, names_sheet: bool) -> Scr
     if not name:
         raise file_targets.explain_unkept_file(turn, topic)
 
+    if name in ITEM_HANDLERS and (preview := with_args(workbook.preview_table)(turn)):
+        return preview
     if name == WORKBOOK_HANDLER and not names_sheet:
         return workbook.import_unexpected_workbook(turn, topic)
     return FILES[name](turn)

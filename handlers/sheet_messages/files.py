@@ -6,7 +6,11 @@ from datetime import timedelta
 from handlers.arguments import with_args
 from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets.attachments import file_targets
-from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_last_sent
+from handlers.scoring.sheets.attachments.last_sent import (
+    FOLLOWING_HANDLER,
+    list_album,
+    list_last_sent,
+)
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing.unexpected_criteria import may_send_criteria
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
@@ -173,7 +177,10 @@ def _resume_interrupted_paper(shown: ShownScreen, file: SentFile) -> Destination
 
 
 def _doubt_old_answer(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination | None:
-    """Ask for a file's item if the screen would give it to one that was answered hours ago."""
+    """Keep a file from the item that was answered last, if that was hours ago.
+
+    Only the first files after an answer go there whatever their caption says.
+    """
     position = _ANSWERED_ARGUMENT.get(get_route_name(shown.takes))
     is_at_step = shown.route.startswith(("sheet.item:", "sheet.part:", "sheet.check:"))
     if turn.by_page or position is None or not is_at_step:
@@ -187,11 +194,15 @@ def _doubt_old_answer(turn: Turn, shown: ShownScreen, file: SentFile) -> Destina
 
     sheet = load_sheet(turn, sheet_id)
     code = get_item_code(sheet, answered)
+    answered_at = sheet.items[code].at
     pieces = list_evidence_pieces(turn.session, sheet_id, code)
+    moments = [answered_at, *(piece.at for piece in pieces)]
     if file.caption and _has_own_subject(turn, sheet, code, file.caption):
-        pieces = ()  # an earlier photo does not outrank a caption's words
-    moments = filter(None, (sheet.items[code].at, *(piece.at for piece in pieces)))
-    if any(turn.now - moment <= FOLLOWS_ANSWER_FOR for moment in moments):
+        album = list_album(turn, sheet_id, file.album)  # whose caption may be on any of its photos
+        earlier = (piece for piece in pieces if piece.caption or piece not in album)
+        is_first = answered_at and all(piece.at < answered_at for piece in earlier)
+        moments = [answered_at] if is_first else []
+    if any(turn.now - moment <= FOLLOWS_ANSWER_FOR for moment in filter(None, moments)):
         return None
     return Destination(
         Handling.OFFER, UNASSIGNED_FILE_HANDLER, file.caption, sheet_id, options=[0, answered]

@@ -398,3 +398,17 @@ async def test_a_photo_does_not_keep_an_old_answer_fresh_against_a_caption(insta
     await send_together(clerk, "rác thải")
 
     assert list_proved(installation) == ["I.6", "I.7"]
+
+
+@pytest.mark.in_ci
+@in_both_chats
+async def test_an_answer_outranks_only_the_caption_of_its_first_photos(installation, user):
+    clerk = await fill_sheet(installation, user)
+    await clerk.send("I.4=3")
+
+    await send_together(clerk, "", "xe thu gom rác của thôn 3", pause=timedelta(minutes=90))
+    await send_together(clerk, "")
+    await send_together(clerk, "Lớp tập huấn chuyển đổi số cho bà con", "")
+    await send_together(clerk, "phat the BHYT cho nguoi cao tuoi")
+
+    assert list_proved(installation) == ["I.4", "I.4", "I.4", "I.6", "I.6", "II.2"]

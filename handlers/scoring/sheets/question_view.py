@@ -156,8 +156,7 @@ def ask_item(
     if by_zalo:
         layout = _join_heading(layout, state.item, t)
     if state.number == 1 and not listed:
-        # A file that is sent to an item is its evidence.
-        offer = offer_pasting(view, t, takes_files=False)
+        offer = offer_pasting(view, t, takes_files=not by_zalo)
         layout = replace(layout, body=join_lines(layout.body, offer))
     return compose(
         layout,

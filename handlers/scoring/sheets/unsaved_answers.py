@@ -7,7 +7,7 @@ from typing import Any
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.unsaved_input import FILE_PART, UnsavedInput, Work
 from models.scoring.queries.sheets.sheet import SheetView
 
 
@@ -59,4 +59,4 @@ def name_table_part(sheet_id: int) -> str:
 
 def name_file_part(sha256: str) -> str:
     """Return the part of an `UnsavedInput` that stands for a file without a place yet."""
-    return f"file:{sha256}"
+    return FILE_PART + sha256

@@ -129,6 +129,7 @@ def play_sheet(play):
     leader.press("sheet.unnote:2:2")
     leader.type("workbook.paste:2", "TT\tNội dung\tTự chấm")
     leader.upload("workbook.take:2", make_filled_table(), "xlsx")
+    leader.press("filing.instead:2", keep=False)
     leader.press("workbook.column:2:0")
     leader.fill("workbook.correct:2", {"points.1": "1"})
     leader.press("workbook.apply:*")

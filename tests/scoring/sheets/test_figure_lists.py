@@ -5,49 +5,22 @@ from decimal import Decimal
 
 import pytest
 
-from bot.files.import_export import import_criteria, read_criteria
+from bot.files.import_export import import_criteria
 from handlers.criteria.kinds.points import _list_quick_points
-from handlers.i18n import translator
 from models.people.tables import Role
-from models.scoring.tables import Entry, Submission
-from models.shared.dates import local_date
+from models.scoring.tables import Submission
 from tests.criteria.own_tables import word_file
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER
-from tests.scoring.sheets.parts_helpers import UNIT, at_first_part
-from tests.scoring.sheets.sheet_helpers import by_parts
-from tests.zalo.zalo_chat_helpers import join_without_page
-
-THREE_ITEMS = "1,Kế hoạch,50\n2,Dự toán,30\n3,Báo cáo,20\n"
-TWO_PARTS = (
-    "I,Nhiệm vụ,75\n1,Kế hoạch,15\n2,Dự toán,15\n3,Tiếp dân,15\n4,Cải cách,15\n5,Đào tạo,15\n"
-    "II,Thi đua,25\n1,Phát động,20\n2,Báo cáo,5\n"
+from tests.scoring.sheets.list_helpers import (
+    THREE_ITEMS,
+    TWO_PARTS,
+    at_list,
+    open_scoring,
+    read_points,
 )
-
-
-def open_scoring(stage, folder, rows):
-    path = folder / "bang.csv"
-    path.write_text(f"TT,Nội dung,Điểm chuẩn\n{rows}", "utf-8")
-    table = read_criteria(path, translator("vi"), local_date(stage.clock()))
-    stage.do(lambda session: import_criteria(session, CLUSTER, table, stage.clock(), adopted=True))
-    by_parts(stage)
-    stage.open_period()
-
-
-async def at_list(stage, folder, rows=THREE_ITEMS):
-    await stage.head()
-    phone = await stage.joins(UNIT)
-    open_scoring(stage, folder, rows)
-    await stage.settle()
-    await phone.send("/score")
-    return phone
-
-
-def read_points(stage):
-    """Return the saved figures by item code."""
-    rows = (row for row in stage.rows(Entry) if row.answer)
-    return {row.code: Decimal(row.answer["actual"]) for row in rows}
-
+from tests.scoring.sheets.parts_helpers import UNIT, at_first_part
+from tests.zalo.zalo_chat_helpers import join_without_page
 
 SAVED = {"I.1": 46, "I.2": 30, "I.3": 18}
 

@@ -93,4 +93,5 @@ async def test_full_marks_under_another_heading_are_asked_for_a_self_score_colum
 
     await unit.send_file("full-marks.xlsx", write_full_marks("Self-score"))
     await unit.tap("Ghi nhận")
+    await unit.tap("Không phải minh chứng")  # the first file has waited
     assert unit.points == "100"

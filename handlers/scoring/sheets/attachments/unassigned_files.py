@@ -21,6 +21,7 @@ from handlers.scoring.sheets.attachments.last_sent import await_following_file
 from handlers.scoring.sheets.attachments.unassigned_files_view import (
     CRITERIA_ROWS,
     NOWHERE,
+    PREVIEWED_FILE,
     FileOrigin,
     format_caption,
     make_stamp,
@@ -29,9 +30,9 @@ from handlers.scoring.sheets.importing.pasting.paste_view import explain_pasting
 from handlers.scoring.sheets.loading import find_named_item, load_sheet, only_names_item
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
-from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
+from handlers.scoring.sheets.unsaved_answers import name_file_part
 from handlers.screen import NoticeCue, Screen
-from handlers.turn import Turn
+from handlers.turn import Turn, Upload
 from handlers.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names
@@ -112,8 +113,14 @@ def keep_upload_and_ask_item(
 
     `criteria_rows` are the file's rows, if it may also be the cluster's criteria table.
     """
-    upload = turn.require_upload()
-    file: dict[str, Any] = {
+    file = _serialize_upload(turn.require_upload())
+    if criteria_rows:
+        file[CRITERIA_ROWS] = [asdict(row) for row in criteria_rows]
+    return _render_question(turn, sheet_id, (*get_held_files(turn.kept, sheet_id), file), origin)
+
+
+def _serialize_upload(upload: Upload) -> dict[str, Any]:
+    return {
         "kind": upload.kind,
         "sha256": upload.sha256,
         "name": upload.name,
@@ -121,9 +128,20 @@ def keep_upload_and_ask_item(
         "caption": upload.caption,
         "album": upload.album,
     }
-    if criteria_rows:
-        file[CRITERIA_ROWS] = [asdict(row) for row in criteria_rows]
-    return _render_question(turn, sheet_id, (*get_held_files(turn.kept, sheet_id), file), origin)
+
+
+def keep_as_possible_evidence(upload: Upload, number: int) -> dict[str, Any]:
+    """Return what a filled table's preview keeps, in case it proves an item such as `number`."""
+    return {} if upload.kind == "txt" else {PREVIEWED_FILE: [_serialize_upload(upload), number]}
+
+
+@on.act("filing.instead", light=True)
+def ask_item_of_previewed_file(turn: Turn, sheet_id: int) -> Screen:
+    """Ask which item a file proves, instead of taking the points that were read from it."""
+    if PREVIEWED_FILE not in turn.kept:
+        raise FileNotExpected
+    file, number = turn.kept[PREVIEWED_FILE]
+    return _render_question(turn, sheet_id, (file,), FileOrigin(answered=number))
 
 
 def get_held_files(kept: Mapping[str, Any], sheet_id: int) -> HeldFiles:
@@ -232,13 +250,6 @@ def _offer_text_for_picture(
     return explain_pasting_as_text(sheet, turn.t, by_zalo=turn.by_zalo)
 
 
-def _name_part(file: Mapping[str, Any], sheet_id: int) -> str:
-    # A workbook may be the filled table, which its corrected copy replaces.
-    if file["kind"] == "xlsx" and CRITERIA_ROWS not in file:
-        return name_table_part(sheet_id)
-    return name_file_part(file["sha256"])
-
-
 def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     files = get_held_files(turn.kept, sheet_id)
     if not files:
@@ -247,7 +258,7 @@ def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     filed = Counter(piece.sha256 for piece in list_evidence_pieces(turn.session, sheet_id))
     return UnsavedInput(
         name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
-        parts={_name_part(file, sheet_id): filed[file["sha256"]] for file in files},
+        parts={name_file_part(file["sha256"]): filed[file["sha256"]] for file in files},
         work=Work.SHEET,
         work_ids=(sheet_id,),
         is_file=True,
@@ -257,9 +268,18 @@ def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
 
 @on.show("filing.where", holds=_describe_files)
 def ask_item(
-    turn: Turn, sheet_id: int, part: int = 0, answered: int = 0, page: PageNumber = 0
+    turn: Turn,
+    sheet_id: int,
+    part: int = 0,
+    answered: int = 0,
+    page: PageNumber = 0,
+    stamp: str = "",
 ) -> Screen:
-    """Ask again which item the waiting files belong to."""
+    """Ask again which item the waiting files belong to.
+
+    The `stamp` tells this question from one about earlier files, which go on waiting.
+    """
+    _check_stamp(turn, sheet_id, stamp)
     files = get_held_files(turn.kept, sheet_id)
     if not files:
         raise FileNotExpected

@@ -29,6 +29,8 @@ FILES_SHOWN = 5
 _STAMP_LENGTH = 8
 CRITERIA_ROWS = "criteria_rows"
 """The key under which a waiting file keeps its rows, if they read as a criteria table."""
+PREVIEWED_FILE = "previewed_file"
+"""The key under which a filled table's preview keeps its file, and the item that it came at."""
 
 
 class FileOrigin(NamedTuple):
@@ -135,16 +137,23 @@ def ask_item(
         (button(t("📎 It is the signed sheet"), "filing.signed", *signed_args),),
         (button(t("✖️ It is not evidence"), "filing.drop", sheet_id, make_stamp(files)),),
     )
-    route = pack("filing.where", sheet_id, *origin, page) if page else pack("filing.where", *args)
     return compose(
         layout,
         set_button_role("link", others),
-        route=route,
+        route=pack("filing.where", sheet_id, *origin, page, make_stamp(files)),
         topic=sheet_topic(sheet_id),
         asks=pack("filing.typed", sheet_id, first),
         takes=pack("filing.take", *args),
         kept=_keep_files(sheet_id, files),
     )
+
+
+def offer_filing_as_evidence(preview: Screen, sheet_id: int, t: Translator) -> Screen:
+    """Add to a filled table's preview the button that makes its file evidence instead."""
+    if PREVIEWED_FILE not in preview.kept:
+        return preview
+    offer = button(t("📎 It is evidence"), "filing.instead", sheet_id)
+    return replace(preview, rows=(*preview.rows[:-1], (offer,), *preview.rows[-1:]))
 
 
 def make_stamp(files: Sequence[Mapping[str, Any]]) -> str:

@@ -16,7 +16,10 @@ from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.answer_confirmation_view import describe_typed_answer
 from handlers.scoring.sheets.attachments import evidence, file_targets, unassigned_files
 from handlers.scoring.sheets.attachments.captioned_files import attach_by_words
-from handlers.scoring.sheets.attachments.unassigned_files_view import FileOrigin
+from handlers.scoring.sheets.attachments.unassigned_files_view import (
+    FileOrigin,
+    offer_filing_as_evidence,
+)
 from handlers.scoring.sheets.importing import workbook_view
 from handlers.scoring.sheets.importing.filled_grid import (
     add_file,
@@ -99,7 +102,7 @@ def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
             return _receive_other_file(turn, about)
         if upload.kind != "xlsx":
             return receive_unassigned_file(turn, sheet_id)
-        if screen := _preview_table(turn, sheet_id):
+        if screen := preview_table(turn, sheet_id):
             return screen
         raise NotOurWorkbook
     sheet_id = book.sheet_id if sheet_id is None else sheet_id
@@ -121,16 +124,10 @@ def receive_unassigned_file(
 
     `part` and `answered` are its `FileOrigin`. For `placed_id`, see `attach_to_named_item`.
     """
-    # A preview would drop the files that wait for their item. A workbook gives way to it, since
-    # that may be the same table before it was corrected.
-    held = unassigned_files.get_held_files(turn.kept, sheet_id)
-    is_waiting = any(file["kind"] != "xlsx" for file in held)
-    origin = FileOrigin(part, answered)
-    if is_waiting and turn.require_upload().kind != "txt":
-        receipt = attach_by_words(turn, sheet_id, placed_id)
-        return receipt or unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
-    if preview := _preview_table(turn, sheet_id):
+    if preview := preview_table(turn, sheet_id, answered):
         return preview
+    held = unassigned_files.get_held_files(turn.kept, sheet_id)
+    origin = FileOrigin(part, answered)
     # Below a part's list, a photo proves the item just answered, as it does below the next item.
     if part and answered and not held and turn.require_upload().kind == "image":
         return evidence.attach_file(turn, sheet_id, answered)
@@ -150,16 +147,21 @@ def _read_table(turn: Turn, sheet: SheetView, upload: Upload) -> FilledTable | N
             return read()
         except NoSelfScores:
             raise TextFileNotRead from None
-    if upload.kind != "image" and sheet.status.editable:
+    if sheet.status.editable:
         with suppress(Refusal):
             return read()
     return None
 
 
-def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
-    """Show what the file's self-score column would change; None if it has nothing to say."""
-    sheet = load_sheet(turn, sheet_id)
+def preview_table(turn: Turn, sheet_id: int, number: int = 0) -> Screen | None:
+    """Show what the file's self-score column would change; None if it has nothing to say.
+
+    Should she call the file evidence instead, item `number` is offered first.
+    """
     upload = turn.require_upload()
+    if upload.kind == "image":
+        return None
+    sheet = load_sheet(turn, sheet_id)
     table = _read_table(turn, sheet, upload)
     if table is None:
         return None
@@ -170,6 +172,7 @@ def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
             raise NoWorkbookChanges
         return None
     kept |= {"original": {upload.sha256: upload.name}, **keep_file(sheet_id, table)}
+    kept |= unassigned_files.keep_as_possible_evidence(upload, number)
     kept["other_unit"] = _name_other_unit(turn, sheet, table)
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
@@ -270,7 +273,7 @@ def _receive_other_file(turn: Turn, about: str) -> Screen:
         return screen
     if sheet_id is None:
         raise file_targets.explain_unkept_file(turn, about)
-    return _preview_table(turn, sheet_id) or _ask_what_it_proves(turn, sheet_id, FileOrigin())
+    return preview_table(turn, sheet_id) or _ask_what_it_proves(turn, sheet_id, FileOrigin())
 
 
 def _ask_what_it_proves(turn: Turn, sheet_id: int, origin: FileOrigin) -> Screen:
@@ -374,7 +377,8 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
     sheet_id = sheet.status.sheet_id
     table = sheet.loaded.table
     screen = replace(screen, kept=kept)
-    return add_file(turn, screen, sheet_id, table, "workbook", len(totals.mismatches))
+    screen = add_file(turn, screen, sheet_id, table, "workbook", len(totals.mismatches))
+    return offer_filing_as_evidence(screen, sheet_id, turn.t)
 
 
 def _list_changes(

@@ -1,0 +1,159 @@
+"""A filled table is read wherever she is in her sheet, and any other file waits for its item."""
+
+from io import BytesIO
+
+import pytest
+from docx import Document
+
+from models.scoring.tables import Evidence, Submission
+from tests.documents.sample_files import picture
+from tests.scoring.sheets.filled_tables import excel_file
+from tests.scoring.sheets.list_helpers import (
+    TWO_PARTS,
+    at_list,
+    at_list_in_zalo,
+    open_scoring,
+    read_points,
+)
+from tests.scoring.sheets.sheet_helpers import sheet_of
+
+COLUMNS = ("STT", "Tiêu chí", "Điểm tối đa", "Cách tính điểm")
+NAMES = ("Hoàn thành kế hoạch", "Giải ngân dự toán", "Báo cáo đúng hạn")
+BY_RATE = "Tính theo tỷ lệ hoàn thành"
+POINTS = (46, 27, 18)
+FILLED = [(1, NAMES[0], 50, "", 46), (2, NAMES[1], 30, "", 27), (3, NAMES[2], 20, "", 18)]
+WHICH_ITEM = "minh chứng cho nội dung nào"
+
+
+def write_table(rule):
+    rows = (f"{number},{name},{most},{rule}" for number, name, most, *_ in FILLED)
+    return "\n".join(rows), ",".join(COLUMNS)
+
+
+def make_filled_file(kind):
+    headings = (*COLUMNS, "Tự chấm")
+    if kind == "xlsx":
+        return excel_file(FILLED, [headings])
+
+    document, out = Document(), BytesIO()
+    table = document.add_table(0, len(headings))
+    for row in (headings, *FILLED):
+        for cell, text in zip(table.add_row().cells, row, strict=True):
+            cell.text = str(text)
+    document.save(out)
+    return out.getvalue()
+
+
+def list_proved(stage):
+    return [piece.code for piece in stage.rows(Evidence)]
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    ("rule", "before", "first_screen", "kind"),
+    [
+        ("", "", "1. Hoàn thành kế hoạch: tối đa 50", "docx"),
+        (BY_RATE, "", "bao nhiêu phần trăm", "docx"),
+        (BY_RATE, "", "bao nhiêu phần trăm", "xlsx"),
+        (BY_RATE, "1=50 điểm", "Giải ngân dự toán", "docx"),
+        ("", "1=50 2=30 3=20", "Kiểm tra trước khi nộp", "xlsx"),
+    ],
+)
+async def test_a_filled_file_reaches_its_preview_from_each_first_screen(
+    stage, tmp_path, rule, before, first_screen, kind
+):
+    phone = await at_list(stage, tmp_path, *write_table(rule))
+    for text in filter(None, (before, "/score")):
+        await phone.send(text)
+    assert first_screen in phone.card
+
+    await phone.send_file(f"tu-cham.{kind}", make_filled_file(kind))
+    await phone.tap("Ghi nhận 3")
+
+    assert "📤 Nộp, tổng 91 điểm" in phone.buttons
+    assert list_proved(stage) == []
+
+
+@pytest.mark.parametrize("screen", ["sheet.show:{}", "evidence.show:{}:2", "sheet.note:{}:2"])
+async def test_a_filled_file_is_previewed_on_the_sheets_other_screens(stage, tmp_path, screen):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.tap_data(screen.format(sheet_of(phone)))
+    await phone.send_file("tu-cham.docx", make_filled_file("docx"), caption="mục 2")
+    await phone.tap("Ghi nhận 3")
+
+    assert tuple(read_points(stage).values()) == POINTS
+
+
+@pytest.mark.by_page_too
+async def test_a_previewed_file_can_be_filed_as_evidence_instead(stage, tmp_path):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.tap(NAMES[1])
+    await phone.send_file("tu-cham.docx", make_filled_file("docx"))
+    await phone.tap("Đây là minh chứng")
+    assert NAMES[1] in phone.buttons[0]
+
+    await phone.tap(NAMES[1])
+
+    assert (list_proved(stage), read_points(stage)) == (["I.2"], {})
+    assert "Chưa lưu" not in phone.card
+
+
+async def test_another_units_file_is_not_previewed_as_the_heads_own(stage, tmp_path):
+    head = await stage.head()
+    open_scoring(stage, tmp_path, *write_table(BY_RATE))
+    await stage.settle()
+    await head.send("/score")
+    await head.send_file("Cục Hải quan.docx", make_filled_file("docx"))
+
+    assert "Bảng này của đơn vị nào" in head.card
+    assert list_proved(stage) == []
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("way", ["paste", "file", "thôi"])
+async def test_a_waiting_workbook_comes_back_before_the_sheet_is_submitted(stage, tmp_path, way):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.send_file("tiem-chung.xlsx", excel_file([("Nguyễn Văn An", 1)], [("Tên", "Mũi")]))
+    if way == "thôi":
+        await phone.send("thôi")
+        await phone.send("/score")
+    if way == "file":
+        await phone.send_file("tu-cham.docx", make_filled_file("docx"))
+    else:
+        await phone.send("46\n27\n18")
+    await phone.tap_data(next(x for x in map(phone.data, phone.buttons) if ".apply" in x))
+    assert "tiem-chung.xlsx" in phone.card
+    assert stage.rows(Submission) == []
+
+    await phone.tap(NAMES[0])
+
+    assert [(x.code, x.name) for x in stage.rows(Evidence)] == [("I.1", "tiem-chung.xlsx")]
+    assert tuple(read_points(stage).values()) == POINTS
+
+
+@pytest.mark.parametrize("word", ["Thôi", "bỏ đi", "nhầm rồi"])
+async def test_no_word_drops_the_photos_that_wait_in_zalo(stage, tmp_path, word):
+    chat = await at_list_in_zalo(stage, tmp_path)
+    await chat.send("lễ ra quân", picture())
+    await chat.send("đường hoa", picture(size=(31, 17)))
+    for text in (word, "/tucham", "1=46 2=27 3=18", "nộp"):
+        await chat.send(text)
+    assert stage.rows(Submission) == []
+
+    for text in ("1", "3"):
+        await chat.send(text)
+
+    assert list_proved(stage) == ["I.1", "I.3"]
+
+
+async def test_photos_that_were_left_wait_beside_later_ones(stage, tmp_path):
+    phone = await at_list(stage, tmp_path, TWO_PARTS)
+    for size in (31, 32):
+        await phone.send("/start")
+        await phone.send_photo(picture(size=(size, 17)))
+    for label in ("Mục khác", "Quay lại", "Kế hoạch"):
+        await phone.tap(label)
+    await phone.send("/submit")
+    await phone.tap("Dự toán")
+
+    assert list_proved(stage) == ["I.1", "I.2"]
