@@ -237,12 +237,11 @@ class Facts:
         return next(iter(self._items[number - 1 : number]), None) if number > 0 else None
 
     def find_item(self, code: str, beside: int = 0) -> int:
-        """Return the number of the item with this code, or 0; “2.1” does if one code ends so."""
+        """Return the number of the one item that is printed with this code or number, or 0."""
         if (loaded := self.criteria) is None:
             return 0
-        codes = [item.code for item in loaded.list_meant(code, beside)]
-        codes = codes or [full for full in loaded.items if full.endswith(f".{code}")]
-        return loaded.number_of[codes[0]] if len(codes) == 1 else 0
+        items = loaded.list_meant(code, beside)
+        return loaded.number_of[items[0].code] if len(items) == 1 else 0
 
     @property
     def period(self) -> int | None:

@@ -230,7 +230,9 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
     if lack == "ahead" and Facts(turn).coming:
         return t("The meeting has begun, so “%(what)s” is no longer possible.", what=what)
     return {
-        "named_item": t("I did not find that item in the criteria table."),
+        "named_item": t(
+            "I cannot tell which item that is. Type its whole code, or words of its name."
+        ),
         "named_meeting": t("No invitation to that meeting has been sent."),
         "ahead": t("No meeting has been called."),
         **dict.fromkeys(("vote", "vote_to_run"), t("No vote is open now.")),

@@ -101,15 +101,19 @@ def list_subjects(
 ) -> list[Subject]:
     """Find the items that the text names or corrects, else the `shown` one.
 
-    `listed` is the running number of an item of the part whose list is on screen.
+    `listed` is the running number of an item of the part whose list is on screen. A list of one
+    item shows that item.
     Raises UnknownItem, ItemUnclear, TextTooLong.
     """
     if listed and (row := find_meant_item(loaded, turn.text.strip(" ."), listed)):
         return [Subject(loaded.number_of[row.code], "")]
+    part = loaded.table.part_of(item.code) if (item := loaded.item_by_number(listed)) else None
+    if part and len(part.items) == 1:
+        shown = listed
     lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
     name_item = partial(_name_keyed_item, loaded, shown or listed)
     texts = (_KEY.sub(name_item, line) for line in lines if line.strip() or len(lines) <= 1)
-    beside = 0 if _KEY.search(turn.text) else shown or listed  # the keys become running numbers
+    beside = 0 if _KEY.search(turn.text) else shown or listed  # the keys become whole codes
     return [
         subject
         for text in texts
@@ -120,11 +124,13 @@ def list_subjects(
 
 
 def _name_keyed_item(loaded: Loaded, beside: int, match: re.Match[str]) -> str:
-    """Reword `3=` as a clause's beginning, and also a code that no sentence would hold: `II=`."""
+    """Reword `3=` as a clause that begins with the item's whole code. Raises UnknownItem."""
     key = match[1]
-    if item := find_meant_item(loaded, key, beside, may_be_running=True):
-        return f"mục {loaded.number_of[item.code]}= "  # the sign marks a running number
-    return f"mục {key} " if key[0].isdigit() else match[0]
+    if item := find_meant_item(loaded, key, beside):
+        return f"mục {item.code}= "
+    if key[0].isdigit():
+        raise UnknownItem(key)
+    return match[0]
 
 
 def _read_subjects(

@@ -10,6 +10,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.route import HOME, is_ballot_route, is_home, unpack
 from handlers.scoring.sheets.attachments import file_targets
+from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.proposed_answers import is_proposed_list
 from handlers.scoring.sheets.sheet_routes import is_own_sheet_route
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
@@ -59,6 +60,14 @@ def are_sheet_lines(turn: Turn, text: str, asks: str) -> bool:
     if asks and not asks.startswith(_TAKE_LINES):
         return False
     return bool(_parse_lines(turn, text))
+
+
+def depends_on_screen(turn: Turn, text: str, asks: str) -> bool:
+    """Say whether lines such as `3=95` would mean other items if another part were in view."""
+    if not is_sheet_field(asks):
+        return False
+    table = load_sheet(turn, int(unpack(asks)[1][0])).loaded
+    return any(len(table.list_meant(key)) > 1 for key, _ in _parse_lines(turn, text))
 
 
 def _parse_lines(turn: Turn, text: str) -> list[tuple[str, str]]:

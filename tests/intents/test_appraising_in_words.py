@@ -75,7 +75,7 @@ def test_a_denial_belongs_to_its_own_clause():
     "texts",
     [
         ["II.4=3 vì thiếu hồ sơ, II.3 cho 4", "báo cáo chậm 4 lần"],
-        ["8 = 3 vì thiếu hồ sơ; 7 = 4 vì báo cáo chậm 4 lần"],
+        ["II.4 = 3 vì thiếu hồ sơ; II.3 = 4 vì báo cáo chậm 4 lần"],
         ["dân số trừ 2 điểm do thiếu hồ sơ; báo cáo chậm 4 lần"],
         [
             "dân số cho 3 vì sai số liệu",

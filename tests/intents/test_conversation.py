@@ -129,7 +129,7 @@ async def test_a_command_only_opens_its_screen(stage):
 
 async def test_items_are_found_by_code_and_by_name(stage):
     phone = await at_home(stage)
-    for typed, code in [("mở mục 3", "I.1.3"), ("i.1.2", "I.1.2"), ("mục 999", "Không tìm thấy")]:
+    for typed, code in [("mở mục 4.1", "I.4.1"), ("i.1.2", "I.1.2"), ("mục 999", "chưa rõ đó là")]:
         await phone.send("/start")
         await phone.send(typed)
 

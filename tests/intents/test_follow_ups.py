@@ -54,7 +54,7 @@ async def test_a_question_arms_no_field_and_small_talk_is_not_a_report(stage):
 @pytest.mark.by_page_too
 async def test_the_first_text_on_a_guessed_item_is_read_back_even_after_a_side_question(stage):
     phone = await at_home(stage)
-    for typed in ("xem mục 1", "hạn nộp khi nào", "95"):
+    for typed in ("xem mục I.1.1", "hạn nộp khi nào", "95"):
         await phone.send(typed)
 
     assert not stage.rows(Entry)

@@ -300,7 +300,7 @@ async def test_a_word_of_a_name_is_no_other_request(stage, period):
 
 @pytest.mark.parametrize(
     ("text", "codes"),
-    [("mục 2 cho 8", ["I.2", "II.2"]), ("mục 3 cho 8", ["I.3"]), ("mục 4 cho 8", ["II.1"])],
+    [("mục 2 cho 8", ["I.2", "II.2"]), ("mục 3 cho 8", ["I.3"]), ("mục 4 cho 8", [])],
 )
 def test_a_number_is_that_of_any_part_while_none_is_in_view(document, text, codes):
     (clause,) = read_clauses(text, parse_stored_table(json.dumps(document, default=str)))
@@ -313,7 +313,7 @@ async def test_the_overview_has_no_part_in_view(stage, period):
     await member.tap_data(f"sheet.show:{period.sheet_of('Hải quan')}")
     for text, expected in (
         ("mục 2 cho 8 điểm", "cần việc nào"),
-        ("2=8, còn lại đạt hết", "Cải cách hành chính: <b>8/20"),
+        ("I.2=8, còn lại đạt hết", "Cải cách hành chính: <b>8/20"),
         ("tất cả tối đa, riêng I.1 thì 28", "3 mục khác: đủ điểm"),
     ):
         assert expected in reply_to(stage, member, text), text
@@ -427,7 +427,7 @@ async def test_a_lunar_date_is_asked_about_wherever_a_time_is_read(stage, period
 async def test_a_relative_change_counts_from_the_saved_points_on_every_screen(stage, period):
     member, sheet_id = await stage.joins("Hải quan"), period.sheet_of("Hải quan")
     await member.tap_data(f"sheet.show:{sheet_id}")
-    await member.send("2=18,5\n3=90%")
+    await member.send("I.2=18,5\nI.3=90%")
     changes = {
         "cải cách hành chính bớt 1 điểm": "17,5",
         "cải cách hành chính giảm 1 điểm": "17,5",

@@ -98,7 +98,7 @@ async def test_an_unknown_subject_is_asked_for_and_then_explained(stage):
     phone = await stage.joins("Cục Hải quan")
     await phone.send("tiêu chí nuôi ong tính điểm thế nào")
 
-    assert "chưa tìm thấy mục đó" in phone.card
+    assert "chưa rõ đó là mục nào" in phone.card
 
     await phone.send("I.1.3")
 

@@ -343,7 +343,7 @@ async def test_a_saved_answer_is_replaced_unasked_only_after_a_press_on_change(s
 
 async def test_a_replacement_is_confirmed_by_a_word_in_zalo(stage):
     chat = await at_first_item(stage)
-    for typed in ("95", "mở mục 1", "70"):
+    for typed in ("95", "mở mục 1.1", "70"):
         await chat.send(typed)
 
     assert [Decimal(row.answer["actual"]) for row in stage.rows(Entry)] == [95]

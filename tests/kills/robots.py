@@ -71,7 +71,7 @@ class Robot:
         self._values += 1
         value = f"{10 + self._values // 100}.{self._values % 100:02}"
         self.typed.append(value)
-        await self.person.send(f"1={value.replace('.', ',')}%")
+        await self.person.send(f"I.1.1={value.replace('.', ',')}%")
 
     async def press(self):
         """Press an answer of the item on the card; turn the page where there is none."""

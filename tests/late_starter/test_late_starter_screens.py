@@ -56,7 +56,8 @@ async def open_table(stage, head):
 async def test_a_count_among_several_answers_is_read_back_as_points(users):
     member = users[1]
     await member.tap(HOME, "Bắt đầu tự chấm")
-    await member.phone.send("\n".join(f"{number}=2" for number in range(1, 9)))
+    codes = ("I.1", "I.2.a", "I.2.b", "II.1", "II.2", "III.1", "III.2", "III.3")
+    await member.phone.send("\n".join(f"{code}=2" for code in codes))
     await member.phone.tap("Là kết quả")
     assert "× 2 → 11/12 điểm" in member.phone.card
 

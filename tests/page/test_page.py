@@ -176,7 +176,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
     saved = [entry.new for entry in stage.rows(Audit) if entry.verb == "answered"]
 
     assert len(numbers) > 30
-    assert "1=không rõ" in visitor.card
+    assert "I.1.1=không rõ" in visitor.card
     assert back.get("value") == "không rõ"
     assert back.get("aria-invalid") == "true"
     reason = visitor.tree.get_element_by_id(back.get("aria-describedby").split()[0])

@@ -71,7 +71,7 @@ async def test_on_a_ballot_the_sheet_comes_with_a_warning_that_no_vote_is_cast(s
 @pytest.mark.parametrize(("reply", "saved"), [("A", "90.0"), ("B", "100.0")])
 async def test_a_correction_is_settled_before_the_sheet_is_submitted(stage, reply, saved):
     chat = await at_first_item(stage)
-    for text in ("1=100", "mục 1", "sửa lại thành 90% nhé"):
+    for text in ("I.1.1=100", "mục I.1.1", "sửa lại thành 90% nhé"):
         await chat.send(text)
 
     for order in ORDERS_TO_SUBMIT:
@@ -83,11 +83,11 @@ async def test_a_correction_is_settled_before_the_sheet_is_submitted(stage, repl
 
 
 @pytest.mark.parametrize(
-    ("typed", "reply", "saved"), [("I.1.1 90%, I.1.3 80%", "A", "90.0"), ("1=75", "B", "75.0")]
+    ("typed", "reply", "saved"), [("I.1.1 90%, I.1.3 80%", "A", "90.0"), ("I.1.1=75", "B", "75.0")]
 )
 async def test_a_list_of_answers_is_settled_before_submitting(stage, typed, reply, saved):
     chat = await at_first_item(stage)
-    for text in ("1=100", "mục 1", typed):
+    for text in ("I.1.1=100", "mục I.1.1", typed):
         await chat.send(text)
 
     for order in ORDERS_TO_SUBMIT:

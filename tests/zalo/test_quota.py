@@ -32,8 +32,8 @@ async def test_a_vote_is_stored_even_if_its_receipt_cannot_leave(stage, sent, re
 async def test_answers_are_stored_however_many_messages_were_sent(stage, sent):
     chat = await at_first_item(stage)
     set_count(stage, chat.platform, sent)
-    await chat.send("1=95")
-    await chat.send("3=95")
+    await chat.send("I.1.1=95")
+    await chat.send("I.1.3=95")
 
     assert list(answered(stage)) == ["I.1.1", "I.1.3"]
 

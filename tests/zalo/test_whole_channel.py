@@ -110,7 +110,7 @@ async def test_a_cut_is_explained_and_objected_to(stage):
 
     await head.send("thẩm định")
     await head.choose("Kho bạc")
-    await head.send("1=90 vì thiếu minh chứng")
+    await head.send("I.1.1=90 vì thiếu minh chứng")
     await choose_in_turn(head, "Lưu mục I.1.1")
     await head.send("còn lại đồng ý hết")
     await choose_in_turn(head, "Công nhận")

@@ -33,12 +33,12 @@ def proven(stage):
 
 PARTS = (
     (
-        "2=120/100\n3=95\n4=105/100\n5=60\n6=12/12\n7=không\n8=không\n9=98\n10=40\n11=85\n12=đạt\n"
-        "13=không\n14=đạt"
+        "I.1.2=120/100\nI.1.3=95\nI.1.4=105/100\nI.2.1=60\nI.2.2=12/12\nI.2.3=không\nI.2.4=không\nI.3.1=98\nI.3.2=40\nI.3.3=85\nI.3.4=đạt\n"
+        "I.4.1=không\nI.4.2=đạt"
     ),
     (
-        "15=1; 16=0; 17=đạt, 18=2; 19=1; 20=1; 21=0; 22=50/50\n"
-        "23=0\n24=4\n25=2\n26=1\n27=0\n28=1\n29=10\n30=0\n31=0\n32=100"
+        "II.1.1=1; II.1.2=0; II.1.3=đạt, II.2.1=2; II.2.2=1; II.2.3=1; II.3.1=0; II.3.2=50/50\n"
+        "III.1.1=0\nIII.1.2=4\nIII.1.3=2\nIII.1.4=1\nIII.2.1=0\nIII.2.2=1\nIII.2.3=10\nIII.3.1=0\nIII.3.2=0\nIII.3.3=100"
     ),
 )
 
@@ -110,7 +110,7 @@ async def test_a_clear_request_opens_its_screen_but_handing_in_needs_the_verb(st
 async def test_an_item_is_corrected_by_naming_it_and_sending_the_value(stage):
     chat = await at_first_item(stage)
     await chat.send("95")
-    await chat.send("sửa mục 1")
+    await chat.send("sửa mục I.1.1")
 
     assert "I.1.1: 80% → 80/100" in await chat.send("80")
     assert list(answered(stage)) == ["I.1.1"]
@@ -118,7 +118,7 @@ async def test_an_item_is_corrected_by_naming_it_and_sending_the_value(stage):
 
 async def test_yes_and_no_are_understood_with_their_particles(stage):
     chat = await at_first_item(stage)
-    await chat.send("12=không")
+    await chat.send("I.3.4=không")
     for text, met in (
         ("đạt rồi cháu", True),
         ("chưa đạt đâu", False),
@@ -127,7 +127,7 @@ async def test_yes_and_no_are_understood_with_their_particles(stage):
         ("đã đạt đâu", False),  # refused, so the earlier answer stands
     ):
         await chat.send("menu")
-        await chat.send("sửa mục 12")
+        await chat.send("sửa mục I.3.4")
         await chat.send(text)
         if text == "chưa đạt đâu":  # no bare answer, so it is proposed
             await chat.send("đồng ý")
@@ -137,7 +137,7 @@ async def test_yes_and_no_are_understood_with_their_particles(stage):
 
 async def test_no_reply_speaks_of_buttons(stage):
     chat = await reminded(stage)
-    for text in ("menu", "50", "bỏ qua", "mục 12", "95", "trợ giúp", "mục 5", "99"):
+    for text in ("menu", "50", "bỏ qua", "mục I.3.4", "95", "trợ giúp", "mục I.2.1", "99"):
         await chat.send(text)
 
     assert [x for x in chat.received if re.search("bấm|nút", x, re.IGNORECASE)] == []
@@ -156,7 +156,7 @@ async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(e
     assert LATE in await chat.deliver(impatient)
     assert list(answered(stage)) == ["I.1.1"]
 
-    slip, correction = chat.write("3=59%"), chat.write("3=95")
+    slip, correction = chat.write("I.1.3=59%"), chat.write("I.1.3=95")
     await chat.deliver(correction)
     corrected = answered(stage)
 
@@ -229,12 +229,12 @@ async def test_questions_are_answered_and_keep_the_place(stage, kind):
 async def test_a_warning_outlives_a_reply_that_never_left(stage):
     chat = await at_first_item(stage)
     chat.platform.timeouts = 1
-    await chat.send("1=95\n3=abc")
-    await chat.send("6=100\n9=98")
+    await chat.send("I.1.1=95\nI.1.3=abc")
+    await chat.send("I.2.2=100\nI.3.1=98")
     await stage.later(minutes=1)
 
-    assert "3=abc" in chat.last
-    assert "3=abc" not in await chat.send("menu")
+    assert "I.1.3=abc" in chat.last
+    assert "I.1.3=abc" not in await chat.send("menu")
 
 
 async def test_a_reminder_closes_an_old_question_but_not_one_being_worked_on(stage):
@@ -268,7 +268,7 @@ async def test_photos_go_to_the_item_that_they_were_meant_for(stage):
 
     late = chat.write("", picture())
     await chat.send("menu")
-    await chat.send("1=95")
+    await chat.send("I.1.1=95")
 
     assert "minh chứng cho nội dung nào" in await chat.deliver(late)
 
@@ -411,7 +411,7 @@ async def test_the_chat_works_only_between_consent_and_its_end(stage, kind):
     await opens_a_period(stage)
 
     assert not re.search("Nhắn (A|CHẤM) ", chat.last)
-    assert f"{PAGE}/may" in await chat.send("1=95")
+    assert f"{PAGE}/may" in await chat.send("I.1.1=95")
     assert not answered(stage)
 
     async with served(stage) as url:
@@ -419,9 +419,9 @@ async def test_the_chat_works_only_between_consent_and_its_end(stage, kind):
         await visitor.look("/may")
         assert "ai dùng được Zalo" in visitor.words
         await visitor.press("Tôi đồng ý")
-        await chat.send("1=95")
+        await chat.send("I.1.1=95")
         await visitor.press("Đăng xuất")
-    await chat.send("3=95")
+    await chat.send("I.1.3=95")
 
     assert list(answered(stage)) == ["I.1.1"]
     assert not stage.rows(Account, channel="zalo")
@@ -494,7 +494,7 @@ async def test_changes_elsewhere_and_new_days_cost_no_messages(stage):
         visitor = chat.visit(url)
         await visitor.look()
         await visitor.tap("Bắt đầu")
-        await visitor.say("1=90")
+        await visitor.say("I.1.1=90")
     await stage.later(days=1)
 
     assert list(answered(stage)) == ["I.1.1"]
@@ -504,8 +504,8 @@ async def test_changes_elsewhere_and_new_days_cost_no_messages(stage):
 async def test_one_429_delays_a_reply_and_ends_nothing(stage):
     chat = await at_first_item(stage)
     sent, chat.platform.busy = len(chat.received), 1
-    await chat.send("1=95")
-    await chat.send("3=95")
+    await chat.send("I.1.1=95")
+    await chat.send("I.1.3=95")
 
     assert list(answered(stage)) == ["I.1.1", "I.1.3"]
     assert len(chat.received) == sent
@@ -532,7 +532,7 @@ async def test_lasting_429s_count_as_a_spent_month_until_a_message_gets_through(
 
     chat.platform.busy = 0
 
-    assert "I.1.3" in await chat.send("3=95")
+    assert "I.1.3" in await chat.send("I.1.3=95")
     assert stage.rows(NotificationAddress)[0].trouble is None
 
 

@@ -260,9 +260,13 @@ def _tell_missing(facts: Facts) -> Answer:
 def _tell_of_evidence(facts: Facts) -> Answer:
     t = facts.turn.t
     status = facts.status
-    if status is None:
+    first = facts.get_item(1)
+    if status is None or first is None:
         return _say_no_scoring(facts)
-    sentence = t("Evidence belongs to an item. Type, for example, “evidence for item 3”.")
+    sentence = t(
+        "Evidence belongs to an item. Type, for example, “evidence for item %(code)s”.",
+        code=first.code,
+    )
     if status.editable:
         sentence = join_lines(
             t("Send the photo or file here; I will ask for which item."), sentence

@@ -376,7 +376,11 @@ def _read_objection(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
     if not command.units:
         command = _fill_unit_from_reason(facts, command, wording.sentence)
     if codes and not item:
-        return command.remark(facts.turn.t("I did not find that item in the criteria table."))
+        return command.remark(
+            facts.turn.t(
+                "I cannot tell which item that is. Type its whole code, or words of its name."
+            )
+        )
     is_for_answers = facts.look_up("run") and not frame.find("tôi|mình")
     is_wanted = reason or (facts.look_up("review") and not is_for_answers)
     # While a vote is open, “tôi không đồng ý …” may be somebody's choice.

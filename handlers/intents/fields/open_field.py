@@ -187,13 +187,12 @@ def _serve_at_sheet(turn: Turn, place: TypingPlace, requests: list[Request]) -> 
 
 def _only_names_other_item(turn: Turn, place: TypingPlace) -> bool:
     """Say whether a text gives no answer but another item's code, which the field would read."""
-    table = Facts(turn).criteria
     codes = list_item_codes(turn.text)
-    if table is None or len(codes) != 1 or grammar.is_question(Sentence.read(turn.text[:LONGEST])):
+    if len(codes) != 1 or grammar.is_question(Sentence.read(turn.text[:LONGEST])):
         return False
     [code] = codes
-    item = table.find(code[code.lastindex or 0])
-    if item is None or table.number_of[item.code] == place.exchange.item:
+    number = Facts(turn).find_item(code[code.lastindex or 0], place.exchange.beside)
+    if number in (0, place.exchange.item):
         return False
     rest = turn.text.replace(code[0], "")
     return not (any(map(str.isdigit, rest)) or is_readable(replace(turn, text=rest), place.asks))

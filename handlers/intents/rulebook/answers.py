@@ -446,9 +446,7 @@ def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> 
         sentence = _explain_item(facts, table, item, subject)
     elif not subject:
         sentence = facts.turn.t(
-            "I did not find that item. Type its code, as in “item %(code)s”, or some words of "
-            "its name.",
-            code=next(iter(facts.criteria.items)),
+            "I cannot tell which item that is. Type its whole code, or words of its name."
         )
     elif -subject - 1 in range(len(headings)):
         sentence = _explain_heading(facts, headings[-subject - 1])

@@ -25,27 +25,24 @@ def get_item_code(sheet: SheetView, number: int) -> str:
     return item.code
 
 
-def find_meant_item(
-    table: Loaded, key: str, *beside: int, may_be_running: bool = False
-) -> Item | None:
+def find_meant_item(table: Loaded, key: str, *beside: int) -> Item | None:
     """Return the one item of `Loaded.list_meant`, if there is any. Raises ItemUnclear."""
-    items = table.list_meant(key, *beside, may_be_running=may_be_running)
+    items = table.list_meant(key, *beside)
     if len(items) > 1:
         raise ItemUnclear(key, ", ".join(item.code for item in items))
     return items[0] if items else None
 
 
-def find_named_item(table: Loaded, text: str, listed: int = 0, *others: int) -> Item:
+def find_named_item(table: Loaded, text: str, *beside: int) -> Item:
     """Return the item that a text names in words, by its code or by its number.
 
-    A number is that of the parts of the items `listed` and `others`, or else of any part. Raises
+    A number is that of the parts of the items `beside`, or else of any part. Raises
     UnknownItem, ItemUnclear.
     """
-    beside = [listed, *others] if listed else table.number_of.values()
-    if item := find_meant_item(table, text.strip(), *beside, may_be_running=not listed):
+    if item := find_meant_item(table, text.strip(), *beside):
         return item
 
-    items = list_meant_items(text, table, *filter(None, (listed, *others)))
+    items = list_meant_items(text, table, *beside)
     if len(items) > 1:
         raise ItemUnclear(text, ", ".join(item.code for item in items))
     if not items or has_reservation(text, items[0]):
@@ -59,7 +56,7 @@ def only_names_item(turn: Turn, table: Loaded) -> bool:
 
 
 def find_state(sheet: SheetView, key: str) -> ItemState:
-    """Return the item with this number or code. Raises UnknownItem."""
+    """Return the item with this running number or code. Raises UnknownItem."""
     item = sheet.loaded.find(key)
     if item is None:
         raise UnknownItem(key)

@@ -14,7 +14,7 @@ from handlers.scoring.sheets.figure_list import explain_naming_items, propose_fi
 from handlers.scoring.sheets.item import find_known_target_of, render_item
 from handlers.scoring.sheets.item_fields import read_item_fields
 from handlers.scoring.sheets.loading import find_meant_item, find_state, get_item_code, load_sheet
-from handlers.scoring.sheets.next_step import find_page
+from handlers.scoring.sheets.next_step import find_page, list_page_items
 from handlers.scoring.sheets.part import omit_known_list
 from handlers.scoring.sheets.saving import (
     confirm_and_advance,
@@ -50,18 +50,16 @@ def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
         return True
     opened = own_sheet(turn.session, turn.me, sheet_id, turn.today)
     table = load_sheet_table(turn.session, opened, draft=True)
-    items = [
-        (table.find(code) or item, text)
-        for code, text in worded
-        for item in table.list_meant(code, *table.number_of.values()) or [None]
-    ]
-    if lines:  # one that cannot be read is refused, and must not hold up the others
-        items = [
-            (item, text)
-            for item, text in items
-            if item and partial_answers.is_answer(item, text, opened.targets.get(item.code))
-        ]
-    return all(item and is_bare_answer(item, text) for item, text in items)
+    if not lines:
+        item = table.find(key)
+        return item is not None and is_bare_answer(item, turn.text)
+    # A line that cannot be read is refused, and must not hold up the others.
+    return all(
+        is_bare_answer(item, text)
+        for number, text in worded
+        for item in table.list_meant(number, *table.number_of.values())
+        if partial_answers.is_answer(item, text, opened.targets.get(item.code))
+    )
 
 
 @on.text("sheet.typed", kind=OwnValue(_is_bare_answer))
@@ -80,7 +78,7 @@ def save_typed_answer(
     After a second question, the text is the count of deduction `fault` or the target of `result`.
     A sentence is only proposed. So is any answer with `is_guarded`: the item has one already,
     which nobody chose to edit. `listed` is the running number of the first item in the list that
-    the writer has read; without it, a number is read as a running number.
+    the writer has read.
     """
     if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
         beside = int(key) if key and key.isdecimal() else listed
@@ -106,12 +104,27 @@ def save_typed_answer(
 
 
 def _read_text_at_list(turn: Turn, sheet_id: int, listed: int) -> Screen:
-    """At the overview or a list, read a row of figures back, or open the item that is named."""
+    """At the overview or a list, read a row of figures back, or open the item that is named.
+
+    In a list of one item, a figure is its answer. Its own number is read back first, except in
+    Zalo, whose question asks for that number.
+    """
     if figures := split_figure_list(turn.text):
         return propose_figure_list(turn, sheet_id, figures, listed)
 
     sheet = load_sheet(turn, sheet_id)
-    item = find_meant_item(sheet.loaded, _ITEM_WORD.sub("", turn.text).strip(" ."), listed)
+    rows = list_page_items(sheet, find_page(sheet, get_item_code(sheet, listed))) if listed else []
+    key = _ITEM_WORD.sub("", turn.text).strip(" .")
+    if len(rows) == 1 and _FIGURES.fullmatch(turn.text):
+        only = rows[0]
+        is_own_number = key == sheet.loaded.write_row_number(only.item.code)
+        if not (is_own_number and turn.by_zalo):
+            is_guarded = is_own_number or only.answer is not None
+            return save_typed_answer(
+                turn, sheet_id, str(listed), only.version, is_guarded=is_guarded
+            )
+
+    item = find_meant_item(sheet.loaded, key, listed)
     has_several = " " in turn.text.strip() or turn.text.count(",") > 1
     if item is None and _FIGURES.fullmatch(turn.text) and has_several:
         return explain_naming_items(turn, sheet, listed)
@@ -119,9 +132,7 @@ def _read_text_at_list(turn: Turn, sheet_id: int, listed: int) -> Screen:
         raise UnknownItem(turn.text)
 
     # A number that is not in the list may be a slip, which must not replace an answer unasked.
-    is_listed = not listed or find_page(sheet, item.code) == find_page(
-        sheet, get_item_code(sheet, listed)
-    )
+    is_listed = not listed or sheet.items[item.code] in rows
     return render_item(
         turn,
         sheet,

@@ -36,19 +36,11 @@ def write_example(view: SheetView, states: Sequence[ItemState], t: Translator) -
     """Return a line such as `1=49 3=95%` that answers the first of these items that allow one."""
     values = ((state, _choose_value(state, t)) for state in states)
     pairs = [
-        f"{_choose_key(view, state)}={value}"
+        f"{view.loaded.write_row_number(state.item.code)}={value}"
         for state, value in values
         if value and is_answer(state.item, value, state.target)
     ]
     return " ".join(pairs[:_ITEMS_SHOWN])
-
-
-def _choose_key(view: SheetView, state: ItemState) -> str:
-    """Return the number of an item's row, or its code where that number could mean another item."""
-    code = state.item.code
-    number = view.loaded.write_row_number(code)
-    meant = view.loaded.list_meant(number, state.number, may_be_running=True)
-    return number if [item.code for item in meant] == [code] else code
 
 
 def _choose_value(state: ItemState, t: Translator) -> str:

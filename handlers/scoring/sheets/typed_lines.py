@@ -38,7 +38,7 @@ from models.criteria.rules.answers import IN_POINTS
 from models.criteria.rules.readings import Meaning, list_readings
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
+from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty, UnknownItem
 from models.shared.refusals import Refusal
 
 COUNTS_SHOWN = 8
@@ -72,8 +72,10 @@ def save_typed_lines(
     table = load_sheet(turn, sheet_id).loaded
     lines = []
     for key, text in pairs:
-        item = find_meant_item(table, key, beside, may_be_running=True)
-        lines.append(f"{item.code if item and not table.find(key) else key}={text}")
+        item = find_meant_item(table, key, beside)
+        if item is None and table.find(key):  # from here on, it would pass for a running number
+            raise UnknownItem(key)
+        lines.append(f"{table.number_of[item.code] if item else key}={text}")
     return _read_and_save(turn, sheet_id, "\n".join(lines))
 
 
@@ -196,16 +198,17 @@ def save_lines(
     confirmation = saved and turn.t.n(
         "✅ Saved: %(count)s answer.", "✅ Saved: %(count)s answers.", saved
     )
+    sheet = load_sheet(turn, sheet_id)
+    codes = {str(state.number): code for code, state in sheet.items.items()}
     errors = (
         turn.t(
             "⚠️ Not saved: “%(line)s”. %(why)s",
-            line=to_plain_text(f"{key}={text.removesuffix(IN_POINTS)}"),
+            line=to_plain_text(f"{codes.get(key, key)}={text.removesuffix(IN_POINTS)}"),
             why=refusal.said(turn.t),
         )
         for key, text, refusal in refused[:ERRORS_SHOWN]
     )
     saved_keys = {key for key, _ in pairs} - {key for key, _, _ in refused}
-    sheet = load_sheet(turn, sheet_id)
     states = [find_state(sheet, key) for key in saved_keys]
     step = None if is_form else _show_step_after(turn, sheet, states, is_whole=not refused)
     screen = step or show_sheet(turn, sheet_id)

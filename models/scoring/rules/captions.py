@@ -70,7 +70,8 @@ def read_coded_caption(caption: str, table: ItemIndex, *beside: int) -> CodedCap
             if not (items or any(map(str.isdigit, code))):  # a word, as in “mục tiêu”
                 return None
             return CodedCaption(items, opening["rest"], may_answer=bool(listed) and text == typed)
-        if listed and not (is_plain or is_figure):
+        is_unplaced = code[0].isdigit() and not beside and code not in table.items  # “2.5 tấn rác”
+        if listed and not (is_plain or is_figure or is_unplaced):
             return CodedCaption(listed, opening["rest"], may_answer=True)
 
     if len(codes) == 1 and codes[0].end() == len(text):

@@ -62,9 +62,6 @@ class ItemIndex(Protocol):
     def items(self) -> Mapping[str, Item]:
         """The items by their codes."""
 
-    def find(self, key: str) -> Item | None:
-        """Return the item with this number or code."""
-
     def list_meant(self, key: str, *beside: int) -> tuple[Item, ...]:
         """Return the items that a number or code can mean beside these running numbers."""
 
@@ -138,12 +135,6 @@ def _list_codes(
             continue
         code = match[match.lastindex or 0]
         items = _find_by_code(table, code, nearby, beside)
-        is_running = code.isdecimal() and code not in table.items
-        if is_running and not (nearby or beside or text.startswith("=", match.end())):
-            # With no part in view, “mục 4” may be that of any part; only `4=` is the fourth.
-            items = tuple(
-                x for x in table.items.values() if x in items or x.code.partition(".")[2] == code
-            )
         yield Reference(ItemName(match.start(), match.end(), items, is_clear=True), code)
 
 
@@ -204,11 +195,6 @@ def _list_rows(
 def _find_by_code(
     table: ItemIndex, code: str, nearby: Collection[str], beside: Sequence[int]
 ) -> tuple[Item, ...]:
-    """Return the item with this code or number, or those whose codes end so."""
-    if beside and (meant := table.list_meant(code, *beside)):
-        return meant
-    item = table.find(code)
-    own = spell_as_code(code).casefold()
-    ending = tuple(x for x in table.items.values() if x.code.partition(".")[2].casefold() == own)
-    close = tuple(x for x in ending if x.code in nearby)
-    return (item,) if item and (item.code in nearby or not close) else close or ending
+    """Return the items that a code or number can mean; of several, those that are `nearby`."""
+    meant = table.list_meant(code, *beside)
+    return tuple(item for item in meant if item.code in nearby) or meant

@@ -21,7 +21,7 @@ class EchoText:
         self.answers += 1
         # Above the plan: no earlier answer has more points, and none of these could be points.
         whole, hundredths = divmod(10_000 + self._acts[person.id], 100)
-        await person.send(f"1={whole},{hundredths:02}")
+        await person.send(f"I.1.1={whole},{hundredths:02}")
 
 
 class EchoPress(EchoText):

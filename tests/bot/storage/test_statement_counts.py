@@ -34,7 +34,7 @@ async def test_a_typed_answer_takes_no_more_statements_than_a_press(stage):
     stage.open_period()
     visitor = Visitor(stage, await stage.joins("Hải quan"))
     sheet_id = visitor.find_button("sheet.").split(":")[1]
-    texts = ("92,5", "1=93", "94 điểm", "95% ạ")
+    texts = ("92,5", "I.1.1=93", "94 điểm", "95% ạ")
     for version in (0, 1):  # the second press replaces an answer, as each text does
         await visitor.press(f"sheet.set:{sheet_id}:1:{90 + version}:{version}")
     for text in texts:

@@ -383,7 +383,10 @@ async def test_the_appraiser_has_each_items_evidence_beside_it(stage, way, page)
 async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
     unit = await stage.joins(UNIT, Role.OFFICER)
     await unit.tap_data(f"sheet.show:{page.sheet_id}")
-    await unit.send("1=98\n2=120/100\n3=95; 2\n4=56/50\n5=mức 2\n6=12/12\n7=1 0\n12=đạt")
+    await unit.send(
+        "I.1.1=98\nI.1.2=120/100\nI.1.3=95; 2\nI.1.4=56/50\n"
+        "I.2.1=mức 2\nI.2.2=12/12\nI.2.3=1 0\nI.3.4=đạt"
+    )
     await unit.tap_data(f"workbook.get:{page.sheet_id}")
     workbook = load_workbook(BytesIO(unit.files[-1][1]), data_only=True).worksheets[0]
     workbook["G9"] = 125

@@ -101,7 +101,7 @@ async def test_a_units_sheet_hears_of_every_change_to_it(office):
     async def answer_in_the_chat():
         chat = await office.join(role=Role.OFFICER)
         await chat.look(f"/s/sheet.show:{office.sheet_id}")
-        await chat.say("1=90")
+        await chat.say("I.1.1=90")
 
     for change in (
         lambda: theirs.save(FIRST, result="80"),

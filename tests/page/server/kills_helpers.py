@@ -64,7 +64,7 @@ async def at_work(url, sheet, token):
     ) as wire:
         await persistent(wire, "/bam", data={"to": f"sheet.show:{sheet}", "form": form_of(0)})
         for number in range(1, ANSWERS + 1):
-            fields = {"text": f"1={70 + number}", "form": form_of(number)}
+            fields = {"text": f"I.1.1={70 + number}", "form": form_of(number)}
             await persistent(wire, "/gui", data=fields, files={"file": ("", b"")})
 
 

@@ -132,17 +132,19 @@ async def test_points_that_the_item_cannot_have_are_refused(stage):
 async def test_several_items_are_typed_at_once_all_or_none(stage):
     head, way = await closed(stage)
     await to_sheet(head)
-    await head.send("1=90 vì chưa đủ minh chứng\n3=60 vì hai việc quá hạn\nI.2.1=1000 vì nhầm")
+    await head.send(
+        "I.1.1=90 vì chưa đủ minh chứng\nI.1.3=60 vì hai việc quá hạn\nI.2.1=1000 vì nhầm"
+    )
 
     assert "⚠️" in head.card
     assert not rows(stage, way)
 
-    await head.send("1=90 vì chưa đủ minh chứng\n3=60")
+    await head.send("I.1.1=90 vì chưa đủ minh chứng\nI.1.3=60")
 
     assert "Lý do của mục I.1.3 là gì?" in head.card
     assert not rows(stage, way)
 
-    await head.enter("1=90 vì chưa đủ minh chứng\nI.1.3 = 60 vì hai việc quá hạn")
+    await head.enter("I.1.1=90 vì chưa đủ minh chứng\nI.1.3 = 60 vì hai việc quá hạn")
 
     assert "Đã lưu I.1.1: 95 → 90\n✅ Đã lưu I.1.3: 70 → 60" in head.card
     assert {code: row.points for code, row in rows(stage, way).items()} == {
@@ -348,7 +350,7 @@ async def test_accepting_twice_or_late_changes_nothing_unseen(stage):
     head, way = await closed(stage)
     await to_sheet(head)
     everything = head.data(ACCEPT)
-    await head.enter("1=90 vì chưa đủ minh chứng")
+    await head.enter("I.1.1=90 vì chưa đủ minh chứng")
     await head.tap_data(everything)
 
     assert "thay đổi" in head.card.splitlines()[0]
@@ -613,7 +615,7 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
 
     async def by_typing(phone, unit):
         await phone.tap(unit)
-        await phone.enter("1=94 vì chưa đủ minh chứng\nIII.1.1=1 vì thiếu biên bản")
+        await phone.enter("I.1.1=94 vì chưa đủ minh chứng\nIII.1.1=1 vì thiếu biên bản")
         await phone.tap(ACCEPT)
 
     for phone in (head, deputy):

@@ -23,7 +23,7 @@ MAY_FOLLOW = "chưa có, gửi sau cũng được"
 @remembered_conversation
 async def at_check(stage):
     phone = await at_item(stage, 1)
-    await phone.send("1=95")
+    await phone.send("I.1.1=95")
     await presses(phone, f"sheet.check:{sheet_of(phone)}")
     return phone
 
@@ -152,8 +152,8 @@ async def test_a_changed_total_asks_for_a_new_signature(stage):
     await phone.tap("Gửi bản đã ký")
     await phone.send_file("ky-95.pdf", pdf())
 
-    assert (await resubmit(phone, sheet_id, "1=95"))[1] == f"{SIGNED} · ✅ Đã có"
-    assert (await resubmit(phone, sheet_id, "1=98"))[1] == (
+    assert (await resubmit(phone, sheet_id, "I.1.1=95"))[1] == f"{SIGNED} · ✅ Đã có"
+    assert (await resubmit(phone, sheet_id, "I.1.1=98"))[1] == (
         f"⚠️ {SIGNED} · tổng điểm đã đổi, cần ký lại"
     )
     assert "bản ký mới" in phone.card
@@ -244,7 +244,7 @@ def test_the_sheet_and_the_report_are_known_by_their_names(name, is_sheet, is_re
 
 async def test_in_zalo_the_check_and_the_receipt_name_each_paper_once(stage):
     chat = await at_first_item(stage)
-    await chat.send("1=95")
+    await chat.send("I.1.1=95")
     check = await chat.send("nộp")
     count = len(chat.received)
     receipt = await chat.choose("Vẫn nộp")
@@ -267,7 +267,7 @@ async def test_the_head_sees_what_the_receipt_says_is_owed(stage):
     await phone.send_photo(picture())
     await phone.tap("Xong")
     await phone.tap(SUBMIT)
-    await resubmit(phone, sheet_id, "1=100")
+    await resubmit(phone, sheet_id, "I.1.1=100")
     owed = f"Còn thiếu: {REPORT}; bản ký mới (tổng điểm đã đổi)"
 
     assert owed in phone.card

@@ -60,7 +60,7 @@ async def test_a_file_that_proves_nothing_is_left(stage):
     phone = await with_an_unproven_bonus(stage)
     await phone.send_photo(picture())
     await phone.tap("Không phải minh chứng")
-    await phone.send("1=95")
+    await phone.send("I.1.1=95")
 
     assert kept(stage) == []
 

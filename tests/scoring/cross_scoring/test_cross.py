@@ -122,7 +122,7 @@ async def test_points_far_from_the_declared_ones_need_a_comment(stage):
 
     assert (row.points, row.comment) == (Decimal("30.00"), "chưa đủ minh chứng")
 
-    await phone.enter(f"{NUMBER}=31,5 vì còn chậm")
+    await phone.enter(f"{ITEM}=31,5 vì còn chậm")
     row = scores(stage, crossing)[ITEM]
 
     assert (row.points, row.comment, row.version) == (Decimal("31.50"), "còn chậm", 2)
@@ -139,7 +139,7 @@ async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
     assert scores(stage, crossing)[ITEM].points == Decimal("36.00")
     assert "I.2.3. " in phone.card
 
-    await phone.send(f"{NUMBER}=35,99")
+    await phone.send(f"{ITEM}=35,99")
 
     assert "Đồng chí nhập nhận xét" in phone.card
     assert scores(stage, crossing)[ITEM].points == Decimal("36.00")
@@ -147,8 +147,7 @@ async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
 
 @pytest.mark.parametrize(
     ("typed", "said"),
-    [("40,01", "40"), ("99=50", "99"), ("I.1.1=50", "I.1.1 không thuộc phạm vi"),
-     ("1=50", "I.1.1 không thuộc phạm vi")],
+    [("40,01", "40"), ("99=50", "99"), ("I.1.1=50", "I.1.1 không thuộc phạm vi")],
 )  # fmt: skip
 async def test_invalid_points_are_refused_and_change_nothing(stage, typed, said):
     phone, crossing = await at_item(stage)
@@ -189,12 +188,12 @@ async def test_praise_is_no_score(stage):
 
 async def test_several_lines_are_taken_together_or_not_at_all(stage):
     phone, crossing = await given(stage)
-    await phone.send("6=40\n7=29\n1=5")
+    await phone.send("I.2.2=40\nI.2.3=29\nI.1.1=5")
 
     assert "⚠️" in phone.card
     assert scores(stage, crossing) == {}
 
-    await phone.enter("6=40\n7=10 vì thiếu báo cáo")
+    await phone.enter("I.2.2=40\nI.2.3=10 vì thiếu báo cáo")
 
     assert {code: row.points for code, row in scores(stage, crossing).items()} == {
         "I.2.2": Decimal(40), "I.2.3": Decimal(10),
@@ -205,7 +204,7 @@ async def test_several_lines_are_taken_together_or_not_at_all(stage):
 async def test_a_missing_score_is_named_and_never_a_zero(stage):
     phone, crossing = await given(stage)
     task = crossing.task(2, 3)
-    await phone.enter("6=40")
+    await phone.enter("I.2.2=40")
     await phone.tap_data(f"cross.submit:{task.id}:1")
 
     assert "⚠️ Chưa chấm: I.2.3" in phone.card
@@ -250,7 +249,7 @@ async def test_a_submitted_task_is_withdrawn_before_it_is_changed(stage):
 
     assert crossing.task(2, 3).submitted_at is None
 
-    await phone.enter(f"{NUMBER}=38")
+    await phone.enter(f"{ITEM}=38")
     await phone.tap(SUBMIT)
 
     assert scores(stage, crossing)[ITEM].points == Decimal("38.00")
@@ -471,7 +470,7 @@ async def test_an_unassigned_item_is_not_cross_scored(stage):
     assert "0/17 mục" in phone.card
     assert "I.2.2" not in phone.card
 
-    await phone.send(f"{NUMBER}=40")
+    await phone.send(f"{ITEM}=40")
 
     assert "I.2.2 không thuộc phạm vi" in phone.card
     assert scores(stage, crossing) == {}

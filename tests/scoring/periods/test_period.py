@@ -399,11 +399,11 @@ async def test_an_item_may_have_a_deadline_of_its_own(stage):
 
     await stage.later(days=1)
     await member.seeks("Bảng tự chấm")
-    await member.send("1=60")
+    await member.send("a=60")
 
     assert "Tiêu chí a có hạn riêng" in member.card
 
-    await member.send("2=40")  # its day was over before the period was opened
+    await member.send("b=40")  # its day was over before the period was opened
 
     given = {row.code: Decimal(row.answer["actual"]) for row in stage.rows(Entry)}
     assert given == {"a": 50, "b": 40}

@@ -95,9 +95,9 @@ def test_a_message_is_cut_at_its_items(table, text, expected):
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("5, 6 đủ điểm; 7 chậm 1", [("II.1", "đủ điểm"), ("II.2", "đủ điểm"), ("II.3", "chậm 1")]),
-        ("7 chậm 1, 5 không gửi", [("II.3", "chậm 1, 5 không gửi")]),
-        ("6 lần chậm", [("", "6 lần chậm")]),
+        ("1, 2 đủ điểm; 3 chậm 1", [("II.1", "đủ điểm"), ("II.2", "đủ điểm"), ("II.3", "chậm 1")]),
+        ("3 chậm 1, 1 không gửi", [("II.3", "chậm 1, 1 không gửi")]),
+        ("2 lần chậm", [("", "2 lần chậm")]),
     ],
 )
 def test_the_numbers_of_rows_are_told_from_counts(table, text, expected):
@@ -159,6 +159,6 @@ def test_a_clause_that_also_names_the_shown_item_stays_with_it(table, text, code
 
 @pytest.mark.slow
 def test_a_list_that_begins_with_no_row_on_screen_names_no_rows(table):
-    text = "2 chưa nộp, 6 chậm 1"
+    text = "4 chưa nộp, 2 chậm 1"
 
     assert read(text, table, nearby={"II.1", "II.2", "II.3"}) == [("", text, "")]

@@ -77,7 +77,7 @@ async def after_midyear(stage, *, submits=True):
     stage.open_period(code=PeriodCode.MID_YEAR)
     await go_to(phone, 6)
     midyear = sheet_of(phone)
-    await phone.send("5=mức 2\n6=7/12\n7=2 0")
+    await phone.send("I.2.1=mức 2\nI.2.2=7/12\nI.2.3=2 0")
     await phone.tap_data(f"evidence.show:{midyear}:6")
     await phone.send_file(
         "ket-luan.pdf", pdf(), caption="Số 15/QĐ-UBND ngày 12/03/2026 của UBND tỉnh"

@@ -102,7 +102,7 @@ async def test_only_the_leader_gives_a_sheet_back_and_only_while_it_waits(stage)
 
     await leader.tap_data(back)
     await officer.tap_data(f"sheet.show:{sheet_of(officer)}")
-    await officer.send("1=97")
+    await officer.send("I.1.1=97")
     await leader.send("Số liệu chưa đúng")
 
     assert state(stage, officer).handed_back_why == ""
@@ -132,7 +132,7 @@ async def test_a_sheet_changed_since_the_request_is_not_approved_unseen(stage):
     await to_check(officer)
     await officer.tap("📨 Trình")
     await officer.tap_data(f"sheet.show:{sheet_of(officer)}")
-    await officer.send("3=70%")
+    await officer.send("I.1.3=70%")
     await officer.tap_data(f"sheet.show:{sheet_of(officer)}")
 
     assert "chờ lãnh đạo" not in officer.card, "it is to be handed up again"

@@ -180,7 +180,7 @@ async def test_a_list_answers_the_part_on_screen(stage, tmp_path, separator):
     assert "Phần I: 65/75" in phone.card
 
     await phone.tap("lưu")
-    assert "ví dụ II.1=19 II.2=4,5" in phone.card
+    assert "ví dụ 1=19 2=4,5" in phone.card
     await phone.send("20, 4,5")
     await phone.tap("lưu")
 

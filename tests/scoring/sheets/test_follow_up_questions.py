@@ -17,9 +17,12 @@ from tests.scoring.sheets.sheet_helpers import at_item, entries, go_to, sheet_of
 
 TARGET = "Chỉ tiêu được giao là bao nhiêu"
 COUNT = "Xảy ra mấy lần?"
-REST = "2=120/100\n3=95; 0\n4=1/1\n5=1\n6=1/1\n7=0\n8=0\n9=98\n10=1\n11=85\n12=1\n13=0\n14=1\n15=1"
-REST += "\n16=0\n17=1\n18=1\n19=1\n20=1\n21=0\n22=1/1\n23=0\n24=1\n25=1\n26=1\n27=0\n28=1\n29=1"
-REST += "\n30=0\n31=0\n32=100"
+REST = (
+    "I.1.2=120/100\nI.1.3=95; 0\nI.1.4=1/1\nI.2.1=1\nI.2.2=1/1\nI.2.3=0\nI.2.4=0\nI.3.1=98\n"
+    "I.3.2=1\nI.3.3=85\nI.3.4=1\nI.4.1=0\nI.4.2=1\nII.1.1=1\nII.1.2=0\nII.1.3=1\nII.2.1=1\n"
+    "II.2.2=1\nII.2.3=1\nII.3.1=0\nII.3.2=1/1\nIII.1.1=0\nIII.1.2=1\nIII.1.3=1\nIII.1.4=1\n"
+    "III.2.1=0\nIII.2.2=1\nIII.2.3=1\nIII.3.1=0\nIII.3.2=0\nIII.3.3=100"
+)
 
 
 def read_amounts(stage, phone, code):
@@ -170,7 +173,7 @@ def test_an_answer_that_is_put_together_reads_back_as_its_parts():
 async def test_a_line_that_lacks_its_target_is_sent_to_the_questions(stage):
     phone = await at_item(stage, 1)
     await phone.tap_data(f"sheet.show:{sheet_of(phone)}")
-    await phone.send("1=95\n4=56")
+    await phone.send("I.1.1=95\nI.1.4=56")
 
     assert "Mục I.1.4 cần thêm số liệu" in phone.card
     assert "120/100" not in phone.card

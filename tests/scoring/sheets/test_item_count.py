@@ -48,7 +48,7 @@ async def test_all_screens_name_the_same_number_of_items(stage):
     sheet_id, member = PeriodDriver(stage).sheet_of(UNIT), await stage.joins(UNIT)
     await stage.later(minutes=5)
     await presses(member, f"sheet.show:{sheet_id}")
-    await member.send(f"1=30 điểm\n2=12 điểm\n{ITEMS + 1}=3 điểm")
+    await member.send(f"I.1=30 điểm\nI.2.a=12 điểm\n{table.bonus.items[0].code}=3 điểm")
     shown["sheet"] = member.card
     await member.send("/start")
     shown["home"] = member.card

@@ -118,7 +118,7 @@ async def test_several_named_items_are_proposed_together(stage, rest):
     assert "4 mục còn lại đạt tối đa" in phone.buttons
 
 
-@pytest.mark.parametrize("text", ["ok", "đạt hết chưa?", "chưa đạt hết", "đạt hết trừ mục 5"])
+@pytest.mark.parametrize("text", ["ok", "đạt hết chưa?", "chưa đạt hết", "đạt hết trừ mục I.2.1"])
 async def test_other_words_confirm_nothing(stage, text):
     phone = await at_first_part(stage)
     await phone.send(text)
@@ -142,7 +142,7 @@ async def test_a_repeated_press_or_word_does_not_confirm_the_next_part(stage):
 
 async def test_a_press_on_an_outdated_list_saves_nothing(stage):
     colleague = await at_first_part(stage, Role.OFFICER)
-    await colleague.send("5=mức 2")
+    await colleague.send("I.2.1=mức 2")
     phone = await at_first_part(stage)
     press = phone.data("6 mục còn lại")
     await colleague.send("hoàn tác")
@@ -318,7 +318,7 @@ async def test_a_cluster_can_require_item_by_item(stage):
 async def test_the_appraiser_sees_what_was_confirmed_together(stage):
     way = PeriodDriver(stage)
     phone, head, sheet = await at_first_part(stage), await stage.head(), way.sheet_of(UNIT)
-    await phone.send("5=mức 2")
+    await phone.send("I.2.1=mức 2")
     await phone.send("đạt hết")
     await phone.tap_data(f"sheet.check:{sheet}")
     await phone.tap("Vẫn nộp")

@@ -45,7 +45,7 @@ async def test_confirming_does_not_overwrite_a_colleagues_newer_answer(stage):
 
 async def test_several_lines_are_read_back_together(stage):
     phone = await at_item(stage, 1)
-    await phone.send("1=950\n3=90")
+    await phone.send("I.1.1=950\nI.1.3=90")
 
     assert "I.1.1: hiểu là 950%" in phone.card
     assert not entries(stage, phone)

@@ -38,7 +38,7 @@ async def test_the_typed_reply_is_taken_away_and_the_card_stays_one_message(stag
 async def test_an_answer_can_be_given_from_the_section_by_number_or_code(stage):
     phone = await at_item(stage, 1)
     await phone.tap("Phần I")
-    await phone.send("1=92,5")
+    await phone.send("I.1.1=92,5")
 
     assert "✓ I.1.1" in phone.card
 
@@ -50,14 +50,14 @@ async def test_an_answer_can_be_given_from_the_section_by_number_or_code(stage):
 
 async def test_of_several_answers_the_good_are_taken_and_the_bad_are_named(stage):
     phone = await at_item(stage, 1)
-    await phone.send("1=90\n2=nhiều\n99=8")
+    await phone.send("I.1.1=90\nI.1.2=nhiều\n99=8")
 
     assert "Đã lưu 1 mục" in phone.card
-    assert "“2=nhiều”" in phone.card
+    assert "“I.1.2=nhiều”" in phone.card
     assert "“99=8”" in phone.card
     assert list(entries(stage, phone)) == ["I.1.1"]
 
-    await phone.send("1=90\n2=95/100")
+    await phone.send("I.1.1=90\nI.1.2=95/100")
 
     assert "Đã lưu 2 mục" in phone.card
     assert len(entries(stage, phone)) == 2
@@ -83,17 +83,17 @@ async def test_a_new_result_keeps_the_deductions_that_were_stated(stage):
 async def test_a_typed_line_that_takes_points_is_read_back_first(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
-    await phone.send("1=8%")
+    await phone.send("I.1.1=8%")
 
     assert "95 → 0 điểm" in phone.card
     assert entries(stage, phone)["I.1.1"].answer["actual"].startswith("95")
 
     await phone.tap("giữ nguyên")
-    await phone.send("1=97")
+    await phone.send("I.1.1=97")
 
     assert entries(stage, phone)["I.1.1"].answer["actual"].startswith("97")
 
-    await phone.send("1=80")
+    await phone.send("I.1.1=80")
     await phone.tap("Đúng, lưu lại")
 
     assert entries(stage, phone)["I.1.1"].answer["actual"].startswith("80")

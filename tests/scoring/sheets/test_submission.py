@@ -91,7 +91,7 @@ async def test_everyone_of_the_unit_gets_the_receipt_once(stage):
 @pytest.mark.telegram
 async def test_the_receipt_has_six_lines_however_much_is_amiss(stage):
     phone = await at_item(stage, 1)
-    await phone.send("1=95\nB.4=2 lần")
+    await phone.send("I.1.1=95\nB.4=2 lần")
     await stage.later(days=17)
     await to_check(phone)
     await phone.tap(SUBMIT)
@@ -238,7 +238,7 @@ async def test_a_submitted_sheet_is_not_edited(stage):
     assert entries(stage, phone)["I.1.1"].answer["actual"].startswith("95")
 
     await go_to_submitted(phone)
-    await phone.send("1=80")
+    await phone.send("I.1.1=80")
 
     assert entries(stage, phone)["I.1.1"].version == 1
 
@@ -360,7 +360,7 @@ async def test_a_submission_keeps_a_copy_of_the_entries(stage):
 
 async def test_the_total_says_which_points_are_still_to_be_computed(stage):
     phone = await at_item(stage, 1)
-    await phone.send("1=95\n2=120/100\n4=110/100")
+    await phone.send("I.1.1=95\nI.1.2=120/100\nI.1.4=110/100")
     await phone.tap("Kiểm tra và nộp")
 
     assert phone.points == "95"

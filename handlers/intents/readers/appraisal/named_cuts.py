@@ -140,7 +140,9 @@ def _serve_other_unit(
             sentence.find(_WRONG_UNIT) and not sentence.drop(f"{_WRONG_UNIT}|{FILLERS}").tokens
         )
         lines = (
-            f"{n}={x.value} vì {x.reason}".removesuffix(" vì ") for n, (x, _) in rulings.items()
+            f"{item.code}={ruling.value} vì {ruling.reason}".removesuffix(" vì ")
+            for number, (ruling, _) in rulings.items()
+            if (item := facts.get_item(number))
         )
         return _submit_to_sheet(turn, sheet, "\n".join(lines)) if is_moved else None
     if parse_points_and_reason(text).stance not in (Stance.ACCEPTS, Stance.DECLINES):

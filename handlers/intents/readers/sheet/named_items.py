@@ -202,7 +202,7 @@ def _cut_message(
         sheet.loaded,
         nearby=[x.item.code for x in list_part_items(sheet, page.part_index)] if page else (),
         has_value=has_value,
-        beside=0 if "=" in text else place.exchange.beside,
+        beside=place.exchange.beside,
     )
     clauses = read() if is_list else []
     is_named = clauses and clauses[0].items
@@ -370,7 +370,7 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
     # A bare difference, such as “bớt 1 điểm” (take off 1 point), is an answer.
     if valued and first.value and not split_off_difference(first.value)[1]:
         return False
-    if not valued and (not place.is_at_sheet or (sheet.loaded.find(first.code) in first.items)):
+    if not valued and (not place.is_at_sheet or (first.code and first.item)):
         return True
     request = read_message(turn, turn.text, place.exchange)[0]
     if request.is_understood and not _OF_ANSWERS.isdisjoint(request.intents):

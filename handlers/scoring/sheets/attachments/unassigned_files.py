@@ -101,9 +101,10 @@ def _find_requested_items(sheet: SheetView) -> set[str]:
     table = sheet.loaded
     if not reason:
         return set()
-    coded = (table.find(match[match.lastindex or 0]) for match in list_item_codes(reason))
+    keys = (match[match.lastindex or 0] for match in list_item_codes(reason))
+    coded = (item for key in keys for item in table.list_meant(key))
     named = (item for name in find_item_names(reason, table.table.items) for item in name.items)
-    return {item.code for item in (*coded, *named) if item}
+    return {item.code for item in (*coded, *named)}
 
 
 def keep_upload_and_ask_item(

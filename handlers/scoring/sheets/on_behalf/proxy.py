@@ -24,6 +24,7 @@ from handlers.scoring.sheets.importing.pasting.coded_rows import (
     check_own_heading,
     find_coded_answers,
 )
+from handlers.scoring.sheets.loading import find_meant_item
 from handlers.scoring.sheets.on_behalf import proxy_view as view
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft, split_typed_points
 from handlers.scoring.sheets.on_behalf.proxy_paste import read_paste_for_unit
@@ -171,7 +172,8 @@ def _take_file(
 def enter_typed_points(turn: Turn, sheet_id: int) -> Screen:
     """Put typed totals or item points, or a pasted table, into the draft."""
     opened, draft = open_draft(turn, sheet_id)
-    table = _load_table(turn, opened)
+    loaded = load_sheet_table(turn.session, opened, draft=True)
+    table = loaded.table
     if coded := find_coded_answers(turn.text, table):
         check_own_heading(coded, table)
         pairs = [*coded.values.items(), *coded.strays]
@@ -179,7 +181,10 @@ def enter_typed_points(turn: Turn, sheet_id: int) -> Screen:
         kept = keep_file(sheet_id, filled) if filled.file else {}
         return _take_file(turn, opened, draft, kept, filled)
     else:
-        pairs = split_typed_points(table, turn.text)
+        pairs = []
+        for key, points in split_typed_points(table, turn.text):
+            item = None if key in table.caps else find_meant_item(loaded, key)
+            pairs.append((item.code if item else key, points))
     draft.take_pairs(table, pairs, opened.targets, turn.t)
     return _render_draft(turn, opened, draft)
 

@@ -16,7 +16,6 @@ from handlers.scoring.sheets.importing.filled_table_view import (
 )
 from handlers.screen import to_plain_text
 from models.criteria.rules.answers import Answer
-from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.refusals import NotTypedPoints
@@ -116,9 +115,9 @@ class ProxyDraft(BaseModel):
         """Add typed (code, points) pairs; each that cannot be read leaves a warning."""
         items = list_scorable(table)
         failed = FilledTable()
-        folded = {fold_text(code): item for code, item in items.items()}
+        totals = {fold_text(code): items[code] for code in (WHOLE, *table.caps)}
         for key, text in pairs:
-            item = items.get(key) or folded.get(_fold_code(key))
+            item = items.get(key) or totals.get(fold_text(key))
             if item is None:
                 failed.unmatched.append((key, text))
                 continue
@@ -156,9 +155,3 @@ def split_typed_points(table: CriteriaTable, text: str) -> list[tuple[str, str]]
     if not all(pairs):
         raise NotTypedPoints(table.sections[0].code)
     return [(pair[1], pair[2]) for pair in pairs if pair]
-
-
-def _fold_code(key: str) -> str:
-    """Fold a typed code. A dotted one keeps its marks, since “1.ă” is another row than 1.a."""
-    code = spell_as_code(key)
-    return code.casefold() if "." in code else fold_text(code)

@@ -267,16 +267,20 @@ def answer_if_clear(
     """Record a typed answer as `record_answer` does; return None if it needs a question first.
 
     A question is needed if the text has two readings or looks like a typo. Without
-    `expected_version` the item is not on screen. A question is then also needed if the answer
-    lowers the points, or if `key` also fits an item in the same part as item number `beside`.
+    `expected_version` the item is not on screen, and `key` was typed in the part of item number
+    `beside`. A question is then also needed if the key is unclear, or the answer lowers the points.
     """
     locked = lock_sheet_for_editing(session, me, sheet_id, now)
+    is_asked = expected_version is not None
+    if not is_asked:
+        meant = locked.loaded.list_meant(key, beside)
+        if len(meant) != 1:
+            return None
+        key = str(locked.loaded.number_of[meant[0].code])
     item = _find_item(locked, key)
     target = locked.targets.get(item.code)
-    is_asked = expected_version is not None
     reading, *other_readings = list_readings(item, text, target, is_asked=is_asked)
-    other_items = locked.loaded.list_meant(key, beside, may_be_running=True)[1:]
-    if other_readings or other_items or find_doubt(item, reading, target):
+    if other_readings or find_doubt(item, reading, target):
         return None
 
     answer = parse_answer(item, reading, target)
