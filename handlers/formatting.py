@@ -127,7 +127,18 @@ def format_standard_points(item: Terms | Group, t: Translator) -> str:
 
 def format_with_code(node: Item | Group, t: Translator) -> Markup:
     """Format an item or part of a criteria table with its code: “2.1. …”."""
-    return Markup("{}. {}").format(node.code, t.pick(node.name_vi, node.name_en))
+    return Markup("{}. {}").format(node.label, t.pick(node.name_vi, node.name_en))
+
+
+def name_with_number(node: Item | Group, name: str) -> str:
+    """Put a row's label before its name: “I.2 …”, or “2. …”, as a numbered list has it."""
+    return f"{node.label}. {name}" if node.label.isdecimal() else f"{node.label} {name}"
+
+
+def cite_item(labels: str, t: Translator) -> str:
+    """Name one or several items in a sentence, where a bare number would pass for a count."""
+    is_bare = labels.replace(",", " ").partition(" ")[0].isdecimal()
+    return t("item %(code)s", code=labels).unescape() if is_bare else labels
 
 
 PART_SHOWN = 15

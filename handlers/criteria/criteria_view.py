@@ -128,15 +128,15 @@ def render_table(state: CriteriaScreenState, t: Translator) -> Screen:
 
 def _offer_rule_repairs(state: CriteriaScreenState, t: Translator) -> list[Entry]:
     """Lead to the rows of the first items that may be scored wrongly."""
-    codes = [rule.item.code for rule in state.contradictions[:CONTRADICTIONS_SHOWN]]
+    items = [rule.item for rule in state.contradictions[:CONTRADICTIONS_SHOWN]]
     return [
         warn(
-            t("Item %(code)s", code=code),
+            t("Item %(code)s", code=item.label),
             t("Scoring rule"),
-            pack("outline.item", state.current.version.set_id, state.codes.index(code) + 1),
+            pack("outline.item", state.current.version.set_id, state.codes.index(item.code) + 1),
         )
-        for code in codes
-        if state.current and code in state.codes
+        for item in items
+        if state.current and item.code in state.codes
     ]
 
 

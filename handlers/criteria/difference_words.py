@@ -46,7 +46,7 @@ def list_item_differences(comparison: Comparison, t: Translator) -> Iterator[Mar
 def _compare_items(old: Item, new: Item, t: Translator) -> Iterator[Markup]:
     name = _name_item(new, t)
     if old.name_vi != new.name_vi:
-        yield word_change(t("Item %(code)s", code=new.code), old.name_vi, new.name_vi, t)
+        yield word_change(t("Item %(code)s", code=new.label), old.name_vi, new.name_vi, t)
     if old.max != new.max:
         before, after = (format_standard_points(item, t) for item in (old, new))
         yield t("%(name)s: from %(old)s to %(new)s points.", name=name, old=before, new=after)

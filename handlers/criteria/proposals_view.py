@@ -34,7 +34,7 @@ def describe_proposal(proposal: RuleProposal, t: Translator, most: int | None = 
     examples = [describe_example(example, t) for example in proposal.examples]
     shown = [*examples[:most], "…"] if most and len(examples) > most else examples
     name = to_plain_text(proposal.item.name_vi, NAME_SHOWN)
-    return f"{proposal.item.code} {name} · {'; '.join(shown)}"
+    return f"{proposal.item.label} {name} · {'; '.join(shown)}"
 
 
 def summarize_rule(proposal: RuleProposal, t: Translator) -> str:
@@ -77,7 +77,7 @@ def list_scoring_entries(rules: Sequence[RuleProposal], set_id: int, t: Translat
     heading = t("Scoring rules that will apply (%(count)s):", count=len(rules))
     entries = [
         Entry(
-            to_plain_text(f"{rule.item.code} {rule.item.name_vi}", NAME_CONFIRMED),
+            to_plain_text(f"{rule.item.label} {rule.item.name_vi}", NAME_CONFIRMED),
             note=to_plain_text(summarize_rule(rule, t).replace("\n", "; "), RULE_CONFIRMED),
             heading="" if position else heading,
         )
@@ -96,7 +96,7 @@ def warn_of_contradictions(proposals: Sequence[RuleProposal], t: Translator) -> 
     return join_lines(
         bold(t("⚠️ These items may not be scored as their words mean:")),
         *(f"• {describe_proposal(x, t, 3)}" for x in proposals[:CONTRADICTIONS_SHOWN]),
-        ", ".join(proposal.item.code for proposal in proposals[CONTRADICTIONS_SHOWN:][:20]),
+        ", ".join(proposal.item.label for proposal in proposals[CONTRADICTIONS_SHOWN:][:20]),
         t(
             "An earlier version guessed whether points are added or taken off. Nothing has been "
             "changed. Please choose each row's scoring rule, or send the file again."

@@ -135,7 +135,7 @@ class Facts:
             route = ":".join((*route.split(":")[:2], *map(str, scope)))
         label = self.turn.t.pick(target.vi, target.en)
         item = self.named_item and self.get_item(self.named_item)
-        return button(label.replace("{item}", item.code if item else ""), *route.split(":"))
+        return button(label.replace("{item}", item.label if item else ""), *route.split(":"))
 
     @property
     def _named_year(self) -> int:

@@ -9,7 +9,7 @@ from itertools import zip_longest
 from markupsafe import Markup
 from sqlmodel import Session, col, select
 
-from handlers.formatting import office_name, period_name
+from handlers.formatting import name_with_number, office_name, period_name
 from handlers.i18n import Translator
 from handlers.people.consent_tally import describe_tally
 from handlers.screen import join_lines, to_plain_text
@@ -164,14 +164,14 @@ def _list_item_changes(context: _Context, year: int, stamp: str) -> list[Markup]
     maximums = [
         t(
             "%(name)s: at most %(old)s → %(new)s points",
-            name=to_plain_text(f"{new.code} {t.pick(new.name_vi, new.name_en)}", _NAME_ROOM),
+            name=to_plain_text(name_with_number(new, t.pick(new.name_vi, new.name_en)), _NAME_ROOM),
             old=t.points(old.max),
             new=t.points(new.max),
         )
         for old, new in comparison.revalued
     ]
     names = [
-        Markup("{}: {}").format(new.code, _contrast_words(old.name_vi, new.name_vi))
+        Markup("{}: {}").format(new.label, _contrast_words(old.name_vi, new.name_vi))
         for old, new in comparison.changed
         if old.name_vi != new.name_vi
     ]

@@ -5,12 +5,14 @@ from dataclasses import replace
 from markupsafe import Markup
 from sqlmodel import Session
 
+from handlers.formatting import cite_item
 from handlers.i18n import Translator
 from handlers.people.consent_differences import compare_rules, describe_differences
 from handlers.screen import Rows, button, join_lines, shorten_names
 from models.people.queries.members import unit_names
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
+from models.scoring.queries.progress_board import find_item_label
 from models.scoring.tables import Reopening
 from models.shared.dates import local_date
 from models.voting.tables import Motion, ReviewSession
@@ -41,7 +43,8 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
         if unit_id := details["points_of"]:
             unit = unit_names(session, [unit_id], local_date(request.at))[unit_id][0]
             title = t("The head asks to correct the points of %(unit)s", unit=unit)
-            effect = Markup("{}: {} → {}").format(title, correction.code, correction.typed)
+            item = find_item_label(session, correction.period_id, correction.code)
+            effect = Markup("{}: {} → {}").format(title, cite_item(item, t), correction.typed)
     else:
         effect = describe_differences(session, request, t)
     return join_lines(effect, why and t("Reason: %(reason)s", reason=why))

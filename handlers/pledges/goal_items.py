@@ -47,6 +47,7 @@ def link_item_to_goal(
     """Link an item to a target or to good practices; the key "none" removes its link."""
     key = "" if goal_key == "none" else goal_key
     act.link_item(turn.session, turn.me, cluster_id, year, item_code, key, turn.now)
-    goals = collect_planned_goals(_load_goals(turn, cluster_id, year))
-    notice = view.describe_saved_link(item_code, key, goals, turn.t)
+    state = _load_goals(turn, cluster_id, year)
+    item = get_linkable_item(list_linkable_items(turn.session, state), item_code).item
+    notice = view.describe_saved_link(item, key, collect_planned_goals(state), turn.t)
     return list_linked_items(turn, cluster_id, year).with_notice(notice)

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import format_with_code
+from handlers.formatting import cite_item, format_with_code
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import back_button
@@ -12,6 +12,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.year.layout_parts import make_rows
+from models.criteria.rules.table import Item
 from models.pledges.queries.goal import Goal, GoalsState
 from models.pledges.queries.goal_items import Bound
 from models.pledges.rules.goal_items import COMMENDED, CONTENTS, PRACTICES
@@ -71,7 +72,7 @@ def render_item_goal_links(
         key = likely.alike[0]
         label = t(
             "Link %(code)s to: %(name)s",
-            code=code,
+            code=cite_item(likely.item.label, t),
             name=to_plain_text(name_goal(key, goals, t), LABEL_LENGTH),
         )
         suggestions.append(button(label, "goal.bind", *args, code, key, style="primary"))
@@ -86,7 +87,7 @@ def _make_item_entry(binding: Bound, goals: Mapping[str, Goal], to: str, t: Tran
         note = t(
             "Bound to: %(name)s", name=to_plain_text(name_goal(binding.key, goals, t), NAME_LENGTH)
         )
-    name = f"{item.code}. {to_plain_text(t.pick(item.name_vi, item.name_en), NAME_LENGTH)}"
+    name = f"{item.label}. {to_plain_text(t.pick(item.name_vi, item.name_en), NAME_LENGTH)}"
     return Entry(name, note=note, to=to, short=to_plain_text(name, LABEL_LENGTH))
 
 
@@ -94,8 +95,9 @@ def _explain_share(t: Translator) -> Markup:
     return t("Where points are given freely, 80%% of the target suggests 80%% of the points.")
 
 
-def describe_saved_link(code: str, key: str, goals: Mapping[str, Goal], t: Translator) -> Markup:
+def describe_saved_link(item: Item, key: str, goals: Mapping[str, Goal], t: Translator) -> Markup:
     """Say what the item is linked to now, since it may be on another page of the list."""
+    code = cite_item(item.label, t)
     if not key:
         return t("✅ Saved: %(code)s takes nothing over.", code=code)
     return t("✅ Saved: %(code)s is linked to %(name)s", code=code, name=name_goal(key, goals, t))

@@ -6,7 +6,7 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
-from handlers.formatting import address_as_comrade, period_of
+from handlers.formatting import address_as_comrade, name_with_number, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, warn
 from handlers.screen import Screen, to_plain_text
@@ -23,7 +23,7 @@ def join_with_dots(*parts: object) -> Markup:
 
 def name_item(item: Item, t: Translator, limit: int = 80) -> str:
     """Return an item's code and name, cut to fit a row of a list."""
-    return to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}", limit)
+    return to_plain_text(name_with_number(item, t.pick(item.name_vi, item.name_en)), limit)
 
 
 def name_row(table: Loaded, item: Item, t: Translator) -> str:

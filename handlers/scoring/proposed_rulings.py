@@ -98,7 +98,7 @@ def describe_rulings(
 ) -> UnsavedInput:
     """Describe the points that the screen proposes, or the reason that waits for its points."""
     numbers = sorted({*load_rulings(turn, shown, version).rows, shown})
-    codes = to_plain_text(", ".join(sheet.judge(number).item.code for number in numbers))
+    codes = to_plain_text(", ".join(sheet.judge(number).item.label for number in numbers))
     return UnsavedInput(
         name=turn.t("the points for %(codes)s of %(unit)s", codes=codes, unit=sheet.unit_name),
         parts={f"{work}:{sheet.key}:{number}": sheet.get_version(number) for number in numbers},
@@ -127,7 +127,7 @@ def join_rulings(
         judged = sheet.judge(number)
         if number not in rows and not names_points(text):
             if not (text and (only_keeps(text) or only_agrees(text))):
-                unused.append(to_plain_text(f"{judged.item.code} {text}"))
+                unused.append(to_plain_text(f"{judged.item.label} {text}"))
             continue
         row = rows.pop(number, ProposedRuling(Ruling(), sheet.get_version(number)))
         if (ruling := amend_points(row.ruling, text, judged)) is None:
@@ -169,7 +169,7 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
     entries += list_warnings(sheet.warn(sorted(rows)))
     current = lacking[0] if lacking else [*rows][-1]
     args = (sheet.key, current, rows[current].version)
-    code = sheet.judge(current).item.code
+    code = sheet.judge(current).item.label
     question = t("What is the reason for %(code)s?", code=code) if lacking else ""
     save = button(t("Yes, save it"), f"{sheet.routes}.save", *args, rulings.stamp, style="primary")
     back = make_back_row(t, f"{sheet.routes}.item", *args[:2], label=t("◀️ Back"))

@@ -218,7 +218,7 @@ def _make_subject(
     loaded: Loaded, clause: Clause, judge: Callable[[int], JudgedItem], *, corrects: bool
 ) -> Subject:
     if len(clause.items) > 1:
-        raise ItemUnclear(clause.name or clause.code, ", ".join(x.code for x in clause.items))
+        raise ItemUnclear(clause.name or clause.code, ", ".join(x.label for x in clause.items))
     if clause.item is None:
         raise UnknownItem(clause.code or clause.text)
     number = loaded.number_of[clause.item.code]

@@ -7,7 +7,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import format_highest_points
+from handlers.formatting import cite_item, format_highest_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.screen import NoticeCue, Screen, join_lines
@@ -54,9 +54,12 @@ def say_unchanged(t: Translator) -> Markup:
 
 
 def say_saved(points: Mapping[str, str], t: Translator) -> Markup:
-    """Name the points that were saved, by their items' codes."""
+    """Name the points that were saved, by their items' labels."""
     return join_lines(
-        *(t("✅ Saved %(code)s: %(points)s", code=code, points=points[code]) for code in points)
+        *(
+            t("✅ Saved %(code)s: %(points)s", code=cite_item(code, t), points=points[code])
+            for code in points
+        )
     )
 
 

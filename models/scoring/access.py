@@ -459,12 +459,13 @@ def check_expected_version(
     me: Actor,
     row: Entry | Appraisal | CrossScore | None,
     expected_version: int | None,
+    label: str,
 ) -> None:
-    """Raise ChangedMeanwhile if somebody else has changed the row since the actor saw it.
+    """Raise ChangedMeanwhile if somebody else has changed the item's row since the actor saw it.
 
     `expected_version` is the version that was on screen, or None to skip the check. The actor's own
     changes never conflict.
     """
     if row is None or expected_version in (None, row.version) or row.by == me.person_id:
         return
-    raise ChangedMeanwhile(session.get_one(Person, row.by).name, row.code)
+    raise ChangedMeanwhile(session.get_one(Person, row.by).name, label)

@@ -164,7 +164,7 @@ async def test_a_denial_is_asked_for_its_points(stage, document):
     phone = await stage.joins("Hải quan")
     await phone.tap_data(f"sheet.part:{sheet_id}:0:0")
     await phone.send("I.1 không áp dụng")
-    await phone.tap("Mở I.1")
+    await phone.tap("Mở mục 1")
     for text in (
         "I.1 không áp dụng",
         "không có",

@@ -123,7 +123,7 @@ async def test_a_proposal_accounts_for_the_whole_message(clinic):
         ("I.3 có 2 vụ, I.1 92%", "sai rồi em, chỉ có 1 vụ ngộ độc thôi", "8,4/10 · 92%"),
         ("báo cáo chậm thì tính điểm thế nào", "thế thì bên chị có 3 cái", "Tính ra: 4,5 điểm"),
         ("tiêm chủng 98% thì được mấy điểm?", "vậy ghi mục đó cho chị", "Ghi 98%"),
-        ("sang phần hai", "số 7 trừ 1 điểm", "Ghi 5 điểm"),
+        ("sang phần hai", "số 3 trừ 1 điểm", "Ghi 5 điểm"),
         ("bệnh án có rồi, dân số thì không có giải", "“dân số thì không có giải”"),
     ):
         await phone.tap_data(f"sheet.part:{sheet_id}:0")

@@ -113,7 +113,7 @@ REMARKS = ("smalltalk", "aside", "pause")
 ASKS_BACK = "cần việc nào|Did you mean one of these"
 ADMITS = (
     "nói đơn vị nào|chưa hiểu|chưa tìm thấy|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
-    "|chưa rõ đó là"
+    "|chưa rõ đó là|cannot tell which"
     "|Which unit do|Which one|not understand|not find|could not use|not saved|not available"
 )
 PERIOD_NAMES = {"SK6": "so ket|mid-year", "TK": "tong ket|year-end"}

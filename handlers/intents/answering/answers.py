@@ -241,8 +241,8 @@ def _tell_missing(facts: Facts) -> Answer:
         return _tell_status(facts) if status else _tell_next_due(facts)
     sheet = my_sheet(turn.session, turn.me, status.sheet_id, turn.now)
     missing = [sheet.items[code] for code in sheet.totals.missing]
-    unproven = [entry.item.code for entry in sheet.items.values() if entry.unproven]
-    codes = join_first_names([entry.item.code for entry in missing], t)
+    unproven = [entry.item.label for entry in sheet.items.values() if entry.unproven]
+    codes = join_first_names([entry.item.label for entry in missing], t)
     progress = (
         t("Not scored yet (<b>%(count)s</b>): %(codes)s.", count=len(missing), codes=codes)
         if missing
@@ -265,7 +265,7 @@ def _tell_of_evidence(facts: Facts) -> Answer:
         return _say_no_scoring(facts)
     sentence = t(
         "Evidence belongs to an item. Type, for example, “evidence for item %(code)s”.",
-        code=first.code,
+        code=first.label,
     )
     if status.editable:
         sentence = join_lines(
@@ -281,8 +281,8 @@ def _tell_evidence_sent(facts: Facts) -> Answer:
     if status is None:
         return _say_no_scoring(facts)
     items = my_sheet(turn.session, turn.me, status.sheet_id, turn.now).items.values()
-    proven = [entry.item.code for entry in items if entry.proof.pieces]
-    unproven = [entry.item.code for entry in items if entry.unproven]
+    proven = [entry.item.label for entry in items if entry.proof.pieces]
+    unproven = [entry.item.label for entry in items if entry.unproven]
     sent = (
         t("Evidence has been sent for %(codes)s.", codes=", ".join(proven))
         if proven

@@ -71,7 +71,7 @@ def tell_explanation_deadline(facts: Facts, sheet_id: int) -> Answer:
 def tell_own_objections(facts: Facts) -> Answer:
     """Name the unit's waiting objections, and say that only their answer ends them."""
     t = facts.turn.t
-    codes = [objection.code for objection in facts.waiting.list_objections_by(facts.unit)]
+    codes = [objection.label for objection in facts.waiting.list_objections_by(facts.unit)]
     head = office_name(Office.HEAD, facts.turn.seat.cluster_kind, t)
     sentence = join_lines(
         codes and t("The objection to %(codes)s waits for its answer.", codes=", ".join(codes)),
@@ -94,7 +94,7 @@ def tell_replies(facts: Facts) -> Answer:
     if facts.sheet and facts.told:
         for item in load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now).items.values():
             for exchange in item.of_kind(ExchangeKind.EXPLANATION)[-1:]:
-                replies.append((t("The explanation of %(code)s", code=item.code), exchange.answer))
+                replies.append((t("The explanation of %(code)s", code=item.label), exchange.answer))
                 link = button(t("Appraisal and explanations"), "explaining.show", facts.sheet)
     lines = [
         t("%(matter)s has been answered: %(reply)s", matter=matter, reply=to_plain_text(reply, 200))
@@ -102,7 +102,7 @@ def tell_replies(facts: Facts) -> Answer:
         else t("%(matter)s has no answer yet.", matter=matter)
         for matter, reply in replies[:MAX_NAMED]
     ]
-    codes = [objection.code for objection in facts.waiting.list_objections_by(facts.unit)]
+    codes = [objection.label for objection in facts.waiting.list_objections_by(facts.unit)]
     sentence = join_lines(
         *lines,
         codes and t("The objection to %(codes)s waits for its answer.", codes=", ".join(codes)),

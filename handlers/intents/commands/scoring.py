@@ -7,7 +7,7 @@ from enum import Enum, auto
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, office_name, period_name, quote
+from handlers.formatting import bold, name_with_number, office_name, period_name, quote
 from handlers.intents.commands.command import (
     Command,
     CommandKind,
@@ -434,7 +434,7 @@ class Object(_OfPeriod):
             t("About the points of your own unit, <b>%(unit)s</b>", unit=unit)
             if command.units == (facts.unit,)
             else t("About the points of <b>%(unit)s</b>", unit=unit),
-            item and bold(f"{item.code} {facts.turn.t.pick(item.name_vi, item.name_en)}"),
+            item and bold(name_with_number(item, facts.turn.t.pick(item.name_vi, item.name_en))),
             command.text and quote(command.text),
             _name_period(facts, command),
         )

@@ -54,7 +54,7 @@ def link_saved_item(facts: Facts, text: str, last: LastQuestion) -> Button | Non
     if not (figures and (saved.tiers or list_figures(saved, text))):
         return None
     is_plain = not (saved.tiers or saved.counted or OR in figures)
-    label = facts.turn.t("Change answer") + f" {saved.code}" + f": {figures}" * is_plain
+    label = facts.turn.t("Change answer") + f" {saved.label}" + f": {figures}" * is_plain
     return button(label, PROPOSING, facts.sheet, last.answered, figures)
 
 
@@ -97,7 +97,7 @@ def link_proposal(
     unused = list_unused(Clause((item,), text, text), lambda x: [read_figures(state, x.words)])
     if not (figures := read_figures(state, text)) or find_leftovers(unused):
         return None
-    label = facts.turn.t("Enter it for %(code)s", code=item.code)
+    label = facts.turn.t("Enter it for %(code)s", code=item.label)
     return button(label, PROPOSING, sheet, number, figures)
 
 

@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.criteria.scoring_words import explain_scoring
 from handlers.criteria.table_rules_view import describe_band
-from handlers.formatting import bold, period_name, period_of, quote, small
+from handlers.formatting import bold, name_with_number, period_name, period_of, quote, small
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
@@ -62,7 +62,9 @@ def _load_named_appraisal(facts: Facts) -> AppraisalView | None:
 
 def _name(facts: Facts, node: Item | Group) -> Markup:
     t = facts.turn.t
-    name = bold(f"{node.code} {to_plain_text(t.pick(node.name_vi, node.name_en), NAME_LIMIT)}")
+    name = bold(
+        name_with_number(node, to_plain_text(t.pick(node.name_vi, node.name_en), NAME_LIMIT))
+    )
     if node.highest >= UNCAPPED:
         return name
     return t("%(name)s: at most %(points)s points.", name=name, points=t.points(node.highest))
@@ -306,7 +308,9 @@ def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
     deductions = sheet.loaded.table.deductions
     lines = [
         Markup("{}: <b>{}</b>").format(
-            to_plain_text(f"{code} {t.pick(state.item.name_vi, state.item.name_en)}"),
+            to_plain_text(
+                name_with_number(state.item, t.pick(state.item.name_vi, state.item.name_en))
+            ),
             t.points(state.points),
         )
         for code, state in sheet.items.items()
@@ -323,7 +327,7 @@ def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
 def _say_unchanged(facts: Facts, item: Item | None) -> Markup:
     t = facts.turn.t
     if item:
-        return t("%(code)s is as the unit scored it.", code=item.code)
+        return t("%(code)s is as the unit scored it.", code=item.label)
     return t("All items are as the unit scored them.")
 
 
@@ -332,7 +336,7 @@ def _list_cuts(facts: Facts, appraisal: AppraisalView, item: Item | None) -> lis
     t = facts.turn.t
     lines = [
         Markup("<b>{}</b>: {}. {}").format(
-            to_plain_text(f"{cut.code} {cut.state.item.name_vi}"),
+            to_plain_text(name_with_number(cut.state.item, cut.state.item.name_vi)),
             appraisal_view.format_points(cut, t),
             to_plain_text(cut.judgement.reason, 2 * NAME_LIMIT),
         )
@@ -458,7 +462,7 @@ def _quote_table(facts: Facts, topic: RuleTopic, subject: int, figures: str) -> 
     )
     link = _link_item(facts, subject) if item else _link_table(facts)
     if item and topic is RuleTopic.SUPPOSED and figures and facts.unsent and not facts.named_unit:
-        label = t("Enter it for %(code)s", code=item.code)
+        label = t("Enter it for %(code)s", code=item.label)
         link = button(label, "sheet.propose", facts.sheet, subject, figures.replace("~", "/"))
     return join_lines(small(source), sentence), link
 

@@ -2,6 +2,7 @@
 
 from enum import StrEnum
 
+from handlers.formatting import name_with_number
 from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import remove_item_codes
@@ -160,7 +161,7 @@ def _link_subject(facts: Facts, sentence: Sentence, topic: RuleTopic, subject: i
     t = facts.turn.t
     item = facts.get_item(subject)
     node = item or list_headings(facts)[-subject - 1]
-    label = to_plain_text(f"{node.code} {t.pick(node.name_vi, node.name_en)}", _LABEL_LIMIT)
+    label = to_plain_text(name_with_number(node, t.pick(node.name_vi, node.name_en)), _LABEL_LIMIT)
     if topic is not RuleTopic.SUPPOSED:
         return Button(label, _pack_rule(facts, topic, subject))
     reading = item and read_worded_answer(item, remove_item_codes(sentence), is_supposed=True)

@@ -9,6 +9,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
+from handlers.formatting import cite_item
 from handlers.i18n import Translator
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack
@@ -290,7 +291,11 @@ def _say_kept(item: AppraisedItem, t: Translator) -> Markup:
     if item.mark is not AppraisalMark.CHANGED:
         return say_unchanged(t)
     points = view.format_recognised_points(item, t)
-    return t("Nothing has changed: %(code)s still has %(points)s.", code=item.code, points=points)
+    return t(
+        "Nothing has changed: %(code)s still has %(points)s.",
+        code=cite_item(item.label, t),
+        points=points,
+    )
 
 
 def _propose_as_answer(
@@ -383,10 +388,9 @@ def save_proposed_points(
 def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
     """Say what was saved, and show the next waiting item, or else the sheet."""
     appraisal = _load_appraisal(turn, sheet_id)
-    notice = say_saved(
-        {x: view.format_points(appraisal.items[x], turn.t) for x in saved_codes}, turn.t
-    )
-    exchanges = (x for code in saved_codes for x in appraisal.items[code].exchanges)
+    saved = [appraisal.items[code] for code in saved_codes]
+    notice = say_saved({x.label: view.format_points(x, turn.t) for x in saved}, turn.t)
+    exchanges = (exchange for x in saved for exchange in x.exchanges)
     if any(exchange.accepted and exchange.answered_at == turn.now for exchange in exchanges):
         notice = join_lines(
             notice, turn.t("The unit is being told that its explanation is accepted.")

@@ -3,6 +3,7 @@
 from markupsafe import Markup
 
 from handlers.formatting import (
+    cite_item,
     period_of,
 )
 from handlers.i18n import Translator
@@ -188,7 +189,7 @@ def render_explanations(state: AppraisalOverview, t: Translator, page: int = 0) 
         body="" if state.waiting else t("All explanations have been answered."),
         entries=tuple(
             Entry(
-                f"{explanation.short_name} · {explanation.code}",
+                f"{explanation.short_name} · {cite_item(explanation.label, t)}",
                 to=pack("appraisal.exchange", explanation.exchange_id),
             )
             for explanation in listed.rows

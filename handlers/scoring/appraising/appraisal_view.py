@@ -178,7 +178,7 @@ def _list_declared_item(item: AppraisedItem, t: Translator) -> Entry:
         name_item(state.item, t, SAID),
         f"{points}/{format_standard_points(state.item, t)}",
         note=join_with_dots(answer, pieces and t("Evidence: %(count)s", count=pieces)),
-        short=item.code,
+        short=item.label,
     )
 
 
@@ -189,7 +189,7 @@ def list_appraised_item(item: AppraisedItem, t: Translator, reason_limit: int = 
         name_item(item.state.item, t, SAID),
         to_plain_text(format_points(item, t), SAID),
         note=to_plain_text(reason, reason_limit),
-        short=item.code,
+        short=item.label,
     )
 
 
@@ -198,7 +198,7 @@ def explain_typing(items: Iterable[AppraisedItem], t: Translator) -> str:
     item = next((item for item in items if not item.computed), None)
     if item is None:
         return ""
-    return explain_quick_entry(t, item.code, write_fewer_points(item.state.item, item.declared, t))
+    return explain_quick_entry(t, item.label, write_fewer_points(item.state.item, item.declared, t))
 
 
 def describe_acceptance(view: AppraisalView, t: Translator) -> Markup:
@@ -271,7 +271,7 @@ def _describe_awaited(view: AppraisalView, t: Translator) -> Markup | str:
         t(
             "🏛 Waiting for %(bodies)s to score: %(items)s.",
             bodies=t.joined(list(dict.fromkeys(item.scored_by for item in items))),
-            items=to_plain_text(", ".join(item.code for item in items), SAID),
+            items=to_plain_text(", ".join(item.label for item in items), SAID),
         ),
         t("If it does not, agree in the part itself, or appraise the items."),
     )
@@ -435,7 +435,7 @@ def describe_item(name: str, item: AppraisedItem, t: Translator) -> Entry:
             pieces and t("Evidence: %(count)s", count=pieces),
             any(exchange.waits for exchange in item.exchanges) and t("waiting"),
         ),
-        short=f"{MARKS[item.mark]} {item.code}",
+        short=f"{MARKS[item.mark]} {item.label}",
     )
 
 

@@ -232,7 +232,7 @@ def propose_points(
         Entry(t("New appraisal"), read_back or ruling.value, note=ruling.reason),
         *list_warnings(warn_of_uncounted(view, [item], t)),
     )
-    label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
+    label = t("✅ Save %(code)s: %(value)s", code=item.label, value=ruling.value)
     save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
     back = make_back_row(t, "appraisal.item", *args[:2])
     return compose(
@@ -249,7 +249,7 @@ def offer_as_correction(
     proposal: Screen, view: AppraisalView, saved: AppraisedItem, t: Translator
 ) -> Screen:
     """Add to proposed points the button that gives them to the item just saved instead."""
-    label = t("It is for %(code)s, just saved", code=saved.code)
+    label = t("It is for %(code)s, just saved", code=saved.label)
     move = button(label, "appraisal.why", *make_item_route_args(view, saved), saved.version, 1)
     rows = (*proposal.rows[:-1], (move,), *proposal.rows[-1:])
     return replace(proposal, rows=rows, kept={**proposal.kept, JUST_SAVED: saved.state.number})

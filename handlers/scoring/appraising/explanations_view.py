@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.formatting import (
     bold,
+    cite_item,
     describe_highest_points,
     format_with_code,
     quote,
@@ -176,7 +177,9 @@ def _link_item(view: AppraisalView, item: AppraisedItem, now: datetime, t: Trans
     )
     if not is_item_open_for_explanation(view, item, now):
         return entry
-    return replace(entry, action=t("Explain"), short=t("Explain %(code)s", code=item.code))
+    return replace(
+        entry, action=t("Explain"), short=t("Explain %(code)s", code=cite_item(item.label, t))
+    )
 
 
 def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout:
@@ -236,7 +239,8 @@ def _list_notable_items(view: AppraisalView) -> list[AppraisedItem]:
 def _offer_first_question(view: AppraisalView, t: Translator) -> Rows:
     if not (questions := view.waiting(ExchangeKind.QUESTION)):
         return ()
-    label = t("❓ Answer the question on %(code)s", code=questions[0].code)
+    item = cite_item(view.sheet.loaded.table.get_label(questions[0].code), t)
+    label = t("❓ Answer the question on %(code)s", code=item)
     return ((button(label, "explaining.question", questions[0].exchange_id, style="primary"),),)
 
 

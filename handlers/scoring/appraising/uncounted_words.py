@@ -13,7 +13,7 @@ _CODES_NAMED = 6
 
 def warn_of_uncounted(view: AppraisalView, items: Iterable[AppraisedItem], t: Translator) -> Markup:
     """Name those of the items whose appraisal changes no total; say nothing if all count."""
-    codes = [item.code for item in items if item.code in view.uncounted.codes]
+    codes = [item.label for item in items if item.code in view.uncounted.codes]
     if not codes:
         return NO_WORDS
 

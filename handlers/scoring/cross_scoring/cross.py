@@ -233,7 +233,8 @@ def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
     """Say what was saved; show the next unscored item, or after a list the overview."""
     t = turn.t
     task = _load_task(turn, task_id)
-    notice = say_saved({x: view.format_points(task.items[x], t) for x in saved_codes}, t)
+    saved = (task.items[code] for code in saved_codes)
+    notice = say_saved({item.label: view.format_points(item, t) for item in saved}, t)
     item = None if len(saved_codes) > 1 else task.after(saved_codes[0])
     screen = (
         view.render_cross_scoring_task(task, t) if item is None else view.render_item(task, item, t)

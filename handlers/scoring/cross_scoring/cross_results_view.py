@@ -81,7 +81,7 @@ def _list_item(results: SheetResults, item: ItemResult, t: Translator) -> Entry:
         name_item(item.item, t, SAID),
         note=join_lines(summarize_scores(item, t), *outliers),
         to=pack("cross.result", results.sheet_id, item.number),
-        short=f"{'💬 ' if item.remarkable else ''}{item.item.code}",
+        short=f"{'💬 ' if item.remarkable else ''}{item.item.label}",
     )
 
 

@@ -6,6 +6,7 @@ from markupsafe import Markup
 
 from handlers.formatting import (
     PART_SHOWN,
+    cite_item,
     format_deadline,
     format_highest_points,
     format_standard_points,
@@ -156,9 +157,9 @@ def _offer_next_step(task: TaskView, t: Translator) -> Rows:
         label = t("📤 Submit the cross-scores")
         return ((button(label, "cross.submit", task.task_id, task.seal, style="primary"),),)
     first = task.missing[0]
-    label = t("▶️ Start with %(code)s", code=first.code)
+    label = t("▶️ Start with %(code)s", code=cite_item(first.label, t))
     if task.done:
-        label = t("▶️ Continue with %(code)s", code=first.code)
+        label = t("▶️ Continue with %(code)s", code=cite_item(first.label, t))
     resume = button(label, "cross.item", task.task_id, first.state.number, style="primary")
     return ((resume,), (offer_rest_as_declared(task, t),))
 
@@ -209,7 +210,7 @@ def _list_item(task: TaskView, item: CrossItem, t: Translator) -> Entry:
         status=Status(t("cross-scored already"), "good") if item.done else None,
         note=t("Evidence: %(count)s", count=pieces) if pieces else "",
         to=pack("cross.item", task.task_id, state.number),
-        short=f"{'✅' if item.done else '⬜'} {item.code}",
+        short=f"{'✅' if item.done else '⬜'} {item.label}",
     )
 
 
@@ -239,7 +240,7 @@ def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
     waiting = len(task.missing)
     layout = replace(
         _lay_out_task(task, t),
-        body=", ".join(item.code for item in task.missing[:NAMED])
+        body=", ".join(item.label for item in task.missing[:NAMED])
         + (", …" if waiting > NAMED else ""),
         question=t.n(
             "Give %(count)s item the points that the unit declared?",
@@ -369,7 +370,7 @@ def propose_points(
         Entry(t("Scored by the unit"), t.points(item.declared)),
         Entry(t("Cross-score"), ruling.value, note=ruling.reason),
     )
-    label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
+    label = t("✅ Save %(code)s: %(value)s", code=item.label, value=ruling.value)
     save = button(label, "cross.save", *args, ruling.stamp, style="primary")
     back = make_back_row(t, "cross.item", *args[:2])
     return compose(

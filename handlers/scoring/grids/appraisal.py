@@ -143,7 +143,7 @@ class AppraisalGrid(SheetGrid):
             and t("Giving points back accepts the explanation, and the unit is told."),
         )
         changed_by = judgement.by if judgement else ""
-        return Row(make_key(item), item.code, columns, hint=hint, changed_by=changed_by)
+        return Row(make_key(item), item.label, columns, hint=hint, changed_by=changed_by)
 
     def _write_declared(self, appraised: AppraisedItem) -> str:
         if not appraised.computed:

@@ -77,7 +77,7 @@ class SheetGrid(Grid):
     def read_row(self, key: str) -> Row:
         node = self.nodes.get(key)
         if isinstance(node, Group):
-            return Row(key, node.code, self.describe(node), is_heading=True)
+            return Row(key, node.label, self.describe(node), is_heading=True)
         return self.read_item(self.find_item(key))
 
     def find_item(self, key: str) -> Item:

@@ -93,7 +93,7 @@ class ProxyGrid(SheetGrid):
             return super().read_row(key)
         cell = Cell("points", write_number(self.draft.totals.get(item.code), self.t))
         columns = self.describe(item) | {"points": cell}
-        return Row(key, name_total(item.code, self.t), columns, is_heading=True)
+        return Row(key, name_total(item.label, self.t), columns, is_heading=True)
 
     def read_item(self, item: Item) -> Row:
         columns = self.describe(item)
@@ -109,7 +109,7 @@ class ProxyGrid(SheetGrid):
             )
         columns["points"] = Cell("points", value)
         columns["note"] = Cell("note", self.draft.notes.get(item.code, ""))
-        return Row(make_key(item), item.code, columns, hint=self.draft.warnings.get(item.code, ""))
+        return Row(make_key(item), item.label, columns, hint=self.draft.warnings.get(item.code, ""))
 
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
         draft = self.draft

@@ -201,7 +201,7 @@ class OwnGrid(SheetGrid):
             columns["answer"] = format_answer(item, state.answer, t)
         return Row(
             make_key(item),
-            item.code,
+            item.label,
             columns,
             hint=join_with_dots(
                 self._describe_claim(state), hint, describe_midyear(self.view, state, t)

@@ -20,7 +20,7 @@ def describe_corrections(table: ScoreTable, t: Translator) -> list[str]:
                 "On %(day)s the result of %(unit)s for item %(code)s was corrected. "
                 "Reason: %(why)s.",
                 unit=names[correction.sheet_id],
-                code=correction.code,
+                code=correction.label,
                 **facts,
             )
         else:
@@ -28,7 +28,7 @@ def describe_corrections(table: ScoreTable, t: Translator) -> list[str]:
                 "On %(day)s the points of %(unit)s for item %(code)s were corrected from %(old)s "
                 "to %(new)s. Reason: %(why)s.",
                 unit=names[correction.sheet_id],
-                code=correction.code,
+                code=correction.label,
                 old=t.points(correction.old_points),
                 new=t.points(correction.new_points),
                 **facts,

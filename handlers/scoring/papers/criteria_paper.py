@@ -98,21 +98,21 @@ def _build_row(row: Group | Item, part: Group, t: Translator) -> list[str]:
     else:
         rule = t(
             "Items %(first)s to %(last)s together count at most %(points)s points.",
-            first=row.items[0].code,
-            last=row.items[-1].code,
+            first=row.items[0].label,
+            last=row.items[-1].label,
             points=format_standard_points(row, t),
         )
         if row.max and row.taken_max:
             limit = _describe_loss_limit(row, t)
             rule = rule + " " + limit if row.has_ceiling else limit
     name = t.pick(row.name_vi, row.name_en)
-    return [row.code, name, format_maximum_points(row, t), to_paper_text(rule)]
+    return [row.label, name, format_maximum_points(row, t), to_paper_text(rule)]
 
 
 def _describe_loss_limit(group: Group, t: Translator) -> Markup:
     return t(
         "The deductions of items %(first)s to %(last)s together count at most %(points)s points.",
-        first=group.items[0].code,
-        last=group.items[-1].code,
+        first=group.items[0].label,
+        last=group.items[-1].label,
         points=t.points(group.taken_max or ZERO),
     )

@@ -180,7 +180,7 @@ def walk_nodes(part: Group) -> Iterator[Group | Item]:
 def _name_annex_row(node: Group | Item, t: Translator) -> dict[str, object]:
     return {
         "kind": "group" if isinstance(node, Group) else "item",
-        "code": node.code,
+        "code": node.label,
         "name": t.pick(node.name_vi, node.name_en),
         "max": score_table_words.format_maximum_points(node, t),
     }
@@ -251,7 +251,7 @@ def _list_reasons(table: ScoreTable, part: Group, t: Translator) -> Iterator[str
             if code in row.items and (steps := _describe_steps(table, row.items[code], t)):
                 units.setdefault(steps, []).append(row.listed_name)
         for steps, names in units.items():
-            yield f"{code} ({t.joined(names)}): {steps}."
+            yield f"{table.table.get_label(code)} ({t.joined(names)}): {steps}."
 
 
 def _describe_steps(table: ScoreTable, item: TableItem, t: Translator) -> str:

@@ -99,7 +99,7 @@ def _list_part_rows(view: SheetView, part: Group, t: Translator) -> Iterator[Dat
 def _build_heading(kind: str, node: Group, points: str, t: Translator) -> Data:
     return {
         "kind": kind,
-        "code": node.code,
+        "code": node.label,
         "name": t.pick(node.name_vi, node.name_en),
         "max": format_maximum_points(node, t),
         "points": points,
@@ -112,7 +112,7 @@ def _build_item_row(view: SheetView, state: ItemState, t: Translator) -> Data:
     pending = unescape_text(t("calculated later"))
     return {
         "kind": "item",
-        "code": item.code,
+        "code": item.label,
         "name": t.pick(item.name_vi, item.name_en),
         "max": format_maximum_points(item, t),
         "result": _format_result(state, t),

@@ -90,7 +90,7 @@ def _build_part(view: SheetView, part: Group, t: Translator) -> Data:
 def _build_group_row(view: SheetView, node: Group | Item, t: Translator) -> Data:
     points = _sum_points(view, node)
     return {
-        "name": f"{node.code}. {t.pick(node.name_vi, node.name_en)}",
+        "name": f"{node.label}. {t.pick(node.name_vi, node.name_en)}",
         "points": t.points(points),
         "max": f" / {format_standard_points(node, t)}",
         "share": int(max(points, ZERO) * PERCENT / node.max) if node.max else 0,
@@ -105,7 +105,7 @@ def _sum_points(view: SheetView, node: Group | Item) -> Decimal:
 
 
 def _describe_missing(view: SheetView, part: Group, t: Translator) -> str:
-    codes = [code for code in view.totals.missing if code in part.codes]
+    codes = [item.label for item in part.items if item.code in view.totals.missing]
     if not codes:
         return ""
     listed = ", ".join(codes[:MAX_CODES_SHOWN])

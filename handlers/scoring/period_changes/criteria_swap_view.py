@@ -9,7 +9,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import bold, format_deadline, format_table_title, period_of
+from handlers.formatting import bold, cite_item, format_deadline, format_table_title, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.navigation import make_back_row
@@ -98,7 +98,7 @@ def _compare_wording(swap: ShownSwap, position: int, t: Translator) -> tuple[Ent
     old, new = swap.plan.swap.old.items[old_code], swap.plan.swap.new.items[new_code]
     before, after = (to_plain_text(t.pick(x.name_vi, x.name_en), NAME_SHOWN) for x in (old, new))
     return (
-        Entry(t("Before: %(name)s", name=before), heading=t("Item %(code)s", code=new_code)),
+        Entry(t("Before: %(name)s", name=before), heading=t("Item %(code)s", code=new.label)),
         Entry(t("Now: %(name)s", name=after)),
     )
 
@@ -221,7 +221,10 @@ def _list_new_maxima(plan: SwapPlan, t: Translator) -> list[Entry]:
         for old, new in plan.swap.matches.items()
     )
     return [
-        Entry(t("Maximum of %(code)s", code=new.code), f"{t.points(old.max)} → {t.points(new.max)}")
+        Entry(
+            t("Maximum of %(code)s", code=cite_item(new.label, t)),
+            f"{t.points(old.max)} → {t.points(new.max)}",
+        )
         for old, new in pairs
         if old.max != new.max
     ][:REWORDINGS_PER_PAGE]

@@ -4,7 +4,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from handlers.criteria.scoring_words import describe_scoring
-from handlers.formatting import describe_highest_points, format_highest_points, format_with_code
+from handlers.formatting import (
+    cite_item,
+    describe_highest_points,
+    format_highest_points,
+    format_with_code,
+    name_with_number,
+)
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.navigation import make_back_row, make_home_row
@@ -39,7 +45,7 @@ def render_part(
                 note=join_lines(entry.value, entry.note),
                 to=pack("outline.item", set_id, table.codes.index(item.code) + 1),
                 action=t("Correct"),
-                short=t("Correct %(code)s", code=item.code),
+                short=t("Correct %(code)s", code=cite_item(item.label, t)),
             )
             for entry, item in zip(entries, part.items, strict=True)
         ]
@@ -93,7 +99,7 @@ def _split_into_pages(items: Sequence[Entry]) -> list[list[Entry]]:
 def _list_item(item: Item, code: str, t: Translator) -> Entry:
     highest = describe_highest_points(item, t)
     return Entry(
-        f"{item.code} {t.pick(item.name_vi, item.name_en)}",
+        name_with_number(item, t.pick(item.name_vi, item.name_en)),
         "" if item.highest == UNCAPPED else highest,
         note=describe_scoring(item, code, t),
     )

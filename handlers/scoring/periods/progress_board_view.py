@@ -342,7 +342,7 @@ def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool
         name_item(item, t, 60),
         to=pack("evidence.of", view.status.sheet_id, state.number) if pieces else "",
         action=t("Evidence (%(count)s)", count=pieces),
-        short=f"📎 {item.code} ({pieces})",
+        short=f"📎 {item.label} ({pieces})",
     )
     if state.answer is None:
         return replace(entry, status=Status(format_stated_answer(state, t)))

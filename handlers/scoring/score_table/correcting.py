@@ -33,6 +33,7 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import ask_correction
+from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
@@ -365,6 +366,7 @@ def write_correction_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
         load_period_state(turn, opened.period),
         opened.unit_name,
         request,
+        find_item_label(turn.session, request.period_id, request.code),
         name_actor(name_person(turn.session, request.confirmed_by), turn.t) if is_confirmed else "",
         turn.t,
         is_own=access.is_own_sheet(turn.me, opened),

@@ -8,7 +8,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import format_highest_points, format_standard_points
+from handlers.formatting import cite_item, format_highest_points, format_standard_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
 from handlers.navigation import make_back_row
@@ -93,8 +93,9 @@ def format_points(points: Decimal | None, t: Translator) -> str:
     return "–" if points is None else t.points(points)
 
 
-def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translator) -> Markup:
+def name_change(label: str, old: Decimal | None, new: Decimal | None, t: Translator) -> Markup:
     """Say in one line how an item's points change."""
+    code = cite_item(label, t)
     if old == new:
         return t("%(code)s: different result, same points", code=code)
     return t(
@@ -107,7 +108,7 @@ def name_change(code: str, old: Decimal | None, new: Decimal | None, t: Translat
 
 def offer_retraction(change: ListedChange, number: int, t: Translator) -> Button:
     """Return the button that leads to taking back the last change of the item with this number."""
-    label = t("Undo %(code)s for %(unit)s", code=change.code, unit=change.short_name)
+    label = t("Undo %(code)s for %(unit)s", code=cite_item(change.label, t), unit=change.short_name)
     return button(label, "agreeing.retract", change.sheet_id, number, role="link")
 
 
@@ -162,7 +163,7 @@ def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = No
     )
     return Correction(
         section=t("Correct the points of %(unit)s", unit=old.short_name),
-        change=name_change(change.item.code, *change.points, t),
+        change=name_change(change.item.label, *change.points, t),
         reason=change.reason,
         consequences=[
             *list_moves(change, t),
@@ -396,7 +397,14 @@ def render_correction_request(change: ChangeEffect, t: Translator, *, decides: b
 
 
 def render_corrected_letter(
-    period: PeriodState, unit: str, request: Reopening, by: str, t: Translator, *, is_own: bool
+    period: PeriodState,
+    unit: str,
+    request: Reopening,
+    label: str,
+    by: str,
+    t: Translator,
+    *,
+    is_own: bool,
 ) -> Screen:
     """Say which points were corrected, why, and who confirmed it."""
     title = (
@@ -410,7 +418,7 @@ def render_corrected_letter(
         else t("The units have voted for this change.")
     )
     body = join_lines(
-        name_change(request.code, request.old_points, request.new_points, t),
+        name_change(label, request.old_points, request.new_points, t),
         t("Reason: %(reason)s", reason=request.why),
         confirmation,
     )

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import format_with_code, quote
+from handlers.formatting import cite_item, format_with_code, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
 from handlers.navigation import make_back_row
@@ -129,14 +129,14 @@ def render_objections(
         body=summary,
         entries=tuple(
             Entry(
-                f"{objection.by_unit} · {objection.code}",
+                f"{objection.by_unit} · {cite_item(objection.label, t)}",
                 status=_make_status(objection, t),
                 note=join_lines(
                     _name_other_unit(objection, t),
                     to_plain_text(objection.said, 80),
                 ),
                 to=pack("objections.objection", objection.exchange_id),
-                short=f"{number}. {objection.by_unit} · {objection.code}",
+                short=f"{number}. {objection.by_unit} · {cite_item(objection.label, t)}",
             )
             for number, objection in enumerate(listed.rows, listed.first)
         ),
@@ -189,7 +189,7 @@ def render_objection(
     entries = [Entry(t("Points"), note=points)]
     decisions: tuple[Button, ...] = ()
     if change:
-        proposal = name_change(item.code, *change.points, t)
+        proposal = name_change(item.label, *change.points, t)
         entries += [Entry(t("Proposed change"), proposal), *list_moves(change, t)]
     if change and (answers or runs):
         entries += filter(None, [name_approval(change, t)])
@@ -336,7 +336,7 @@ def _lay_out_objection(objection: Objection, t: Translator) -> Layout:
 
 
 def _name_code(objection: Objection, t: Translator) -> Markup:
-    return t("On item %(code)s", code=objection.code)
+    return t("On item %(code)s", code=objection.label)
 
 
 def render_questioned_letter(objection: Objection, t: Translator) -> Screen:

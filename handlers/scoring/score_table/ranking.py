@@ -472,6 +472,6 @@ def show_what_if(turn: Turn, sheet_id: int, number: int) -> Screen:
         "%(unit)s has %(points)s points for %(code)s",
         unit=row.short_name,
         points=turn.t.points(points),
-        code=item.code,
+        code=item.label,
     )
     return unit_result_view.render_what_if(state, trial, row, number, premise, turn.t)

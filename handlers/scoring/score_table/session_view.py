@@ -7,7 +7,13 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.final_score_words import label_score_layer
-from handlers.formatting import PART_SHOWN, describe_departure, format_standard_points, period_of
+from handlers.formatting import (
+    PART_SHOWN,
+    cite_item,
+    describe_departure,
+    format_standard_points,
+    period_of,
+)
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import select_page
@@ -189,7 +195,9 @@ def render_items(
                 note=_describe_item(row, item, evidence.get(item.code, 0), t),
                 to=pack(route, row.sheet_id, number, *purpose) if is_assigned else "",
                 action=t("Correct") if may_correct else "",
-                short=t("Correct %(code)s", code=item.code) if may_correct else item.code,
+                short=t("Correct %(code)s", code=cite_item(item.label, t))
+                if may_correct
+                else item.label,
             )
         )
     size = len(entries) if page is None else PART_SHOWN
@@ -240,7 +248,7 @@ def list_change_lines(changes: Sequence[ListedChange], t: Translator) -> Markup:
     lines = (
         join_with_dots(
             change.short_name,
-            name_change(change.code, change.old_points, change.new_points, t),
+            name_change(change.label, change.old_points, change.new_points, t),
             not is_long and to_plain_text(get_change_reason(change, t), _REASON_SHOWN),
         )
         for change in shown

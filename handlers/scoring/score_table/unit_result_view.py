@@ -178,7 +178,7 @@ def _list_change(
         note=join_lines(points, to_plain_text(join_reasons(change.scores, t), REASON_SHOWN)),
         to=pack("objections.object" if may_object else "ranking.item", row.sheet_id, change.number),
         action=t("Object") if may_object else "",
-        short=t("Object to %(code)s", code=code) if may_object else code,
+        short=t("Object to %(code)s", code=change.item.label) if may_object else change.item.label,
     )
 
 
@@ -245,7 +245,7 @@ def render_other_items(state: ScoreTable, row: TableRow, page: int, t: Translato
             name_item(item, t),
             format_counted(row, item, t),
             to=pack("ranking.item", row.sheet_id, number),
-            short=item.code,
+            short=item.label,
         )
         for number, item in _list_other_items(state, row)
     ]

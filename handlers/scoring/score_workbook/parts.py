@@ -207,7 +207,7 @@ class PartWriter:
         bold = isinstance(node, Group)
         name = self._name_node(node)
         self.sheet.set_row(line, compute_row_height((name, NAME_WIDTH, LINE_HEIGHT)))
-        self.sheet.write_string(line, CODE, node.code, self.look(bold=bold))
+        self.sheet.write_string(line, CODE, node.label, self.look(bold=bold))
         self.sheet.write_string(line, NAME, name, self.look(bold=bold))
         write_max_points(
             self.sheet, name_cell(line, MAX), node, self.look(bold=bold, num_format=POINTS)

@@ -278,7 +278,7 @@ class _SheetWriter:
         self.page.set_row(row - 1, compute_row_height((name, 54, 16)))
         for column in (NUMBER, UNIT, TARGET, RESULT, MARK, NOTE):
             self.page.write_blank(f"{column}{row}", None, band.words)
-        self.page.write_string(f"{CODE}{row}", group.code, band.words)
+        self.page.write_string(f"{CODE}{row}", group.label, band.words)
         self.page.write_string(f"{NAME}{row}", name, band.words)
         write_max_points(self.page, f"{MOST}{row}", group, band.most)
         value = self.formulas.heading_now(heading)
@@ -309,7 +309,7 @@ class _SheetWriter:
         row = block.row
         style = self.style
         self.page.write_number(f"{NUMBER}{row}", block.state.number, style.centred)
-        self.page.write_string(f"{CODE}{row}", item.code, style.words)
+        self.page.write_string(f"{CODE}{row}", item.label, style.words)
         name = self.t.pick(item.name_vi, item.name_en)
         terms = self._describe_scoring(block)
         if terms:

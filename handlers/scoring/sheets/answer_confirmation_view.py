@@ -75,7 +75,7 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
             result += explain_points(item, working, t)
         if not is_in_points(item, answer):
             result = format_answer(item, answer, t) + " → " + result
-    return Markup("✓ {}: {}").format(code, result)
+    return Markup("✓ {}: {}").format(item.label, result)
 
 
 def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool) -> Rows:
@@ -84,7 +84,7 @@ def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool
     A chat shows these buttons far from the confirmation, so there they name the item.
     """
     item_args = (view.status.sheet_id, view.items[code].number)
-    suffix = "" if by_page else f" {code}"
+    suffix = "" if by_page else f" {view.items[code].item.label}"
     change = button(t("Change answer") + suffix, "sheet.item", *item_args, *TO_EDIT)
     prove = button(t("Add evidence") + suffix, "evidence.show", *item_args)
     return set_button_role("notice", [(change, prove)])

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import format_count, format_unit_suffix
 from handlers.criteria.scoring_words import describe_violation
-from handlers.formatting import describe_highest_points, format_with_code
+from handlers.formatting import cite_item, describe_highest_points, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
@@ -234,7 +234,7 @@ def lay_out_item(view: SheetView, state: ItemState, t: Translator, *body: object
     item = state.item
     return Layout(
         t.pick(item.name_vi, item.name_en),
-        context=f"{item.code} · " + describe_highest_points(item, t),
+        context=f"{cite_item(item.label, t)} · " + describe_highest_points(item, t),
         body=join_lines(_qualify_item(view, state, t), *body),
         section=t("Self-assessment"),
     )
@@ -243,7 +243,7 @@ def lay_out_item(view: SheetView, state: ItemState, t: Translator, *body: object
 def name_file_target(state: ItemState, t: Translator) -> Markup:
     """Say that a chosen file will be evidence for this item."""
     name = to_plain_text(t.pick(state.item.name_vi, state.item.name_en), FILE_TARGET_LIMIT)
-    return t("Evidence for %(code)s: %(name)s", code=state.item.code, name=name)
+    return t("Evidence for %(code)s: %(name)s", code=cite_item(state.item.label, t), name=name)
 
 
 def _qualify_item(view: SheetView, state: ItemState, t: Translator) -> Markup:

@@ -29,7 +29,7 @@ def find_meant_item(table: Loaded, key: str, *beside: int) -> Item | None:
     """Return the one item of `Loaded.list_meant`, if there is any. Raises ItemUnclear."""
     items = table.list_meant(key, *beside)
     if len(items) > 1:
-        raise ItemUnclear(key, ", ".join(item.code for item in items))
+        raise ItemUnclear(key, ", ".join(item.label for item in items))
     return items[0] if items else None
 
 
@@ -44,7 +44,7 @@ def find_named_item(table: Loaded, text: str, *beside: int) -> Item:
 
     items = list_meant_items(text, table, *beside)
     if len(items) > 1:
-        raise ItemUnclear(text, ", ".join(item.code for item in items))
+        raise ItemUnclear(text, ", ".join(item.label for item in items))
     if not items or has_reservation(text, items[0]):
         raise UnknownItem(text)
     return items[0]

@@ -7,6 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.formatting import (
+    cite_item,
     format_deadline,
     format_highest_points,
     format_standard_points,
@@ -258,7 +259,7 @@ def offer_step(view: SheetView, step: Step, t: Translator) -> Button:
         name = (
             t("part %(code)s", code=view.loaded.table.parts[step.part_index].code)
             if isinstance(step, PartPage)
-            else step.item.code
+            else cite_item(step.item.label, t)
         )
         label = (
             t("▶️ Continue with %(code)s", code=name)
@@ -345,7 +346,7 @@ def _list_rows(
             note=" · ".join(filter(None, (brief, waiting))),
             to="" if by_zalo else pack("sheet.item", view.status.sheet_id, state.number),
             heading=headings.get(code, ""),
-            short=label if fits_buttons else f"{tick}{code}",
+            short=label if fits_buttons else f"{tick}{state.item.label}",
             falls_short=_falls_short(view, state),
         )
         rows.append(row)

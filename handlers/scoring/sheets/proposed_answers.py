@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import format_standard_points
+from handlers.formatting import format_standard_points, name_with_number
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack, unpack
@@ -125,8 +125,7 @@ def _make_row(
 ) -> Entry:
     item = state.item
     answer = readings[0]
-    number = f"{view.loaded.write_row_number(item.code)}." if has_one_part(view) else item.code
-    label = f"{number} {name}"
+    label = name_with_number(item, name)
     points = _compute_points(view, state, answer)
     saved = state.answer and t(
         "Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)

@@ -9,7 +9,12 @@ from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import Offers, SuggestedAnswer, format_unit_suffix, get_target
 from handlers.criteria.kinds.wording import name_fault
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.formatting import address_as_comrade, describe_highest_points
+from handlers.formatting import (
+    address_as_comrade,
+    cite_item,
+    describe_highest_points,
+    name_with_number,
+)
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, ProgressBar
 from handlers.navigation import make_back_row
@@ -177,7 +182,7 @@ def ask_item(
 
 def _join_heading(layout: Layout, item: Item, t: Translator) -> Layout:
     """Put an item's code, name and maximum on one line, and the question too if it follows."""
-    heading = f"{item.code} {layout.title} ({describe_highest_points(item, t)})"
+    heading = f"{name_with_number(item, layout.title)} ({describe_highest_points(item, t)})"
     if layout.body or not layout.question or len(heading) > ONE_LINE:
         return replace(layout, title=heading, context="")
     question = layout.question[:1].lower() + layout.question[1:]
@@ -249,8 +254,8 @@ def _explain_file_target(state: ItemState, previous: Item | None, t: Translator)
     return t(
         "A file sent now is evidence for %(previous)s. If you send it with a result, it goes to "
         "%(code)s.",
-        previous=previous.code,
-        code=state.item.code,
+        previous=cite_item(previous.label, t),
+        code=cite_item(state.item.label, t),
     )
 
 

@@ -7,6 +7,7 @@ carries the version of the answer that was on screen, so that a late press overw
 from dataclasses import replace
 
 from handlers import on
+from handlers.formatting import cite_item
 from handlers.scoring.sheets import answer_confirmation_view, follow_up_question_view
 from handlers.scoring.sheets.attachments.unassigned_files_view import pack_file_route
 from handlers.scoring.sheets.item import find_goal_offer, render_item
@@ -190,4 +191,5 @@ def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
 
     sheet = load_sheet(turn, sheet_id)
     screen = replace(render_item(turn, sheet, code), unasked=True)
-    return screen.with_notice(turn.t("↩️ The last change to %(code)s has been undone.", code=code))
+    item = cite_item(sheet.items[code].item.label, turn.t)
+    return screen.with_notice(turn.t("↩️ The last change to %(code)s has been undone.", code=item))

@@ -37,7 +37,7 @@ def _list_further_fields(state: ItemState, t: Translator) -> Iterator[InputField
         title = t("Target") if cell.name == "target" else t("How many times?")
         hint = to_plain_text(prices.get(code, ""), 300)
         key = f"{state.number}.{cell.name}"
-        yield InputField(key, f"{item.code} · {to_plain_text(title)}", hint, cell.value)
+        yield InputField(key, f"{item.label} · {to_plain_text(title)}", hint, cell.value)
 
 
 def write_lines(view: SheetView, filled: Mapping[str, str], t: Translator) -> str:

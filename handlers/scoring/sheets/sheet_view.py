@@ -336,14 +336,14 @@ def confirm_doubtful_answers(
     warnings = []
     for code, doubt in doubts.items():
         reading = explain_how_answer_was_read(view.items[code], doubt, t)
-        warnings.append(Entry(code, t("read as %(answer)s", answer=reading)))
+        warnings.append(Entry(view.items[code].item.label, t("read as %(answer)s", answer=reading)))
     for loss in lost:
         change = t(
             "%(before)s → %(after)s points",
             before=t.points(loss.before),
             after=t.points(loss.after),
         )
-        warnings.append(Entry(loss.code, change))
+        warnings.append(Entry(view.items[loss.code].item.label, change))
     more = len(warnings) - LOSSES_SHOWN
     layout = Layout(
         t("Please check these answers") if doubts else t("This lowers the points"),

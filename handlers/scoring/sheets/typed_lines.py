@@ -199,11 +199,11 @@ def save_lines(
         "✅ Saved: %(count)s answer.", "✅ Saved: %(count)s answers.", saved
     )
     sheet = load_sheet(turn, sheet_id)
-    codes = {str(state.number): code for code, state in sheet.items.items()}
+    labels = {str(state.number): state.item.label for state in sheet.items.values()}
     errors = (
         turn.t(
             "⚠️ Not saved: “%(line)s”. %(why)s",
-            line=to_plain_text(f"{codes.get(key, key)}={text.removesuffix(IN_POINTS)}"),
+            line=to_plain_text(f"{labels.get(key, key)}={text.removesuffix(IN_POINTS)}"),
             why=refusal.said(turn.t),
         )
         for key, text, refusal in refused[:ERRORS_SHOWN]
@@ -261,7 +261,7 @@ def _point_to_questions(
         if isinstance(refusal, TargetNeeded):
             reason = TargetFieldEmpty() if is_form else AnswerIncomplete(refusal.code)
         elif item and not is_form and partial_answers.read_lone_count(item, text):
-            reason = AnswerIncomplete(item.code)
+            reason = AnswerIncomplete(item.label)
         reworded.append((key, text, reason))
     return reworded
 

@@ -76,6 +76,6 @@ def explain_lines(view: SheetView, t: Translator) -> Markup:
     first = next(iter(view.items.values()))
     return t(
         "Nothing was saved. Send each item on its own line, such as %(code)s=%(example)s.",
-        code=first.item.code,
+        code=first.item.label,
         example=write_example(first.item, first.target),
     )

@@ -40,8 +40,9 @@ def _describe_items(turn: Turn, sheet: SheetView, keys: Iterable[str]) -> Unsave
     states = {item.code: sheet.items[item.code] for item in map(sheet.loaded.find, keys) if item}
     if not (states and sheet.status.editable):
         return None
+    labels = to_plain_text(", ".join(state.item.label for state in states.values()))
     return UnsavedInput(
-        name=turn.t("what you entered for %(codes)s", codes=to_plain_text(", ".join(states))),
+        name=turn.t("what you entered for %(codes)s", codes=labels),
         parts={_name_answer_part(sheet_id, code): state.version for code, state in states.items()},
         work=Work.SHEET,
         work_ids=(sheet_id,),

@@ -9,7 +9,7 @@ from markupsafe import Markup
 from sqlmodel import Session
 
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.formatting import bold, describe_departure
+from handlers.formatting import bold, cite_item, describe_departure
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
 from handlers.scoring.layouts import join_with_dots, name_item
@@ -210,7 +210,7 @@ def _select_fresh(votes: list[Motion], now: datetime) -> list[Motion]:
 
 
 def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) -> Markup:
-    item = objection.code
+    item = cite_item(objection.label, t)
     points = ""
     said = read_proposal(objection).reason if objection.typed else objection.said
     row = next((row for row in table.rows if row.sheet_id == objection.sheet_id), None)

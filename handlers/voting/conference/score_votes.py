@@ -73,7 +73,7 @@ def open_vote_on_change(
     title = _word_title(effect, unit, t)
     group_title = t(
         "Change item %(code)s of %(unit)s as shown on your private ballot",
-        code=item.code,
+        code=item.label,
         unit=unit,
     )
     change = ScoreMotion(
@@ -129,7 +129,7 @@ def _word_title(change: ChangeEffect, unit: str, t: Translator) -> str:
     old, new = (format_points(points, t) for points in change.points)
     title = t(
         "Change item %(code)s of %(unit)s from %(old)s to %(new)s points",
-        code=change.item.code,
+        code=change.item.label,
         unit=unit,
         old=old,
         new=new,

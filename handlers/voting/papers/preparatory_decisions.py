@@ -1,6 +1,7 @@
 """What a preparatory meeting has decided, as the conference announces and minutes it."""
 
 from handlers.documents.paper_content import Official, to_paper_text
+from handlers.formatting import cite_item
 from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_plain_points
 from handlers.voting.papers.corrections import add_corrections
@@ -16,8 +17,8 @@ from models.voting.queries.minutes import Preparation
 def list_decisions(preparation: Preparation, t: Translator) -> list[str]:
     """Word each decision with its votes, and then each change of points."""
     changes = (
-        f"- {change.short_name}, {change.code}: {format_plain_points(change.old_points, t)} → "
-        f"{format_plain_points(change.new_points, t)}"
+        f"- {change.short_name}, {cite_item(change.label, t)}: "
+        f"{format_plain_points(change.old_points, t)} → {format_plain_points(change.new_points, t)}"
         for change in preparation.score_changes
     )
     results = drop_table_versions(preparation.results, 0, t)

@@ -35,7 +35,7 @@ def add_score_changes(
     ]
     rows = [
         [
-            f"{change.unit_name}\n{to_plain_text(f'{change.code} {change.item_name}', 80)}",
+            f"{change.unit_name}\n{to_plain_text(f'{change.label} {change.item_name}', 80)}",
             format_plain_points(change.old_points, t),
             format_plain_points(change.new_points, t) + _name_version(change, votes, t),
             get_change_reason(change, t) + _name_proposer(change, t),

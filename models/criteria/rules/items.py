@@ -108,7 +108,7 @@ def check_answer(item: Item, answer: Answer, assigned_target: Decimal | None = N
     elif not answer.not_assigned:
         item.rule.check(item, answer, assigned_target)
     elif not item.na_allowed:
-        raise NotAssignable(item.code)
+        raise NotAssignable(item.label)
 
 
 def read_points(item: Item, text: str) -> Answer:

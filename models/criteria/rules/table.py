@@ -5,7 +5,7 @@ Decimals, rates run from 0 to 1, percentages from 0 to 100.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -14,7 +14,7 @@ from typing import Any
 
 from models.criteria.rules import settings
 from models.criteria.rules.answers import Answer
-from models.criteria.rules.default_names import read_names
+from models.criteria.rules.default_names import ONLY_PART, read_names
 from models.criteria.rules.kinds import GIVEN, WITH_LEVELS, RuleKind
 from models.criteria.rules.kinds.rule import Rule, Working
 from models.criteria.rules.setting_origins import BALLOT, RuleOrigin, find_origin
@@ -94,6 +94,7 @@ class Group:
     name_en: str
     max: Decimal
     children: "tuple[Group | Item, ...]"
+    label: str = field(compare=False, kw_only=True)
     taken_max: Decimal | None = None
     """The most that its rows take away together: all that its `deducting` items fall short."""
 
@@ -273,6 +274,10 @@ class CriteriaTable:
         """Return the item with this code. Raises KeyError."""
         return self.by_code[code]
 
+    def get_label(self, code: str) -> str:
+        """Return what people read for a stored code; the code itself if it is no item's."""
+        return self.by_code[code].label if code in self.by_code else code
+
     def part_of(self, code: str) -> Group:
         """Return the top-level part that holds the group or item `code`. Raises KeyError."""
         for part in self.parts:
@@ -282,7 +287,15 @@ class CriteriaTable:
 
 
 def read_table(data: Data) -> CriteriaTable:
-    """Build the table from a document in which `check_table` finds no fault."""
+    """Build the table from a document in which `check_table` finds no fault.
+
+    A row's `label` is what every screen and paper prints. It is the row's code, except in a flat
+    table, whose only part has no number for its readers: there I.1 is 1.
+    """
+    first, *others = data["sections"]
+    has_extras = data.get("bonus") or data.get("deductions")
+    is_flat = not others and (not has_extras or first["name_vi"] == ONLY_PART)
+    hidden = f"{first['code']}." if is_flat else ""
     title_vi, title_en = read_names(data, "title_vi", "title_en")
     ranking = as_mapping(data.get("ranking"))
     return CriteriaTable(
@@ -292,7 +305,7 @@ def read_table(data: Data) -> CriteriaTable:
         year=data["year"],
         applies_to=as_text(data.get("applies_to")),
         scale=settings.read_scale(data["scale"]),
-        sections=tuple(_group(section) for section in data["sections"]),
+        sections=tuple(_group(section, hidden) for section in data["sections"]),
         bonus=_part(data.get("bonus")),
         deductions=_part(data.get("deductions")),
         evidence_types=settings.read_evidence_types(as_mapping(data.get("evidence_types"))),
@@ -312,14 +325,21 @@ def read_table(data: Data) -> CriteriaTable:
     )
 
 
-def _group(data: Data) -> Group:
+def _write_label(code: str, hidden: str) -> str:
+    """Drop the `hidden` beginning of a code, unless a letter is left, which passes for a choice."""
+    number = code.removeprefix(hidden)
+    return number if number[:1].isdigit() else code
+
+
+def _group(data: Data, hidden: str) -> Group:
     children = tuple(
-        _group(child) if child["kind"] == RuleKind.GROUP else _item(child)
+        _group(child, hidden) if child["kind"] == RuleKind.GROUP else _item(child, hidden)
         for child in data["children"]
     )
     most = read_number(data, "max") or ZERO
     taken_max = read_number(data, "taken_max")
-    return Group(data["code"], *_names(data), most, children, taken_max)
+    label = _write_label(data["code"], hidden)
+    return Group(data["code"], *_names(data), most, children, taken_max, label=label)
 
 
 def _part(data: Data | None) -> Group | None:
@@ -332,7 +352,7 @@ def _part(data: Data | None) -> Group | None:
         return None
     cap = read_number(data, "max")
     rows = tuple(_added_row(row, cap) for row in data["items"])
-    part = Group(data["code"], *_names(data), cap or ZERO, rows)
+    part = Group(data["code"], *_names(data), cap or ZERO, rows, label=data["code"])
     bounded = all(item.max for item in part.items)
     return replace(part, max=part.added) if cap is None and bounded else part
 
@@ -342,7 +362,7 @@ def _added_row(data: Data, cap: Decimal | None) -> Group | Item:
         return _added_item(data, cap)
     own = read_number(data, "max")
     rows = tuple(_added_row(child, own or cap) for child in data["children"])
-    return Group(data["code"], *_names(data), own or ZERO, rows)
+    return Group(data["code"], *_names(data), own or ZERO, rows, label=data["code"])
 
 
 def _added_item(data: Data, cap: Decimal | None) -> Item:
@@ -354,7 +374,7 @@ def _added_item(data: Data, cap: Decimal | None) -> Item:
     return item if item.max else replace(item, parameters={**item.parameters, "highest": UNCAPPED})
 
 
-def _item(data: Data) -> Item:
+def _item(data: Data, hidden: str = "") -> Item:
     """Read an item, whose parameters may stand under `params` or beside `max`."""
     params = {**as_mapping(data.get("params")), **data}
     counted = (*as_list(data.get("violations")), *as_list(data.get("item_deductions")))
@@ -363,6 +383,7 @@ def _item(data: Data) -> Item:
     numbers = {name: read_number(params, name) for name in kind.rule.parameters}
     return Item(
         code=data["code"],
+        label=_write_label(data["code"], hidden),
         max=read_number(data, "max") or ZERO,
         unit=as_text(data.get("unit")),
         parameters={name: value for name, value in numbers.items() if value is not None},

@@ -1,7 +1,7 @@
 """The numbers of a criterion that its scoring rule needs."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import cached_property
 
@@ -50,6 +50,8 @@ class Terms:
     """
 
     code: str
+    label: str = field(compare=False)
+    """What people read instead of the code; see `read_table`."""
     max: Decimal
     unit: str
     parameters: Mapping[str, Decimal]

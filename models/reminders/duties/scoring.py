@@ -175,7 +175,8 @@ def _list_item_duties(session: Session, rows: Sequence[Row[Any]], now: datetime)
 
         due_at = min(unanswered.values())
         codes = [code for code, at in unanswered.items() if at == due_at]
-        numbers = get_cached_table(session, row.criteria_set_id, row.content_hash).number_of
+        loaded = get_cached_table(session, row.criteria_set_id, row.content_hash)
+        labels = [loaded.items[code].label for code in codes]
         yield Duty(
             kind=DutyKind.SHEET,
             thing=f"items:{row.id}:{local_date(due_at)}",
@@ -184,7 +185,7 @@ def _list_item_duties(session: Session, rows: Sequence[Row[Any]], now: datetime)
             unit_id=row.unit_id,
             due_at=due_at,
             until=due_at,
-            about=_describe_period(row) | {"items": codes, "number": numbers[codes[0]]},
+            about=_describe_period(row) | {"items": labels, "number": loaded.number_of[codes[0]]},
             since=row.opened_at,
         )
 

@@ -152,7 +152,7 @@ def _comment(item: CrossItem, points: Decimal, why: str) -> str:
     """Return the cleaned comment, which is required for points far from the declared ones."""
     if item.needs_comment(points):
         if not says_something(why):
-            raise CommentNeeded(item.code)
+            raise CommentNeeded(item.label)
         return checked_reason(why)
     return many_lines(why) if why.strip() else ""
 
@@ -163,7 +163,7 @@ def _put(
     row = desk.session.get(CrossScore, (desk.task.id, item.code))
     if row is not None and not item.stale and (row.points, row.comment) == (points, comment):
         return
-    check_expected_version(desk.session, desk.me, row, expected_version)
+    check_expected_version(desk.session, desk.me, row, expected_version, item.label)
     _write(desk, item.code, row, points, comment)
     _mark_cards(desk)
 
@@ -208,7 +208,7 @@ def submit_cross_scores(session: Session, me: Actor, task_id: int, now: datetime
     if not desk.view.readable:
         raise SheetNotHandedIn
     if missing := desk.view.missing:
-        raise CrossMissing(tuple(item.code for item in missing))
+        raise CrossMissing(tuple(item.label for item in missing))
     desk.task.submitted_at = now
     desk.task.submitted_by = me.person_id
     _note(desk, "cross-submitted", new={"items": len(desk.view.items)})

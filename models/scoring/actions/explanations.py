@@ -214,9 +214,9 @@ def _explained(desk: AppraisalDesk, key: str) -> AppraisedItem:
         raise ExplanationLate(view.explain_until)
     item = desk.item(key)
     if item.of_kind(ExchangeKind.EXPLANATION):
-        raise ExplainedAlready(item.code)
+        raise ExplainedAlready(item.label)
     if item.mark is not AppraisalMark.CHANGED:
-        raise NothingDiffers(item.code)
+        raise NothingDiffers(item.label)
     return item
 
 

@@ -146,6 +146,11 @@ class AppraisedItem:
         return self.state.item.code
 
     @property
+    def label(self) -> str:
+        """The item's code as people read it."""
+        return self.state.item.label
+
+    @property
     def computed(self) -> bool:
         """Whether its points come from comparing all units, so only its result is appraised."""
         return isinstance(self.state.item.rule, Compared)

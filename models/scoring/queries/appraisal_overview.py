@@ -80,6 +80,7 @@ class WaitingExplanation:
     exchange_id: int
     short_name: str
     code: str
+    label: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -290,8 +291,9 @@ def _row(
 def _waiting_for_me(
     session: Session, period: Period, mine: dict[int, str], part: frozenset[str] | None
 ) -> tuple[WaitingExplanation, ...]:
+    table = table_for(session, period).table
     return tuple(
-        WaitingExplanation(row.id, mine[row.sheet_id], row.code)
+        WaitingExplanation(row.id, mine[row.sheet_id], row.code, table.get_label(row.code))
         for row in _list_open_explanations(session, period.id)
         if row.sheet_id in mine and (part is None or row.code in part)
     )
@@ -307,7 +309,7 @@ class AppraisalSummary:
     questions: int
     """How many of the appraiser's questions have no answer yet."""
     changes: tuple[tuple[str, Decimal, Decimal], ...] = ()
-    """Item code, declared points, recognised points; not of items whose points are computed."""
+    """Item label, declared points, recognised points; not of items whose points are computed."""
     explain_until: datetime | None = None
 
 
@@ -325,7 +327,7 @@ def summarize_appraisal(
     if not told and not questions:
         return None
     changes = tuple(
-        (item.code, item.declared or ZERO, item.judgement.points)
+        (item.label, item.declared or ZERO, item.judgement.points)
         for item in view.differing
         if item.judgement is not None and item.judgement.points is not None
     )

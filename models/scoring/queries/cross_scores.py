@@ -55,6 +55,11 @@ class CrossItem:
         return self.state.item.code
 
     @property
+    def label(self) -> str:
+        """The item's code as people read it."""
+        return self.state.item.label
+
+    @property
     def declared(self) -> Decimal:
         """The points that the scored unit declared, or zero without any."""
         return self.working.points or ZERO
@@ -151,7 +156,7 @@ class TaskView:
         if item is None:
             raise UnknownItem(key)
         if item.code not in self.items:
-            raise NotAsked(item.code)
+            raise NotAsked(item.label)
         return self.items[item.code]
 
     def after(self, code: str) -> CrossItem | None:

@@ -421,6 +421,11 @@ def table_for(session: Session, period: Period) -> Loaded:
     return get_cached_table(session, period.criteria_set_id, content_hash)
 
 
+def find_item_label(session: Session, period_id: int, code: str) -> str:
+    """Return what people read for an item's code that is stored with a period."""
+    return table_for(session, session.get_one(Period, period_id)).table.get_label(code)
+
+
 def _answers(session: Session, period: Period) -> dict[int, dict[str, Answer]]:
     answers: dict[int, dict[str, Answer]] = {}
     query = (

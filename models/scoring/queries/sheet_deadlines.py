@@ -52,7 +52,7 @@ def find_missed_deadline(
 def check_item_due(item: Item | None, sheet: Sheet, period: Period, now: datetime) -> None:
     """Raise ItemOver after an item's own deadline, unless the sheet has a deadline of its own."""
     if item and (due := find_missed_deadline(item, sheet, period, now)):
-        raise ItemOver(item.code, due)
+        raise ItemOver(item.label, due)
 
 
 def is_sheet_closed(sheet: Sheet, period: Period, now: datetime) -> bool:

@@ -49,7 +49,7 @@ def _collapse_whole(table: CriteriaTable) -> CriteriaTable:
     if table.scale.may_exceed_base:
         highest += sum((table.caps[part.code] - part.max for part in table.sections), ZERO)
         highest += table.bonus.highest if table.bonus else ZERO
-    whole = Group(WHOLE, "Điểm cả bảng", "The whole sheet", table.scale.base_max, ())
+    whole = Group(WHOLE, "Điểm cả bảng", "The whole sheet", table.scale.base_max, (), label=WHOLE)
     section = _as_one_item(whole, RuleKind.POINTS, highest)
     return replace(table, sections=(section,), bonus=None, deductions=None)
 
@@ -57,6 +57,7 @@ def _collapse_whole(table: CriteriaTable) -> CriteriaTable:
 def _as_one_item(part: Group, kind: RuleKind, highest: Decimal) -> Group:
     item = Item(
         code=part.code,
+        label=part.label,
         max=part.max,
         unit="",
         parameters={"highest": highest} if highest > part.max else {},

@@ -160,7 +160,7 @@ async def test_in_zalo_a_photo_at_a_parts_list_is_filed_by_the_rows_number(stage
 
     assert "minh chứng cho nội dung nào" in await chat.send("", PAGES[0])
 
-    await chat.send(str(GRADE))
+    await chat.send("2.1")
 
     assert list_codes(stage) == ["I.2.1"]
 

@@ -19,12 +19,16 @@ TWO_PARTS = (
 )
 
 
-def open_scoring(stage, folder, rows, headings=HEADINGS):
+def adopt_table(stage, folder, rows, headings=HEADINGS):
     path = folder / "bang.csv"
     path.write_text(f"{headings}\n{rows}", "utf-8")
     table = read_criteria(path, translator("vi"), local_date(stage.clock()))
     stage.do(lambda session: import_criteria(session, CLUSTER, table, stage.clock(), adopted=True))
     by_parts(stage)
+
+
+def open_scoring(stage, folder, rows, headings=HEADINGS):
+    adopt_table(stage, folder, rows, headings)
     stage.open_period()
 
 

@@ -141,7 +141,7 @@ async def test_a_list_that_was_left_unsaved_spares_a_later_answer(stage, tmp_pat
     phone = await at_list(stage, tmp_path)
     for text in ("46 30 18", "/start", "/score", "3=19"):
         await phone.send(text)
-    assert "Chưa lưu câu trả lời cho mục I.1, I.2." in phone.card
+    assert "Chưa lưu câu trả lời cho mục 1, 2." in phone.card
 
     await phone.tap("Xem lại phần chưa lưu")
     await phone.tap("Đúng, lưu lại")
@@ -164,7 +164,7 @@ async def test_a_list_that_was_left_unsaved_spares_an_answer_from_another_chat(s
 
 
 @pytest.mark.telegram  # the page has that button on the answer itself
-@pytest.mark.parametrize(("points", "label"), [(18, "Sửa 3"), (20, "Sửa I.3")])
+@pytest.mark.parametrize(("points", "label"), [(18, "Sửa 3"), (20, "Sửa 3")])
 async def test_the_check_has_one_button_to_change_the_last_answer(stage, tmp_path, points, label):
     phone = await at_list(stage, tmp_path)
     await phone.send("1=50 2=30")

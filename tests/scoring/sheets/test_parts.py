@@ -61,7 +61,7 @@ async def test_an_item_that_falls_short_leads_back_to_its_list(either_stage):
 
 async def test_the_rest_is_never_read_as_one_items_figure(stage):
     phone = await at_first_part(stage)
-    await phone.send("1")
+    await phone.send("1.1")
     await phone.send("các mục còn lại đều đạt tối đa")
 
     assert read_answers(stage) == {}

@@ -6,6 +6,7 @@ item would put another question before her, which her next message would answer 
 
 from dataclasses import replace
 
+from handlers.formatting import cite_item
 from handlers.i18n import Translator
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -121,7 +122,9 @@ def _mentions(turn: Turn, item: Item) -> bool:
 
 def _link_question(item: Item, route: str, t: Translator) -> Button:
     name = t.pick(item.name_vi, item.name_en).partition(" (")[0]
-    return Button(to_plain_text(t("Open %(code)s %(name)s", code=item.code, name=name)), route)
+    return Button(
+        to_plain_text(t("Open %(code)s %(name)s", code=cite_item(item.label, t), name=name)), route
+    )
 
 
 def _offer(
@@ -135,7 +138,7 @@ def _offer(
     if sent := list_last_sent(turn, sheet.status.sheet_id):
         sentence = turn.t(
             "Nothing more was saved or moved. The evidence just sent is still at %(code)s.",
-            code=sent[0].code,
+            code=sheet.loaded.table.get_label(sent[0].code),
         )
     offers = [*links, *offer_moving_to(turn, sheet, item.code)]
     if not (place.asks or place.holds_input or place.awaits_file):

@@ -8,6 +8,7 @@ from dataclasses import replace
 from decimal import Decimal
 from functools import partial
 
+from handlers.formatting import name_with_number
 from handlers.intents.commands.command import name_units
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -385,7 +386,7 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
 def _link_clause(turn: Turn, sheet: SheetView, clause: Clause, item: Item) -> Button:
     """Return the button that proposes a clause's figures for an item, or else opens the item."""
     args = sheet.status.sheet_id, sheet.items[item.code].number
-    label = to_plain_text(f"{item.code} {turn.t.pick(item.name_vi, item.name_en)}")
+    label = to_plain_text(name_with_number(item, turn.t.pick(item.name_vi, item.name_en)))
     if figures := _read_clause(sheet, clause, item):
         return button(label, PROPOSING, *args, figures)
     return button(label, "sheet.item", *args, *TO_EDIT)

@@ -164,7 +164,7 @@ def _correct_saved_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) ->
     state = sheet.items[sheet.undo.code]
     if not (answer := _read_answer(turn, state, figure)):
         return None
-    label = turn.t("Change answer") + f" {state.item.code}: {figure.text}"
+    label = turn.t("Change answer") + f" {state.item.label}: {figure.text}"
     correction = button(label, PROPOSING, sheet_id, state.number, answer)
     if rows := _link_numbered_rows(turn, place, sheet, figure):
         return add_reply(place.redraw(), turn.t("Did you mean one of these?"), [*rows, correction])
@@ -185,7 +185,7 @@ def _link_numbered_rows(
         rows = [row for row in rows if row.part == part]
     sheet_id = sheet.status.sheet_id
     return [
-        button(turn.t("Item %(code)s", code=row.item.code), "sheet.item", sheet_id, row.number)
+        button(turn.t("Item %(code)s", code=row.item.label), "sheet.item", sheet_id, row.number)
         for row in rows
     ]
 

@@ -1,6 +1,7 @@
 """File a photo under the item that its caption names, and let its album follow it."""
 
 from handlers import on
+from handlers.formatting import cite_item
 from handlers.scoring.sheets.attachments import evidence, unassigned_files
 from handlers.scoring.sheets.attachments.file_targets import list_wanted_papers
 from handlers.scoring.sheets.attachments.last_sent import (
@@ -66,7 +67,7 @@ def attach_to_named_item(
             "✓ As its caption says, %(count)s photo before it has been moved here from %(code)s.",
             "✓ As its caption says, %(count)s photos before it have been moved here from %(code)s.",
             len(followers),
-            code=followers[0].code,
+            code=cite_item(sheet.loaded.table.get_label(followers[0].code), turn.t),
         )
         receipt = receipt.extend_notice(moved)
     receipt = await_following_file(turn, receipt, may_answer=may_answer)

@@ -324,8 +324,9 @@ def show_evidence(turn: Turn, evidence_id: int) -> Screen:
 def send_own_file(turn: Turn, evidence_id: int) -> Screen:
     """Send a file of the unit's own evidence."""
     piece = _load_piece(turn, evidence_id)
+    _, sheet = _load_sheet_of(turn, piece)
     screen = show_evidence(turn, evidence_id)
-    return screen.with_files(view.make_file(piece, turn.t)) if piece.is_file else screen
+    return screen.with_files(view.make_file(piece, sheet, turn.t)) if piece.is_file else screen
 
 
 @on.show("evidence.describe")
@@ -531,7 +532,7 @@ def send_file_to_reviewer(turn: Turn, evidence_id: int) -> Screen:
         raise NotForYou
     page = (_find_position(turn, piece) - 1) // view.SENT_AT_ONCE
     screen = _render_reviewer_list(turn, opened, sheet, piece.code, page)
-    return screen.with_files(view.make_file(piece, turn.t)) if piece.is_file else screen
+    return screen.with_files(view.make_file(piece, sheet, turn.t)) if piece.is_file else screen
 
 
 @on.show("evidence.all", needs="file")
@@ -542,4 +543,6 @@ def send_page_of_files(turn: Turn, sheet_id: int, number: int, page: PageNumber 
     screen = _render_reviewer_list(turn, opened, sheet, code, page)
     start = page * view.SENT_AT_ONCE
     shown = _list_pieces(turn, sheet, code)[start:][: view.SENT_AT_ONCE]
-    return screen.with_files(*(view.make_file(piece, turn.t) for piece in shown if piece.is_file))
+    return screen.with_files(
+        *(view.make_file(piece, sheet, turn.t) for piece in shown if piece.is_file)
+    )

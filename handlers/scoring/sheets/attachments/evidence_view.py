@@ -6,7 +6,7 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from handlers.formatting import format_with_code
+from handlers.formatting import cite_item, format_with_code
 from handlers.i18n import Translator
 from handlers.layout import Attachment, Details, Entry, Layout, Status
 from handlers.navigation import make_back_row
@@ -102,14 +102,14 @@ def _name_senders(shown: Sequence[tuple[int, Piece]], t: Translator) -> Markup:
     return join_lines(*senders)
 
 
-def make_file(piece: Piece, t: Translator) -> File:
+def make_file(piece: Piece, view: SheetView, t: Translator) -> File:
     """Return the evidence as a file to send: a picture as a photo, anything else as a document."""
     return File(
         piece.name,
         stored=piece.sha256,
         kind="photo" if piece.kind is EvidenceKind.IMAGE else "document",
         caption=join_lines(
-            Markup("{}. {}").format(piece.code, piece.name),
+            Markup("{}. {}").format(view.loaded.table.get_label(piece.code), piece.name),
             format_decision_reference(piece, t),
             to_plain_text(piece.caption or "", MAX_CAPTION_LENGTH),
         ),
@@ -165,7 +165,7 @@ def render_list(
         attachments=preview_files(current_page.rows),
         details=Details(t("Details"), _name_senders(shown, t)) if shown and folds else None,
         footnote=explain_adding_evidence(t) if is_open and not pieces else "",
-        section=t("Evidence for %(code)s", code=code),
+        section=t("Evidence for %(code)s", code=cite_item(state.item.label, t)),
         file_hint=name_file_target(state, t) if is_open else "",
         file_buttons="photo" if is_open else "",
         placeholder=t("Or paste a link") if is_open else "",
@@ -217,7 +217,7 @@ def offer_move(view: SheetView, pieces: Sequence[Piece], number: int, t: Transla
     first_id = pieces[0].evidence_id
     last_id = pieces[-1].evidence_id
     item = view.loaded.item_by_number(number)
-    label = _name_move(pieces, t, item.code if item else "")
+    label = _name_move(pieces, t, cite_item(item.label, t) if item else "")
     if len(pieces) > 1:  # she may be thinking of the last one alone
         label = t("%(move)s (all %(count)s)", move=label, count=len(pieces))
     if item:
@@ -407,7 +407,7 @@ def ask_item_to_move_evidence_to(
     name = to_plain_text(moving, MAX_NAME_LENGTH)
     layout = Layout(
         _name_move([piece], t),
-        context=f"{piece.code} · {name}",
+        context=f"{cite_item(view.loaded.table.get_label(piece.code), t)} · {name}",
         entries=entries,
         question=t("Choose the item, or type its name or code."),
         section=t("Self-assessment"),

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import period_name
+from handlers.formatting import cite_item, period_name
 from handlers.i18n import Translator
 from handlers.scoring.layouts import name_author
 from handlers.screen import (
@@ -113,13 +113,14 @@ def _format_use(use: Use, t: Translator) -> str:
     qualifiers = [use.unit] if use.unit else []
     if use.period is not None:
         qualifiers.append(to_plain_text(period_name(use.period, use.year, t)))
-    return f"{use.code} ({', '.join(qualifiers)})" if qualifiers else use.code
+    item = cite_item(use.label, t)
+    return f"{item} ({', '.join(qualifiers)})" if qualifiers else item
 
 
 def name_proven_item(item: Item, t: Translator) -> str:
     """Name an item in a receipt, by its code and the beginning of its name."""
     name = t.pick(item.name_vi, item.name_en).partition(" (")[0].rstrip(" .;:")
-    return to_plain_text(f"{item.code}. {name}", ITEM_NAME_LENGTH)
+    return to_plain_text(f"{cite_item(item.label, t)}. {name}", ITEM_NAME_LENGTH)
 
 
 def confirm_received(item: Item, t: Translator) -> Markup:

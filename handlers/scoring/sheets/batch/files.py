@@ -184,7 +184,7 @@ def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDra
         unit=sheet.status.unit_name,
         total=sum_changed_sheet(turn, sheet, changes),
         note=turn.t("Your own unit: saved as a draft, which you still need to submit."),
-        doubts=[*points.warnings, *dict(warnings)],
+        doubts=[sheet.loaded.table.get_label(x) for x in (*points.warnings, *dict(warnings))],
         version=stamp,
         save=save,
     )
@@ -212,7 +212,9 @@ def _plan_entry(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) 
         unit=opened.unit_name,
         total=preview.points,
         note=note,
-        doubts=[*draft.warnings, *preview.totals.missing, *mismatches],
+        doubts=[
+            table.get_label(x) for x in (*draft.warnings, *preview.totals.missing, *mismatches)
+        ],
         version=str(saved.seen),
         save=lambda: enter_sheet(turn.session, turn.me, sheet_id, received, saved.seen, turn.now),
     )

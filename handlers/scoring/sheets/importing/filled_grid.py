@@ -22,6 +22,7 @@ from handlers.file_grid import (
     offer_choice,
     shorten_cell,
 )
+from handlers.formatting import name_with_number
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.route import pack
@@ -239,12 +240,15 @@ def _offer_items(
     row: FilledRow | None, at: int, table: CriteriaTable, codes: Sequence[str], t: Translator
 ) -> GridControl:
     labels = {SKIP: str(t("Ignore"))}
-    labels |= {code: to_plain_text(f"{code} {table.item(code).name_vi}") for code in codes}
+    labels |= {
+        code: to_plain_text(name_with_number(table.item(code), table.item(code).name_vi))
+        for code in codes
+    }
     if row is None:
         present = t("Column headings")
         labels = {}
     elif row.code in table.by_code:
-        present = t("Item %(code)s", code=row.code)
+        present = t("Item %(code)s", code=table.get_label(row.code))
         del labels[row.code]
     elif row.is_lost:
         present = t("Not used yet")

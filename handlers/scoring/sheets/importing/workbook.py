@@ -235,7 +235,7 @@ def correct_preview(turn: Turn, sheet: SheetView, answers: Mapping[str, Answer])
     lines = (
         turn.t(
             "%(code)s will be saved as <b>%(answer)s</b>, with the rest of the table.",
-            code=code,
+            code=sheet.items[code].item.label,
             answer=describe_typed_answer(sheet, sheet.items[code], answer, turn.t),
         )
         for code, answer in answers.items()

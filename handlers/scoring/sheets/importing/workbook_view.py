@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers.formatting import format_standard_points
+from handlers.formatting import cite_item, format_standard_points
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status
 from handlers.navigation import make_back_row
@@ -147,9 +147,11 @@ def render_preview(
     if preview.paste:
         entries = _list_pasted_changes(view, preview, listed, t)
     else:
-        entries = [*_list_errors(preview.faults, t), *_list_changes(view, listed, t)]
+        entries = [*_list_errors(view, preview.faults, t), *_list_changes(view, listed, t)]
     shown = {change.code for change in listed}
-    entries += _list_notes([change for change in preview.changes if change.code not in shown], t)
+    entries += _list_notes(
+        view, [change for change in preview.changes if change.code not in shown], t
+    )
     entries += _list_conflicts(view, preview, t)
     if not preview.paste:  # a paste names them in one line, since it is often only a part
         entries += _list_unchanged(view, preview, t)
@@ -232,7 +234,9 @@ def _list_pasted_changes(
     table = view.loaded.table
     missing = set(preview.unread).intersection(view.totals.missing)
     unfinished = {part.code for part in table.sections if not part.codes.isdisjoint(missing)}
-    entries = _list_errors([fault for fault in preview.faults if fault.code not in unfinished], t)
+    entries = _list_errors(
+        view, [fault for fault in preview.faults if fault.code not in unfinished], t
+    )
     plain = table.standard_codes.difference(preview.corrected, preview.unread)
     new = [change for change in changes if change.code in plain and not change.old]
     for start in range(0, len(new), _POINTS_PER_LINE):
@@ -243,7 +247,7 @@ def _list_pasted_changes(
             )
         )
     others = [change for change in changes if change.code not in plain or change.old]
-    return [*entries, *_list_changes(view, others, t), *_list_notes(new, t)]
+    return [*entries, *_list_changes(view, others, t), *_list_notes(view, new, t)]
 
 
 def _list_points(view: SheetView, changes: Sequence[WorkbookChange], t: Translator) -> str:
@@ -253,9 +257,9 @@ def _list_points(view: SheetView, changes: Sequence[WorkbookChange], t: Translat
         item = view.items[change.code].item
         points = compute_item_points(item, change.new).points if change.new else None
         if points is None or (change.new and change.new.not_assigned):
-            texts.append(f"{item.code} ({_shorten_answer(item, change.new, t)})")
+            texts.append(f"{item.label} ({_shorten_answer(item, change.new, t)})")
         else:
-            texts.append(f"{item.code} ({t.points(points)}/{format_standard_points(item, t)})")
+            texts.append(f"{item.label} ({t.points(points)}/{format_standard_points(item, t)})")
     return ", ".join(texts)
 
 
@@ -273,13 +277,14 @@ def _count_invalid_cells(preview: Preview) -> int:
     return sum(bool(error.cell) for error in preview.faults)
 
 
-def _list_errors(faults: Sequence[CellFault], t: Translator) -> list[Entry]:
+def _list_errors(view: SheetView, faults: Sequence[CellFault], t: Translator) -> list[Entry]:
     entries = []
     for error in faults:
+        item = view.loaded.table.get_label(error.code)
         label = (
-            t("Cell %(cell)s (%(code)s): %(why)s", cell=error.cell, code=error.code, why=error.why)
+            t("Cell %(cell)s (%(code)s): %(why)s", cell=error.cell, code=item, why=error.why)
             if error.cell
-            else f"{error.code}: {error.why}"
+            else f"{item}: {error.why}"
         )
         entries.append(Entry(label, warns=True))
     return entries
@@ -295,7 +300,13 @@ def _list_conflicts(view: SheetView, preview: Preview, t: Translator) -> list[En
 def _list_unchanged(view: SheetView, preview: Preview, t: Translator) -> list[Entry]:
     """List the saved answers that stay, because the file has nothing in their place."""
     return [
-        Entry(t("%(code)s keeps its %(points)s points.", code=code, points=t.points(state.points)))
+        Entry(
+            t(
+                "%(code)s keeps its %(points)s points.",
+                code=cite_item(state.item.label, t),
+                points=t.points(state.points),
+            )
+        )
         for code, state in view.items.items()
         if code in preview.unread and state.answer and state.points is not None
     ]
@@ -314,18 +325,19 @@ def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Transla
                 format_resulting_points(item, change.new, target, t, days) if change.new else ""
             )
             entries.append(
-                Entry(Markup("{}: {} → <b>{}</b>").format(item.code, old, new), points, note=name)
+                Entry(Markup("{}: {} → <b>{}</b>").format(item.label, old, new), points, note=name)
             )
-        entries += _list_notes([change], t)
+        entries += _list_notes(view, [change], t)
     return entries
 
 
-def _list_notes(changes: Sequence[WorkbookChange], t: Translator) -> list[Entry]:
+def _list_notes(view: SheetView, changes: Sequence[WorkbookChange], t: Translator) -> list[Entry]:
     entries = []
     for change in changes:
         if change.note_old != change.note_new:
             note = to_plain_text(change.note_new, MAX_TEXT_LENGTH) or t("(removed)")
-            entries.append(Entry(t("%(code)s, note: %(note)s", code=change.code, note=note)))
+            label = view.items[change.code].item.label
+            entries.append(Entry(t("%(code)s, note: %(note)s", code=label, note=note)))
     return entries
 
 

@@ -221,7 +221,7 @@ def _explain_typing(table: CriteriaTable, t: Translator) -> Details:
 
 
 def _format_example(table: CriteriaTable) -> str:
-    return f"{table.items[0].code}={table.items[0].max.normalize():f}"
+    return f"{table.items[0].label}={table.items[0].max.normalize():f}"
 
 
 def _warn_of_saving(status: SheetStatus, draft: ProxyDraft, t: Translator) -> Markup:
@@ -243,14 +243,18 @@ def _list_warnings(
         *draft.warnings.items(),
         *describe_mismatched_totals(table, answers, draft.totals, t),
     ):
-        yield Entry(Markup("{}: {}").format(name_total(label, t), reason), warns=True)
+        yield Entry(
+            Markup("{}: {}").format(name_total(table.get_label(label), t), reason), warns=True
+        )
     if answers and (missing := view.totals.missing):
         heading = t.n(
             "%(count)s item is unanswered and scores 0.",
             "%(count)s items are unanswered and score 0.",
             len(missing),
         )
-        yield Entry(heading, note=to_plain_text(", ".join(missing), 120), warns=True)
+        yield Entry(
+            heading, note=to_plain_text(", ".join(map(table.get_label, missing)), 120), warns=True
+        )
 
 
 def _list_points(view: SheetView, draft: ProxyDraft, t: Translator) -> Iterator[Entry]:

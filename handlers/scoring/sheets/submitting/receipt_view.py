@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade
+from handlers.formatting import address_as_comrade, cite_item
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, warn
 from handlers.route import pack
@@ -94,7 +94,9 @@ def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     for state in unproven:
         if view.takes_evidence(state.item.code):
             row = warn(label, t("Send"), pack("evidence.show", sheet_id, state.number), note)
-            return (replace(row, short=t("Evidence for %(code)s", code=state.item.code)),)
+            return (
+                replace(row, short=t("Evidence for %(code)s", code=cite_item(state.item.label, t))),
+            )
     return (Entry(label, note=note, warns=True),)
 
 

@@ -50,7 +50,7 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
         return tuple(_make_shortfall_row(view, state, t) for state in in_order)
     if not states:
         return ()
-    named = [f"{state.item.code} ({_format_points(state, t)})" for state in states[:ITEMS_NAMED]]
+    named = [f"{state.item.label} ({_format_points(state, t)})" for state in states[:ITEMS_NAMED]]
     row = Entry(
         t("Below full marks"),
         note=", ".join(named) + (", …" if len(states) > ITEMS_NAMED else ""),
@@ -64,7 +64,7 @@ def _make_shortfall_row(view: SheetView, state: ItemState, t: Translator) -> Ent
         name_row(view.loaded, state.item, t),
         _format_points(state, t),
         to=pack("sheet.item", view.status.sheet_id, state.number, *TO_EDIT),
-        short=t("Change answer") + f" {view.loaded.write_row_number(state.item.code)}",
+        short=t("Change answer") + f" {state.item.label}",
         falls_short=True,
     )
 
@@ -80,7 +80,7 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
             _format_points(state, t),
             note=_format_result(state, t),
             to=pack("sheet.item", sheet_id, state.number, *TO_EDIT),
-            short=state.item.code,
+            short=state.item.label,
         )
         for state in listed.rows
     )

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, format_deadline, period_of, quote
+from handlers.formatting import address_as_comrade, cite_item, format_deadline, period_of, quote
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Status, warn
 from handlers.navigation import make_back_row
@@ -172,7 +172,7 @@ def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
 
 
 def _join_codes(states: Sequence[ItemState], t: Translator) -> str:
-    codes = [state.item.code for state in states]
+    codes = [state.item.label for state in states]
     return ", ".join([*codes[:ITEMS_SHOWN], "…"]) if len(codes) > ITEMS_SHOWN else t.joined(codes)
 
 
@@ -186,13 +186,16 @@ def list_evidence_warnings(
         if not view.takes_evidence(first.item.code):
             return Entry(label, warns=True)
         row = warn(label, action, pack("evidence.show", view.status.sheet_id, first.number))
-        return replace(row, short=t("Evidence for %(code)s", code=first.item.code))
+        return replace(row, short=t("Evidence for %(code)s", code=cite_item(first.item.label, t)))
 
     warnings = []
     if unproven := view.unproven():
         warnings.append(lead_to_first(unproven, warn_unproven_items(view, t), t("Send")))
     if view.status.editable and (unnamed := view.unnamed()):
-        label = t("%(codes)s: the decision's number is missing", codes=_join_codes(unnamed, t))
+        label = t(
+            "%(codes)s: the decision's number is missing",
+            codes=cite_item(_join_codes(unnamed, t), t),
+        )
         warnings.append(lead_to_first(unnamed, label, t("Add it")))
     codes = {use.code for other_uses in uses.values() for use in other_uses}
     if reused := [state for code, state in view.items.items() if code in codes]:
@@ -288,7 +291,9 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
             t("Change answer"),
             pack("sheet.item", sheet_id, view.items[code].number, *TO_EDIT),
         )
-        yield replace(row, short=t("Check %(code)s", code=code))
+        yield replace(
+            row, short=t("Check %(code)s", code=cite_item(view.items[code].item.label, t))
+        )
 
 
 def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
@@ -326,7 +331,7 @@ def _list_deductions(view: SheetView, t: Translator) -> Iterator[Entry]:
 def _describe_implausible(view: SheetView, t: Translator) -> dict[str, Markup]:
     """Return the stored answers that look like slips, in words, by their items' codes."""
     return {
-        code: Markup("{} ({})").format(code, format_answer(state.item, state.answer, t))
+        code: Markup("{} ({})").format(state.item.label, format_answer(state.item, state.answer, t))
         for code, state in view.items.items()
         if state.answer and is_implausible(state.item, state.answer, state.target)
     }
@@ -357,7 +362,7 @@ def _offer_submission(view: SheetView, t: Translator) -> Rows:
     missing = view.missing()
     shown = to_hundredths(view.points)  # only the total that was shown may be submitted
     if missing:
-        label = t("▶️ Complete %(code)s", code=missing[0].item.code)
+        label = t("▶️ Complete %(code)s", code=cite_item(missing[0].item.label, t))
         fill = button(label, "sheet.item", sheet_id, missing[0].number, style="primary")
         if not view.totals.answered:  # an empty sheet is refused
             return ((fill,),)

@@ -37,7 +37,7 @@ class Measured(Rule):
             counts=read_counts(item, rest.strip()) if rest else {},
         )
         if target_for(item, answer, assigned) is None:
-            raise TargetNeeded(item.code)
+            raise TargetNeeded(item.label)
         self.check(item, answer, assigned)
         return answer if assigned is None else replace(answer, target=None)
 

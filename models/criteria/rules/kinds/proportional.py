@@ -59,7 +59,7 @@ class Proportional(Measured):
         """Refuse invalid amounts and counts, and a target of 0."""
         super().check(item, answer, assigned)
         if target_for(item, answer, assigned) == 0:
-            raise TargetNotPositive(item.code)
+            raise TargetNotPositive(item.label)
         check_counts(item, answer.counts)
 
     def is_complete(self, item: Terms, answer: Answer, assigned: Target) -> bool:

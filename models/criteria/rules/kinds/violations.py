@@ -70,7 +70,7 @@ def read_counts(item: Terms, line: str) -> dict[str, int]:
     if times == [0]:
         return dict.fromkeys(codes, 0)
     if not codes and item.violations:
-        raise CountedByTheSystem(item.code)
+        raise CountedByTheSystem(item.label)
     if len(times) != len(codes):
         raise CountsNeeded(len(codes), len(times))
     return dict(zip(codes, times, strict=True))
@@ -81,7 +81,7 @@ def check_counts(item: Terms, counts: Mapping[str, int]) -> None:
     known = {violation.code: violation for violation in item.violations}
     for name, times in counts.items():
         if known[name].auto_from is not None:
-            raise CountedByTheSystem(item.code)
+            raise CountedByTheSystem(item.label)
         check_times(times)
 
 

@@ -296,7 +296,7 @@ def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> 
     if opened.sheet.state != SheetState.SUBMITTED:
         raise SheetNotHandedIn
     if item.code in gather_scores(session, opened.period).left_out(opened.sheet):
-        raise LeftOut(item.code)
+        raise LeftOut(item.label)
     before = find_item_points(session, opened, item.code)
     if not isinstance(item.rule, Compared):
         return PointsChange(before, parse_given_points(item, typed))

@@ -461,7 +461,7 @@ def _store_answer(
     if entry is not None and entry.answer == stored:
         # A repeated press must lead to the same screen as the first.
         return replace(saved, had_one=expected_version != 0)
-    access.check_expected_version(locked.session, locked.me, entry, expected_version)
+    access.check_expected_version(locked.session, locked.me, entry, expected_version, item.label)
 
     write_entry(locked, item.code, entry, stored, _get_note(entry), audit_verbs.ANSWERED)
     return replace(saved, rows=finish_entering(locked))

@@ -23,6 +23,7 @@ class ListedChange:
 
     sheet_id: int
     code: str
+    label: str
     old_points: Decimal | None
     new_points: Decimal | None
     why: str
@@ -77,10 +78,12 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
     if not rows:
         return ()
     names = unit_names(session, [unit for _, *units, _ in rows for unit in units if unit], today)
-    items = table_for(session, session.get_one(Period, period_id)).items
+    table = table_for(session, session.get_one(Period, period_id)).table
+    items = table.by_code
     return tuple(
         ListedChange(
             **same_fields(ListedChange, change),
+            label=table.get_label(change.code),
             version=change.version,
             unit_name=names[unit_id][0],
             short_name=names[unit_id][1],

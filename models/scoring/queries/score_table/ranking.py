@@ -16,6 +16,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.people.queries.members import unit_names
 from models.people.tables import Cluster, Person
 from models.scoring.queries.period import is_of_periods, period_state
+from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.queries.score_table.scores import (
     PeriodGap,
@@ -435,6 +436,7 @@ class Objection:
     period_id: int
     sheet_id: int
     code: str
+    label: str
     unit: str
     """The name of the unit whose points are in question."""
     by_unit: str
@@ -498,6 +500,7 @@ def _load_objections(session: Session, which: ColumnElement[bool], today: date) 
         Objection(
             **same_fields(Objection, row),
             exchange_id=row.id,
+            label=find_item_label(session, row.period_id, row.code),
             by_unit_id=row.unit_id,
             unit=names[owner_id][0],
             by_unit=names[row.unit_id][1],

@@ -27,6 +27,7 @@ from models.people.refusals import NotForYou
 from models.people.rules.consent import ConsentKind, ConsentState, SeatChange
 from models.people.rules.second_offices import choose_confirmers
 from models.people.tables import ConsentRequest, Person
+from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.scores import ScoreTable, TableCorrection
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Reopening, Sheet, TableVersion
@@ -209,6 +210,7 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
             reason=row.why,
             sheet_id=row.sheet_id,
             code=row.code,
+            label=find_item_label(session, period_id, row.code),
             old_points=row.old_points,
             new_points=row.new_points,
             at=row.confirmed_at,

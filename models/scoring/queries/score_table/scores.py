@@ -397,6 +397,7 @@ class TableCorrection:
     reason: str
     sheet_id: int | None
     code: str
+    label: str
     old_points: Decimal | None
     new_points: Decimal | None
     at: datetime | None

@@ -9,7 +9,8 @@ from typing import Any
 from sqlalchemy import Row, Select, bindparam, func, or_
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded
+from models.criteria.queries import Loaded, get_cached_table
+from models.criteria.rules.table import CriteriaTable
 from models.people.access import Actor
 from models.people.queries.members import unit_names
 from models.people.tables import Person
@@ -58,6 +59,7 @@ class Use:
     """
 
     code: str
+    label: str
     by_number: bool
     period: PeriodCode | None = None
     year: int = 0
@@ -259,11 +261,14 @@ def _where(open_sheet: OpenSheet) -> dict[str, Any]:
     }
 
 
-def _use(here: Row[Any], there: Row[Any], *, same_period: bool, unit: str = "") -> Use:
+def _use(
+    here: Row[Any], there: Row[Any], table: CriteriaTable, *, same_period: bool, unit: str = ""
+) -> Use:
     period = None if same_period else there.period
     is_same_file = here.sha256 and here.sha256 == there.sha256
     return Use(
         code=there.code,
+        label=table.get_label(there.code),
         by_number=not is_same_file,
         period=period,
         year=there.year,
@@ -278,10 +283,13 @@ def find_reused_evidence(session: Session, open_sheet: OpenSheet) -> dict[int, t
     *không khen thưởng nhiều lần cho một thành tích* (one achievement is rewarded once).
     """
     rows = fetch_prepared(session, _USED_BY_UNIT, **_where(open_sheet))
+    table = get_cached_table(
+        session, open_sheet.period.criteria_set_id, open_sheet.content_hash
+    ).table
     uses: dict[int, tuple[Use, ...]] = {}
     for here, there in _pairs([row for row in rows if row.sheet_id == open_sheet.sheet.id], rows):
         if here.code != there.code:
-            use = _use(here, there, same_period=there.sheet_id == here.sheet_id)
+            use = _use(here, there, table, same_period=there.sheet_id == here.sheet_id)
             uses[here.id] = (*uses.get(here.id, ()), use)
     return uses
 
@@ -307,10 +315,13 @@ def cross_duplicates(
     ).all()
     seen = _seen(session, me, others, today)
     names = unit_names(session, [row.Sheet.unit_id for row in seen], today)
+    table = get_cached_table(
+        session, open_sheet.period.criteria_set_id, open_sheet.content_hash
+    ).table
     uses: dict[int, tuple[Use, ...]] = {}
     for here, there in _pairs(mine, seen):
         same = there.Period.id == open_sheet.period.id
-        use = _use(here, there, same_period=same, unit=names[there.Sheet.unit_id][1])
+        use = _use(here, there, table, same_period=same, unit=names[there.Sheet.unit_id][1])
         uses[here.id] = (*uses.get(here.id, ()), use)
     return uses
 

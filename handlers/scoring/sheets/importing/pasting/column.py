@@ -196,12 +196,12 @@ def _read_rows(pairs: Sequence[tuple[Row, str]], total: str) -> FilledTable:
             try:
                 filled.answers[row.code] = read_points(row, figure)
             except Refusal:
-                raise ColumnOutOfPlace(figure, row.code) from None
+                raise ColumnOutOfPlace(figure, row.label) from None
             points[row.code] = compute_item_points(row, filled.answers[row.code]).points or ZERO
 
     for row, figure in pairs:
         if isinstance(row, Group) and abs(row.add_up(points)) != read_amount(figure):
-            raise ColumnOutOfPlace(figure, row.code)
+            raise ColumnOutOfPlace(figure, row.label)
     return filled
 
 
@@ -221,4 +221,4 @@ def _check_empty_cells(
             continue
         has_rows_below = above.tiers or above.violations or "(" in above.name_vi
         if is_gap and not (has_rows_below or row.tiers):
-            raise ColumnOutOfPlace(figure, row.code)
+            raise ColumnOutOfPlace(figure, row.label)

@@ -5,6 +5,7 @@ from itertools import groupby
 
 from markupsafe import Markup
 
+from handlers.formatting import cite_item
 from handlers.i18n import Translator
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
 from handlers.screen import to_plain_text
@@ -52,7 +53,7 @@ def name_open_items(
     if missing.intersection(paste.rest_codes).difference(paste.blank_codes):
         return t("Still missing: %(codes)s. You can paste the rest now.", codes=codes)
     item = next(state.item for code, state in view.items.items() if code in missing)
-    example = t("%(code)s=%(points)s points", code=item.code, points=t.points(item.max))
+    example = t("%(code)s=%(points)s points", code=item.label, points=t.points(item.max))
     return t(
         "Still missing: %(codes)s. Send their points, such as %(example)s.",
         codes=codes,
@@ -70,7 +71,7 @@ def name_staying_answers(view: SheetView, unread: Collection[str], t: Translator
     named = _name_items(view, staying, t)
     if len(staying) <= _ANSWERS_SHOWN:
         named = ", ".join(
-            code if points is None else f"{code} ({t.points(points)})"
+            view.items[code].item.label + ("" if points is None else f" ({t.points(points)})")
             for code, points in staying.items()
         )
     return t("Not in the paste, so the saved points stay: %(items)s.", items=named)
@@ -87,8 +88,12 @@ def name_open_extras(view: SheetView, unread: Collection[str], t: Translator) ->
 
 def _name_items(view: SheetView, codes: Collection[str], t: Translator) -> str:
     runs = groupby(view.items, lambda code: code in codes)
-    names = (_name_run(list(run), t) for is_named, run in runs if is_named)
-    return to_plain_text(", ".join(names), _LIST_SHOWN)
+    names = (
+        _name_run([view.items[code].item.label for code in run], t)
+        for is_named, run in runs
+        if is_named
+    )
+    return to_plain_text(cite_item(", ".join(names), t), _LIST_SHOWN)
 
 
 def _name_run(codes: Sequence[str], t: Translator) -> str:
