@@ -157,3 +157,13 @@ async def test_photos_that_were_left_wait_beside_later_ones(stage, tmp_path):
     await phone.tap("Dự toán")
 
     assert list_proved(stage) == ["I.1", "I.2"]
+
+
+@pytest.mark.parametrize(("reply", "waits"), [("thôi", True), ("không", False)])
+async def test_only_a_no_drops_what_may_be_the_signed_sheet(stage, tmp_path, reply, waits):
+    chat = await at_list_in_zalo(stage, tmp_path)
+    for text in ("1=46 2=27 3=18", "nộp"):
+        await chat.send(text)
+    assert "đã ký" in await chat.send("", picture())
+
+    assert ("1 tệp" in await chat.send(reply)) == waits
