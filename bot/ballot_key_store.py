@@ -1,11 +1,12 @@
 """The key store, which decrypts secret ballots: the only code that ever holds a vote's key.
 
 Each open secret vote has two files: `<seal>.key`, which is read only to decrypt its envelopes, and
-`<seal>.veil`, with which buttons and screens hide a choice that is not cast yet. The folder belongs
-outside the database, its replicas and every backup (`docs/security.md`).
+`<seal>.veil`, with which buttons and screens hide a choice that is not cast yet. They belong
+outside the database, its replicas and every backup (`docs/security.md`): see `bot/key_places`.
 
-A missing key voids its vote, but if the whole key folder is missing, the count waits. A key of an
-unknown vote may belong to another database, so it is kept for as long as a vote can stay open.
+A missing key voids its vote, but if the whole key folder is missing, or the key was put outside it,
+the count waits. A key of an unknown vote may belong to another database, so it is kept for as long
+as a vote can stay open.
 """
 
 import base64
@@ -13,7 +14,7 @@ import hashlib
 import hmac
 import os
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
@@ -25,13 +26,22 @@ from nacl.secret import SecretBox
 
 from bot.clock import system_clock
 from bot.files.store import write_durably
+from bot.key_places.key_files import (
+    KEY_BYTES,
+    KINDS,
+    PRIVATE,
+    locate_note,
+    locate_place,
+    make_place,
+    read_note,
+    shred,
+    write_note,
+)
 from models.voting.ballot_sealing import KeyLost, StoreAway
 
 _SEAL = re.compile(r"[0-9a-f]{32}")
 _HALF_WRITTEN = re.compile(r"\.[a-z0-9_]{8}")
 """The names of `write_durably`'s temporary files. No other hidden file may be removed."""
-_PRIVATE = 0o700
-KEY_BYTES = 32
 TOKEN_BYTES = 12
 """The length of the token that stands for a choice in a button: 96 bits cannot be guessed."""
 PADDING_BLOCK = 2048
@@ -45,8 +55,11 @@ MARKER = "key-store"
 class KeyStore:
     """Keeps keys in private files. Any number of processes on one machine may share the folder."""
 
-    def __init__(self, root: Path) -> None:
+    def __init__(self, root: Path, state: Path | None = None) -> None:
+        """With a `state` folder, new keys go to the place that `root` has there."""
         self.root = root
+        self._state = state
+        self._folders = [locate_place(state, root), root] if state else [root]
 
     # -- a vote's keys ------------------------------------------------------------------------
 
@@ -55,12 +68,16 @@ class KeyStore:
 
         Raises OSError if they cannot be stored (disk full, not writable).
         """
-        self.root.mkdir(_PRIVATE, parents=True, exist_ok=True)
+        self.root.mkdir(PRIVATE, parents=True, exist_ok=True)
         if not (self.root / MARKER).exists():
             write_durably(self.root / MARKER, b"keys of secret ballots; never back this up\n")
+        key_file = next(self._list_paths(seal, "key"))
+        if self._state:
+            make_place(self._state, self.root)
+            write_note(self.root, seal, self._state)
         key = PrivateKey.generate()
-        write_durably(self._path(seal, "veil"), os.urandom(KEY_BYTES))
-        write_durably(self._path(seal, "key"), bytes(key))
+        write_durably(key_file.with_suffix(".veil"), os.urandom(KEY_BYTES))
+        write_durably(key_file, bytes(key))
         return key.public_key.encode(HexEncoder).decode()
 
     def unseal(self, seal: str, envelopes: Sequence[bytes]) -> list[bytes | None]:
@@ -74,8 +91,10 @@ class KeyStore:
     def destroy(self, seal: str) -> None:
         """Overwrite and delete a vote's keys. Repeating it is harmless. Raises StoreAway."""
         try:
-            for kind in ("key", "veil"):
-                _shred(self._path(seal, kind))
+            for kind in reversed(KINDS):
+                for path in self._list_paths(seal, kind):
+                    shred(path)
+            locate_note(self.root, seal).unlink(missing_ok=True)
         except OSError as error:
             raise StoreAway from error
 
@@ -87,7 +106,7 @@ class KeyStore:
         before = system_clock().timestamp() - aged.total_seconds()
         seal_names = set[str]()
         with suppress(OSError):  # one that was just destroyed, or the folder is away
-            for path in self.root.glob("*.*"):
+            for path in self._list_files("*.*"):
                 young = aged and path.stat().st_mtime > before
                 if _SEAL.fullmatch(path.stem) and not young:
                     seal_names.add(path.stem)
@@ -97,9 +116,9 @@ class KeyStore:
         """Delete the partial key files, at least `aged` old, that a killed process left."""
         before = system_clock().timestamp() - aged.total_seconds()
         with suppress(OSError):
-            for path in self.root.glob(".*"):
+            for path in self._list_files(".*"):
                 if _HALF_WRITTEN.fullmatch(path.name) and path.stat().st_mtime <= before:
-                    _shred(path)
+                    shred(path)
 
     # -- hiding uncast choices ----------------------------------------------------------------
 
@@ -132,31 +151,44 @@ class KeyStore:
 
     # -- files ------------------------------------------------------------------------------------
 
-    def _path(self, seal: str, kind: str) -> Path:
+    def _list_files(self, pattern: str) -> list[Path]:
+        return [path for folder in self._folders for path in folder.glob(pattern)]
+
+    def _list_paths(self, seal: str, kind: str) -> Iterator[Path]:
+        """Yield where a key file may lie, beginning where a new one is put."""
         if not _SEAL.fullmatch(seal):
             raise KeyLost
-        return self.root / f"{seal}.{kind}"
+        for folder in self._folders:
+            yield folder / f"{seal}.{kind}"
+        if state := read_note(self.root, seal):
+            yield locate_place(state, self.root) / f"{seal}.{kind}"
 
     def _read(self, seal: str, kind: str) -> bytes:
         try:
-            # Unbuffered: a vote reads twice, and each system call hands the interpreter over.
-            with self._path(seal, kind).open("rb", buffering=0) as file:
-                content = file.read(KEY_BYTES + 1)
-        except FileNotFoundError:
-            if not self._is_here():
-                raise StoreAway from None
-            raise KeyLost from None
+            for path in self._list_paths(seal, kind):
+                with suppress(FileNotFoundError):
+                    return _read_key_file(path)
+            is_outside = read_note(self.root, seal) is not None
         except OSError as error:
             raise StoreAway from error
-        if len(content) != KEY_BYTES:
-            raise KeyLost
-        return content
+        if is_outside or not self._is_here():
+            raise StoreAway
+        raise KeyLost
 
     def _is_here(self) -> bool:
         try:
             return (self.root / MARKER).is_file()
         except OSError:
             return False
+
+
+def _read_key_file(path: Path) -> bytes:
+    # Unbuffered: a vote reads twice, and each system call hands the interpreter over.
+    with path.open("rb", buffering=0) as file:
+        content = file.read(KEY_BYTES + 1)
+    if len(content) != KEY_BYTES:
+        raise KeyLost
+    return content
 
 
 def _opened(box: "SealedBox[PrivateKey]", envelope: bytes) -> bytes | None:
@@ -169,15 +201,3 @@ def _opened(box: "SealedBox[PrivateKey]", envelope: bytes) -> bytes | None:
 def _token(key: bytes, about: str, choice: str) -> str:
     made = hmac.digest(key, f"{about}\n{choice}".encode(), hashlib.sha256)[:TOKEN_BYTES]
     return base64.urlsafe_b64encode(made).decode()
-
-
-def _shred(path: Path) -> None:
-    """Overwrite a key file and delete it, so that a plain disk keeps nothing of the key."""
-    try:
-        with path.open("r+b") as file:
-            file.write(os.urandom(KEY_BYTES))
-            file.flush()
-            os.fsync(file.fileno())
-        path.unlink()
-    except FileNotFoundError:
-        return

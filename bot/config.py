@@ -73,8 +73,9 @@ class Config(BaseSettings):
     )
     keys_dir: Path = Field(
         default=Path("keys"),
-        description="Where the keys of open secret ballots are kept. Leave this folder out of "
-        "every backup.",
+        description="Where connections entered in the browser are kept, and the keys of open "
+        "secret ballots; with SQLite and a folder inside the installation's, those go to the "
+        "user's state folder instead.",
     )
     backup_dir: Path = Field(
         default=Path("backups"), description="Where nightly backups go; best on another disk."

@@ -149,6 +149,16 @@ class Database:
             self.relay.publish(topics)
         return result
 
+    def read(self, work: Callable[[Session], T]) -> T:
+        """Run `work`, which only reads, in this thread. However long it takes, no writer waits."""
+        with self.engine.connect() as connection:
+            driver = connection.connection.driver_connection
+            if isinstance(driver, SavepointConnection):
+                with driver.begin_without_lock():
+                    connection.begin()
+            with Session(connection) as session:
+                return work(session)
+
     async def run(self, work: Callable[[Session], T]) -> T:
         """Run `work` in one transaction in a worker thread, so the event loop is not blocked."""
         return await self.soon(partial(self.do, work))

@@ -47,6 +47,15 @@ class SavepointConnection(sqlite3.Connection):
             raise sqlite3.OperationalError("the whole group was rolled back")
         self.commit()
 
+    @contextmanager
+    def begin_without_lock(self) -> Iterator[None]:
+        """Let a transaction that begins in the block leave the write lock to others."""
+        self.begin_statement = "BEGIN"
+        try:
+            yield
+        finally:
+            self.begin_statement = BEGIN
+
     def commit(self) -> None:
         """Commit the transaction, or release the savepoint inside a group."""
         if self.begin_statement == SAVEPOINT:

@@ -65,6 +65,11 @@ def is_lived_in(folder: Path) -> bool:
     return any(path_exists(folder / trace) for trace in TRACES)
 
 
+def is_in_installation(path: Path) -> bool:
+    """Tell whether a path lies in the installation's folder, and so in each copy of that."""
+    return Path(os.path.realpath(path)).is_relative_to(find_installation_folder().resolve())
+
+
 def is_relocating(folder: Path) -> bool:
     """Tell whether a move into this folder has been begun and not finished."""
     return path_exists(folder / RELOCATION_JOURNAL)

@@ -3,6 +3,7 @@
 The metrics are those of `thidua status`, in Prometheus's text format, without anybody's name.
 """
 
+import asyncio
 from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
@@ -15,7 +16,7 @@ from starlette.routing import Route
 from starlette.types import ASGIApp
 
 from bot.app import App
-from bot.backups.schedule import measure_backup_age
+from bot.backups.nightly import find_newest_backup
 from bot.config import Config
 from bot.disk_space import Room, measure_database_and_disk
 from bot.web_server import list_health_routes
@@ -36,6 +37,7 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
             channels = config.list_channels()
             silent = await app.database.run(partial(list_silent_channels, channels=channels))
             unheard = await app.database.run(partial(list_unheard_channels, channels=channels))
+            backup = await asyncio.to_thread(find_newest_backup, config, app.database, now)
         except DBAPIError:
             return PlainTextResponse("the database does not answer", 503)
         lines = list(_lines(state, measure_database_and_disk(config), now.timestamp()))
@@ -45,9 +47,10 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
         lines.append(f"thidua_channels_silent {len(silent)}")
         lines += _head("channels_unheard", "Channels through which people cannot reach the bot")
         lines.append(f"thidua_channels_unheard {len(unheard)}")
-        if (age := measure_backup_age(config, now)) is not None:
-            lines += _head("backup_age_seconds", "Age of the newest nightly backup")
-            lines.append(f"thidua_backup_age_seconds {age.total_seconds():.0f}")
+        if backup or config.backup_keep:
+            age = f"{(now - backup.made_at).total_seconds():.0f}" if backup else "+Inf"
+            lines += _head("backup_age_seconds", "Age of the newest nightly backup; +Inf if none")
+            lines.append(f"thidua_backup_age_seconds {age}")
         return Response("\n".join(lines) + "\n", media_type=FORMAT)
 
     return Starlette(routes=[*list_health_routes(app.is_ready), Route("/metrics", metrics)])

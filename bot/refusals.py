@@ -201,7 +201,10 @@ class DatabaseUnreachable(Refusal):
 class NoNightlyBackup(Refusal):
     folder: Path
 
-    words = "There is no nightly backup in %(folder)s. Name a file: thidua backup FILE --verify"
+    words = (
+        "There is no nightly backup in %(folder)s that is known as this installation's. Name a "
+        "file: thidua backup FILE --verify"
+    )
 
 
 @dataclass
@@ -224,6 +227,38 @@ class FolderIncomplete(Refusal):
     words = (
         "%(setting)s (%(folder)s) is not this installation's folder; files that it lacks: "
         "%(count)s. Mount the right one. If that is lost for good: thidua run --adopt-folders"
+    )
+
+
+@dataclass
+class KeyOfOtherUser(Refusal):
+    folder: Path
+
+    words = (
+        "The key of an open secret vote is in %(folder)s, which this user cannot read. Start the "
+        "bot as the user who ran it before, or give this user that folder. To go on without that "
+        "vote: thidua run --adopt-folders"
+    )
+
+
+@dataclass
+class KeyOfOriginal(Refusal):
+    folder: Path
+
+    words = (
+        "This folder is a copy. The key of an open secret vote stays with the original, "
+        "%(folder)s, so that vote waits here. If the copy replaces the original, rename the "
+        "original's folder and restart the bot."
+    )
+
+
+@dataclass
+class KeyMissing(Refusal):
+    folder: Path
+
+    words = (
+        "The key of an open secret vote is missing in %(folder)s, so that vote waits. Bring the "
+        "folder back and restart the bot, or have the head cancel the vote and hold it again."
     )
 
 

@@ -16,7 +16,7 @@ from bot.admin.admin_request import AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.admin.settings_reload import Bind, serve_with_stored_settings
 from bot.app import App
-from bot.backups.schedule import schedule_backups
+from bot.backups.schedule import run_backup_jobs
 from bot.ballot_key_store import KeyStore
 from bot.bot_name import note_bot_name
 from bot.channel import Channel, Notifier
@@ -28,6 +28,7 @@ from bot.jobs.receiver_lease import ReceiverLease
 from bot.jobs.silent_channels import LOGS_EVERY, SilenceAlarm
 from bot.jobs.timekeeper import Timekeeper
 from bot.jobs.webhook_watch import store_receiving
+from bot.key_places.choice import find_chosen_state_folder
 from bot.logs import LOG, log_error
 from bot.monitor import monitor_app
 from bot.notifications.channel_traffic import CallLog
@@ -222,7 +223,7 @@ async def _serve(
         WebhookEndpoint(webhook, bind_socket(config.webhook_listen)) if webhook and token else None
     )
     database = Database(config.database_url)
-    keys = KeyStore(config.keys_dir)
+    keys = KeyStore(config.keys_dir, find_chosen_state_folder(config))
     store = Store(config.files_dir, config.files_most_gb * 10**9)
     clock = _load_clock(config)
     # Zalo's letters pass through this channel too, so it is needed even if no page is served.
@@ -269,6 +270,7 @@ async def _serve(
     try:
         await _greet(app, config, telegram, welcome)
         async with AsyncExitStack() as stack:
+            await stack.enter_async_context(run_backup_jobs(config, database, clock))
             if config.web_listen:
                 site = Site(
                     database=database,
@@ -310,7 +312,6 @@ async def _serve(
                 await stack.enter_async_context(
                     receive_zalo_messages(notifiers, door, zalo_webhook, lease)
                 )
-                await stack.enter_async_context(schedule_backups(config, database, clock))
                 if telegram is not None:
                     await telegram.listen(_make_noting_callbacks(app, config), stop, hook)
                 await stop.wait()

@@ -73,13 +73,14 @@ CI = {
         "zalo": "ballot_delivery last_ballot overlapping_polls quota zalo_votes",
     },
     "a secret choice leaks": {
-        "bot": "ballot_key_store logs",
+        "bot": "ballot_key_store key_places logs",
         "notifications": "public_wording",
         "secrecy": "secrecy secrecy_attacks secrecy_schema secrecy_talks",
     },
     "somebody acts or reads without the right": {
         "admin": "sign_in",
         "authorization": "admin_pages grids matrix pin_tries text_fields",
+        "bot/backups": "sign_outs",
         "page/server": "http",
         "page/signing_in": "pin_guessing",
         "people": "joining shared_logins",
@@ -89,7 +90,7 @@ CI = {
     "stored data, the manual's script or an old button stops working": {
         ".": "scripts",
         "bot": "retired_names",
-        "bot/backups": "backup",
+        "bot/backups": "backup backup_ownership",
         "bot/storage": "database group_commit lock_order migrations",
         "criteria/rules": "stored_tables",
         "reminders": "daily_migration",

@@ -8,7 +8,7 @@ from sqlmodel import Session
 from starlette.responses import Response
 
 from bot.admin.admin_request import Visit, redirect_to, respond_with_file
-from bot.backups.schedule import find_newest_backup
+from bot.backups.nightly import find_newest_backup
 from bot.zalo.quota import Quota, count_sent
 from handlers.documents.file_names import build_file_name
 from handlers.formatting import office_name, period_name
@@ -80,6 +80,7 @@ async def show_desk(visit: Visit) -> Response:
     outages = await visit.run(partial(_describe_outages, visit))
     limits = await visit.run(partial(_list_limits, visit))
     zalo_usage = await visit.run(partial(_describe_zalo_usage, visit))
+    backup = await asyncio.to_thread(find_newest_backup, config, visit.services.database, visit.now)
     return visit.page(
         "desk",
         outages=outages,
@@ -92,7 +93,7 @@ async def show_desk(visit: Visit) -> Response:
         year=year,
         office_name=office_name,
         period_name=period_name,
-        backup=find_newest_backup(config, visit.now),
+        backup=backup,
         has_spare_key=any(key.is_spare for key in keys),
         makes_backups=bool(config.backup_keep),
     )

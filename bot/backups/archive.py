@@ -10,6 +10,7 @@ import io
 import lzma
 import os
 import re
+import shutil
 import sqlite3
 import tarfile
 import zlib
@@ -91,6 +92,15 @@ def read_archive(path: Path, copy: Path, told: Told) -> Contents:
     return Contents(files, _check_database(path, copy) - files, manifest is not None)
 
 
+def extract_database(path: Path, copy: Path) -> None:
+    """Write a backup's database to `copy`, without any check. Raises NotABackup."""
+    with _open_archive(path) as archive:
+        member = next((member for member in archive if member.name == DATABASE), None)
+        if member is None:
+            raise NotABackup(path)
+        _extract_member(archive, member, copy)
+
+
 def extract_files(path: Path, store: Store, told: Told) -> None:
     """Put the files of a checked backup into a store. No name in it is ever used as a path."""
     with _open_archive(path) as archive:
@@ -124,6 +134,12 @@ def _open_member(archive: tarfile.TarFile, member: tarfile.TarInfo) -> io.Buffer
     return content
 
 
+def _extract_member(archive: tarfile.TarFile, member: tarfile.TarInfo, copy: Path) -> None:
+    source = _open_member(archive, member)
+    with copy.open("wb") as file:
+        shutil.copyfileobj(source, file)
+
+
 def _check_members(
     archive: tarfile.TarFile, path: Path, copy: Path, told: Told
 ) -> tuple[Manifest | None, frozenset[str]]:
@@ -140,10 +156,7 @@ def _check_members(
             except ValidationError:
                 raise DamagedBackup(path, MANIFEST) from None
         elif member.name == DATABASE:
-            source = _open_member(archive, member)
-            with copy.open("wb") as file:
-                while part := source.read(2**20):
-                    file.write(part)
+            _extract_member(archive, member, copy)
         elif match := FILE.fullmatch(member.name):
             if hashlib.file_digest(_open_member(archive, member), "sha256").hexdigest() != match[2]:
                 raise DamagedBackup(path, member.name)

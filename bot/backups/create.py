@@ -1,16 +1,20 @@
-"""Makes and verifies backups. They hold everything but the keys of secret ballots."""
+"""Makes and verifies backups. They hold everything but secret ballots that are not counted yet."""
 
-import shutil
 from contextlib import suppress
 from pathlib import Path
 
 from bot.backups.archive import DATABASE, Contents, open_sqlite, read_archive, write_archive
 from bot.backups.database_copy import Told
-from bot.backups.snapshot import copy_database, open_with_newest_schema
-from bot.backups.temp_folders import make_scratch
+from bot.backups.snapshot import (
+    copy_database,
+    erase_envelopes,
+    measure_database,
+    open_with_newest_schema,
+)
+from bot.backups.temp_folders import make_scratch, remove_leftovers
 from bot.config import Config
 from bot.database import Database
-from bot.disk_space import FULL_BELOW
+from bot.disk_space import FULL_BELOW, measure_folder, measure_free
 from bot.files.store import Store, sync_folder
 from bot.refusals import BackupExists, NoRoomForBackup
 from models.schema import known_files
@@ -29,18 +33,25 @@ def back_up(
     if path.exists():
         raise BackupExists(path)
     store = Store(config.files_dir)
+    remove_leftovers(path.parent)
+    estimate = measure_database(database)
+    if measure_free(path.parent) < estimate:  # not even the database's copy would fit
+        needed = 2 * estimate + measure_folder(config.files_dir) + reserve
+        raise NoRoomForBackup(path.parent, _to_megabytes(needed))
     with make_scratch(path.parent) as folder:
         copy = folder / DATABASE
         unfinished = folder / "unfinished.tar"
         copy_database(database, copy, told)  # first: a file is stored before a row refers to it
+        erase_envelopes(copy)
         with open_sqlite(copy) as copied, open_with_newest_schema(copied, path.parent) as current:
             known = current.do(known_files)
         files = _list_intact(store, sorted(known), told)
         size = copy.stat().st_size + sum(
             store.path_of(file_hash).stat().st_size for file_hash in files
         )
-        if shutil.disk_usage(folder).free < size + reserve:
-            raise NoRoomForBackup(path.parent, (size + reserve) // 10**6 + 1)
+        if measure_free(folder) < size + reserve:
+            needed = copy.stat().st_size + size + reserve
+            raise NoRoomForBackup(path.parent, _to_megabytes(needed))
         write_archive(unfinished, copy, store, files, told)
         contents = read_archive(unfinished, copy, told)
         unfinished.rename(path)
@@ -52,6 +63,11 @@ def verify_backup(path: Path, told: Told) -> Contents:
     """Check a backup as restoring it would. Raises NotABackup, DamagedBackup, NewerDatabase."""
     with make_scratch(None) as folder:
         return read_archive(path, folder / DATABASE, told)
+
+
+def _to_megabytes(size: int) -> int:
+    """Round up, and leave room for the archive's headers."""
+    return size // 10**6 + 2
 
 
 def _list_intact(store: Store, hashes: list[str], told: Told) -> list[str]:

@@ -9,6 +9,7 @@ from sqlmodel import Session
 
 from bot.backups.archive import DATABASE, extract_files, open_sqlite, read_archive
 from bot.backups.database_copy import Told, is_empty, move_into
+from bot.backups.sign_outs import repeat_sign_outs
 from bot.backups.temp_folders import make_scratch
 from bot.backups.zalo_codes import drop_expired_codes
 from bot.config import Config
@@ -36,7 +37,7 @@ def restore_backup(
             raise IncompleteBackup(path, len(missing))
         extract_files(path, Store(config.files_dir), told)
         with open_sqlite(copy) as copied:
-            stopped = copied.do(partial(_account_for_loss, now=now))
+            stopped = copied.do(partial(_account_for_loss, config=config, backup=path, now=now))
             if target is None:
                 move_into(copied, config.database_url, told)
         if target is not None:
@@ -44,9 +45,10 @@ def restore_backup(
     return stopped
 
 
-def _account_for_loss(session: Session, now: datetime) -> int:
+def _account_for_loss(session: Session, config: Config, backup: Path, now: datetime) -> int:
     """Record and announce the lost time, and stop what it may have changed; count those votes."""
     restore = record_restore(session, now)
+    repeat_sign_outs(session, config, backup, restore)
     announce_restore(session, restore)
     drop_expired_codes(session, restore)
     return len(stop_restored_votes(session, now))

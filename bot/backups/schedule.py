@@ -1,81 +1,55 @@
-"""Nightly backups in BACKUP_DIR: when one is due, which are kept, and how old the newest is.
-
-The folder is the only record of them, so what is reported is what could be restored.
-"""
+"""Makes a backup each night, and keeps the notes of sign-outs beside the backups up to date."""
 
 import asyncio
-import shutil
 import threading
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
-from dataclasses import dataclass
 from datetime import datetime, timedelta
-from pathlib import Path
+from functools import partial
 
 from filelock import FileLock, Timeout
 
 from bot.backups.create import back_up
 from bot.backups.database_copy import Told, is_empty
+from bot.backups.nightly import delete_surplus_backups, find_newest_backup, make_room, name_backup
+from bot.backups.ownership import claim_mark
+from bot.backups.sign_outs import SignOutWatch
 from bot.clock import Clock
 from bot.config import Config
-from bot.database import Database
+from bot.database import TRANSIENT, Database
 from bot.disk_space import LOW_BELOW
-from bot.logs import LOG
+from bot.logs import LOG, log_error
+from bot.refusals import NoRoomForBackup
 from bot.scheduler import Scheduler, repeat_every
-from models.shared.dates import ZONE, to_local_time
+from models.shared.dates import to_local_time
 
 NIGHT_HOUR = 2
 CHECK_EVERY = timedelta(minutes=15)
 """Checked all day, because office computers are off at night and a failed backup is retried."""
+SIGN_OUTS_EVERY = timedelta(seconds=1)
 OVERDUE_AFTER = timedelta(hours=26)
-_COMPLETE = "nightly-%Y-%m-%d-%H%M%S.tar"
-_INCOMPLETE = "nightly-%Y-%m-%d-%H%M%S-incomplete.tar"
-
-
-@dataclass(frozen=True, slots=True)
-class NightlyBackup:
-    """A verified backup. It is not `complete` if files were missing from FILES_DIR."""
-
-    path: Path
-    made_at: datetime
-    complete: bool
-
-
-def list_backups(config: Config, now: datetime) -> list[NightlyBackup]:
-    """List the nightly backups, newest first, without any that a wrong clock has dated ahead."""
-    backups = []
-    for path in config.backup_dir.glob("nightly-*.tar"):
-        for pattern in (_COMPLETE, _INCOMPLETE):
-            with suppress(ValueError):
-                made_at = datetime.strptime(path.name, pattern).replace(tzinfo=ZONE)
-                if made_at <= now:
-                    backups.append(NightlyBackup(path, made_at, complete=pattern == _COMPLETE))
-    return sorted(backups, key=lambda backup: backup.made_at, reverse=True)
-
-
-def find_newest_backup(config: Config, now: datetime) -> NightlyBackup | None:
-    """Return the newest nightly backup, if there is any."""
-    return next(iter(list_backups(config, now)), None)
-
-
-def measure_backup_age(config: Config, now: datetime) -> timedelta | None:
-    """Return how old the newest nightly backup is; None if there is none."""
-    newest = find_newest_backup(config, now)
-    return None if newest is None else now - newest.made_at
 
 
 def back_up_if_due(config: Config, database: Database, now: datetime, told: Told) -> None:
     """Make the backup of the last night, unless it exists or another process is making it."""
-    if not config.backup_keep or not _is_due(config, now):
+    if not config.backup_keep or not _is_due(config, database, now):
         return
     with database.engine.connect() as connection:
         if is_empty(connection):  # a database begun by mistake must not displace real backups
             return
+    mark = database.do(partial(claim_mark, config=config, now=now))
     config.backup_dir.mkdir(0o700, parents=True, exist_ok=True)
-    with suppress(Timeout), FileLock(config.backup_dir / ".lock", blocking=False):
-        if _is_due(config, now):
-            _make_backup(config, database, now, told)
-            _delete_old_backups(config, now)
+    with suppress(Timeout), FileLock(config.backup_dir / f".nightly-{mark}.lock", blocking=False):
+        if _is_due(config, database, now):
+            _make_backup(config, database, mark, now, told)
+            delete_surplus_backups(config, database, now)
+
+
+@asynccontextmanager
+async def run_backup_jobs(config: Config, database: Database, clock: Clock) -> AsyncIterator[None]:
+    """Make nightly backups and note sign-outs for the length of a block."""
+    async with schedule_backups(config, database, clock), watch_sign_outs(config, database, clock):
+        yield
 
 
 @asynccontextmanager
@@ -101,30 +75,46 @@ async def schedule_backups(config: Config, database: Database, clock: Clock) -> 
         await scheduler.stop()
 
 
-def _is_due(config: Config, now: datetime) -> bool:
+@asynccontextmanager
+async def watch_sign_outs(config: Config, database: Database, clock: Clock) -> AsyncIterator[None]:
+    """Note sign-outs for the length of a block, and once more at its end."""
+    watch = SignOutWatch(config, database)
+    with suppress(*TRANSIENT):  # then nobody can sign out either
+        await asyncio.to_thread(watch.begin, clock())
+
+    async def run() -> None:
+        await asyncio.to_thread(watch.check_if_rested, clock())
+
+    scheduler = Scheduler()
+    scheduler.add_job("sign-outs", run, repeat_every(SIGN_OUTS_EVERY))
+    scheduler.start()
+    try:
+        yield
+    finally:
+        await scheduler.stop()
+        try:
+            await asyncio.to_thread(watch.check, clock())
+        except TRANSIENT as error:  # the next start notes them
+            log_error("sign-outs", error)
+
+
+def _is_due(config: Config, database: Database, now: datetime) -> bool:
     night = to_local_time(now).replace(hour=NIGHT_HOUR, minute=0, second=0, microsecond=0)
     if night > now:
         night -= timedelta(days=1)
-    newest = find_newest_backup(config, now)
+    newest = find_newest_backup(config, database, now)
     return newest is None or newest.made_at < night
 
 
-def _make_backup(config: Config, database: Database, now: datetime, told: Told) -> None:
-    scratch = config.backup_dir / ".unfinished"
-    shutil.rmtree(scratch, ignore_errors=True)  # what a killed process has left
-    made = scratch / "backup.tar"
-    files, missing = back_up(config, database, made, told, reserve=LOW_BELOW)
-    made.rename(
-        config.backup_dir / to_local_time(now).strftime(_INCOMPLETE if missing else _COMPLETE)
-    )
-    scratch.rmdir()
+def _make_backup(config: Config, database: Database, mark: str, now: datetime, told: Told) -> None:
+    made = config.backup_dir / f".nightly-{mark}.tar"
+    made.unlink(missing_ok=True)  # what a killed process has left
+    while True:
+        try:
+            files, missing = back_up(config, database, made, told, reserve=LOW_BELOW)
+            break
+        except NoRoomForBackup as refusal:
+            if not make_room(config, database, now, refusal.megabytes * 10**6):
+                raise
+    made.rename(config.backup_dir / name_backup(mark, now, complete=not missing))
     (LOG.error if missing else LOG.info)("backup files=%d missing=%d", files, missing)
-
-
-def _delete_old_backups(config: Config, now: datetime) -> None:
-    """Delete surplus backups, except the newest complete one, which may hold a lost file."""
-    backups = list_backups(config, now)
-    last_complete = next((backup for backup in backups if backup.complete), None)
-    for backup in backups[config.backup_keep :]:
-        if backup is not last_complete:
-            backup.path.unlink()

@@ -6,7 +6,7 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy import Column, DateTime, Engine, MetaData, Table, inspect
+from sqlalchemy import Column, DateTime, Engine, MetaData, Table, inspect, text
 from sqlalchemy.types import TypeEngine
 from sqlmodel.sql.sqltypes import UTCDateTime
 
@@ -26,6 +26,25 @@ def copy_database(database: Database, path: Path, told: Told) -> None:
         _copy_sqlite(Path(str(database.engine.url.database)), path)
     else:
         _copy_postgresql(database, path, told)
+
+
+def measure_database(database: Database) -> int:
+    """Return about how many bytes a copy of the database takes."""
+    if database.is_sqlite:
+        return Path(str(database.engine.url.database)).stat().st_size
+    with database.engine.connect() as connection:
+        return int(connection.scalar(text("SELECT pg_database_size(current_database())")))
+
+
+def erase_envelopes(copy: Path) -> None:
+    """Delete the envelopes of a copy, and rewrite it so that no page keeps a trace of them."""
+    try:
+        with closing(sqlite3.connect(copy, isolation_level=None)) as connection:
+            tables = connection.execute("SELECT name FROM sqlite_master").fetchall()
+            if ("envelope",) in tables and connection.execute("DELETE FROM envelope").rowcount:
+                connection.execute("VACUUM")
+    except sqlite3.OperationalError as error:
+        raise OSError(f"{copy.parent.parent}: {error}") from None
 
 
 @contextmanager

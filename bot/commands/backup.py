@@ -12,6 +12,7 @@ from bot.commands.terminal import (
     get_translator,
     load_config_or_exit,
     open_database,
+    open_migrated_database,
     print_line,
     read_revision,
     read_time,
@@ -66,17 +67,31 @@ def _write(path: Path | None) -> None:
         raise typer.Exit(1)
 
 
+def _locate_newest_backup() -> Path:
+    """Return this installation's newest nightly backup. Raises NoNightlyBackup."""
+    from sqlalchemy.exc import SQLAlchemyError
+
+    from bot.backups.nightly import find_newest_backup, find_only_owners_newest
+    from bot.refusals import DamagedDatabase, NoDatabaseYet, NoNightlyBackup
+
+    config = load_config_or_exit(storage_only=True)
+    try:
+        with open_migrated_database(config, read_only=True) as database:
+            newest = find_newest_backup(config, database, read_time())
+    except (NoDatabaseYet, DamagedDatabase, SQLAlchemyError):  # just when a backup is needed
+        newest = find_only_owners_newest(config)
+    if newest is None:
+        raise NoNightlyBackup(config.backup_dir)
+    return newest.path
+
+
 def _verify(path: Path | None) -> None:
     from bot.backups.create import verify_backup
-    from bot.backups.schedule import find_newest_backup
-    from bot.refusals import IncompleteBackup, NoNightlyBackup
+    from bot.refusals import IncompleteBackup
 
     t = get_translator()
     if path is None:
-        config = load_config_or_exit(storage_only=True)
-        if (newest := find_newest_backup(config, read_time())) is None:
-            raise NoNightlyBackup(config.backup_dir)
-        path = newest.path
+        path = _locate_newest_backup()
     with show_progress(t("Checking")) as progress:
         contents = verify_backup(path, progress)
     if contents.missing:

@@ -190,7 +190,10 @@ def run_bot(
         with lock_sqlite_file(config.sqlite_path):
             with pause_collector():
                 with open_database(config, begin=True) as database:
+                    from bot.commands.key_checks import prepare_keys
+
                     database.upgrade()
+                    prepare_keys(config, database, adopt=adopt_folders)
                 from bot.commands.multi_process_checks import join_installation
                 from bot.serve import serve_until_stopped
                 from bot.telegram.interface import TokenUnknownError

@@ -13,7 +13,9 @@ from sqlmodel import Session
 
 from bot.admin.channel_status import describe_proof
 from bot.admin.connection_checks import advise_on_connection, find_zalo_url
-from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
+from bot.backups.database_copy import is_empty
+from bot.backups.nightly import find_newest_backup
+from bot.backups.schedule import OVERDUE_AFTER
 from bot.channel import (
     CertificateUntrusted,
     ChannelError,
@@ -21,6 +23,7 @@ from bot.channel import (
     Notifier,
     convert_network_error,
 )
+from bot.commands.key_checks import list_key_faults
 from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
 from bot.commands.status import describe_backup
@@ -34,6 +37,7 @@ from bot.config import Config, ConfigError, find_proxy_host, is_loopback_url, lo
 from bot.database import NEWEST, Database
 from bot.disk_space import LOW_BELOW, measure_database_and_disk
 from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
+from bot.key_places.choice import judge_state_folder, needs_place, read_choice
 from bot.notifications.channel_traffic import UPDATE, CallLog
 from bot.notifiers import create_notifiers
 from bot.outbound_proxy import is_socks, load_proxy_settings
@@ -104,7 +108,8 @@ async def run_checks() -> list[Finding]:
         database := _database(config),
         _check_folder(t("files"), config.files_dir, "FILES_DIR"),
         _keys(config),
-        *_backups(config),
+        *(_open_votes_keys(config) if database.good else ()),
+        *_backups(config, has_database=database.good),
         *await _page(config),
         *_push_contact(config),
         *_describe_outbound_proxy(),
@@ -145,6 +150,8 @@ def _keys(config: Config) -> Finding:
     if config.sqlite_path:
         kept.append(config.sqlite_path.resolve().parent)
     apart = not any(keys.is_relative_to(folder) or folder.is_relative_to(keys) for folder in kept)
+    if apart and needs_place(config):
+        return _describe_key_place(config)
     if apart:
         where = t("%(folder)s is apart from what is backed up", folder=config.keys_dir)
     else:
@@ -155,6 +162,44 @@ def _keys(config: Config) -> Finding:
         where,
         t("set KEYS_DIR to a folder of its own that no backup copies"),
     )
+
+
+def _describe_key_place(config: Config) -> Finding:
+    """Say where the last start has put the keys of secret votes, or the first one will."""
+    choice = read_choice(config) or judge_state_folder(config)
+    if choice.is_used:
+        said = t(
+            "%(folder)s; those of secret votes are kept outside the installation, in %(state)s",
+            folder=config.keys_dir,
+            state=choice.state,
+        )
+        return Finding(t("keys"), good=True, said=said)
+
+    said = t(
+        "the bot has found no lasting place outside the installation, so a copy of %(folder)s made "
+        "during a secret vote opens its ballots",
+        folder=config.keys_dir,
+    )
+    if choice.losses:
+        mend = t(
+            "%(state)s keeps vanishing; create it if it lasts now, and restart the bot",
+            state=choice.state,
+        )
+    else:
+        mend = t(
+            "under systemd, install the unit again (thidua show thidua.service); otherwise, while "
+            "no secret vote is open, move KEYS_DIR out of the installation's folder"
+        )
+    return Finding(t("keys"), good=True, said=said, mend=mend, is_open=True)
+
+
+def _open_votes_keys(config: Config) -> list[Finding]:
+    with closing(Database(config.database_url)) as database:
+        faults = database.do(partial(list_key_faults, keys_dir=config.keys_dir))
+    translator = get_translator()
+    return [
+        Finding(t("keys"), good=False, said=fault.said(translator).unescape()) for fault in faults
+    ]
 
 
 def _database(config: Config) -> Finding:
@@ -190,23 +235,28 @@ def _database(config: Config) -> Finding:
     return Finding(t("database"), current, message, t("run `thidua migrate`"))
 
 
-def _backups(config: Config) -> list[Finding]:
-    """Check that BACKUP_DIR is writable and the newest backup, if any, recent and complete."""
+def _backups(config: Config, *, has_database: bool) -> list[Finding]:
+    """Check that BACKUP_DIR is writable, and this installation's newest backup recent and whole."""
     if not config.backup_keep:
         return []
     if not (writing := _check_folder(t("backup"), config.backup_dir, "BACKUP_DIR")).good:
         return [writing]
-    now = read_time()
-    if (newest := find_newest_backup(config, now)) is None:
+    if not has_database:  # only that tells its backups from others
         return []
-    return [
-        Finding(
-            t("backup"),
-            newest.complete and now - newest.made_at < OVERDUE_AFTER,
-            describe_backup(config, now, get_translator()),
-            t("`thidua backup` makes one now, or says why it cannot"),
-        )
-    ]
+    now = read_time()
+    with closing(Database(config.database_url)) as database:
+        with database.engine.connect() as connection:
+            if is_empty(connection):
+                return []
+        newest = find_newest_backup(config, database, now)
+
+    said = describe_backup(config, newest, get_translator())
+    if newest is None:
+        mend = t("`thidua run` makes the first within 15 minutes; if not, its log says why")
+        return [Finding(t("backup"), good=True, said=said, mend=mend, is_open=True)]
+    good = newest.complete and now - newest.made_at < OVERDUE_AFTER
+    mend = t("`thidua backup` makes one now, or says why it cannot")
+    return [Finding(t("backup"), good, said, mend)]
 
 
 async def _page(config: Config) -> list[Finding]:

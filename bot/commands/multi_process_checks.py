@@ -13,16 +13,16 @@ from pathlib import Path
 from sqlalchemy import Connection, Engine, func, text
 from sqlmodel import Session, select
 
+from bot.commands.key_checks import list_open_seals
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store, write_durably
 from bot.jobs.dead_processes import ProcessLiveness
+from bot.key_places.moving import move_keys_in
 from bot.postgresql_checks import is_any_running
 from bot.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
 from models.schema import list_required_files
 from models.shared.messaging_tables import SharedFolder
-from models.voting.rules.motion import VotingForm
-from models.voting.tables import RESTORED, Motion, MotionState
 
 MARK_FILE = "installation"
 FILES = "FILES_DIR"
@@ -44,6 +44,7 @@ def join_installation(config: Config, *, adopt: bool = False) -> Iterator[None]:
 
         def join(session: Session) -> None:
             session.execute(text("LOCK TABLE sharedfolder IN EXCLUSIVE MODE"))
+            move_keys_in(config.keys_dir)  # after `thidua move`; the lock admits one process
             for setting, folder in check_folders(session, config, adopt=adopt).items():
                 session.merge(SharedFolder(setting=setting, mark=_write_mark(folder)))
             # Before the commit: whoever waits for the table must find this process running.
@@ -111,9 +112,4 @@ def _count_missing_files(session: Session, folder: Path) -> int:
 
 
 def _count_missing_keys(session: Session, folder: Path) -> int:
-    seals = select(Motion.seal).where(
-        Motion.state == MotionState.OPEN,
-        Motion.form == VotingForm.SECRET,
-        Motion.void_why != RESTORED,
-    )
-    return sum(not (folder / f"{seal}.key").exists() for seal in session.exec(seals))
+    return sum(not (folder / f"{seal}.key").exists() for seal in list_open_seals(session))

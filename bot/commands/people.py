@@ -56,6 +56,7 @@ def status() -> None:
     config = load_config_or_exit(storage_only=True)
     now = read_time()
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
+        from bot.backups.nightly import find_newest_backup
         from bot.commands.status import describe_backup, status_lines
         from bot.disk_space import measure_database_and_disk, measure_folder
         from models.installation_status import load_overview
@@ -66,4 +67,5 @@ def status() -> None:
             state, measure_database_and_disk(config), measure_folder(config.files_dir), t
         ):
             print_line(line)
-        print_line(t("Nightly backup: %(state)s", state=describe_backup(config, now, t)))
+        newest = find_newest_backup(config, database, now)
+        print_line(t("Nightly backup: %(state)s", state=describe_backup(config, newest, t)))

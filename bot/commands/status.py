@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from datetime import datetime
 
-from bot.backups.schedule import find_newest_backup
+from bot.backups.nightly import NightlyBackup
 from bot.config import Config
 from bot.disk_space import Room
 from handlers.i18n import Translator
@@ -65,11 +65,11 @@ def status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> I
     ).unescape()
 
 
-def describe_backup(config: Config, now: datetime, t: Translator) -> str:
+def describe_backup(config: Config, newest: NightlyBackup | None, t: Translator) -> str:
     """Say when the newest nightly backup was made."""
     if not config.backup_keep:
         return t("switched off (BACKUP_KEEP=0)")
-    if (newest := find_newest_backup(config, now)) is None:
+    if newest is None:
         return t("none yet")
     at = t.moment(newest.made_at)
     return at if newest.complete else t("%(at)s, but files were missing in FILES_DIR", at=at)

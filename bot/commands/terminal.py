@@ -158,6 +158,10 @@ def open_migrated_database(
             migrate_unless_served(database, config.sqlite_path)
         database.upgrade()
         yield database
+        if not read_only:
+            from bot.backups.sign_outs import note_sign_outs_of_command
+
+            note_sign_outs_of_command(config, database, read_time())
 
 
 def open_database_for_reading() -> "AbstractContextManager[Database]":

@@ -1,4 +1,4 @@
-"""Tell people what an absence of the bot, or a restore, means for them."""
+"""Tell people what an absence of the bot means for them."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -78,17 +78,3 @@ def write_repeated_ballot(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     absence = describe_absence(turn.t, since, datetime.fromisoformat(params["until"]))
     request = turn.t("If you voted during that time, please vote again.")
     return replace(ballot, tells=()).with_notice(Markup("{} {}").format(absence, request))
-
-
-@on.letter("backup-restored")
-def write_restore_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
-    """Say from when on entries are lost."""
-    t = turn.t
-    title = t("The bot's data has been restored from a backup")
-    loss = t(
-        "Anything entered after %(when)s has been lost. Please check, and enter it again.",
-        when=t.moment(datetime.fromisoformat(params["since"])),
-    )
-    votes = t("Any vote that was open at that time has been stopped, and has to be held again.")
-    layout = Layout(title, body=join_lines(loss, votes))
-    return compose(layout, ((home_button(t),),), matter=Markup("{}. {}").format(title, loss))

@@ -22,6 +22,7 @@ from models.shared.years import YearKind
 from models.voting.tables import HandCheck
 from models.year.tables import CalendarStep
 from tests.admin.clerk import CODE
+from tests.bot.backups.backup_helpers import touch_nightly_backup
 from tests.criteria.own_tables import word_file
 from tests.databases import CLUSTER
 from tests.honours.honours_helpers import TWO, Honours
@@ -303,8 +304,7 @@ async def test_a_notice_reaches_everybody_once_and_names_who_was_not_reached(adm
 async def test_the_administrator_sees_the_age_of_the_nightly_backup(admin):
     assert "Chưa có bản sao lưu" in admin.words
 
-    admin.stage.config.backup_dir.mkdir()
-    (admin.stage.config.backup_dir / "nightly-2026-11-09-020000.tar").touch()
+    touch_nightly_backup(admin.stage.config, admin.stage.clock() - timedelta(hours=6.5))
     await admin.open()
 
     assert "cách đây 6 giờ" in admin.words

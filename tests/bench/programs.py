@@ -34,6 +34,7 @@ class Program:
             env=kept
             | {"PYTHONPATH": str(ROOT)}
             | {"MONITOR_LISTEN": ""}  # several run side by side
+            | {"XDG_STATE_HOME": str(Path(folder, "state"))}  # nothing stays in the real one
             | environment,
             stdout=self.log,
             stderr=subprocess.STDOUT,

@@ -13,7 +13,7 @@ from handlers.i18n import translator
 from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Person
 from models.personal_data import load_personal_data
-from models.shared.dates import to_local_time
+from tests.bot.backups.backup_helpers import touch_nightly_backup
 
 
 async def test_the_metrics_count_and_name_nobody(stage):
@@ -37,14 +37,15 @@ async def test_a_full_disk_is_not_ready_and_the_backups_age_is_a_metric(
     stage, tmp_path, monkeypatch
 ):
     config = Config(_env_file=None, database_url=stage.url, backup_dir=tmp_path)
-    made_at = to_local_time(stage.clock() - timedelta(hours=1))
-    (tmp_path / f"nightly-{made_at:%Y-%m-%d-%H%M%S}.tar").touch()
     monkeypatch.setattr("bot.disk_space.FULL_BELOW", 2**62)
     wire = httpx.ASGITransport(monitor_app(stage.app, config))
     async with httpx.AsyncClient(transport=wire, base_url="http://127.0.0.1") as asked:
+        before = await asked.get("/metrics")
+        touch_nightly_backup(config, stage.clock() - timedelta(hours=1))
         answers = [await asked.get(path) for path in ("/live", "/ready", "/metrics")]
 
     assert [answer.status_code for answer in answers] == [200, 503, 200]
+    assert "thidua_backup_age_seconds +Inf\n" in before.text
     assert "thidua_backup_age_seconds 3600\n" in answers[-1].text
 
 

@@ -57,6 +57,7 @@ class _Process:
 
 def _live(folder, log, arguments, environment):
     os.chdir(folder)  # no .env of the project is read
+    os.environ["XDG_STATE_HOME"] = str(Path(folder, "state"))  # nothing stays in the real one
     os.environ.update({"MONITOR_LISTEN": ""} | environment)  # several run side by side
     with Path(log).open("ab") as file:
         os.dup2(file.fileno(), 1)

@@ -68,6 +68,15 @@ def test_the_unit_is_one_that_systemd_takes(tmp_path):
     assert program.endswith("/.venv/bin/thidua")
 
 
+def test_the_unit_has_a_state_folder_beside_the_installations():
+    lines = dict(re.findall(r"^(\w+)=(.*)$", UNIT.read_text("utf-8"), re.MULTILINE))
+    environment = dict(pair.split("=") for pair in lines["Environment"].split())
+    writable = [f"/var/lib/{name}" for name in lines["StateDirectory"].split()]
+
+    assert [environment[HOME], environment["XDG_STATE_HOME"]] == writable
+    assert not Path(environment["XDG_STATE_HOME"]).is_relative_to(environment[HOME])
+
+
 def test_the_steps_in_the_unit_work_on_a_new_installation(tmp_path, monkeypatch):
     text = UNIT.read_text("utf-8")
     steps = re.findall(r"^#.*/bin/thidua ([^>\n]+)", text, re.MULTILINE)

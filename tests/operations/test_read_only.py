@@ -57,7 +57,7 @@ def test_an_older_database_is_backed_up_and_read_while_its_version_runs(older, t
         held.upgrade()
     assert run("migrate").exit_code == 0
     assert older.revision() == NEWEST
-    assert rows_of(held.url) == rows_of(older.url)
+    assert rows_of(held.url) == rows_of(older.url) | {"envelope": []}
 
 
 @pytest.mark.parametrize("either_url", ["sqlite"], indirect=True)

@@ -17,7 +17,8 @@ from bot.installation_folder import read_language_setting
 from bot.system.signals import listen_for_stop
 from models.shared.dates import to_local_time
 from tests.bench.programs import ROOT, free_port
-from tests.bot.cli_helpers import called_from, place, run  # noqa: F401 - a fixture for every test
+from tests.bot.backups.backup_helpers import touch_nightly_backup
+from tests.bot.cli_helpers import ROSTER, called_from, place, run  # noqa: F401 - a fixture for every test
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1258"])
@@ -172,13 +173,15 @@ def test_the_doctor_wants_plain_http_to_be_chosen(monkeypatch):
     assert "secret ballots can be read" in " ".join(chosen.stdout.split())
 
 
-def test_doctor_and_status_tell_of_the_nightly_backup(tmp_path):
+def test_doctor_and_status_tell_of_the_nightly_backup():
     run("migrate")
+    assert " backup:" not in run("doctor").stdout
+    run("cluster", "import", ROSTER)
+    assert "! backup: none yet" in run("doctor").stdout
     assert "Nightly backup: none yet" in run("status").stdout
-    (tmp_path / "backups").mkdir()
-    for hours, end, sign in [(30, "", "✗"), (5, "", "✓"), (2, "-incomplete", "✗")]:
+    for hours, complete, sign in [(30, True, "✗"), (5, True, "✓"), (2, False, "✗")]:
         made_at = to_local_time(system_clock() - timedelta(hours=hours))
-        (tmp_path / "backups" / f"nightly-{made_at:%Y-%m-%d-%H%M%S}{end}.tar").touch()
+        touch_nightly_backup(load_config(), made_at, complete=complete)
 
         assert f"{sign} backup" in run("doctor").stdout
         assert f"{made_at:%H:%M}" in run("status").stdout

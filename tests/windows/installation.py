@@ -41,7 +41,10 @@ class Installation:
         self._command = [program, "--home", str(folder)]
         self._log = folder.with_name(f"{folder.name}.log")
         inherited = {name: os.environ[name] for name in _SYSTEM_VARIABLES if name in os.environ}
-        self._environment = inherited | _SETTINGS | {"WEB_LISTEN": f"127.0.0.1:{port}"}
+        self.state = folder.with_name("state")
+        state_variable = "LOCALAPPDATA" if sys.platform == "win32" else "XDG_STATE_HOME"
+        own = {"WEB_LISTEN": f"127.0.0.1:{port}", state_variable: str(self.state)}
+        self._environment = inherited | _SETTINGS | own
 
     def run(self, *arguments, status=0):
         """Run a command to its end, and return its output, which must be UTF-8."""

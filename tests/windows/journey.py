@@ -48,7 +48,7 @@ async def run_journey(program, folder):
             codes = await set_up_cluster(admin, first.read_log())
             for member, code, (_, name, _) in zip(members, codes, VOTERS, strict=True):
                 await join(member, code, name)
-            await hold_secret_vote(members, first.folder / "keys")
+            await hold_secret_vote(members, first)
             await check_result(head)
             minutes = await read_minutes(head, "Lập biên bản")
             assert f"{CLUSTER} quyết định chọn: Sầm Sơn" in minutes, minutes
@@ -92,14 +92,15 @@ async def join(member, code, name):
     await member.say(name)
 
 
-async def hold_secret_vote(members, keys):
+async def hold_secret_vote(members, installation):
     head = members[0]
     await head.go_home()
     await head.tap("Hội nghị, bình xét")
     await head.tap("Biểu quyết nhanh")
     await head.say(f"{QUESTION}\nSầm Sơn\nBỉm Sơn")
     await head.tap("phiếu kín")
-    assert list(keys.glob("*.key"))
+    assert list(installation.state.rglob("*.key"))
+    assert not list(installation.folder.rglob("*.key"))
     for member, (unit, _, choice) in zip(members, VOTERS, strict=True):
         await member.wait_at_home_for("Bỏ phiếu")
         await member.press(member.main_button)
@@ -109,7 +110,7 @@ async def hold_secret_vote(members, keys):
     await head.go_home()
     await head.press(head.main_button)
     await head.tap("Kiểm phiếu")
-    wait_until(lambda: not list(keys.glob("*.key")), "the count has destroyed the key")
+    wait_until(lambda: not list(installation.state.rglob("*.key")), "the key is destroyed")
 
 
 async def open_results(head, label):

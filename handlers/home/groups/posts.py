@@ -21,9 +21,9 @@ from handlers.home.groups.vote_posts import (
 from handlers.home.groups.vote_posts_view import link_to_table
 from handlers.on import GROUP_LETTERS
 from handlers.record.record_view import describe_checkpoint, render_checkpoint
-from handlers.reminders.absence import write_restore_letter
 from handlers.reminders.public_duties_view import describe_public_duties, format_link
 from handlers.reminders.reminders import load_public_duties
+from handlers.reminders.restore_notice import render_loss
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.year.calling_off import find_cancelled_conference
@@ -216,7 +216,7 @@ def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:
 
 
 def _write_restore(turn: Turn, _cluster_id: int, params: Params) -> Markup:
-    return write_restore_letter(turn, params).text
+    return render_loss(params, turn.t).to_text()
 
 
 def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:

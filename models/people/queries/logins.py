@@ -229,6 +229,13 @@ def list_browsers(session: Session, user_id: int) -> tuple[SignIn, ...]:
     return tuple(SignIn(row.token_hash[:SHOWN], row.kind, row.seen_at) for row in rows)
 
 
+def list_persons_browsers(session: Session, person_id: int) -> list[SignIn]:
+    """List the browsers that are signed in to any page of a person."""
+    pages = select_columns(Account.user_id).filter_by(person_id=person_id, channel="page")
+    numbers = session.scalars(pages.order_by(col(Account.id))).all()
+    return [browser for number in numbers for browser in list_browsers(session, number)]
+
+
 def list_telegram_accounts(session: Session, user_id: int) -> tuple[SignIn, ...]:
     """List the Telegram accounts of the person who has this account."""
     mine = (

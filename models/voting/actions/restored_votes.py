@@ -17,8 +17,8 @@ from models.voting.tables import RESTORED, Envelope, Motion, MotionState
 def stop_restored_votes(session: Session, now: datetime) -> list[Motion]:
     """Stop all open votes, ask their heads to repeat or cancel them, and return them.
 
-    Who: the operator, while restoring a backup. Their envelopes are deleted, since no backup holds
-    the keys.
+    Who: the operator, while restoring a backup. The envelopes that an earlier version's backup
+    holds are deleted, since no backup holds the keys.
     """
     running = select(Motion).where(Motion.state == MotionState.OPEN).order_by(col(Motion.id))
     motions = list(session.exec(running))

@@ -1,9 +1,13 @@
 """Helpers and values that `test_backup.py` shares with other tests."""
 
+from contextlib import closing
+
 import pytest
 from sqlalchemy import JSON, Text, cast, select
 
 from bot.backups.database_copy import TABLES
+from bot.backups.nightly import name_backup
+from bot.backups.ownership import find_mark
 from bot.config import Config
 from bot.database import Database
 from models.shared.audit import write_audit_entry
@@ -34,6 +38,14 @@ def config_of(stage, folder="", **others):
     return Config(
         _env_file=None, database_url=stage.url, files_dir=stage.store.root, keys_dir=stage.keys.root
     )
+
+
+def touch_nightly_backup(config, made_at, *, complete=True):
+    """Put an empty file into BACKUP_DIR, named like a nightly backup of this installation."""
+    with closing(Database(config.database_url)) as database:
+        mark = database.do(lambda session: find_mark(session, config))
+    config.backup_dir.mkdir(exist_ok=True)
+    (config.backup_dir / name_backup(mark, made_at, complete=complete)).touch()
 
 
 ANNOUNCING = ("letter", "lease", "restore")

@@ -26,7 +26,7 @@ from models.people.actions.roster import assign_target
 from models.people.tables import Cluster, Unit
 from models.shared.messaging_tables import HEARTBEAT, Lease
 from models.voting.queries.record import export_record
-from models.voting.tables import RESTORED, Motion, MotionState
+from models.voting.tables import RESTORED, Envelope, Motion, MotionState
 from tests.bot.backups.backup_helpers import ANNOUNCING, config_of, flat, rows_of, unheard, vote_on  # noqa: F401 - fixtures
 from tests.databases import PostgresTemplate
 from tests.stage import Stage
@@ -68,6 +68,16 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     with pytest.raises(DatabaseInUse):
         restore_backup(there, path, now, unheard)
     await the_clock_counts_no_restored_vote(there, secret, named, now, tmp_path)
+
+
+def test_a_backup_holds_no_trace_of_an_envelope(flat, tmp_path):
+    vote_on(flat)
+    envelopes = [row.sealed for row in flat.rows(Envelope)]
+    back_up(config_of(flat), flat.database, tmp_path / "a.tar", unheard)
+    content = (tmp_path / "a.tar").read_bytes()
+
+    assert [sealed[:32] in content for sealed in envelopes] == [False] * 8
+    assert [row.sealed for row in flat.rows(Envelope)] == envelopes
 
 
 async def the_clock_counts_no_restored_vote(there, secret, named, now, folder):
