@@ -304,7 +304,8 @@ async def test_a_notice_reaches_everybody_once_and_names_who_was_not_reached(adm
 async def test_the_administrator_sees_the_age_of_the_nightly_backup(admin):
     assert "Chưa có bản sao lưu" in admin.words
 
-    touch_nightly_backup(admin.stage.config, admin.stage.clock() - timedelta(hours=6.5))
+    config = admin.stage.config.model_copy(update={"database_url": admin.stage.url})
+    touch_nightly_backup(config, admin.stage.clock() - timedelta(hours=6.5))
     await admin.open()
 
     assert "cách đây 6 giờ" in admin.words
