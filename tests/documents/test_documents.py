@@ -239,7 +239,7 @@ def test_each_part_has_an_annex_across_the_page_whose_pages_count_from_one():
 def test_the_parts_of_a_short_table_share_one_annex():
     sample = sample_table()
     sections = tuple(
-        Group(part.code, part.name_vi, part.name_en, part.max, part.items[:3])
+        Group(part.code, part.name_vi, part.name_en, part.max, part.items[:3], label=part.code)
         for part in sample.sections
     )
     table = score_table(10, table=replace(sample, sections=sections))

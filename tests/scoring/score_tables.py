@@ -44,14 +44,14 @@ def sample_table(items=0):
     model = second.items[0]
     share = Decimal(5)
     extra = tuple(
-        replace(model, code=f"II.9.{number}", max=share, name_vi=f"Nội dung bổ sung {number}")
-        for number in range(1, missing + 1)
+        replace(
+            model, code=f"II.9.{n}", label=f"II.9.{n}", max=share, name_vi=f"Nội dung bổ sung {n}"
+        )
+        for n in range(1, missing + 1)
     )
     worth = share * missing
-    group = Group("II.9", "Nội dung bổ sung", "Further contents", worth, extra)
-    longer = Group(
-        second.code, second.name_vi, second.name_en, second.max + worth, (*second.children, group)
-    )
+    group = Group("II.9", "Nội dung bổ sung", "Further contents", worth, extra, label="II.9")
+    longer = replace(second, max=second.max + worth, children=(*second.children, group))
     return replace(
         table,
         sections=(table.sections[0], longer, *table.sections[2:]),

@@ -22,10 +22,10 @@ def make_table(**parts):
 
     def make_part(heading, names):
         items = (
-            replace(SAMPLE.items[0], code=f"{heading}{n}", name_vi=name)
+            replace(SAMPLE.items[0], code=f"{heading}{n}", label=f"{heading}{n}", name_vi=name)
             for n, name in enumerate(names, 1)
         )
-        return Group(heading, heading, "", Decimal(0), tuple(items))
+        return Group(heading, heading, "", Decimal(0), tuple(items), label=heading)
 
     sections = tuple(make_part(*part) for part in parts.items())
     return replace(SAMPLE, sections=sections, bonus=None, deductions=None)
