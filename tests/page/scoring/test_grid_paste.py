@@ -139,11 +139,11 @@ async def test_a_subtotal_that_would_fit_an_item_shifts_no_figure(stage, url):
 async def test_a_table_without_parts_is_matched_by_its_numbers(stage, url):
     grid = await open_table(stage, url, criteria=FLAT)
 
-    await grid.paste("I.1", "2\t20\n4\t22")
+    await grid.paste("1", "2\t20\n4\t22")
     await grid.save_preview()
 
     assert load_points(stage) == {"I.2": 20, "I.4": 22}
-    assert "thuộc mục nào" in await grid.paste("I.1", "4\t3\n2\t2")
+    assert "thuộc mục nào" in await grid.paste("1", "4\t3\n2\t2")
 
 
 async def test_coded_rows_that_give_no_answer_are_named(stage, url):
