@@ -178,8 +178,8 @@ async def read_agreement(desk):
     return read_row(desk)[0], sum(bool(row[1]) for row in ranked)
 
 
-def vote_on_table(review, mark):
-    motion = review.open_vote()
+def vote_on_table(review, mark, *, is_revote=False):
+    motion = review.open_vote(is_revote=is_revote)
     review.cast_all(motion, *[mark] * 8)
     review.close_early(motion)
     return motion
@@ -201,7 +201,7 @@ async def test_a_corrected_table_is_agreed_only_once_the_units_approve_it(either
     vote_on_table(review, "no")
     assert await read_agreement(desk) == ("Chưa thống nhất bảng điểm", 0)
 
-    motion = vote_on_table(review, "yes")
+    motion = vote_on_table(review, "yes", is_revote=True)
     assert await read_agreement(desk) == ("Đã thống nhất", 8)
 
     stage.do(lambda session: session.add(HandCheck(motion_id=motion, is_pending=True)))

@@ -21,9 +21,10 @@ def use(route, code, action):
     def handle(turn):
         grid = open_grid(turn, route, lock=True)
         keys = {row.code: row.key for row in take_snapshot(grid, route).rows}
-        if code not in keys:
+        key = keys.get(code) or keys.get(code.removeprefix("I."))  # a flat sheet prints I.2 as 2
+        if key is None:
             raise NotForYou
-        action(grid, keys[code])
+        action(grid, key)
         return DONE
 
     return handle
