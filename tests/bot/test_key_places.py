@@ -69,7 +69,8 @@ def test_old_and_new_keys_lie_outside_until_their_count(home, tmp_path):
     second = open_vote(home, keys)
     assert (read_keys(home), len(read_keys(tmp_path / "state"))) == ({}, 4)
     assert {path.stat().st_mode & 0o077 for path in tmp_path.glob("state/thidua/**/*")} == {0}
-    assert f"outside the installation, in {tmp_path}/state/thidua" in ask_doctor()
+    place = ask_doctor().partition("outside the installation, in ")[2]
+    assert place.replace(" ", "").startswith(f"{tmp_path}/state/thidua")  # a long path is wrapped
 
     assert [count_votes(home, start(home), number) for number in (1, second)] == [COUNT] * 2
     assert (read_keys(tmp_path), list(home.rglob("*.place"))) == ({}, [])
