@@ -134,7 +134,9 @@ def _list_codes(
         if any(name.start < match.end() <= name.stop for name, _ in known):
             continue
         code = match[match.lastindex or 0]
-        items = _find_by_code(table, code, nearby, beside)
+        # “TC1” is short for “tiêu chí 1”, unless the table has that very code.
+        items = table.list_meant(match[0]) if match[0] != code else ()
+        items = items or _find_by_code(table, code, nearby, beside)
         yield Reference(ItemName(match.start(), match.end(), items, is_clear=True), code)
 
 
