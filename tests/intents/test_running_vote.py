@@ -178,9 +178,9 @@ async def test_a_lone_vote_has_a_whole_label_and_says_what_it_holds_up(stage):
 
 
 OBJECTIONS = (
-    "I object, Hải quan's item 3 should be 7, they only had two initiatives",
-    "Hải quan item 3 should be 7",
-    "Tôi phản đối, mục 3 của Hải quan phải là 7 vì chỉ có hai sáng kiến",
+    "I object, Hải quan's item I.1.3 should be 7, they only had two initiatives",
+    "Hải quan item I.1.3 should be 7",
+    "Tôi phản đối, mục I.1.3 của Hải quan phải là 7 vì chỉ có hai sáng kiến",
 )
 
 
@@ -194,6 +194,16 @@ async def test_a_member_s_words_on_another_unit_s_item_are_an_objection(stage, t
     assert "Về điểm của Cục Hải quan" in member.card
     assert "I.1.3" in member.card
     assert member.buttons[0] == "Gửi ý kiến"
+
+
+async def test_an_objection_to_a_running_number_is_asked_for_its_item(stage):
+    member = await stage.joins("Kho bạc")
+    await open_table_vote(stage)
+    await member.send("/start")
+    await member.send("Hải quan item 3 should be 7")
+
+    assert "Về điểm của Cục Hải quan" in member.card
+    assert "Về mục nào?" in member.card
 
 
 @pytest.mark.parametrize("text", OBJECTIONS)
