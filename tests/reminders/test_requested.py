@@ -1,6 +1,7 @@
 """Reminders that people ask for: for themselves, and the head's for units."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -241,22 +242,24 @@ async def test_limits_rights_and_erasure(stage):
     at = now + timedelta(days=2)
 
     def run(action, *args):
-        return stage.do(lambda session: action(session, *args, now, timing=None))
+        return stage.do(lambda session: action(session, *args, now))
 
-    ids = [run(act.schedule_own_reminder, member, f"việc {n}", at) for n in range(10)]
+    remind_self = partial(act.schedule_own_reminder, timing=None)
+    remind_units = partial(act.schedule_units_reminder, timing=None)
+    ids = [run(remind_self, member, f"việc {n}", at) for n in range(10)]
     with pytest.raises(TooManyReminders):
-        run(act.schedule_own_reminder, member, "thêm", at)
+        run(remind_self, member, "thêm", at)
     with pytest.raises(ReminderNotPending):
         run(act.cancel_reminder, head, ids[0])
     run(act.cancel_reminder, member, ids[0])
     with pytest.raises(DateInPast):
-        run(act.schedule_own_reminder, member, "thêm", now)
+        run(remind_self, member, "thêm", now)
     with pytest.raises(SnoozeOver):
         run(snooze_duties_until, member, at)
     with pytest.raises(NotForYou):
-        run(act.schedule_units_reminder, member, Addressees(1), "mang dấu", at)
-    run(act.schedule_own_reminder, member, "thêm", at)
-    run(act.schedule_units_reminder, head, Addressees(1), "mang dấu", at)
+        run(remind_units, member, Addressees(1), "mang dấu", at)
+    run(remind_self, member, "thêm", at)
+    run(remind_units, head, Addressees(1), "mang dấu", at)
 
     assert run(load_personal_data, member.person_id).reminders[0] == (at, "thêm")
 

@@ -124,8 +124,9 @@ async def test_points_given_back_in_the_worksheet_accept_the_explanation(stage):
     async with served(stage) as url:
         head = await Visitor(stage, url).joins("Cục Thuế")
         grid = await Worksheet(head, f"grid.appraisal:{way.sheet_id}").load()
-        assert "tức là chấp nhận giải trình" in grid.row(PLAIN).text_content()
-        await grid.save(PLAIN, points="25", note="đã bổ sung một phần")
+        number = PLAIN.removeprefix("I.")  # as a flat table prints it
+        assert "tức là chấp nhận giải trình" in grid.row(number).text_content()
+        await grid.save(number, points="25", note="đã bổ sung một phần")
 
     assert [(row.accepted, row.answer) for row in stage.rows(Exchange)] == [
         (True, "đã bổ sung một phần")
