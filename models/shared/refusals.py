@@ -276,6 +276,15 @@ class FileKindUnknown(Refusal):
         )
 
 
+class LettersGarbled(Refusal):
+    """Saving the damaged file again would keep its question marks, so its source is asked for."""
+
+    words = (
+        "Some letters in this file are garbled or have become “?”. Please go back to the original "
+        "in Word or Excel, and send that, or save it as UTF-8."
+    )
+
+
 @dataclass(eq=False)
 class FileToSaveAs(FileKindUnknown):
     """A document in an older or foreign format, which its program can save as `wanted`."""

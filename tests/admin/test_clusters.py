@@ -91,7 +91,7 @@ async def test_a_conference_for_all_leaves_out_a_cluster_that_began_after_its_ye
 async def test_units_are_read_from_windows_1258_unless_letters_are_lost(admin):
     await admin.open("/tao-cum")
     await admin.press("Tiếp tục", ("ds.txt", UNITS.encode("cp1258", "replace")), name=NAME)
-    assert ".txt (UTF-8)" in admin.words
+    assert "gửi bản gốc" in admin.words
 
     await admin.press("Tiếp tục", ("ds.txt", encode_windows_1258(UNITS)), name=NAME)
     await admin.press("Tạo cụm")

@@ -16,7 +16,7 @@ from bot.refusals import UnsettledError
 from handlers.documents.readers.rows import read_rows
 from handlers.i18n import translator
 from models.criteria.refusals import TooManyCriteria
-from models.shared.refusals import FileKindUnknown, FileToSaveAs
+from models.shared.refusals import FileKindUnknown, LettersGarbled
 from tests.criteria.reading_helpers import read_tables
 from tests.documents.text_files_helpers import encode_windows_1258
 
@@ -49,7 +49,7 @@ def test_ansi_is_read_only_if_it_has_kept_the_vietnamese_letters():
     composed = unicodedata.normalize("NFC", text)
 
     assert read_rows(text.encode("cp1258"), "txt")[0].cells == ("TT", "Tên", "Điểm")
-    with pytest.raises(FileToSaveAs):
+    with pytest.raises(LettersGarbled):
         read_rows(composed.encode("cp1252", "replace"), "txt")
 
 
@@ -69,7 +69,7 @@ def test_english_ansi_is_read_unless_it_has_lost_letters():
     text = "Criterion,Points\nCafé – “clean”,60\nReports,40\n"
 
     assert read_rows(text.encode("cp1252"), "txt")[1].cells == ("Café – “clean”", "60")
-    with pytest.raises(FileToSaveAs):
+    with pytest.raises(LettersGarbled):
         read_rows(f"{text}Hà Nội,5".encode("cp1252", "replace"), "txt")
 
 

@@ -6,7 +6,7 @@ from handlers.documents.readers.pasted import split_message, split_rows
 from handlers.documents.text_files import WINDOWS_1258, decode_text, has_lost_letters
 from models.criteria.rules.transcript.structure.tables import FileRow
 from models.criteria.rules.transcript.vocabulary import is_english
-from models.shared.refusals import FileToSaveAs, PictureNotRead
+from models.shared.refusals import LettersGarbled, PictureNotRead
 
 __all__ = ["read_rows", "split_rows"]
 _TITLE_LINES = 3
@@ -73,4 +73,4 @@ def _read_western_table(content: bytes) -> str:
         return converted
     if is_english([western]) and not has_lost_letters(western):
         return western
-    raise FileToSaveAs(".txt (ANSI)", ".txt (UTF-8)")
+    raise LettersGarbled
