@@ -61,7 +61,8 @@ class FixedKeys(KeyStore):
     def create(self, seal):
         super().create(seal)
         for kind in ("key", "veil"):
-            self._path(seal, kind).write_bytes(sha256(f"{seal}{kind}".encode()).digest())
+            path = next(self._list_paths(seal, kind))
+            path.write_bytes(sha256(f"{seal}{kind}".encode()).digest())
         return PrivateKey(self._read(seal, "key")).public_key.encode(HexEncoder).decode()
 
 

@@ -172,7 +172,7 @@ async def test_in_zalo_a_letter_moves_an_album_and_a_word_removes_it(stage):
 
     assert "Đã nhận minh chứng cho I.1.1" in reply
     assert "KB" not in reply
-    assert "trong bảng tiêu chí" not in reply
+    assert "chưa rõ đó là mục nào" not in reply
 
     await chat.choose("Chuyển ảnh sang I.1.2")
 
