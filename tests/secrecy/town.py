@@ -14,6 +14,7 @@ from bot.database import Database
 from bot.files.import_export import import_cluster
 from bot.jobs.vote_counting import VoteCounter
 from models.people import access
+from models.people.refusals import ConsentNeeded
 from models.people.tables import Account, Cluster, Mandate, Membership, Role, Unit
 from models.shared.dates import local_date
 from models.voting.actions import casting, counting, opening
@@ -28,6 +29,7 @@ from models.voting.rules.motion import (
 )
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import share_statements
+from tests.voting.consent_helpers import store_consent
 
 SEALED = PLAIN + 48
 """The size of an envelope in bytes."""
@@ -217,7 +219,7 @@ class VotingInstallation:
         return self.do(work)
 
     def open(self, motion_id, minutes=60, keys=None):
-        """The head opens it."""
+        """The head opens it; a second office agrees if its terms are below the cluster's rule."""
 
         def work(session):
             motion = session.get_one(Motion, motion_id)
@@ -232,6 +234,10 @@ class VotingInstallation:
                 self.rng,
             )
 
+        try:
+            return self.do(work)
+        except ConsentNeeded as needed:
+            self.do(partial(store_consent, change=needed.change, now=self.now))
         return self.do(work)
 
     def poll(self, options=(), **more):

@@ -10,8 +10,7 @@ from bot.jobs.vote_counting import VoteCounter
 from models.people import access
 from models.people.queries.members import list_representatives, member_units
 from models.people.refusals import ConsentNeeded
-from models.people.rules.consent import ConsentState
-from models.people.tables import Account, Cluster, ConsentRequest, Mandate, Person, Role
+from models.people.tables import Account, Cluster, Mandate, Person, Role
 from models.shared.dates import local_date
 from models.voting.actions import casting, counting, opening, witnessing
 from models.voting.actions.corrections.revoting import declare_revote
@@ -27,6 +26,7 @@ from models.voting.tables import (
     ReviewSession,
 )
 from tests.databases import CLUSTER
+from tests.voting.consent_helpers import store_consent
 
 __all__ = ["SessionDriver", "declare_void"]
 
@@ -175,9 +175,8 @@ class SessionDriver:
         """Open motions whose terms are weaker than the cluster's, once a second office agrees."""
         with pytest.raises(ConsentNeeded) as needed:
             self.open(*motion_ids, **how)
-        consent = ConsentRequest.from_change(needed.value.change, self.stage.clock())
-        consent.state = ConsentState.GIVEN
-        self.stage.do(lambda session: session.add(consent))
+        change = needed.value.change
+        self.stage.do(lambda session: store_consent(session, change, self.stage.clock()))
         return self.open(*motion_ids, **how)
 
     def declare_revote(self, motion_id, why="Ghi nhầm phiếu"):
