@@ -37,8 +37,11 @@ pytestmark = pytest.mark.in_ci
 YES = ["yes"] * 8
 
 
-def decide(sitting, motion, marks=YES):
-    sitting.open(motion)
+def decide(sitting, motion, marks=YES, *, is_below_rule=False):
+    if is_below_rule:
+        sitting.open_below_rule(motion)
+    else:
+        sitting.open(motion)
     sitting.cast_all(motion, *marks)
     sitting.close_early(motion)
 
@@ -118,9 +121,9 @@ def test_an_honour_stands_while_its_unit_waits_for_a_run_off(flat):
     about = {"honour": FLAG, "period": year.period_id}
     half = MotionTerms((Threshold(Op.AT_LEAST, 1, 2, Base.CAST),))
     first = year.add(MotionKind.CHOICE, VotingForm.OPEN, options=options, subject=about, terms=half)
-    decide(year, first, keys[:1] * 8)
+    decide(year, first, keys[:1] * 8, is_below_rule=True)
 
-    decide(year, draft_again(year, first, *units), keys * 4)
+    decide(year, draft_again(year, first, *units), keys * 4, is_below_rule=True)
 
     assert is_set_aside(year.motion(first))
     assert year.proposal("Cục Thuế").state is HonourState.PROPOSED
@@ -129,7 +132,7 @@ def test_an_honour_stands_while_its_unit_waits_for_a_run_off(flat):
 def test_a_weaker_vote_that_was_open_at_an_upgrade_replaces_nothing(flat):
     year = Honours(flat, TWO)
     first = year.voted("Cục Thuế", FLAG)
-    second = year.votes("Cục Thuế", FLAG, 1)
+    second = year.votes("Cục Thuế", FLAG, 1, again=True)
 
     def store_as_before_upgrade(session):
         session.get_one(Motion, first).form = VotingForm.SECRET
