@@ -46,7 +46,9 @@ def write_report(stage, head, code, table=None, before=None, mid_year=None):
         paper_head = load_letterhead(session, 1, local_date(now), "BC")
         return cluster_report(session, me, half, now), paper_head
 
-    return render_docx(build_cluster_report_paper(*stage.do(work), table, before, VI, mid_year), VI)
+    return render_docx(
+        build_cluster_report_paper(*stage.do(work), table, before, VI, mid_year, own=None), VI
+    )
 
 
 def rank(table, *standings):

@@ -425,7 +425,7 @@ def test_the_same_request_adds_one_quick_vote(flat):
     request = (sitting.cluster_id, parse("Góp 2 triệu?"), "Biểu quyết nhanh")
 
     def add(session, me, key, now):
-        return add_quick_vote(session, me, *request, key, now).id
+        return add_quick_vote(session, me, *request, key, now, minutes=0, closes_at=None).id
 
     first, repeated, second = (sitting.by(add, key) for key in ("first", "first", "second"))
 
