@@ -229,7 +229,7 @@ async def test_units_tied_in_a_choice_wait_for_the_next_step(stage):
     motion = honours.add(
         MotionKind.CHOICE, VotingForm.OPEN, options=options, subject=about, terms=half
     )
-    honours.open(motion)
+    honours.open_below_rule(motion)
     honours.cast_all(motion, *[options[0].key] * 4, *[options[1].key] * 4)
     honours.close_early(motion)
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
