@@ -425,7 +425,7 @@ async def test_a_person_of_two_clusters_confirms_for_the_unit_that_was_asked(sta
 async def test_a_person_of_two_units_confirms_for_both_with_one_press(stage):
     customs = await stage.joins("Cục Hải quan")
     await customs.send(f"/start {stage.code_for('Kho bạc')}")
-    await customs.tap("Đúng")
+    await accept(customs)
     await announces(stage)
 
     assert got(stage, customs) == 1
