@@ -19,6 +19,7 @@ _MISSPELLING = re.compile(
     [äåæçëîïñöøûüßÿ]                  # a letter that Vietnamese lacks
     | [^\W\d][¡-¿] | [¡-¿][^\W\d]     # a sign within a word
     | [ae][àáâăèéê]                   # a vowel with one of VNI's accents
+    | (?-i:[a-z][À-ÖØ-ÞĂĐƠƯ])         # a capital within a word, as TCVN3's letters look
     | (?<!{_VOWEL}){_TONE}            # a tone without its vowel
     | ă(?!{_TONE}?[cmnpt])            # the Western ã, where no ă can stand
     | \?\w(?!\w*=)                    # a word that has lost its first letter

@@ -80,6 +80,7 @@ def test_questions_links_and_foreign_words_are_no_loss(text):
         pytest.param("Hòa Bình".encode("cp1252"), id="Western tones"),
         pytest.param("UBND xã An".encode("cp1252"), id="a Western tilde"),
         pytest.param("Së Néi vô\nSë Tµi chÝnh".encode("cp1252"), id="TCVN3"),
+        pytest.param("Côc ThuÕ\nThanh tra".encode("cp1252"), id="TCVN3 without signs"),
         pytest.param("Sôû Noäi vuï".encode("cp1252"), id="VNI"),
         pytest.param("Traàn Thu Vaân".encode("cp1252"), id="VNI with Vietnamese letters only"),
         pytest.param("Thi đua tỉnh Hà".encode()[:-1], id="cut UTF-8"),
