@@ -717,7 +717,7 @@ async def test_late_evidence_joins_a_withdrawn_sheet(stage):
     assert [row.later for row in rows(stage)] == [False]
 
 
-async def test_an_item_that_was_appraised_is_seen_again_with_what_followed(stage):
+async def test_later_evidence_keeps_the_appraisal_and_is_pointed_out_to_the_appraiser(stage):
     phone = await at_item(stage, GRADE)
     await phone.tap("Hoàn thành xuất sắc")
     await hands_in(phone)
@@ -731,8 +731,11 @@ async def test_an_item_that_was_appraised_is_seen_again_with_what_followed(stage
     await phone.send_file("xep-loai.pdf", sample.pdf())
     await reads(head, f"appraisal.item:{sheet}:{GRADE}")
 
-    assert "✅ đồng ý" not in head.card
-    assert "✅ Đồng ý" in head.buttons[0]
+    assert "✅ đồng ý" in head.card
+
+    await reads(head, f"appraisal.sheet:{sheet}")
+
+    assert "đơn vị có cập nhật mục I.2.1." in head.card
 
 
 # -- who may look -----------------------------------------------------------------------------
