@@ -282,7 +282,9 @@ class OwnGrid(SheetGrid):
             if text and is_new_result and not edit.confirmed:
                 self._check_plausible(state, values.get("result", ""), text)
             try:
-                self._has_changed |= act.enter_answer(self.desk, state.item, text)
+                # A row has one edit, so a long column can be written in one flush.
+                with self.turn.session.no_autoflush:
+                    self._has_changed |= act.enter_answer(self.desk, state.item, text)
             except (UnknownLevel, YesOrNoNeeded) as refusal:  # worded for buttons and typing
                 raise NotSavedError(self.t("Open the cell's list and choose.")) from refusal
         if values["note"] != state.note:
