@@ -123,7 +123,7 @@ def report_import(
         return report
     for group in (x for part in table.table.sections for x in (part, *part.limited)):
         ceiling = t("Count at most %(given)s", given=t.points(group.max))
-        report += [f"{group.code} {group.name_vi} · {ceiling}"] if group.has_ceiling else []
+        report += [f"{group.label} {group.name_vi} · {ceiling}"] if group.has_ceiling else []
     return report + [describe_proposal(rule, t) for rule in list_proposals(data)]
 
 

@@ -46,5 +46,5 @@ def list_criteria_articles(table: CriteriaTable, t: Translator) -> list[Article]
             )
             text = "\n".join(filter(None, (t.pick(item.name_vi, item.name_en), points, rule)))
             above = heading if item is part.items[0] else ""
-            articles.append(Article(0, f"{CRITERION} {item.code}", text, above))
+            articles.append(Article(0, f"{CRITERION} {item.label}", text, above))
     return articles

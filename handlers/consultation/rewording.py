@@ -63,7 +63,9 @@ def save_wording(turn: Turn, consultation_id: int, key: int, comment_id: int, se
     checksum = rewording.table.stamp
     reword_row(turn.session, turn.me, consultation_id, key, checksum, rewording.wording, turn.now)
     _answer_comment(turn, rewording)
-    notice = turn.t("✅ Row %(code)s of the draft table has been changed.", code=rewording.row.code)
+    notice = turn.t(
+        "✅ Row %(code)s of the draft table has been changed.", code=rewording.row.number
+    )
     if comment_id and rewording.state.ended_at is None:
         return show_comment(turn, comment_id).with_notice(notice)
     return show_newest_draft(turn, consultation_id).with_notice(notice)

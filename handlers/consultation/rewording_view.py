@@ -65,7 +65,7 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
     can_confirm = 0 < len(rewording.wording) <= LONG_NAME
     footnote = t("Points and scoring rule stay. For other words, type them.") if can_confirm else ""
     layout = Layout(
-        t("Change the wording of %(code)s", code=row.code),
+        t("Change the wording of %(code)s", code=row.number),
         context=name_document(state.kind, state.year, t),
         body=join_paragraphs(
             join_lines(bold(t("It reads now")), quote(to_plain_text(row.wording, LONG_NAME))),

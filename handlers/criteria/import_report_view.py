@@ -65,7 +65,7 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
     if differing:
         rest = len(differing[SUMS_SHOWN:])
         return join_lines(
-            *(describe_sum_mismatch(difference, t) for difference in differing[:SUMS_SHOWN]),
+            *(describe_sum_mismatch(table, difference, t) for difference in differing[:SUMS_SHOWN]),
             rest and t("⚠️ Other totals that do not match: %(count)s.", count=rest),
         )
     lost = _describe_lost_points(table, t)
@@ -101,14 +101,14 @@ def _describe_lost_points(table: Editable, t: Translator) -> Markup:
     return Markup()
 
 
-def describe_sum_mismatch(stated_sum: StatedSum, t: Translator) -> Markup:
+def describe_sum_mismatch(table: Editable, stated_sum: StatedSum, t: Translator) -> Markup:
     """Describe a sum of the file that the table's rows do not add up to."""
     sums = {"stated": t.points(stated_sum.stated), "actual": t.points(stated_sum.actual)}
     if not stated_sum.code:
         return t("⚠️ The file's total is %(stated)s, but the table adds up to %(actual)s.", **sums)
     return t(
         "⚠️ %(code)s says %(stated)s, but its rows add up to %(actual)s.",
-        code=stated_sum.code,
+        code=table.table.get_label(stated_sum.code),
         **sums,
     )
 
@@ -144,7 +144,7 @@ def render_unused_entries(table: Editable, page: int, t: Translator) -> Screen:
         target = table.lines.index(above) if above and line.unused is UnusedKind.NUMBER else index
         entry = Entry(
             describe_entry(line, LISTED, t),
-            note=t("(at %(code)s)", code=above.code) if above else "",
+            note=t("(at %(code)s)", code=above.label) if above else "",
             to=pack("outline.row", *table.key, target),
             short=f"{position}. {to_plain_text(line.name, BRIEF // 2)}",
         )

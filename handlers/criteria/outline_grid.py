@@ -96,7 +96,9 @@ class OutlineGrid(Grid):
                 for key, index in self.indexes.items()
                 if (line := table.lines[index]).area == SECTIONS and line.is_heading
             },
-            warning=join_lines(*(describe_sum_mismatch(stated, t) for stated in differences)),
+            warning=join_lines(
+                *(describe_sum_mismatch(self.table, stated, t) for stated in differences)
+            ),
         )
 
     def list_keys(self) -> Iterable[str]:
@@ -117,7 +119,7 @@ class OutlineGrid(Grid):
             "maximum": Cell("points", points) if has_points else points,
             "evidence": self._name_rule(at),
         }
-        return Row(key, line.code, columns, is_heading=line.is_heading)
+        return Row(key, line.label, columns, is_heading=line.is_heading)
 
     def _name_rule(self, at: rows.Cursor) -> str:
         if at.line.is_heading:

@@ -38,6 +38,7 @@ from models.criteria.rules.editing.rows import Cursor, RowEdit, list_edits
 from models.criteria.rules.import_report import StatedSum, UnusedKind
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
+from models.criteria.rules.labels import write_label
 from models.criteria.tables import SetState
 from models.shared.document_validation import as_list, read_number
 from models.shared.points import ZERO
@@ -129,7 +130,7 @@ def render_outline(table: Editable, page: int, t: Translator) -> Screen:
         due=page_number,
         body=join_lines(
             version.body,
-            *(describe_sum_mismatch(difference, t) for difference in table.differences[:1]),
+            *(describe_sum_mismatch(table, difference, t) for difference in table.differences[:1]),
         ),
         entries=tuple(_make_row_entry(table, index, t) for index in paging.rows),
         footnote=t("Press a row to change it, or type its number or a few of its words."),
@@ -194,7 +195,7 @@ def _make_row_entry(table: Editable, index: int, t: Translator) -> Entry:
 
 
 def _name_row(line: EditorLine) -> str:
-    return f"{line.code} {line.name}".strip() or "…"
+    return f"{line.label} {line.name}".strip() or "…"
 
 
 def offer_undo(table: Editable, route: str, t: Translator, *args: object) -> tuple[Button, ...]:
@@ -240,7 +241,7 @@ def render_row(table: Editable, index: int, t: Translator, onward: Button | None
     layout = Layout(
         _name_row(at.line),
         context=describe_row_kind(at, t),
-        body=join_lines(*rule[:1], difference and describe_sum_mismatch(difference, t)),
+        body=join_lines(*rule[:1], difference and describe_sum_mismatch(table, difference, t)),
         entries=tuple(map(Entry, facts)),
     )
     direct = {RowEdit.POINTS: t("Change points"), RowEdit.WORDING: t("Change wording")}
@@ -305,7 +306,7 @@ def describe_row_kind(at: Cursor, t: Translator) -> Markup:
         if taken := read_number(line.node, "taken_max"):
             details.append(t("takes away at most %(points)s points", points=t.points(taken)))
     else:
-        details = [t("Item in %(code)s", code=line.parent), points]
+        details = [t("Item in %(code)s", code=write_label(line.parent or "", line.hidden)), points]
     return Markup(" · ").join(filter(None, details))
 
 

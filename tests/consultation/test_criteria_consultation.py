@@ -227,7 +227,7 @@ async def test_a_consultation_that_was_stored_as_free_text_still_reaches_the_tab
 
 def test_comments_follow_their_row_when_codes_shift():
     articles = [Article(n, f"Tiêu chí I.{n}", f"{text}\n10") for n, text in enumerate("ABC", 1)]
-    rows = [ConsultedRow(0, "I.1", "B", "", ""), ConsultedRow(1, "I.3", "New", "", "")]
+    rows = [ConsultedRow(0, "I.1", "1", "B", "", ""), ConsultedRow(1, "I.3", "3", "New", "", "")]
 
     assert match_rows(articles, rows) == {2: rows[0], 3: rows[1]}
 

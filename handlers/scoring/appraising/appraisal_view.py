@@ -253,7 +253,7 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
 
 
 def _name_amended_items(view: AppraisalView, t: Translator) -> Markup | str:
-    codes = [item.code for item in view.items.values() if item.is_amended]
+    codes = [item.label for item in view.items.values() if item.is_amended]
     if not codes or not can_appraise(view) or view.sheet.status.period.of_periods:
         return ""
     return t(

@@ -67,7 +67,7 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
             Entry(
                 body.name,
                 status=joined if body.joined else not_joined,
-                note=_format_codes(body.codes, t),
+                note=_format_codes(state, body.codes, t),
                 to=pack("outside.body", *args, body.unit_id),
                 short=body.short_name,
             )
@@ -89,10 +89,11 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
     )
 
 
-def _format_codes(codes: tuple[str, ...], t: Translator) -> Markup:
+def _format_codes(state: Outside, codes: tuple[str, ...], t: Translator) -> Markup:
     if not codes:
         return t("no part yet")
-    return Markup("{}").format(to_plain_text(", ".join(codes), CODES_SHOWN))
+    labels = map(state.loaded.table.get_label, codes) if state.loaded else codes
+    return Markup("{}").format(to_plain_text(", ".join(labels), CODES_SHOWN))
 
 
 def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Screen:
@@ -114,7 +115,7 @@ def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Scr
     layout = Layout(
         here.name,
         body=join_lines(
-            t("Scores: %(part)s", part=_format_codes(here.codes, t)),
+            t("Scores: %(part)s", part=_format_codes(state, here.codes, t)),
             item_count
             and t.n("%(count)s item of each unit", "%(count)s items of each unit", item_count),
         ),

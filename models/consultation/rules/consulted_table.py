@@ -10,7 +10,7 @@ from models.consultation.rules.consultation import Article
 from models.criteria.rules.editing.lines import EditorLine, read_lines
 
 CRITERION = "Tiêu chí"
-"""An article about a row is labelled with this word and the row's code."""
+"""An article about a row is labelled with this word and the row's number."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +19,8 @@ class ConsultedRow:
 
     index: int
     code: str
+    number: str
+    """What people read for its code."""
     wording: str
     english_wording: str
     row_hash: str
@@ -27,13 +29,19 @@ class ConsultedRow:
     @property
     def label(self) -> str:
         """The label of the article that shows this row."""
-        return f"{CRITERION} {self.code}"
+        return f"{CRITERION} {self.number}"
+
+    def is_named_by(self, article: Article) -> bool:
+        """Say whether an article's label has this row's number or code."""
+        return article.label in (self.label, f"{CRITERION} {self.code}")
 
 
 def list_rows(table: Mapping[str, Any]) -> tuple[ConsultedRow, ...]:
     """Return the scored rows of a table's document, in order."""
     return tuple(
-        ConsultedRow(index, line.code, line.name, line.node.get("name_en") or "", _hash_row(line))
+        ConsultedRow(
+            index, line.code, line.label, line.name, line.node.get("name_en") or "", _hash_row(line)
+        )
         for index, line in enumerate(read_lines(table))
         if line.area and not line.is_heading
     )
@@ -54,9 +62,9 @@ def match_rows(
     """
     candidates = [article for article in articles if article.label.startswith(CRITERION)]
     tests: tuple[Callable[[Article, ConsultedRow], bool], ...] = (
-        lambda article, row: _has_wording(article, row) and article.label == row.label,
+        lambda article, row: _has_wording(article, row) and row.is_named_by(article),
         _has_wording,
-        lambda article, row: article.label == row.label,
+        lambda article, row: row.is_named_by(article),
     )
     matches: dict[int, ConsultedRow] = {}
     free_rows = list(rows)

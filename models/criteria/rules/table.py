@@ -14,9 +14,10 @@ from typing import Any
 
 from models.criteria.rules import settings
 from models.criteria.rules.answers import Answer
-from models.criteria.rules.default_names import ONLY_PART, read_names
+from models.criteria.rules.default_names import read_names
 from models.criteria.rules.kinds import GIVEN, WITH_LEVELS, RuleKind
 from models.criteria.rules.kinds.rule import Rule, Working
+from models.criteria.rules.labels import find_hidden_prefix, write_label
 from models.criteria.rules.setting_origins import BALLOT, RuleOrigin, find_origin
 from models.criteria.rules.settings import (
     RESCALE,
@@ -256,6 +257,11 @@ class CriteriaTable:
         return tuple(self.by_code)
 
     @cached_property
+    def labels(self) -> Mapping[str, str]:
+        """Code -> label, of all headings and items."""
+        return {node.code: node.label for node in walk_tree(self.parts)}
+
+    @cached_property
     def workings(self) -> dict[tuple[Any, ...], Working]:
         """The cache of recently computed item points; see `sum_sheet`."""
         return {}
@@ -275,8 +281,13 @@ class CriteriaTable:
         return self.by_code[code]
 
     def get_label(self, code: str) -> str:
-        """Return what people read for a stored code; the code itself if it is no item's."""
-        return self.by_code[code].label if code in self.by_code else code
+        """Return what people read for a stored code; the code itself if it is no row's."""
+        return self.labels.get(code, code)
+
+    def find_code(self, text: str) -> str:
+        """Return the stored code that a label stands for; any other text as it is."""
+        codes = {label: code for code, label in self.labels.items()}
+        return codes.get(text, text)
 
     def part_of(self, code: str) -> Group:
         """Return the top-level part that holds the group or item `code`. Raises KeyError."""
@@ -287,15 +298,8 @@ class CriteriaTable:
 
 
 def read_table(data: Data) -> CriteriaTable:
-    """Build the table from a document in which `check_table` finds no fault.
-
-    A row's `label` is what every screen and paper prints. It is the row's code, except in a flat
-    table, whose only part has no number for its readers: there I.1 is 1.
-    """
-    first, *others = data["sections"]
-    has_extras = data.get("bonus") or data.get("deductions")
-    is_flat = not others and (not has_extras or first["name_vi"] == ONLY_PART)
-    hidden = f"{first['code']}." if is_flat else ""
+    """Build the table from a document in which `check_table` finds no fault."""
+    hidden = find_hidden_prefix(data)
     title_vi, title_en = read_names(data, "title_vi", "title_en")
     ranking = as_mapping(data.get("ranking"))
     return CriteriaTable(
@@ -325,12 +329,6 @@ def read_table(data: Data) -> CriteriaTable:
     )
 
 
-def _write_label(code: str, hidden: str) -> str:
-    """Drop the `hidden` beginning of a code, unless a letter is left, which passes for a choice."""
-    number = code.removeprefix(hidden)
-    return number if number[:1].isdigit() else code
-
-
 def _group(data: Data, hidden: str) -> Group:
     children = tuple(
         _group(child, hidden) if child["kind"] == RuleKind.GROUP else _item(child, hidden)
@@ -338,7 +336,7 @@ def _group(data: Data, hidden: str) -> Group:
     )
     most = read_number(data, "max") or ZERO
     taken_max = read_number(data, "taken_max")
-    label = _write_label(data["code"], hidden)
+    label = write_label(data["code"], hidden)
     return Group(data["code"], *_names(data), most, children, taken_max, label=label)
 
 
@@ -383,7 +381,7 @@ def _item(data: Data, hidden: str = "") -> Item:
     numbers = {name: read_number(params, name) for name in kind.rule.parameters}
     return Item(
         code=data["code"],
-        label=_write_label(data["code"], hidden),
+        label=write_label(data["code"], hidden),
         max=read_number(data, "max") or ZERO,
         unit=as_text(data.get("unit")),
         parameters={name: value for name, value in numbers.items() if value is not None},

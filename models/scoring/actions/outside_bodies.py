@@ -45,7 +45,7 @@ def assign_items(
         raise NotYourCluster
     row = current_set(session, cluster_id, year)
     table = get_cached_table(session, row.id, row.content_hash).table
-    wanted = list(dict.fromkeys(codes))
+    wanted = list(dict.fromkeys(map(table.find_code, codes)))
     for code in wanted:
         if not items_under(table, {code}):
             raise UnknownItem(code)

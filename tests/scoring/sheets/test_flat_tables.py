@@ -7,6 +7,8 @@ import pytest
 from handlers.on import ROUTES
 from handlers.route import get_route_name
 from models.criteria.rules.table import read_table
+from models.criteria.tables import CriteriaSet
+from models.people.tables import Charge
 from models.scoring.actions.score_table.review import object_to
 from tests.criteria.rules.own_rows import HEADINGS
 from tests.criteria.rules.transcript.grid_helpers import Owner
@@ -49,9 +51,9 @@ def test_only_a_flat_table_leaves_out_its_parts_number(rows, labels):
     assert table.items[0].code.startswith("I.")
 
 
-async def read_screens(phone):
-    """Return the text of one screen of each kind that the buttons about scores lead to."""
-    await phone.send("/start")
+async def read_screens(phone, routes=SCORING_SCREENS, first=None):
+    """Return the text of one screen of each kind that the buttons of these routes lead to."""
+    await (phone.tap_data(first) if first else phone.send("/start"))
     texts = [post.data["text"] for post in phone.from_bot]
     seen, waiting = set(), []
     while True:
@@ -59,7 +61,7 @@ async def read_screens(phone):
         markup = phone.at(phone.card_id).data["reply_markup"]["inline_keyboard"]
         for route in (button.get("callback_data", "") for row in markup for button in row):
             name = get_route_name(route)
-            if name in ROUTES and name.startswith(SCORING_SCREENS) and name not in seen:
+            if name in ROUTES and name.startswith(routes) and name not in seen:
                 seen.add(name)
                 waiting.append(route)
         if not waiting:
@@ -97,6 +99,23 @@ async def test_no_screen_letter_or_paper_of_a_review_shows_the_stored_code(stage
     assert any("2. Dự toán" in text for text in texts)
     assert any("Dự toán" in paper for paper in papers)
     assert sorted(set(STORED_CODE.findall("\n".join([*texts, *papers])))) == []
+
+
+@pytest.mark.telegram
+async def test_the_editor_and_an_outside_body_take_and_show_the_same_numbers(stage, tmp_path):
+    head = await stage.head()
+    adopt_table(stage, tmp_path, THREE_ITEMS)
+    set_id = stage.rows(CriteriaSet)[-1].id
+
+    texts = await read_screens(head, ("outline.",), f"outline.show:{set_id}:0")
+    await head.tap_data("outside.show:1:2026")
+    await head.enter("Sở Tài chính")
+    await head.enter("2, 3")
+
+    assert any("2 Dự toán" in text for text in texts)
+    assert "2, 3" in head.card
+    assert [list(charge.codes) for charge in stage.rows(Charge)] == [["I.2", "I.3"]]
+    assert STORED_CODE.findall("\n".join([*texts, head.card])) == []
 
 
 async def test_the_worksheet_numbers_its_rows_as_the_list_does(stage, tmp_path):

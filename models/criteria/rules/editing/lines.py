@@ -7,7 +7,7 @@ the tree, its sums, the codes of rows that moved, the scale, and references to p
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import chain, count
 from typing import Any
@@ -21,6 +21,7 @@ from models.criteria.rules.import_report import (
 )
 from models.criteria.rules.kinds import RULES, RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
+from models.criteria.rules.labels import find_hidden_prefix, write_label
 from models.criteria.rules.numbering import LONGEST, as_code
 from models.criteria.rules.validation import MOST_PARTS
 from models.shared.document_validation import as_list, as_mapping, as_text, read_number
@@ -50,11 +51,18 @@ class EditorLine:
     """The code of the heading under which it was numbered; None if it has no code yet."""
     unused: UnusedKind = UnusedKind.ROW
     """Its kind of unused content, while it has no area."""
+    hidden: str = ""
+    """The beginning of its code that its label leaves out."""
 
     @property
     def code(self) -> str:
         """Its code; of an unused row, the number that it has in the file."""
         return as_text(self.node.get("code"))
+
+    @property
+    def label(self) -> str:
+        """What people read for its code."""
+        return write_label(self.code, self.hidden)
 
     @property
     def name(self) -> str:
@@ -93,6 +101,8 @@ def read_lines(data: Data) -> list[EditorLine]:
     scored = [line for part in data[SECTIONS] for line in _flatten(part, SECTIONS, 0, "")]
     for area in (BONUS, DEDUCTIONS):
         scored += _flatten(data[area], area, 0, "") if data.get(area) else ()
+    hidden = find_hidden_prefix(data)
+    scored = [replace(line, hidden=hidden) for line in scored]
     codes = {line.code for line in scored}
     after: dict[str, list[EditorLine]] = defaultdict(list)
     for unused_row in read_unused(data):
