@@ -40,7 +40,7 @@ from bot.page.site import Site
 from bot.scheduler import repeat_every
 from bot.service_clock import ServiceClock, forget_service_time
 from bot.system.garbage_collector import pause_collector
-from bot.system.os_limits import raise_open_file_limit
+from bot.system.os_limits import forbid_core_dumps, raise_open_file_limit
 from bot.system.signals import limit_time_to_stop, listen_for_stop, sleep_unless_stopped
 from bot.telegram.interface import Callbacks, WebhookEndpoint
 from bot.telegram.trial import TelegramTrial
@@ -209,6 +209,7 @@ async def serve_until_stopped(config: Config, webhook: str | None, welcome: Welc
         LOG.warning("--webhook is ignored: it needs TELEGRAM_TOKEN in .env or the environment")
         webhook = None
     raise_open_file_limit()
+    forbid_core_dumps()
     stop = listen_for_stop()
     limit_time_to_stop(partial(LOG.error, "the stop hangs; ending by force"))
     await serve_with_stored_settings(config, partial(_serve, webhook, welcome), stop)

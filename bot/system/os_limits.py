@@ -1,4 +1,4 @@
-"""Raise the operating system's limits to what a busy day needs."""
+"""Set the operating system's limits for the running program."""
 
 import sys
 from contextlib import suppress
@@ -17,3 +17,11 @@ def raise_open_file_limit() -> None:
         if soft != resource.RLIM_INFINITY and soft < wanted:
             with suppress(ValueError, OSError):  # macOS has a lower ceiling of its own
                 resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
+
+
+def forbid_core_dumps() -> None:
+    """Keep a crash from writing the process's memory to disk, with its ballots and their keys."""
+    if sys.platform != "win32":
+        import resource  # not on Windows
+
+        resource.setrlimit(resource.RLIMIT_CORE, (0, 0))

@@ -1,10 +1,10 @@
-"""The running program allows itself enough open files for a province's pages."""
+"""The running program allows itself enough open files for a province's pages, and no core dump."""
 
 import resource
 
 import pytest
 
-from bot.system.os_limits import OPEN_FILES, raise_open_file_limit
+from bot.system.os_limits import OPEN_FILES, forbid_core_dumps, raise_open_file_limit
 
 
 @pytest.mark.parametrize(
@@ -25,3 +25,12 @@ def test_the_soft_limit_is_raised_within_the_hard_one(monkeypatch, soft, hard, r
     raise_open_file_limit()
 
     assert calls == ([(raised_to, hard)] if raised_to else [])
+
+
+def test_a_crash_may_write_no_core_dump(monkeypatch):
+    limits = {}
+    monkeypatch.setattr(resource, "setrlimit", limits.__setitem__)
+
+    forbid_core_dumps()
+
+    assert limits == {resource.RLIMIT_CORE: (0, 0)}
