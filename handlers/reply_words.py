@@ -1,8 +1,11 @@
 """The fixed words that stand for buttons in a chat that has none."""
 
+import re
+import unicodedata
 from enum import StrEnum
 
 from handlers.i18n import Translator
+from models.shared.text import COURTESIES, fold_text
 
 
 class Word(StrEnum):
@@ -32,6 +35,50 @@ class Word(StrEnum):
     RECORD = "record"
     PRESENT = "present"
     ADJOURN = "adjourn"
+
+
+_TYPED = {
+    Word.CHANGE: "sua|sua lai|doi|doi lai|change",
+    Word.SKIP: "bo qua|skip",
+    Word.NEXT: "tiep|next",
+    Word.SUBMIT: "nop|submit",
+    Word.EVIDENCE: "minh chung|evidence",
+    Word.NOTE: "ghi chu|note",
+    Word.MORE: "them|chi tiet|more|details",
+    Word.BACK: "quay lai|back",
+    Word.AGREE: "dong y|agree",
+    Word.OPEN: "mo|open",
+    Word.SEND: "gui|goi|send",
+    Word.CONFIRM: "chot|confirm",
+    Word.ALL_MET: "dat het|all met",
+    Word.SCORE: "cham|score",
+    Word.SAVE: "luu|save",
+    Word.ACCEPT: "duyet|accept",
+    Word.REMIND: "nhac|remind",
+    Word.ROLL_CALL: "diem danh|roll call",
+    Word.ALL_HERE: "co du|all here",
+    Word.ALL_AGREE: "dong y het|all agree",
+    Word.RECORD: "ghi|record",
+    Word.PRESENT: "trinh|present",
+    Word.ADJOURN: "be mac|adjourn",
+}
+_PARTICLES = (*COURTESIES, "vang", "ừ", "ok", "đi", "di", "luôn")
+
+
+def parse_control_word(text: str) -> Word | None:
+    """Return the word that a whole message is, with or without accents and polite particles."""
+    bare = fold_words(text)
+    for word, typed in _TYPED.items():
+        if re.fullmatch(typed, bare):
+            return word
+    return None
+
+
+def fold_words(text: str) -> str:
+    """Return a message without accents, polite particles and signs other than a question mark."""
+    # Without accents the polite “dạ” and “ạ” would equal the past “đã” and the asking “à”.
+    words = re.findall(r"\w+|\?", unicodedata.normalize("NFC", text).lower())
+    return fold_text(" ".join(word for word in words if word not in _PARTICLES))
 
 
 def name_order(word: Word, number: int, t: Translator) -> str:

@@ -148,7 +148,7 @@ def edit_in_next_draft(turn: Turn, consultation_id: int, key: int) -> Screen:
     return edit_article(turn, consultation_id, key)
 
 
-@on.text("consult.more", kind=OwnDraft(is_stored=True))
+@on.text("consult.more", kind=OwnDraft(is_stored=True, is_content=True))
 def append_text(turn: Turn, consultation_id: int) -> Screen:
     """Add the typed text at the draft's end, and show the last page."""
     act.append_draft_text(turn.session, turn.me, consultation_id, turn.text)

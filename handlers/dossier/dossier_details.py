@@ -141,7 +141,7 @@ def save_typed_dossier_detail(
     return _save_and_go_on(turn, details, detail, text)
 
 
-@on.text("dossier.written", kind=OwnDraft(is_stored=True))
+@on.text("dossier.written", kind=OwnDraft(is_stored=True, is_content=True))
 def save_first_paragraphs(turn: Turn, cluster_id: int, year: int, code: str, name: str) -> Screen:
     """Save the head's text for a part that was empty, which needs no confirmation."""
     return save_typed_dossier_detail(turn, cluster_id, year, code, name)

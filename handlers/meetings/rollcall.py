@@ -307,23 +307,18 @@ def show_notes(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen:
     return view.render_notes(load_roll_as_keeper(turn, meeting_id), page, turn.t)
 
 
-def _show_latest_notes(turn: Turn, meeting_id: int) -> Screen:
-    state = load_roll_as_keeper(turn, meeting_id)
-    return view.render_notes(state, len(state.said), turn.t)  # a page past the end is the last
-
-
-@on.text("rollcall.said", kind=OwnDraft(is_stored=True))
+@on.text("rollcall.said", kind=OwnDraft(is_stored=True, is_content=True), returns_to="chair")
 def add_note(turn: Turn, meeting_id: int) -> Screen:
-    """Add the typed note to the minutes."""
+    """Add the typed note to the minutes, and ask for no further one."""
     act.add_discussion_note(turn.session, turn.me, meeting_id, turn.text, turn.now)
-    return _show_latest_notes(turn, meeting_id).with_notice(turn.t("✅ Noted for the minutes."))
+    return show_attendance(turn, meeting_id).with_notice(turn.t("✅ Noted for the minutes."))
 
 
 @on.act("rollcall.unsaid")
 def remove_last_note(turn: Turn, meeting_id: int, note_count: int) -> Screen:
     """Remove the last of the `note_count` notes that the screen showed."""
     act.remove_discussion_note(turn.session, turn.me, meeting_id, note_count, turn.now)
-    return _show_latest_notes(turn, meeting_id)
+    return show_notes(turn, meeting_id, note_count)  # a page past the end is the last
 
 
 # -- the letter -----------------------------------------------------------------------------------

@@ -301,7 +301,15 @@ def open_draft(turn: Turn, cluster_id: int, year: int, page: PageNumber = 0) -> 
 
 def _render_draft(turn: Turn, draft: AgreementDraft, page: int = 0) -> Screen:
     name = access.seat_in(turn.me, draft.cluster_id).cluster_name
-    return draft_view.render_draft(draft, name, page, turn.now, turn.t, _measure_room(turn))
+    is_asking = not draft.contents or _is_untouched_suggestion(turn, draft)
+    room = _measure_room(turn)
+    return draft_view.render_draft(draft, name, page, turn.now, turn.t, room, is_asking=is_asking)
+
+
+@on.show("agreement.more")
+def ask_further_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Ask for contents to add to the draft."""
+    return draft_view.ask_further_contents(_load_draft(turn, cluster_id, year), turn.t)
 
 
 def _show_content(turn: Turn, draft: AgreementDraft, number: int) -> Screen:
@@ -310,7 +318,7 @@ def _show_content(turn: Turn, draft: AgreementDraft, number: int) -> Screen:
     return _render_draft(turn, draft, (number - 1) // per_page)
 
 
-@on.text("agreement.typed", kind=OwnDraft())
+@on.text("agreement.typed", kind=OwnDraft(is_content=True))
 def add_typed_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Add the typed contents to the draft; a list of them replaces an untouched suggestion."""
     draft = _load_draft(turn, cluster_id, year)
@@ -375,7 +383,7 @@ def _check_number(draft: AgreementDraft, number: int) -> None:
         raise UnknownButton
 
 
-@on.text("agreement.changed", kind=OwnDraft())
+@on.text("agreement.changed", kind=OwnDraft(is_content=True))
 def save_agreement_clause(turn: Turn, cluster_id: int, year: int, number: int) -> Screen:
     """Replace one content with those that were typed, one a line."""
     draft = _load_draft(turn, cluster_id, year)

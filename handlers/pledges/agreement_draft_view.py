@@ -11,7 +11,6 @@ from handlers.layout import Entry, Layout
 from handlers.navigation import back_button, home_button
 from handlers.paging import MENU_LIMIT, page_menu, select_page
 from handlers.pledges.agreement_view import (
-    ROOM,
     count_clauses_per_page,
     format_agreement_clause,
     format_clause_count,
@@ -80,9 +79,14 @@ def render_draft(
     page: int,
     now: datetime,
     t: Translator,
-    room: int | None = ROOM,
+    room: int | None,
+    *,
+    is_asking: bool,
 ) -> Screen:
-    """List the draft's contents and ask for more. In a short list, each leads to its editing."""
+    """List the draft's contents. In a short list, each leads to its editing.
+
+    `is_asking`: the head has written nothing yet, so the screen itself asks for the contents.
+    """
     args = (draft.cluster_id, draft.year)
     per_page = count_clauses_per_page(draft.contents, room)
     pager = select_page(draft.contents, page, per_page, "agreement.new", *args)
@@ -96,6 +100,41 @@ def render_draft(
             else make_clause_entry(number, content, pack("agreement.content", *args, number), t)
             for number, content in enumerate(pager.rows, pager.first)
         ),
+    )
+    rows = make_rows(
+        *pager.turning,
+        bool(draft.contents) and button(t("▶️ Continue"), "agreement.place", *args, style="primary"),
+        not is_asking and button(t("Add contents"), "agreement.more", *args),
+        is_long and button(t("Edit a content"), "agreement.pick", *args, role="link"),
+        bool(draft.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
+        home_button(t),
+    )
+    return compose(
+        _add_question(layout, t) if is_asking else layout,
+        rows,
+        route=pager.route,
+        asks=pack("agreement.typed", *args) if is_asking else "",
+        takes=pack("agreement.word", *args),
+        kept=draft.kept(),
+    )
+
+
+def ask_further_contents(draft: AgreementDraft, t: Translator) -> Screen:
+    """Ask for one text or file, whose contents are added to the draft."""
+    args = (draft.cluster_id, draft.year)
+    return compose(
+        _add_question(lay_out_heading(draft.year, format_clause_count(draft.contents, t), t), t),
+        make_rows(back_button(t, "agreement.new", *args)),
+        route=pack("agreement.more", *args),
+        asks=pack("agreement.typed", *args),
+        takes=pack("agreement.word", *args),
+        kept=draft.kept(),
+    )
+
+
+def _add_question(layout: Layout, t: Translator) -> Layout:
+    return replace(
+        layout,
         footnote=t(
             "A target is typed as “Trees planted: 500 trees”. A table may be copied from Word or "
             "Excel."
@@ -105,21 +144,6 @@ def render_draft(
             t("Or send the agreement as a Word file."),
         ),
         placeholder=t("Contents of the agreement"),
-    )
-    rows = make_rows(
-        *pager.turning,
-        bool(draft.contents) and button(t("▶️ Continue"), "agreement.place", *args, style="primary"),
-        is_long and button(t("Edit a content"), "agreement.pick", *args, role="link"),
-        bool(draft.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
-        home_button(t),
-    )
-    return compose(
-        layout,
-        rows,
-        route=pager.route,
-        asks=pack("agreement.typed", *args),
-        takes=pack("agreement.word", *args),
-        kept=draft.kept(),
     )
 
 

@@ -258,7 +258,7 @@ def _render_targets(
     return draft_view.ask_targets(draft, unit.name, common, page, turn.t)
 
 
-@on.text("registration.typed", kind=OwnDraft())
+@on.text("registration.typed", kind=OwnDraft(is_content=True))
 def add_typed_targets(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Add the typed targets to the draft, and show the last page, where they are listed."""
     draft, unit = _load_draft(turn, cluster_id, year, unit_id)
@@ -279,7 +279,7 @@ def _check_number(draft: RegistrationDraft, number: int) -> None:
         raise UnknownButton
 
 
-@on.text("registration.changed", kind=OwnDraft())
+@on.text("registration.changed", kind=OwnDraft(is_content=True))
 def save_target(turn: Turn, cluster_id: int, year: int, unit_id: int, number: int) -> Screen:
     """Replace one target with those that were typed, one a line."""
     draft, unit = _load_draft(turn, cluster_id, year, unit_id)

@@ -180,7 +180,7 @@ def _read_part(
     return str(getattr(report.words, REPORT.field(part).name))
 
 
-@on.text("report.typed", kind=OwnDraft(_read_part, is_long=True))
+@on.text("report.typed", kind=OwnDraft(_read_part, is_long=True, is_content=True))
 def save_report_section(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, part: str
 ) -> Screen:
@@ -190,7 +190,7 @@ def save_report_section(
     return show_report(turn, cluster_id, year, code, unit_id, part).with_notice(turn.t("✅ Saved."))
 
 
-@on.text("report.more", kind=OwnDraft(is_long=True))
+@on.text("report.more", kind=OwnDraft(is_long=True, is_content=True))
 def append_to_part(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, part: str
 ) -> Screen:

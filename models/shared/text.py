@@ -15,6 +15,8 @@ from models.shared.refusals import HiddenCharacters, NothingTyped, ReasonNeeded,
 WORDS_AT_MOST = 1000
 """The most characters in a question, an answer or an explanation."""
 REASON_AT_LEAST = 5
+FULL_MESSAGE = 1_900
+"""A message of so many characters may have been cut by the chat, which sends the rest at once."""
 
 _HIDDEN = frozenset({"Cc", "Cf", "Cs", "Co", "Cn", "Zl", "Zp"})
 _BLANK = frozenset("\u115f\u1160\u2800\u3164\uffa0")

@@ -194,7 +194,9 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
 
     await head.tap("✍️ Ghi ý kiến")
     await head.send("Cục Thống kê: đề nghị giảm số nội dung chấm điểm")
-    await head.send("nhầm")
+    await head.tap_data(f"rollcall.notes:{meeting.id}")
+    await head.send("Kho bạc: nhất trí với dự thảo")
+    await head.tap_data(f"rollcall.notes:{meeting.id}")
     await head.tap("🗑 Bỏ ý kiến cuối")
     await head.tap("◀️ Về danh sách")
     await head.tap("Tải biên bản")

@@ -35,7 +35,6 @@ OPINION = "Hải Dương đề nghị tổ chức học tập kinh nghiệm tron
 async def note_opinion(head):
     await head.tap("Ghi ý kiến")
     await head.send(OPINION)
-    await head.tap("Về điều hành")
 
 
 async def change_three_scores(head):

@@ -21,6 +21,8 @@ async def put_up(stage, text=NINE):
     await head.tap_data(f"agreement.year:{cluster_in(stage)}:2026")
     await head.tap("Soạn giao ước")
     await head.send(text)
+    if "Đúng, lưu lại" in head.buttons:  # a long text waits for its further pieces
+        await head.tap("Đúng, lưu lại")
     await head.tap("Tiếp tục")
     await head.tap("Gửi các đơn vị ký")
     return head

@@ -29,7 +29,9 @@ async def send_for_signing(stage, head):
 )
 async def test_only_a_list_replaces_an_untouched_suggestion(stage, messages, contents):
     head = await open_next_draft(stage)
-    for lines in messages:
+    for number, lines in enumerate(messages):
+        if number:
+            await head.tap("Thêm nội dung")
         await head.send("\n".join(lines))
 
     assert await send_for_signing(stage, head) == contents

@@ -35,7 +35,7 @@ from handlers.voting.conference.back_to_chair import strip_return_route
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard
 from models.shared.savepoint import open_savepoint
-from models.shared.text import fold_text
+from models.shared.text import FULL_MESSAGE, fold_text
 
 _NEARLY_THE_SAME = 0.85
 """The share of words that a corrected text has in common with the first one."""
@@ -51,6 +51,12 @@ class Attempt(NamedTuple):
 def get_kind(asks: str) -> Kind:
     """Return a field's kind; the safest if it has declared none."""
     return on.FIELD_KINDS.get(get_route_name(asks), ForOthers())
+
+
+def takes_content(asks: str) -> bool:
+    """Say whether a field's text goes into a paper as it is typed."""
+    kind = get_kind(asks)
+    return isinstance(kind, OwnDraft) and kind.is_content
 
 
 def is_bare_value(turn: Turn, asks: str) -> bool:
@@ -104,7 +110,9 @@ def submit_text(turn: Turn, route: str, asks: str, *, is_doubtful: bool = False)
     With `is_doubtful` the text may not be meant for this field, so not even a bare one is saved.
     """
     proposal = TextProposal(route, asks, turn.text)
-    if word_doubt(turn, asks) and is_readable(turn, asks):
+    is_unsure = (is_doubtful and takes_content(asks)) or _may_be_cut(turn, asks, turn.text)
+    must_wait = word_doubt(turn, asks) or (is_unsure and not read_draft(turn, asks))
+    if must_wait and is_readable(turn, asks):
         question = render_question(turn, route)
         return _show_proposal(turn, question, proposal._replace(route=question.route))
 
@@ -112,6 +120,17 @@ def submit_text(turn: Turn, route: str, asks: str, *, is_doubtful: bool = False)
     is_stored_draft = isinstance(kind, OwnDraft) and kind.is_stored
     may_write = not is_doubtful and (is_stored_draft or is_bare_value(turn, asks))
     return _run_or_propose(turn, proposal, may_write=may_write)
+
+
+def _may_be_cut(turn: Turn, asks: str, text: str) -> bool:
+    """Say whether a text may be only the beginning of a pasted content."""
+    return takes_content(asks) and len(text) >= FULL_MESSAGE and not turn.by_page
+
+
+def awaits_rest(turn: Turn) -> bool:
+    """Say whether the beginning of a pasted content is on screen, so that a text continues it."""
+    pending = Conversation.load(turn.kept).proposal
+    return pending is not None and _may_be_cut(turn, pending.asks, pending.text)
 
 
 def submit_chosen_text(turn: Turn, proposal: TextProposal) -> Screen:
@@ -185,7 +204,7 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
     else:
         kind = get_kind(proposal.asks)
         is_own = not isinstance(kind, ForOthers)
-        is_long = isinstance(kind, OwnDraft) and kind.is_long
+        is_long = _is_continued(turn, proposal)
         doubt = word_doubt(replace(turn, text=text), proposal.asks)
         screen = view.propose_text(
             question, text, digest, turn.t, is_own=is_own, doubt=doubt, is_long=is_long
@@ -193,6 +212,13 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
     # The proposal takes the place of a guess, and of a text that was set aside.
     kept = {**drop_keys(turn.kept, GUESSED, SET_ASIDE), **question.kept}
     return Conversation(proposal=proposal).add_to(replace(screen, asks=proposal.asks, kept=kept))
+
+
+def _is_continued(turn: Turn, proposal: TextProposal) -> bool:
+    """Say whether a further text is joined to a proposed one."""
+    kind = get_kind(proposal.asks)
+    is_long = isinstance(kind, OwnDraft) and kind.is_long
+    return is_long or _may_be_cut(turn, proposal.asks, proposal.text)
 
 
 def _name_replacing(turn: Turn, asks: str) -> Markup:
@@ -227,22 +253,38 @@ def join_pending_text(turn: Turn, asks: str) -> str:
     pending = Conversation.load(turn.kept).proposal
     if pending is None or not isinstance(kind, OwnDraft) or kind.takes_questions:
         return turn.text
-    if pending.asks != asks or not (pending.meets_draft or kind.is_long):
+    if pending.asks != asks:
         return turn.text
-    if kind.is_long:
+    if _is_continued(turn, pending):
         return _continue_long_text(pending.text, turn.text)
+    if not pending.meets_draft:
+        return turn.text
     lines = pending.text.splitlines()
     is_rewrite = any(_repeats_most(turn.text, part) for part in (pending.text, *lines[:1]))
     return turn.text if is_rewrite else f"{pending.text}\n{turn.text}"
 
 
 def _continue_long_text(beginning: str, text: str) -> str:
-    if f"\n{text}\n" in f"\n{beginning}\n":  # a part was sent twice
+    is_at_edge = beginning.startswith(f"{text} ") or beginning.endswith(f" {text}")
+    if is_at_edge or f"\n{text}\n" in f"\n{beginning}\n":  # a part was sent twice
         return beginning
     # The parts of a report share many phrases, so only nearly the same text is a correction.
     matcher = SequenceMatcher(None, _list_words(beginning), _list_words(text))
     is_rewrite = text.startswith(beginning) or matcher.ratio() > _NEARLY_THE_SAME
-    return text if is_rewrite else f"{beginning}\n{text}"
+    is_cut_in_line = len(beginning) >= FULL_MESSAGE and text[:1].islower() and text[1:2] != ")"
+    gap = " " if is_cut_in_line else "\n"
+    return text if is_rewrite else f"{beginning}{gap}{text}"
+
+
+def find_served_request(turn: Turn, request: str, reply: Screen) -> str:
+    """Return the route whose work a reply has done; empty while a text is only proposed.
+
+    The button that confirms a text stands for that text's field.
+    """
+    if Conversation.load(reply.kept).proposal:
+        return ""
+    proposal = Conversation.load(turn.kept).proposal
+    return proposal.asks if proposal and get_route_name(request) == view.CONFIRM else request
 
 
 def keep_conversation(turn: Turn, screen: Screen) -> Screen:

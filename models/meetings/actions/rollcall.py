@@ -451,7 +451,7 @@ def _note_window(
 
 
 NAME_LIMIT = 120
-NOTE_AT_MOST = 2000
+NOTE_AT_MOST = 8000
 NOTES_AT_MOST = 100
 
 

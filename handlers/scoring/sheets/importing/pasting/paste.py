@@ -8,13 +8,14 @@ from handlers.scoring.sheets.importing.pasting.coded_answers import propose_code
 from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
-from handlers.scoring.sheets.importing.pasting.reading import FULL_MESSAGE, read_piece
+from handlers.scoring.sheets.importing.pasting.reading import read_piece
 from handlers.scoring.sheets.importing.pasting.recognition import is_column
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
 from models.scoring.refusals import PasteTooLong
+from models.shared.text import FULL_MESSAGE
 
 MOST_PIECES = 60
 MOST_CHARACTERS = 120_000

@@ -40,9 +40,8 @@ from models.scoring.rules.filled_table import FilledTable, read_self_scores
 from models.scoring.rules.score_column import list_columns
 from models.scoring.rules.totals_only import WHOLE
 from models.shared.points import ZERO
+from models.shared.text import FULL_MESSAGE
 
-FULL_MESSAGE = 1_900
-"""A message of so many characters may have been cut by the chat, which sends the rest at once."""
 _USUAL_SHARE = Decimal("0.7")
 """No unit takes off so large a share of the standard points, and most give themselves more."""
 _NUMBER_HEADING = "TT"
