@@ -53,6 +53,10 @@ class DossierDraft(Table, table=True):
     """The fingerprint of the contents that the head last downloaded."""
     secretary: str = Field(default="", max_length=100, sa_column_kwargs={"server_default": ""})
     """Who signs as secretary, if the head had to name somebody."""
+    signer: dict[str, str] = Field(
+        default_factory=dict, sa_column=Column(JSON, nullable=False, server_default="{}")
+    )
+    """By the id of the head's unit, who chairs and signs: “name, title”; empty for its leader."""
     report_texts: dict[str, str] = Field(
         default_factory=dict, sa_column=Column(JSON, nullable=False, server_default="{}")
     )

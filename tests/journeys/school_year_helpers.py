@@ -157,6 +157,8 @@ async def decide_at_conference(stage, people):
     await people[-1].choose("Đúng")
     await wait_for_news(stage)
     await stage.later(minutes=1)
+    if "Ai chủ trì và ký văn bản?" in head.screen:
+        await head.send("Nguyễn Văn An, Hiệu trưởng")
     await head.choose("Bế mạc")
     await wait_for_news(stage)
 

@@ -19,6 +19,7 @@ from tests.journeys.year_helpers import (
     take_task,
     wait_for_news,
 )
+from tests.meetings.signer_helpers import let_leaders_sign
 from tests.newcomer.checks import MINUTES, Paper, read_archive
 from tests.newcomer.mind import PEOPLE
 from tests.zalo.platforms import TOKEN
@@ -130,6 +131,7 @@ async def vote_on_honours_in_secret(stage, people):
 async def elect_and_close(stage, head, witness):
     await chair(stage, head, UNITS[1], "Giơ tay", "Mở bầu", "giơ tay đồng ý", "Kiểm phiếu")
     await chair(stage, head, UNITS[2], "Mở bầu", "giơ tay đồng ý", "Kiểm phiếu")
+    stage.do(let_leaders_sign)
     await chair(stage, head, "Bỏ qua bước", "Mời xác nhận")
     await wait_for_news(stage)
     await witness.choose("Đúng")

@@ -25,6 +25,7 @@ from tests.journeys.year_helpers import (
     take_task,
     wait_for_news,
 )
+from tests.meetings.signer_helpers import let_leaders_sign
 from tests.zalo.platforms import TOKEN
 from tests.zalo.quota_helpers import WARNING, read_count, set_count
 from tests.zalo.reading_helpers import find_key
@@ -99,6 +100,7 @@ async def hold_conference(stage, people):
         await head.choose("Xã ")  # the first nominee
         await vote_by_hands(stage, head)
 
+    stage.do(let_leaders_sign)
     await chair(stage, head, "Bỏ qua bước", "Mời xác nhận")
     await wait_for_news(stage)
     witness = next(person for person in people[1:] if person.is_offered("Đúng"))

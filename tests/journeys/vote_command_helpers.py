@@ -7,6 +7,7 @@ from tests.journeys.year_helpers import (
     take_task,
     wait_for_news,
 )
+from tests.meetings.signer_helpers import let_leaders_sign
 
 VOTE = "/bieuquyet"
 SIZE = 4
@@ -85,6 +86,7 @@ async def decide_review(stage, people, *, is_year_end, has_meeting):
         await count_votes(stage, head, "Bầu Cụm")
 
     if has_meeting:
+        stage.do(let_leaders_sign)
         await head.choose("Bỏ qua bước", "Bế mạc")
     else:
         await head.choose("Công bố", "Công bố")

@@ -64,6 +64,7 @@ async def hold_the_conference(stage, users):
     await head.phone.send("Thanh Hóa")
     await head.tap("Gửi các đơn vị ký", "bản ký giấy")
     await head.phone.send_photo(picture())
+    await head.phone.send("Nguyễn Văn An, Chủ tịch")
     await head.tap("Bế mạc ")
 
 

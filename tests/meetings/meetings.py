@@ -15,6 +15,7 @@ from models.reminders.duties.meetings import list_duties
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Card
 from tests.databases import CLUSTER
+from tests.meetings.signer_helpers import let_leaders_sign
 
 TITLE = "Hội nghị tổng kết năm 2026"
 STARTS = datetime(2026, 12, 15, 1, tzinfo=UTC)
@@ -38,6 +39,7 @@ class Gathering:
         self.stage, self.cluster, self.head = stage, cluster, head
         self.id = self.by(meeting_act.create_draft, self.cluster_id, MeetingKind.YEAR_END, TITLE,
                           starts_at)  # fmt: skip
+        stage.do(let_leaders_sign)
         if called:
             self.by(meeting_act.call_meeting, self.id)
 

@@ -9,6 +9,7 @@ from datetime import timedelta
 
 from models.honours.tables import HonourProposal
 from models.scoring.tables import Reopening
+from tests.meetings.signer_helpers import let_leaders_sign
 from tests.newcomer.browser import read_text
 from tests.newcomer.checks import COUNT_MINUTES, MINUTES, REPORT, SUBMISSION, read_archive
 from tests.newcomer.mind import CLAIMS_FIFTEEN, Mind, misspell
@@ -215,6 +216,7 @@ class EarlyClosing(MistakeOfTheHall):
     async def make(self, user):
         if not self.is_at(user, self.mishap.moment):
             return False
+        user.cluster.stage.do(let_leaders_sign)
         await user.tap("Cả chương trình", "Bế mạc")
         if "Mời xác nhận kết quả giơ tay" in user.browser.text:
             await user.tap("Mời xác nhận kết quả giơ tay")

@@ -93,6 +93,7 @@ async def hold_conference(cluster, head):
     await head.send(("ban-ky.png", picture()))
     await head.tap("Mời xác nhận")
     await let_others_act(cluster)
+    await head.send("Nguyễn Văn An, Giám đốc")
     await head.tap("Bế mạc")
 
 

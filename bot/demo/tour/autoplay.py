@@ -33,7 +33,7 @@ TO_FILL_IN = ("sheet.rest", "sheet.set")
 TO_SUBMIT = ("sheet.submit",)
 TO_CALL = ("voting.opened", "chair.open", "chair.take")
 TO_COUNT = ("chair.count", "chair.restart")
-TO_CLOSE = ("chair.close", "chair.papers")
+TO_CLOSE = ("chair.name", "chair.close", "chair.papers")
 MOST_MOVES = 12
 STEP_SECONDS = 90
 """A step that takes longer is given up."""

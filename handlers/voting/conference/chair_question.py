@@ -1,14 +1,17 @@
-"""Ask who has chaired a meeting, if its attendance list does not tell."""
+"""Ask who chairs a meeting if its attendance list does not tell, and once a year who signs."""
 
 from dataclasses import replace
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.documents.paper.letterhead import format_job_title
+from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.navigation import back_button
 from handlers.people.invitation_view import is_unnamed
 from handlers.route import get_route_name, pack
-from handlers.screen import Button, Screen, button, compose
+from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.year.layout_parts import make_rows
@@ -20,9 +23,12 @@ from models.record.rules import hash_value
 from models.voting.queries.motion import has_roll
 from models.voting.queries.signers import (
     NOBODY,
+    find_signing_unit,
+    find_usual_chair,
     list_possible_chairs,
     load_meeting_signers,
     needs_chair_named,
+    needs_signer_named,
 )
 
 
@@ -52,9 +58,11 @@ def ask_who_chaired(turn: Turn, meeting_id: int, is_ending: bool = False) -> Scr
     """
     t = turn.t
     meeting = meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
+    asks = _find_naming_route(turn, meeting, is_ending=is_ending)
     layout = Layout(
-        t("Who chaired the meeting?"),
+        _word_question(turn, meeting),
         body=t("The minutes name this person as chair and as present."),
+        question=_explain_typing(t) if asks else "",
         section=t("Chair the meeting"),
     )
     rows = make_rows(
@@ -63,7 +71,34 @@ def ask_who_chaired(turn: Turn, meeting_id: int, is_ending: bool = False) -> Scr
         back_button(t, "chair.show", meeting_id),
     )
     route = pack("chair.who", meeting_id, int(is_ending))
-    return compose(layout, rows, route=route, is_dialog=True)
+    return compose(layout, rows, route=route, asks=asks, is_dialog=True)
+
+
+def may_name_signer(turn: Turn, meeting: Meeting) -> bool:
+    """Say whether the reader runs a meeting as head, so that she can say who signs for her unit."""
+    may_run = may_in_meeting(turn.me, meeting, Right.RUN)
+    return may_run and find_signing_unit(turn.session, meeting) is not None
+
+
+def asks_for_signer(turn: Turn, meeting: Meeting) -> bool:
+    """Say whether the reader's choice of a chair also says who signs the year's papers."""
+    return may_name_signer(turn, meeting) and needs_signer_named(turn.session, meeting)
+
+
+def _word_question(turn: Turn, meeting: Meeting) -> Markup:
+    if asks_for_signer(turn, meeting):
+        return turn.t("Who chairs and signs the papers?")
+    return turn.t("Who chaired the meeting?")
+
+
+def _explain_typing(t: Translator) -> Markup:
+    return t("If somebody else chairs and signs, send the name and title: Nguyễn Văn An, Giám đốc")
+
+
+def _find_naming_route(turn: Turn, meeting: Meeting, *, is_ending: bool) -> str:
+    """Return the route that takes the signer's typed name; nothing if the reader cannot give it."""
+    may_name = may_name_signer(turn, meeting)
+    return pack("chair.signer", meeting.id, int(is_ending)) if may_name else ""
 
 
 def require_known_chair(context: StepContext, panel: Panel) -> Panel:
@@ -81,8 +116,15 @@ def require_known_chair(context: StepContext, panel: Panel) -> Panel:
     is_closing = panel.action is not None and get_route_name(panel.action.to) == "chair.close"
     if is_closing and needs_chair_named(turn.session, meeting):
         answers = list_chair_answers(turn, meeting)
-        layout = replace(panel.layout, question=turn.t("Who chaired the meeting?"), footnote="")
-        return replace(panel, layout=layout, action=None, rows=make_rows(*answers))
+        asks = _find_naming_route(turn, meeting, is_ending=True)
+        question = join_lines(_word_question(turn, meeting), asks and _explain_typing(turn.t))
+        layout = replace(panel.layout, question=question, footnote="")
+        return replace(panel, layout=layout, action=None, rows=make_rows(*answers), asks=asks)
+
+    if is_closing and (usual := find_usual_chair(turn.session, meeting)):
+        chair = turn.t("Chair of the meeting: %(name)s.", name=usual.name)
+        layout = replace(panel.layout, body=join_lines(panel.layout.body, chair))
+        return replace(panel, layout=layout, links=(*panel.links, ask))
 
     # An answer can be corrected, and a substitute need not have chaired.
     is_substitute = any(

@@ -5,20 +5,22 @@ from dataclasses import replace
 from typing import Any
 
 from handlers import on
+from handlers.field_kinds import OwnValue, is_name
 from handlers.layout import Layout
 from handlers.reply_words import Word
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.conference.acting_chair_view import name_offices
 from handlers.voting.conference.chair import show_closing_step
-from handlers.voting.conference.chair_question import identify_attendee
+from handlers.voting.conference.chair_question import asks_for_signer, identify_attendee
 from handlers.voting.conference.chair_view import show_chair_screen
-from models.meetings.actions.chair import name_chair
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right, reload_rights
+from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
-from models.voting.queries.signers import list_possible_chairs
+from models.voting.actions.conferences.signer import name_listed_chair, name_signer
+from models.voting.queries.signers import find_signing_unit, list_possible_chairs
 
 
 @on.act("chair.name", light=True)
@@ -30,8 +32,26 @@ def record_chair(turn: Turn, meeting_id: int, key: str, is_ending: bool = False)
     if chair is None:
         raise UnknownButton
 
-    name_chair(turn.session, turn.me, meeting_id, chair.unit.unit_id, chair.name, turn.now)
+    unit_id = chair.unit.unit_id
+    if asks_for_signer(turn, meeting) and unit_id == find_signing_unit(turn.session, meeting):
+        name_signer(turn.session, turn.me, meeting_id, chair.name, chair.title, turn.now)
+    else:
+        name_listed_chair(turn.session, turn.me, meeting, chair, turn.now)
     receipt = turn.t("✅ Chair of the meeting: %(name)s.", name=chair.name)
+    show = show_closing_step if is_ending else show_chair_screen
+    return show(turn, meeting_id).with_notice(receipt)
+
+
+def _begins_with_name(turn: Turn) -> bool:
+    return is_name(replace(turn, text=turn.text.partition(",")[0]))
+
+
+@on.text("chair.signer", kind=OwnValue(_begins_with_name))
+def record_signer(turn: Turn, meeting_id: int, is_ending: bool) -> Screen:
+    """Note who chairs and signs by a typed name and title, and go back to where that was asked."""
+    name, _, title = map(str.strip, strip_name_courtesies(turn.text).partition(","))
+    name_signer(turn.session, turn.me, meeting_id, name, title, turn.now)
+    receipt = turn.t("✅ %(name)s chairs, and signs the papers.", name=name)
     show = show_closing_step if is_ending else show_chair_screen
     return show(turn, meeting_id).with_notice(receipt)
 

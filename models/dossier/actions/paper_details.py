@@ -121,6 +121,20 @@ def set_missing_place(
     )
 
 
+def store_signer(
+    session: Session, me: Actor, meeting: Meeting, unit_id: int, signer: str, now: datetime
+) -> None:
+    """Store who signs for the head's unit in a meeting's year. The caller has checked the right."""
+    session.get_one(Cluster, meeting.cluster_id, with_for_update={"key_share": True})
+    draft = _load_draft(session, meeting.cluster_id, meeting.year)
+    old = draft.signer.get(str(unit_id))
+    if signer == old:
+        return
+    draft.signer = {**draft.signer, str(unit_id): signer}
+    key = (meeting.cluster_id, meeting.year)
+    note_change(session, me, key, "detail set", now, part="signer", old=old or "", new=signer)
+
+
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:
     """Say whether a number repeats the sent one; each calendar year begins a new series."""
     editions = list_editions(session, subject) if sent and number == sent else ()

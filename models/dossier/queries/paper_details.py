@@ -142,6 +142,12 @@ def find_typed_secretary(session: Session, cluster_id: int, year: int | None) ->
     return draft.secretary if draft else ""
 
 
+def find_typed_signer(session: Session, cluster_id: int, year: int, unit_id: int) -> str | None:
+    """Return who signs that year for the head's unit: empty for its leader, None if not asked."""
+    draft = session.get(DossierDraft, (cluster_id, year))
+    return draft.signer.get(str(unit_id)) if draft else None
+
+
 def suggest_details(session: Session, details: PaperDetails, today: date) -> dict[PaperDetail, str]:
     """Return likely answers for the head to confirm: the place, and the next free numbers."""
     half = details.half

@@ -30,16 +30,20 @@ def name_chair(
 ) -> None:
     """Say who chairs or has chaired a meeting, and put that person on its attendance list.
 
+    A title may follow the name, after a comma.
+
     Who: the head or the secretary. When: roll has been called; after the closing, only for a unit
     that attended. A correction takes off the list whoever only the earlier answer had put on it.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, MeetingNotCalled,
     MeetingCancelled, RollNotOpened, NotInvited, MeetingEnded, NothingTyped, TextTooLong.
     """
     meeting = lock_called_meeting(session, me, meeting_id, Right.PREPARE)
-    name = one_line(name, NAME_LIMIT)
+    titled = one_line(name, NAME_LIMIT)
+    name, _, title = map(str.strip, titled.partition(","))
     stays = list_stays(session, meeting_id)
     stay = _ensure_stay(session, me, meeting, unit_id, name, now)
-    if stay.is_chair and is_among_guests(name, stay.name.partition(";")[0]):
+    first = stay.name.partition(";")[0]
+    if stay.is_chair and (first == titled if title else is_among_guests(name, first)):
         return
 
     is_unit_listed = stay in stays
@@ -53,8 +57,9 @@ def name_chair(
             strike_stay(session, me, meeting, corrected, now)
 
     guests = split_guest_names(stay.name)
-    own = next((guest for guest in guests if is_among_guests(name, guest)), name)
-    names = one_line("; ".join(dict.fromkeys((own, *guests))), NAME_LIMIT)
+    listed = next((guest for guest in guests if is_among_guests(name, guest)), name)
+    others = [guest for guest in guests if guest != listed]
+    names = one_line("; ".join((titled if title else listed, *others)), NAME_LIMIT)
     listed_before = stay.name if is_unit_listed else None
     note_stay(session, me, meeting, stay, CHAIR_NAMED, now, old=listed_before, new=names)
     stay.name = names

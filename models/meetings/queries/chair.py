@@ -48,7 +48,7 @@ def find_chair(
     for unit in units:
         for stay in unit.stays:
             if stay.is_chair and stay.people:
-                return _read_attendee(unit, stay.people[0])
+                return read_attendee(unit, stay.people[0])
 
     chairing = next((unit for unit in units if unit.unit_id == unit_id and unit.stays), None)
     if chairing is None:
@@ -87,10 +87,11 @@ def list_leaders(unit: RollUnit, people: Sequence[Speaker]) -> list[Attendee]:
 def list_named_attendees(unit: RollUnit) -> list[Attendee]:
     """List those whom the attendance list names for a unit."""
     people = dict.fromkeys(person for stay in unit.stays for person in stay.people)
-    return [_read_attendee(unit, person) for person in people]
+    return [read_attendee(unit, person) for person in people]
 
 
-def _read_attendee(unit: RollUnit, name_and_title: str) -> Attendee:
+def read_attendee(unit: RollUnit, name_and_title: str) -> Attendee:
+    """Read “name, title” as somebody who attends for a unit."""
     name, _, title = name_and_title.partition(",")
     return Attendee(unit, name.strip(), title.strip())
 

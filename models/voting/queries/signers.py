@@ -6,15 +6,17 @@ from datetime import date
 
 from sqlmodel import Session, col, select
 
-from models.dossier.queries.paper_details import find_typed_secretary
+from models.dossier.queries.paper_details import find_typed_secretary, find_typed_signer
 from models.meetings.queries.chair import (
     Attendee,
     can_add_unit_of_chair,
     find_chair,
     list_leaders,
     list_named_attendees,
+    read_attendee,
 )
 from models.meetings.queries.rollcall import RollUnit, list_roll_units
+from models.meetings.rules import is_among_guests
 from models.meetings.tables import Meeting, MeetingKind, Reply
 from models.people import access
 from models.people.queries.members import (
@@ -86,7 +88,10 @@ def map_signers(
     units: Sequence[RollUnit] = (),
     in_office: date | None = None,
 ) -> dict[Office, Signatory]:
-    """Map each office to its signer: the holding unit's leader, or its delegate in `units`."""
+    """Map each office to its signer.
+
+    That is its unit's delegate in `units`, else whom the head has named, else the unit's leader.
+    """
     if in_office is None:
         in_office = day if year is None else find_office_day(session, cluster_id, year, day)
     present = {unit.unit_id: unit for unit in member_units(session, cluster_id, day)}
@@ -99,16 +104,38 @@ def map_signers(
     # A name in the roster alone does not show that this person has kept any minutes.
     joined = [speaker for speaker in people if speaker.joined]
     signers = dict.fromkeys(Office, NOBODY)
+    head = held.get(Office.HEAD)
+    signing_year = year or load_year_kind(session, cluster_id).year_of(in_office)
+    named = _find_named_signer(session, cluster_id, signing_year, head) if head else None
     for office, unit in held.items():
         row = next((invited for invited in units if invited.unit_id == unit.unit_id), None)
-        among = joined if office is Office.SECRETARY else people
-        signers[office] = _sent(row, _first(among, unit, Role.LEADER))
-    head = held.get(Office.HEAD)
+        leader = _first(joined if office is Office.SECRETARY else people, unit, Role.LEADER)
+        signers[office] = _sent(row, named if named and office is Office.HEAD else leader)
     if head is not None and held.get(Office.SECRETARY, head) == head:
-        signers[Office.SECRETARY] = _own_secretary(joined, head)
+        signers[Office.SECRETARY] = _own_secretary(joined, head, named)
     if typed := find_typed_secretary(session, cluster_id, year):
         signers[Office.SECRETARY] = Signatory(typed, "", "")
     return signers
+
+
+def find_signer(session: Session, cluster_id: int, year: int, day: date) -> Signatory | None:
+    """Return who chairs and signs in a year; None while its head has not said so."""
+    members = member_units(session, cluster_id, find_office_day(session, cluster_id, year, day))
+    head = next((unit for unit in members if Office.HEAD in unit.offices), None)
+    if head is None or find_typed_signer(session, cluster_id, year, head.unit_id) is None:
+        return None
+    return map_signers(session, cluster_id, day, year)[Office.HEAD]
+
+
+def _find_named_signer(
+    session: Session, cluster_id: int, year: int, head: MemberUnit
+) -> Signatory | None:
+    """Return who signs for the head's unit, if that is not the holder of its leader's code."""
+    typed = find_typed_signer(session, cluster_id, year, head.unit_id)
+    if not typed:
+        return None
+    name, _, title = map(str.strip, typed.partition(","))
+    return Signatory(name, title, head.name)
 
 
 def _first(people: Sequence[Speaker], unit: MemberUnit, role: Role) -> Signatory:
@@ -126,11 +153,19 @@ def _sent(row: RollUnit | None, named: Signatory) -> Signatory:
     return named
 
 
-def _own_secretary(people: Sequence[Speaker], head: MemberUnit) -> Signatory:
-    """Return the head unit's only officer as secretary; NOBODY if it has none or several."""
-    mine = (speaker for speaker in people if speaker.unit_id == head.unit_id)
-    officers = [speaker for speaker in mine if speaker.role == Role.OFFICER]
-    return _first(officers, head, Role.OFFICER) if len(officers) == 1 else NOBODY
+def _own_secretary(
+    people: Sequence[Speaker], head: MemberUnit, signer: Signatory | None
+) -> Signatory:
+    """Return the head unit's only clerk as secretary; NOBODY if it has none or several.
+
+    In a unit without officers, that is whoever holds the leader's code for another `signer`.
+    """
+    staff = [speaker for speaker in people if speaker.unit_id == head.unit_id]
+    clerks = [speaker for speaker in staff if speaker.role == Role.OFFICER]
+    if signer is not None:
+        clerks = clerks or [speaker for speaker in staff if speaker.role == Role.LEADER]
+        clerks = [clerk for clerk in clerks if not is_among_guests(signer.name, clerk.name)]
+    return Signatory(clerks[0].name, clerks[0].title, head.name) if len(clerks) == 1 else NOBODY
 
 
 # -- who signs for a meeting -----------------------------------------------------------------------
@@ -167,7 +202,8 @@ def load_meeting_signers(session: Session, meeting: Meeting) -> MeetingSigners:
 
     holders = _map_holders(session, meeting)
     people = list_representatives(session, cluster_id, day)
-    listed = find_chair(units, people, meeting.acting_unit_id or holders.get(Office.HEAD))
+    chairing_id = meeting.acting_unit_id or holders.get(Office.HEAD)
+    listed = find_usual_chair(session, meeting) or find_chair(units, people, chairing_id)
     chair = signing[Office.HEAD]
     office: Office | None = Office.HEAD
     if listed is not None:
@@ -186,6 +222,42 @@ def load_meeting_signers(session: Session, meeting: Meeting) -> MeetingSigners:
     )
 
 
+def find_signing_unit(session: Session, meeting: Meeting) -> int | None:
+    """Return the id of the head's unit at a meeting, unless the deputy chairs in its place."""
+    return None if meeting.acting_unit_id else _map_holders(session, meeting).get(Office.HEAD)
+
+
+def _find_unit_without_chair(session: Session, meeting: Meeting) -> RollUnit | None:
+    """Return the head's unit at a running meeting, if neither a chair nor a substitute is named."""
+    if meeting.closed_at or not has_roll(meeting):
+        return None
+    units = list_roll_units(session, meeting, local_date(meeting.starts_at))
+    if any(stay.is_chair for unit in units for stay in unit.stays):
+        return None
+    head_id = find_signing_unit(session, meeting)
+    heads = (unit for unit in units if unit.unit_id == head_id)
+    return next((unit for unit in heads if unit.reply is not Reply.SUBSTITUTE), None)
+
+
+def _find_signing_attendee(session: Session, meeting: Meeting, unit: RollUnit) -> Attendee | None:
+    typed = find_typed_signer(session, meeting.cluster_id, meeting.year, unit.unit_id)
+    return read_attendee(unit, typed) if typed else None
+
+
+def find_usual_chair(session: Session, meeting: Meeting) -> Attendee | None:
+    """Return the signer whom the head has named, if she chairs a running meeting as usual."""
+    unit = _find_unit_without_chair(session, meeting)
+    return _find_signing_attendee(session, meeting, unit) if unit and unit.stays else None
+
+
+def needs_signer_named(session: Session, meeting: Meeting) -> bool:
+    """Say whether the head's unit chairs a running meeting, and has yet to say who signs for it."""
+    unit = _find_unit_without_chair(session, meeting)
+    if unit is None:
+        return False
+    return find_typed_signer(session, meeting.cluster_id, meeting.year, unit.unit_id) is None
+
+
 def list_possible_chairs(session: Session, meeting: Meeting) -> list[Attendee]:
     """List the leaders and attendees of the head's and the deputy's units.
 
@@ -200,13 +272,17 @@ def list_possible_chairs(session: Session, meeting: Meeting) -> list[Attendee]:
         may_be_added = office is Office.HEAD and can_add_unit_of_chair(session, meeting, unit_id)
         if unit is None or not (unit.stays or may_be_added):
             continue
-        for attendee in (*list_leaders(unit, people), *list_named_attendees(unit)):
+        signer = _find_signing_attendee(session, meeting, unit)
+        attendees = (signer, *list_leaders(unit, people), *list_named_attendees(unit))
+        for attendee in filter(None, attendees):
             candidates.setdefault(f"{unit_id}:{attendee.name}", attendee)
     return [*candidates.values()]
 
 
 def needs_chair_named(session: Session, meeting: Meeting) -> bool:
-    """Say whether a meeting must not close yet, since its attendance list lacks the chair."""
+    """Say whether a meeting must not close yet, since nobody has said who chairs or signs."""
+    if needs_signer_named(session, meeting):
+        return True
     if not has_roll(meeting) or load_meeting_signers(session, meeting).is_chair_listed:
         return False
     return bool(list_possible_chairs(session, meeting))

@@ -9,6 +9,7 @@ from models.scoring.tables import Period
 from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.voting import cast_votes, list_motions
 from tests.honours.honour_years import edit_honours, tie_all_units
+from tests.meetings.signer_helpers import let_leaders_sign
 
 STRANGER = "Lê Văn An"
 
@@ -58,6 +59,7 @@ def play_acting_chair(play):
     play.wait(days=7)
     play.deputy.press("chair.stand_in:1")
     head.press("chair.resume:1", "chair.who:1", "chair.name:*")
+    head.type("chair.signer:1:0", "Nguyễn Văn An, Giám đốc")
 
 
 def play_chair(play):
@@ -113,5 +115,6 @@ def play_chair(play):
     for office, unit in (("head", 3), ("deputy", 4)):
         head.press("chair.nominees:1", f"chair.nominate:1:{office}:{unit}:1")
         hold_vote(play)
+    play.database.do(let_leaders_sign)
     head.press("chair.skip:*", "chair.show:1:close", "chair.close:*")
     head.press("chair.papers:1", "chair.bundle:1", "chair.reopening:1", "chair.reopen:1")

@@ -9,6 +9,7 @@ from tests.journeys.troubled.corrections import correct_in_hall
 from tests.journeys.troubled.review import MONDAY, VIETNAM
 from tests.journeys.troubled.table_votes import agree_table, complete_quorum, open_on_eve
 from tests.journeys.year_helpers import take_task, wait_for_news
+from tests.meetings.signer_helpers import let_leaders_sign
 
 PROGRAMME_STEPS = 6
 MORNING = timedelta(hours=3, minutes=30)
@@ -78,6 +79,7 @@ async def _hold_meeting(review):
 async def _begin_meeting(review, substitutes):
     review.voters |= substitutes
     await review.wait_until(review.meeting_time)
+    review.stage.do(let_leaders_sign)
     await chairing.take_chair(review)
     await attendance.call_roll(review)
     review.hall.is_sitting = True

@@ -7,6 +7,7 @@ from playwright.async_api import expect
 from models.voting.rules.motion import Absent, MotionKind, Option, VotingForm, make_poll_terms
 from models.voting.tables import Motion
 from tests.browser import open_browser
+from tests.meetings.signer_helpers import let_leaders_sign
 from tests.page.browsing import press
 from tests.page.tour import PC, PHONE
 from tests.page.visitor import served
@@ -53,6 +54,7 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
         await expect(page.locator(".secret b").last).to_have_text("/chieu")
 
         stage.clock.advance(timedelta(seconds=10))
+        stage.do(let_leaders_sign)
         await page.goto(f"{url}/s/chair.show:{room.meeting_id}:close")
         await page.get_by_role("button", name="Bế mạc dù còn").click()
         await check("closed", ".file", "h1")

@@ -19,6 +19,7 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.dates import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import Wording, build_motion_row, lock_agenda
+from models.voting.actions.conferences.signer import name_usual_chair
 from models.voting.actions.motion import choose_unit, note_motion
 from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.opening import repeat_motion
@@ -168,6 +169,7 @@ def close_meeting(session: Session, me: Actor, conference: Conference, now: date
 
     Who: the head. Refuses: ResultProvisional, and what `end_meeting` refuses.
     """
+    name_usual_chair(session, me, conference.meeting, now)
     end_meeting(session, me, conference.meeting_id, now)
     require_final_year(session, conference.meeting.cluster_id, conference.meeting.year)
     period = conference.period
