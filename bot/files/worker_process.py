@@ -18,6 +18,7 @@ from queue import Empty, SimpleQueue
 from typing import Any, BinaryIO, NoReturn
 
 from bot.logs import describe_frames
+from bot.system.os_limits import forbid_core_dumps
 
 MEMORY_LIMIT = 2**30
 IDLE_SECONDS = 600
@@ -103,10 +104,10 @@ def _describe_error(error: Exception) -> Raised | Crashed:
 
 
 def _limit_memory() -> None:
+    forbid_core_dumps()  # one would hold the file
     if sys.platform != "win32":
         import resource  # not on Windows
 
-        resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # a core dump would hold the file
         with suppress(ValueError):  # the operator's own limit is lower
             resource.setrlimit(resource.RLIMIT_DATA, (MEMORY_LIMIT, MEMORY_LIMIT))
 
