@@ -120,6 +120,7 @@ def _claiming(database, batches=5):
         bot_name="bench",
         page="",
         but=(),
+        most=100,
     )
     cpu, letters = time.process_time(), 0
     for _ in range(batches):

@@ -183,7 +183,15 @@ class Run:
             self.database.do(partial(self.year.happen, now=now))
         self._ring(now)
         while batch := self.database.do(
-            partial(claim_due_letters, now=now, rng=self.rng, bot_name="bench", page="", but=())
+            partial(
+                claim_due_letters,
+                now=now,
+                rng=self.rng,
+                bot_name="bench",
+                page="",
+                but=(),
+                most=100,
+            )
         ):
             self._die("after claim")
             self._send(batch, now)
