@@ -13,12 +13,14 @@ from models.shared.dates import local_date
 from models.shared.refusals import Refusal
 from models.voting.actions.counting import close_agreed_count
 from models.voting.actions.witnessing import settle_unattended_results
+from models.voting.actions.write_up.closing import settle_write_up
 from models.voting.queries.conferences.conference import list_due_elections
 from models.voting.queries.unattended import list_unattended_counts, list_unattended_sessions
+from models.voting.queries.write_up import list_unclosed_write_ups
 
 
 async def settle_unattended_votes(database: Database, clock: Clock) -> None:
-    """Close agreed paper counts, ask for witnesses, and record due terms.
+    """Close agreed paper counts, ask for witnesses, finish write-ups, and record due terms.
 
     Each has a transaction of its own. Safe in any number of processes.
     """
@@ -27,6 +29,8 @@ async def settle_unattended_votes(database: Database, clock: Clock) -> None:
         await _try(database, partial(close_agreed_count, motion_id=motion_id, now=now))
     for session_id in await database.run(partial(list_unattended_sessions, now=now)):
         await _try(database, partial(settle_unattended_results, session_id=session_id, now=now))
+    for meeting_id in await database.run(list_unclosed_write_ups):
+        await _try(database, partial(settle_write_up, meeting_id=meeting_id, now=now))
     for motion_id in await database.run(partial(list_due_elections, today=local_date(now))):
         await _try(database, partial(record_due_term, motion_id=motion_id, now=now))
 

@@ -104,7 +104,7 @@ def confirm_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> S
 def record_next_head(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Record the next head."""
     _load_outlook(turn, cluster_id, year)
-    succession_act.name_successor(turn.session, turn.me, cluster_id, year, unit_id, turn.now)
+    succession_act.name_successor(turn.session, turn.me, cluster_id, year, unit_id, None, turn.now)
     notice = turn.t("✅ The term has been recorded. All units are being told.")
     return show_handover(turn, cluster_id, year).with_notice(notice)
 

@@ -23,7 +23,7 @@ from handlers.screen import (
 )
 from handlers.year.layout_parts import make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay
-from models.meetings.rules import can_reopen, compute_roll_call_start
+from models.meetings.rules import compute_roll_call_start
 from models.meetings.tables import Reply
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
@@ -207,7 +207,7 @@ def make_present_button(state: Roll, unit: RollUnit, t: Translator, name: str = 
 
 def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     """Make the buttons with which the head and the secretary keep the roll."""
-    if state.may_run and can_reopen(state.closed_at, now):
+    if state.may_run and state.reopens_on == local_date(now):
         return ((button(t("Reopen the meeting"), "chair.reopening", state.meeting_id),),)
     if not state.called_at or state.cancelled_at or state.closed_at:
         return ()

@@ -70,6 +70,8 @@ def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
         }.get(entry.state, t("Decision on an honour recorded")),
         "elected": t("Office given by election"),
         "named": t("Next head recorded without an election: %(unit)s", unit=title),
+        "deputy-named": t("Next deputy recorded without an election: %(unit)s", unit=title),
+        "written-up": t("A meeting was written up afterwards"),
         "term-withdrawn": t("Naming of the next head withdrawn: %(unit)s", unit=title),
         "handover": t("Handover confirmed by both units"),
         "paper": t("Document No. %(n)s numbered", n=number),

@@ -363,11 +363,6 @@ REOPENED = "meeting-reopened"
 """The audit log's verb, from which the minutes learn of a reopening."""
 
 
-def can_reopen(closed_at: datetime | None, now: datetime) -> bool:
-    """Tell whether a meeting that was closed at this time can go on: only on the same day."""
-    return closed_at is not None and local_date(closed_at) == local_date(now)
-
-
 def may_have_lapsed(starts_at: datetime, closed_at: datetime) -> bool:
     """Say whether a closing on a meeting's first day can have come after it was long over."""
     is_first_day = local_date(closed_at) == local_date(starts_at)

@@ -84,7 +84,7 @@ class Meeting(Table, table=True):
     is_held_on_paper: bool = Field(
         default=False, sa_column_kwargs={"server_default": text("false")}
     )
-    """The head has said that it was held, although nobody called roll here."""
+    """The head has said afterwards that it was held. With a roll, she has written it up."""
     postponed_at: datetime | None = Field(default=None)
     """When it was last moved to a later day, after it had been called."""
     acting_unit_id: int | None = Field(default=None, foreign_key="unit.id")
@@ -95,10 +95,30 @@ class Meeting(Table, table=True):
 
 def is_meeting_held(meeting: Meeting | Row[Any]) -> bool:
     """Say whether roll was called for a meeting's date, or the head has ended or confirmed it."""
-    if meeting.closed_at is not None or meeting.is_held_on_paper:
-        return True
+    return meeting.closed_at is not None or meeting.is_held_on_paper or has_current_roll(meeting)
+
+
+def has_current_roll(meeting: Meeting | Row[Any]) -> bool:
+    """Say whether roll was called for a meeting's present date."""
     opened_at = meeting.roll_opened_at
     return opened_at is not None and is_roll_current(opened_at, meeting.starts_at)
+
+
+def is_written_up(meeting: Meeting | Row[Any]) -> bool:
+    """Say whether the head has entered a meeting's roll and decisions afterwards."""
+    return meeting.is_held_on_paper and has_current_roll(meeting)
+
+
+def find_day_to_reopen(meeting: Meeting) -> date | None:
+    """Return the day of a meeting's closing, unless it was written up and so cannot go on."""
+    if meeting.closed_at is None or is_written_up(meeting):
+        return None
+    return local_date(meeting.closed_at)
+
+
+def can_reopen(meeting: Meeting, now: datetime) -> bool:
+    """Say whether a closed meeting can go on now."""
+    return find_day_to_reopen(meeting) == local_date(now)
 
 
 def is_after_last_day(meeting: Meeting, moment: datetime) -> bool:

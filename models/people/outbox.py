@@ -5,7 +5,8 @@ rendered in its reader's language when it is sent. A post is a message to a clus
 A topic names what a screen shows, such as one sheet; invalidating it has such screens redrawn.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import datetime
 from functools import lru_cache
 from typing import Any
@@ -32,6 +33,7 @@ from models.shared.topic_versions import note_changed
 GROUP_NEWS = "group-news"
 """The kind of letter that carries a post to a Telegram group; its `kind` names the post."""
 
+_SILENT = "is_silent"
 _NOW = bindparam("now", type_=UTCDateTime())
 _LIES_AHEAD = col(Alarm.at) > _NOW
 _BRING_CHECK_FORWARD = (
@@ -47,6 +49,26 @@ _BRING_CHECK_FORWARD = (
 def note_actor(session: Session, person_id: int | None) -> None:
     """Note whose request a transaction serves, so that the letters to that person say so."""
     session.info["actor"] = person_id
+
+
+@contextmanager
+def silence_letters(session: Session) -> Iterator[None]:
+    """Queue none of the block's letters and posts. The caller tells the same in one of her own."""
+    was_silent = _is_silent(session)
+    session.info[_SILENT] = True
+    try:
+        yield
+    finally:
+        session.info[_SILENT] = was_silent
+
+
+def _is_silent(session: Session) -> bool:
+    return bool(session.info.get(_SILENT))
+
+
+def _queue(session: Session, rows: list[dict[str, Any]]) -> int:
+    """Insert the letters whose keys are free, and return how many."""
+    return 0 if _is_silent(session) else insert_all_new(session, Letter, rows)
 
 
 def _mark_own_letter(
@@ -67,7 +89,7 @@ def enqueue_letters(
         _make_letter_row(now, now, kind, key, reader, _mark_own_letter(session, reader, params))
         for reader in people
     ]
-    return insert_all_new(session, Letter, rows)
+    return _queue(session, rows)
 
 
 def enqueue_letter_at(
@@ -81,7 +103,7 @@ def enqueue_letter_at(
 ) -> bool:
     """Queue one person's letter to be sent from `not_before` on; False if it is a duplicate."""
     row = _make_letter_row(now, not_before, kind, key, person_id, params)
-    return insert_new(session, Letter, **row)
+    return _queue(session, [row]) > 0
 
 
 def _make_letter_row(
@@ -117,7 +139,7 @@ def enqueue_daytime_letter(
     """Queue a letter that only the web app shows until `quiet_until`; False if a duplicate."""
     marked = _mark_own_letter(session, person_id, params)
     row = _make_daytime_row(now, quiet_until, kind, key, person_id, marked)
-    return insert_new(session, Letter, **row)
+    return _queue(session, [row]) > 0
 
 
 def _make_daytime_row(
@@ -160,7 +182,7 @@ def _insert_group_letter(
 ) -> bool:
     row = _make_letter_row(now, not_before, kind, key, None, params)
     row |= {"key": make_group_key(kind, key, cluster_id), "cluster_id": cluster_id}
-    return insert_new(session, Letter, **row)
+    return _queue(session, [row]) > 0
 
 
 _IN_ZALO = select_columns(ZaloGroup.cluster_id).where(
@@ -223,7 +245,7 @@ def enqueue_group_post(
 
     A post with the same kind and key is queued only once.
     """
-    if list_linked_clusters(session, [cluster_id]):
+    if not _is_silent(session) and list_linked_clusters(session, [cluster_id]):
         insert_new(
             session,
             GroupPost,
@@ -250,7 +272,7 @@ def enqueue_daytime_letters(
         _make_daytime_row(now, until, kind, key, reader, _mark_own_letter(session, reader, params))
         for reader, until in sorted(quiet_until.items())
     ]
-    return insert_all_new(session, Letter, rows)
+    return _queue(session, rows)
 
 
 def invalidate_screens(session: Session, *topics: str, but: int | None = None) -> None:

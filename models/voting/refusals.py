@@ -721,3 +721,36 @@ class ScoreMotionFixed(Refusal):
     words = (
         "A motion to change points cannot be edited. Please delete it and enter the change again."
     )
+
+
+# -- write-ups ------------------------------------------------------------------------------------
+
+
+@dataclass(eq=False)
+class FiguresNeeded(Refusal):
+    matter: str
+    unit_id: int
+    """The unit whose honour it is; otherwise 0."""
+    words = "The hands or slips of a vote are still missing."
+
+
+class MembersChanged(Refusal):
+    words = (
+        "The cluster's members have changed since the meeting, so its votes cannot be entered. "
+        "Please leave these matters open, and put them to a new vote."
+    )
+
+
+class HonoursTied(Refusal):
+    words = "Some units are tied for an honour. Please say which of them the meeting chose."
+
+
+class OneNomineeAgreed(Refusal):
+    words = "Without a vote, please name only one unit for each office."
+
+
+class DeputyAgreedAlone(Refusal):
+    words = (
+        "Without a vote, the deputy can be recorded only together with the head. Please enter the "
+        "vote on the deputy, or leave that office open."
+    )

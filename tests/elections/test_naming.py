@@ -34,10 +34,10 @@ async def test_after_a_failed_election_members_are_told_and_the_record_says_so(s
     await head.tap_data("handover.show:1:2026")
     assert "vẫn đang mở" in living(head)
     with pytest.raises(ElectionOpen):
-        votes.by(name_successor, 1, 2026, votes.unit(NEW))
+        votes.by(name_successor, 1, 2026, votes.unit(NEW), None)
 
     votes.by(void_vote, motion, "Mở nhầm nội dung biểu quyết")
-    votes.by(name_successor, 1, 2026, votes.unit(NEW))
+    votes.by(name_successor, 1, 2026, votes.unit(NEW), None)
     await stage.later(seconds=5)
 
     assert any("Cuộc bầu chưa chọn được" in text for text in member.texts)

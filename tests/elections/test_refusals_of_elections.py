@@ -65,11 +65,11 @@ def test_neither_a_former_member_nor_the_next_deputy_is_named_head(flat):
     former = Gathering(flat, called=False).leaves("Hải quan", date(2025, 12, 31))
 
     with refused(flat, WinnerLeft):
-        sitting.by(name_successor, 1, 2026, former)
+        sitting.by(name_successor, 1, 2026, former, None)
     with refused(flat, SameUnitTwice):
-        sitting.by(name_successor, 1, 2026, sitting.unit(MEMBER))
+        sitting.by(name_successor, 1, 2026, sitting.unit(MEMBER), None)
 
-    sitting.by(name_successor, 1, 2026, sitting.unit(NEW))
+    sitting.by(name_successor, 1, 2026, sitting.unit(NEW), None)
     assert [row.incoming_id for row in flat.rows(Handover)] == [sitting.unit(NEW)]
 
 

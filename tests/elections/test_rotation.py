@@ -170,7 +170,7 @@ async def test_hands_on_the_scores_that_await_their_witness_do_not_hold_it_up(st
 async def test_neither_the_head_before_the_meeting_nor_a_chairing_deputy_names_one(stage):
     hall = Hall(stage, await stage.joins(DEPUTY))
     with pytest.raises(ElectionFirst):
-        hall.meeting.by(name_successor, 1, 2026, hall.meeting.unit(NEXT))
+        hall.meeting.by(name_successor, 1, 2026, hall.meeting.unit(NEXT), None)
 
     await hall.arrive()
     await hall.follow("chủ trì thay", "Có mặt đủ")
@@ -178,7 +178,7 @@ async def test_neither_the_head_before_the_meeting_nor_a_chairing_deputy_names_o
     assert "Cụm trưởng năm 2027" in hall.text
     assert ROTATION not in hall.phone.buttons
     with pytest.raises(NotForYou):
-        hall.meeting.by(name_successor, 1, 2026, hall.meeting.unit(DEPUTY), who=DEPUTY)
+        hall.meeting.by(name_successor, 1, 2026, hall.meeting.unit(DEPUTY), None, who=DEPUTY)
 
 
 @pytest.mark.parametrize(("head", "stays"), [(NEXT, True), (DEPUTY, False)])

@@ -36,6 +36,6 @@ def pass_office_to(stage, name):
     def record(session, head):
         now = stage.clock()
         [unit] = [unit for unit in member_units(session, 1, local_date(now)) if name in unit.name]
-        name_successor(session, head, 1, 2026, unit.unit_id, now)
+        name_successor(session, head, 1, 2026, unit.unit_id, None, now)
 
     Year(stage, 2026).does(record)

@@ -125,7 +125,9 @@ def test_nobody_is_named_before_the_conference_or_over_an_election(flat):
     year = Year(flat, 2026)
 
     def name(session, me):
-        name_successor(session, me, 1, 2026, year.member(session).seats[0].unit_id, flat.clock())
+        name_successor(
+            session, me, 1, 2026, year.member(session).seats[0].unit_id, None, flat.clock()
+        )
 
     with pytest.raises(ElectionFirst):
         year.does(name)

@@ -11,8 +11,7 @@ from handlers.voting.conference.chair_view import load_meeting_step, show_chair_
 from handlers.voting.conference.unfinished_steps import describe_unfinished_step
 from models.meetings.actions.rollcall import get_right_to_reopen, resume_meeting
 from models.meetings.refusals import ReopeningTooLate
-from models.meetings.rules import can_reopen
-from models.meetings.tables import is_after_last_day
+from models.meetings.tables import can_reopen, is_after_last_day
 from models.people.access import reload_rights, require
 from models.voting.rules.conference import StepProgress
 from models.year.queries.half_years import find_dossier_sent_day
@@ -27,7 +26,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
     require(turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting_id), meeting.year)
     if meeting.closed_at is None:
         return show_chair_screen(turn, meeting_id)
-    if not can_reopen(meeting.closed_at, turn.now):
+    if not can_reopen(meeting, turn.now):
         raise ReopeningTooLate
     unfinished = (step for step in conference.steps if step.state is not StepProgress.DONE)
     is_sent = find_dossier_sent_day(turn.session, meeting.cluster_id, meeting.year)

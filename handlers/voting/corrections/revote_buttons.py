@@ -7,8 +7,7 @@ from handlers.screen import Button, button
 from handlers.turn import Turn
 from models.elections.queries.election import OFFICE_OF
 from models.meetings.actions.rollcall import get_right_to_reopen
-from models.meetings.rules import can_reopen
-from models.meetings.tables import Meeting
+from models.meetings.tables import Meeting, can_reopen
 from models.people.access import Right, may
 from models.voting.queries.corrections import can_vote_again
 from models.voting.queries.motion import may_in_vote
@@ -33,7 +32,7 @@ def offer_revote(turn: Turn, motion: Motion | None) -> Button | None:
 def offer_reopening(turn: Turn, meeting: Meeting) -> Button | None:
     """Return the button if the reader may let this closed meeting go on."""
     if not (
-        can_reopen(meeting.closed_at, turn.now)
+        can_reopen(meeting, turn.now)
         and may(turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting.id), meeting.year)
     ):
         return None

@@ -21,6 +21,7 @@ from models.elections.queries.handover import (
     load_outlook,
 )
 from models.elections.queries.succession import (
+    DEPUTY_NAMED,
     NAMED,
     WITHDRAWN,
     find_revocable_naming,
@@ -33,6 +34,7 @@ from models.elections.refusals import (
     NamingStands,
     OfficeNotVacant,
     SameUnitTwice,
+    TermTaken,
     WinnerLeft,
 )
 from models.elections.rules.terms_of_office import check_term, usual_term
@@ -62,15 +64,22 @@ from models.voting.tables import MotionState
 
 
 def name_successor(
-    session: Session, me: Actor, cluster_id: int, year: int, unit_id: int, now: datetime
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    year: int,
+    unit_id: int,
+    deputy_id: int | None,
+    now: datetime,
 ) -> None:
     """Record which unit heads the year after `year`, as agreed or assigned outside the product.
 
     Who: the cluster's head. When: during the year's preparatory meeting or conference, or after the
-    conference; nobody is elected, and no election is open. Does: the unit gets the usual term and
-    the other offices go on; the record and a letter to everybody say that there was no vote. A
-    second time changes nothing. Refuses: NotForYou, NotYourCluster, ElectionFirst, ElectionOpen,
-    WinnerLeft, SameUnitTwice, TermDays, ResultProvisional.
+    conference; nobody is elected, and no election is open. Does: the unit gets the usual term,
+    and so does a deputy that is named with it; the other offices go on. The record and a letter to
+    everybody say that there was no vote. A second time changes nothing. Refuses: NotForYou,
+    NotYourCluster, ElectionFirst, ElectionOpen, WinnerLeft, SameUnitTwice, TermTaken, TermDays,
+    ResultProvisional.
     """
     access.require(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -88,11 +97,13 @@ def name_successor(
     # A meeting has its hands confirmed at its end, and only an election's bear on the office.
     if outlook.is_over or elections:
         require_final_year(session, cluster_id, year)
-    if unit_id not in outlook.units:
+    if not {unit_id, deputy_id or unit_id} <= outlook.units.keys():
         raise WinnerLeft
+    if deputy_id == unit_id:
+        raise SameUnitTwice
     days = usual_term(year, today, load_year_kind(session, cluster_id))
     check_term(*days, today)
-    added, former_ends = _add_terms(session, cluster_id, unit_id, days, today)
+    added, former_ends = _add_terms(session, cluster_id, unit_id, deputy_id, days, today)
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
     log_action(
         session,
@@ -105,8 +116,13 @@ def name_successor(
         old=former_ends,
         new=added,
     )
-    facts = _describe_naming(session, unit_id, days)
+    facts = _describe_naming(session, Office.HEAD, unit_id, days)
     entry = append_entry(session, cluster_id, year, "elected", facts, now, me)
+    if deputy_id:
+        thing = f"year:{cluster_id}:{year + 1}"
+        log_action(session, me, cluster_id, thing, DEPUTY_NAMED, now, unit_id=deputy_id)
+        facts = _describe_naming(session, Office.DEPUTY, deputy_id, days)
+        append_entry(session, cluster_id, year, "elected", facts, now, me)
     people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
     enqueue_daytime_letters(
@@ -145,7 +161,7 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
     year_kind = load_year_kind(session, cluster_id)
     year = year_kind.year_of(today)
     days = (today, year_kind.last_day(year))
-    _add_terms(session, cluster_id, unit_id, days, today)
+    _add_terms(session, cluster_id, unit_id, None, days, today)
     write_audit_entry(
         session,
         now,
@@ -155,7 +171,7 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
         cluster_id=cluster_id,
         unit_id=unit_id,
     )
-    facts = _describe_naming(session, unit_id, days)
+    facts = _describe_naming(session, Office.HEAD, unit_id, days)
     entry = append_entry(session, cluster_id, year, "elected", facts, now)
 
     people = joined_people(session, cluster_id, today)
@@ -174,10 +190,12 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
     recheck_reminders(session, cluster_id, now)
 
 
-def _describe_naming(session: Session, unit_id: int, days: tuple[date, date]) -> dict[str, str]:
-    """Return the record's facts about a head's term that no ballot gave."""
+def _describe_naming(
+    session: Session, office: Office, unit_id: int, days: tuple[date, date]
+) -> dict[str, str]:
+    """Return the record's facts about a term that no ballot gave."""
     return {
-        "office": Office.HEAD.value,
+        "office": office.value,
         "unit": map_unit_codes(session, [unit_id])[unit_id],
         "from": days[0].isoformat(),
         "to": days[1].isoformat(),
@@ -245,21 +263,30 @@ def remove_terms_blocking_election(
 
 
 def _add_terms(
-    session: Session, cluster_id: int, unit_id: int, days: tuple[date, date], today: date
+    session: Session,
+    cluster_id: int,
+    unit_id: int,
+    deputy_id: int | None,
+    days: tuple[date, date],
+    today: date,
 ) -> tuple[list[int], dict[str, str]]:
-    """Add the head's term, and renew the other offices, which a new head's term would end.
+    """Add the named units' terms, and renew the other offices, which a new head's term would end.
 
     Returns the ids of the new terms, and the former last days of those that it shortened.
     """
     added = []
     former_ends = {}
     renewed = {
-        Office.DEPUTY: find_staying_deputy(session, cluster_id, unit_id, days, today),
+        Office.DEPUTY: deputy_id or find_staying_deputy(session, cluster_id, unit_id, days, today),
         Office.SECRETARY: find_secretary_for_head(session, cluster_id, unit_id, today),
     }
-    for term in list_conflicting_terms(session, cluster_id, Office.HEAD, unit_id, days):
+    rivals = list_conflicting_terms(session, cluster_id, Office.HEAD, unit_id, days)
+    if deputy_id:
+        terms = list_conflicting_terms(session, cluster_id, Office.DEPUTY, deputy_id, days)
+        rivals += [term for term in terms if term not in rivals]
+    for term in rivals:
         if term.from_on >= days[0]:
-            raise SameUnitTwice
+            raise SameUnitTwice if term.unit_id in (unit_id, deputy_id) else TermTaken
         former_ends[str(term.id)] = term.to_on.isoformat()
         end_term(session, term, day_before(days[0]))
     for office, holder_id in {Office.HEAD: unit_id, **renewed}.items():

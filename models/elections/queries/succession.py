@@ -13,7 +13,7 @@ from models.voting.queries.conferences.programme import list_motions
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
 
-NAMED, WITHDRAWN = "named-head", "naming-withdrawn"
+NAMED, DEPUTY_NAMED, WITHDRAWN = "named-head", "named-deputy", "naming-withdrawn"
 """The verbs of the audit log, which holds what a naming changed."""
 
 
@@ -38,6 +38,17 @@ def find_named_term(
     query = select(OfficeTerm).filter_by(
         cluster_id=cluster_id, unit_id=line.unit_id, office=Office.HEAD, motion_id=None
     )
+    return session.exec(query.where(col(OfficeTerm.id).in_(line.new))).first()
+
+
+def find_named_deputy(session: Session, cluster_id: int, year: int) -> OfficeTerm | None:
+    """Find the term of the deputy who was named together with the head who follows `year`."""
+    line = _find_standing_naming(session, cluster_id, year)
+    if line is None:
+        return None
+    named = select(Audit.unit_id).filter_by(thing=line.thing, verb=DEPUTY_NAMED)
+    query = select(OfficeTerm).filter_by(office=Office.DEPUTY, motion_id=None)
+    query = query.where(col(OfficeTerm.unit_id).in_(named.where(Audit.id > line.id)))
     return session.exec(query.where(col(OfficeTerm.id).in_(line.new))).first()
 
 

@@ -312,6 +312,20 @@ def create_draft(
     same = session.exec(drafts.filter_by(kind=kind, year=year, starts_at=starts_at)).first()
     if same is not None:
         return same
+    return add_meeting(session, me, cluster_id, kind, year, title, starts_at, now).id
+
+
+def add_meeting(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    kind: MeetingKind,
+    year: int,
+    title: str,
+    starts_at: datetime,
+    now: datetime,
+) -> Meeting:
+    """Store a meeting of all member units, as a draft. The caller has checked the right."""
     meeting = Meeting(
         cluster_id=cluster_id,
         year=year,
@@ -325,12 +339,12 @@ def create_draft(
     )
     session.add(meeting)
     session.flush()  # the invited units need the meeting's id
-    for unit in member_units(session, cluster_id, local_date(now)):
+    for unit in member_units(session, cluster_id, local_date(min(now, starts_at))):
         session.add(Invitee(meeting_id=meeting.id, unit_id=unit.unit_id))
     log_meeting_change(
         session, me, meeting, "prepared", now, new={"starts_at": starts_at.isoformat()}
     )
-    return meeting.id
+    return meeting
 
 
 def _quorum(session: Session, cluster_id: int, year: int) -> str:

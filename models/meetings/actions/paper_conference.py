@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.meetings.tables import Meeting, is_meeting_held
+from models.meetings.tables import Meeting, has_current_roll
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import recheck_reminders
@@ -60,7 +60,7 @@ def mark_conference_held(
 
 def _mark_meeting(meeting: Meeting, *, is_held: bool) -> bool:
     """Store the head's word, unless a roll call speaks for itself; say whether anything changed."""
-    if meeting.is_held_on_paper == is_held or (is_held and is_meeting_held(meeting)):
+    if meeting.is_held_on_paper == is_held or meeting.closed_at or has_current_roll(meeting):
         return False
     meeting.is_held_on_paper = is_held
     return True

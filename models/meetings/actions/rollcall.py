@@ -28,14 +28,13 @@ from models.meetings.refusals import (
 from models.meetings.rules import (
     LONGEST_MEETING,
     REOPENED,
-    can_reopen,
     compute_roll_call_end,
     compute_roll_call_start,
     is_among_guests,
     is_roll_current,
     split_guest_names,
 )
-from models.meetings.tables import Invitee, Meeting, Presence, Reply
+from models.meetings.tables import Invitee, Meeting, Presence, Reply, can_reopen, is_written_up
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letters, recheck_reminders
@@ -234,8 +233,8 @@ def open_roll(
     if now < compute_roll_call_start(meeting.starts_at):
         raise RollTooEarly(compute_roll_call_start(meeting.starts_at))
     last = compute_roll_call_end(meeting.starts_at, meeting.ends_at)
-    if now >= last:
-        raise RollOver(last)
+    if now >= last or is_written_up(meeting):
+        raise RollOver(min(last, now))
     until = min(until or last, last)
     if until <= now:
         raise DateInPast(until)
@@ -359,7 +358,7 @@ def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) 
     meeting = lock_called_meeting(session, me, meeting_id, get_right_to_reopen(me, meeting_id))
     if meeting.closed_at is None:
         return
-    if not can_reopen(meeting.closed_at, now):
+    if not can_reopen(meeting, now):
         raise ReopeningTooLate
     log_meeting_change(session, me, meeting, REOPENED, now, old=meeting.closed_at.isoformat())
     for stay in list_stays(session, meeting.id):

@@ -21,7 +21,15 @@ from models.meetings.rules import (
     minutes_late,
     split_guest_names,
 )
-from models.meetings.tables import Invitee, Meeting, MeetingKind, Presence, Reply, is_after_last_day
+from models.meetings.tables import (
+    Invitee,
+    Meeting,
+    MeetingKind,
+    Presence,
+    Reply,
+    find_day_to_reopen,
+    is_after_last_day,
+)
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.queries.members import Speaker, list_representatives, unit_names
@@ -102,6 +110,8 @@ class Roll:
     opened_at: datetime | None
     until: datetime | None
     closed_at: datetime | None
+    reopens_on: date | None
+    """The one day on which the closed meeting can go on."""
     units: tuple[RollUnit, ...]
     mine: tuple[int, ...] = ()
     """The invited units that the reader speaks for."""
@@ -251,6 +261,7 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         share=meeting.quorum,
         opened_at=meeting.roll_opened_at if called else None,
         until=meeting.roll_until if called else None,
+        reopens_on=find_day_to_reopen(meeting),
         units=units,
         said=tuple(meeting.discussion),
         mine=tuple(unit.unit_id for unit in units if unit.unit_id in own),

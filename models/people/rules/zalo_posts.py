@@ -64,6 +64,7 @@ POST_RULES = {
     "lot-result": PostRule(PostTopic.RESULTS, _A_WHILE, Batch.RESULTS),
     "table": PostRule(PostTopic.RESULTS, _A_WHILE),
     "ranking": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
+    "written-up": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
     "checkpoint": PostRule(PostTopic.CHECKPOINTS, timedelta(hours=4)),
 }
 

@@ -15,7 +15,7 @@ from enum import StrEnum
 from sqlmodel import Session, col, select
 
 from models.elections.queries.election import OFFICE_OF, find_elected_unit
-from models.elections.queries.succession import find_named_term
+from models.elections.queries.succession import find_named_deputy, find_named_term
 from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.honour_plan import Stand, load_plan
 from models.honours.queries.honours import list_proposals, votes_of_year
@@ -291,6 +291,8 @@ def find_filled_offices(session: Session, cluster_id: int, year: int) -> set[Mot
     filled = set(map_won_elections(session, cluster_id, year))
     if MotionKind.HEAD not in filled and find_named_term(session, cluster_id, year):
         filled.add(MotionKind.HEAD)
+        if find_named_deputy(session, cluster_id, year):
+            filled.add(MotionKind.DEPUTY)
     return filled
 
 

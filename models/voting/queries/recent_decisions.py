@@ -10,8 +10,7 @@ from models.criteria.queries import find_current, newest_version
 from models.criteria.tables import CriteriaSet
 from models.dossier.queries.dossier import dossiers_sent
 from models.dossier.tables import Dossier
-from models.meetings.rules import can_reopen
-from models.meetings.tables import Meeting
+from models.meetings.tables import Meeting, can_reopen
 from models.people.queries.unit_changes import list_changes
 from models.people.tables import UnitChange
 from models.scoring.queries.progress_board import latest_period
@@ -111,6 +110,6 @@ def _list_meetings(session: Session, cluster_id: int, now: datetime) -> tuple[Me
     return tuple(
         meeting
         for meeting in session.exec(query.order_by(col(Meeting.id)))
-        if can_reopen(meeting.closed_at, now)
+        if can_reopen(meeting, now)
         or (meeting.called_at and not meeting.closed_at and meeting.starts_at > now)
     )

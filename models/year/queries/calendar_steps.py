@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Row
 
+from models.meetings.tables import is_written_up
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.shared.dates import local_date
@@ -151,7 +152,7 @@ def read_conference(records: YearRecords, planned: StepState, now: datetime) -> 
         link=Link(LinkKind.MEETING, meeting.id, movable=False),
         is_suggested=False,
         source=DateSource.CALENDAR,
-        is_on_paper=is_on_paper,
+        is_on_paper=is_on_paper and not is_written_up(meeting),
     )
 
 

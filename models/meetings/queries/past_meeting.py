@@ -1,0 +1,49 @@
+"""Which meeting a write-up is about."""
+
+from typing import NamedTuple
+
+from sqlmodel import Session, col, select
+
+from models.meetings.queries.meeting import meeting_for
+from models.meetings.refusals import MeetingCancelled
+from models.meetings.tables import REVIEWED, Meeting, MeetingKind
+from models.people.access import Actor, Right, require
+from models.shared.refusals import UnknownButton
+
+
+class Occasion(NamedTuple):
+    """A meeting that is to be written up. It need not have been called."""
+
+    cluster_id: int
+    kind: MeetingKind
+    year: int
+    meeting_id: int
+    """0 stands for the year's meeting of this kind, or for a new thematic one."""
+
+
+def identify_occasion(meeting: Meeting) -> Occasion:
+    """Return the occasion of a stored meeting."""
+    return Occasion(meeting.cluster_id, meeting.kind, meeting.year, meeting.id)
+
+
+def find_meeting_to_write_up(session: Session, me: Actor, occasion: Occasion) -> Meeting | None:
+    """Find an occasion's meeting for the head; None if none was ever prepared.
+
+    Raises NotForYou, NotYourCluster, UnknownButton, MeetingCancelled.
+    """
+    cluster_id, kind, year, meeting_id = occasion
+    require(me, cluster_id, Right.MANAGE, year if kind in REVIEWED else None)
+    if meeting_id:
+        meeting = meeting_for(session, me, meeting_id, Right.MANAGE)
+        if identify_occasion(meeting) != occasion:
+            raise UnknownButton
+        if meeting.cancelled_at is not None:
+            raise MeetingCancelled
+        return meeting
+    if kind is MeetingKind.THEMATIC:
+        return None
+
+    query = select(Meeting).filter_by(cluster_id=cluster_id, kind=kind, year=year)
+    query = query.where(col(Meeting.cancelled_at).is_(None))
+    order = (col(Meeting.called_at).desc().nulls_last(), col(Meeting.id).desc())
+    return session.exec(query.order_by(*order)).first()

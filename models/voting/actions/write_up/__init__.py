@@ -1,0 +1,1 @@
+"""Write up a meeting afterwards, by the actions of a live one."""

@@ -1,0 +1,70 @@
+"""The few messages of a write-up, which stand for all those of the live actions."""
+
+from datetime import datetime
+from typing import Any
+
+from sqlmodel import Session
+
+from models.elections.queries.election import find_elected_unit, find_term_of_vote
+from models.meetings.tables import Meeting
+from models.people.access import Actor
+from models.people.outbox import (
+    enqueue_daytime_letters,
+    enqueue_group_letter,
+)
+from models.people.queries.members import list_other_people, list_reachable_people
+from models.record.rules import SHORT
+from models.shared.dates import local_date
+from models.voting.queries.conferences.conference import (
+    Conference,
+    find_won_elections,
+    load_conference,
+)
+from models.voting.queries.record import find_record_head
+from models.voting.queries.write_up import (
+    find_last_entry,
+)
+
+
+def notify_units(session: Session, me: Actor, meeting: Meeting, now: datetime) -> None:
+    """Queue the one message in which everybody else reads what was entered."""
+    params = _make_params(session, meeting)
+    people = list_other_people(session, me, meeting.cluster_id, local_date(now))
+    key = f"{meeting.id}:{params['seq']}"
+    enqueue_daytime_letters(session, now, "written-up", key, people, **params)
+
+
+def notify_head(session: Session, meeting: Meeting, now: datetime) -> None:
+    """Tell who wrote a meeting up that it is closed or waits for her, once for each state."""
+    entry = find_last_entry(session, meeting.id)
+    people = [entry.person_id] if entry and entry.person_id else []
+    key = f"{meeting.id}:{load_conference(session, meeting, now).fingerprint}"
+    enqueue_daytime_letters(session, now, "write-up-state", key, people, meeting=meeting.id)
+
+
+def announce_closing(session: Session, me: Actor, conference: Conference, now: datetime) -> None:
+    """Queue the group's one post, and the letters to the units that the meeting has elected."""
+    meeting = conference.meeting
+    params = _make_params(session, meeting)
+    enqueue_group_letter(session, now, "written-up", str(meeting.id), meeting.cluster_id, **params)
+    for motion in find_won_elections(session, meeting).values():
+        if motion in conference.motions and find_term_of_vote(session, motion.id):
+            units = frozenset({find_elected_unit(motion)})
+            people = list_reachable_people(
+                session, meeting.cluster_id, units, local_date(now), me.person_id
+            )
+            enqueue_daytime_letters(
+                session, now, "elected", str(motion.id), people, motion=motion.id
+            )
+
+
+def _make_params(session: Session, meeting: Meeting) -> dict[str, Any]:
+    """Return the parameters of a message about a meeting that carries the last checkpoint."""
+    seq, head = find_record_head(session, meeting.cluster_id, meeting.year)
+    return {
+        "meeting": meeting.id,
+        "cluster": meeting.cluster_id,
+        "year": meeting.year,
+        "seq": seq,
+        "checkpoint": f"{seq}:{head[:SHORT]}",
+    }
